@@ -106,7 +106,7 @@ public abstract record Approval
     public Stage OpenStage => Request.Stages[Stage];
 
     /// <summary>The principals of the escalation levels that were taken.</summary>
-    public IEnumerable<Principal> Joined => Request.Escalation.Take(EscalationLevel).SelectMany(level => level.To);
+    public IEnumerable<Principal> Joined => EscalationLevel == 0 ? [] : Request.Escalation.Take(EscalationLevel).SelectMany(level => level.To);
 
     /// <summary>The standing vote of the person whom the approval calls so; null if there is none.</summary>
     public Vote? VoteOf(Principal person) => Votes.FirstOrDefault(vote => vote.By == person)

@@ -182,7 +182,7 @@ public sealed record ApprovalView
             Concurrency = request.Concurrency,
             Highlights = request.Highlights ?? [],
             Link = request.Link,
-            Approvers = [.. request.Stages.SelectMany(stage => stage.Rules).SelectMany(rule => rule.From).Distinct()],
+            Approvers = [.. request.NamedInRules().Distinct()],
             Stages = request.Stages,
             Stage = approval.Stage,
             Progress = new ProgressView(progress.Approved, progress.Required, progress.WaitingOn),

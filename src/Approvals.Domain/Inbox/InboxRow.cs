@@ -32,8 +32,11 @@ public sealed record InboxRow(string Principal, bool Open, DateTimeOffset? Deadl
     {
         if (before is null)
             return new InboxChanges(Of(after), []);
-        var known = Of(before).ToDictionary(row => row.Principal, StringComparer.Ordinal);
-        var rows = Of(after).ToLookup(row => known.ContainsKey(row.Principal));
+        var (earlier, later) = (Of(before), Of(after));
+        if (earlier.SequenceEqual(later))
+            return InboxChanges.None;
+        var known = earlier.ToDictionary(row => row.Principal, StringComparer.Ordinal);
+        var rows = later.ToLookup(row => known.ContainsKey(row.Principal));
         return new InboxChanges([.. rows[false]], [.. rows[true].Where(row => row != known[row.Principal])]);
     }
 
@@ -41,15 +44,24 @@ public sealed record InboxRow(string Principal, bool Open, DateTimeOffset? Deadl
     private static IEnumerable<string> OpenFor(Approval approval)
     {
         if (approval is not Approval.Pending)
-            return [];
-        var chain = DelegationChain.Of(approval);
-        return approval.OpenStage.Rules.SelectMany(rule => rule.IsAnyone ? [Anyone] : rule.From.Select(principal => principal.Text))
-            .Concat(approval.Joined.Select(principal => principal.Text))
-            .Concat(chain.Active.Where(delegation => CountsNow(approval, delegation)).Select(delegation => chain.HolderOf(delegation.From).Text));
-    }
+            yield break;
+        foreach (var rule in approval.OpenStage.Rules)
+        {
+            if (rule.IsAnyone)
+                yield return Anyone;
+            foreach (var principal in rule.From)
+                yield return principal.Text;
+        }
 
-    private static bool CountsNow(Approval approval, Delegation delegation) =>
-        Eligibility.CountsInStage(approval, approval.Stage, delegation.Principals);
+        foreach (var principal in approval.Joined)
+            yield return principal.Text;
+        var chain = DelegationChain.Of(approval);
+        foreach (var delegation in chain.Active)
+        {
+            if (Eligibility.CountsInStage(approval, approval.Stage, delegation.Principals))
+                yield return chain.HolderOf(delegation.From).Text;
+        }
+    }
 
     /// <summary>Each principal once.</summary>
     private static IEnumerable<string> Visible(Approval approval) =>

@@ -19,7 +19,7 @@ public static class KnownRecipients
     private static IEnumerable<string> Named(Approval approval)
     {
         var request = approval.Request;
-        return request.Stages.SelectMany(stage => stage.Rules).SelectMany(rule => rule.From)
+        return request.NamedInRules()
             .Concat(request.Escalation.SelectMany(level => level.To))
             .Append(request.Requester)
             .Concat(request.StartedBy is { } starter ? [starter] : [])

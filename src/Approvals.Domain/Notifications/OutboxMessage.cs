@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Requests;
 
@@ -23,13 +24,13 @@ public sealed record OutboxMessage(
     DateTimeOffset Now)
 {
     /// <summary>The preferences of the people who have set some, by principal.</summary>
-    public IReadOnlyDictionary<string, PersonalPreferences> Preferences { get; init; } = new Dictionary<string, PersonalPreferences>(StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, PersonalPreferences> Preferences { get; init; } = ReadOnlyDictionary<string, PersonalPreferences>.Empty;
 
     /// <summary>What is known of the names of the people, by principal.</summary>
-    public IReadOnlyDictionary<string, RecipientName> Names { get; init; } = new Dictionary<string, RecipientName>(StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, RecipientName> Names { get; init; } = ReadOnlyDictionary<string, RecipientName>.Empty;
 
     /// <summary>Groups of which at least one member is known.</summary>
-    public IReadOnlySet<string> KnownGroups { get; init; } = new HashSet<string>(StringComparer.Ordinal);
+    public IReadOnlySet<string> KnownGroups { get; init; } = ReadOnlySet<string>.Empty;
 
     /// <summary>
     /// The deliveries that this approval has so far. Only filled for the newest event with <see cref="NotificationRelevance.ChangesEarlierMessages"/>.

@@ -14,20 +14,31 @@ public static class Visibility
         || caller.Is(Roles.Approver) && IsInvolved(approval, caller);
 
     private static bool IsInvolved(Approval approval, Caller caller) =>
-        Readers(approval).Any(principal => caller.IsOrBelongsTo(principal, approval.CreatedAt))
+        Mentioned(approval).Any(principal => caller.IsOrBelongsTo(principal, approval.CreatedAt))
         // These may have got their name only after the request was made.
         || approval.Delegations.Any(delegation => caller.Is(delegation.To, delegation.At, delegation.ToPerson))
         || approval.OwnVoteOf(caller) is not null
         || approval.Request.Stages.Any(stage => stage.Rules.Any(rule => rule.IsAnyone));
 
     /// <summary>Everyone besides the requester who is named in a rule, joined by escalation, received a delegation, voted, is notified, or started the run.</summary>
-    public static IEnumerable<Principal> Readers(Approval approval) =>
-        approval.Request.Stages.SelectMany(stage => stage.Rules).SelectMany(rule => rule.From)
-            .Concat(approval.Joined)
-            .Concat(approval.Delegations.Select(delegation => delegation.To))
-            .Concat(approval.Votes.Select(vote => vote.By))
-            .Concat(approval.RetractedBy)
-            .Concat(approval.Request.NotifyUsers.Select(Principal.User))
-            .Concat(approval.Request.Initiator is { } initiator ? [initiator] : [])
-            .Distinct();
+    public static IEnumerable<Principal> Readers(Approval approval) => Mentioned(approval).Distinct();
+
+    /// <summary>The readers, some of them several times.</summary>
+    private static IEnumerable<Principal> Mentioned(Approval approval)
+    {
+        foreach (var principal in approval.Request.NamedInRules())
+            yield return principal;
+        foreach (var principal in approval.Joined)
+            yield return principal;
+        foreach (var delegation in approval.Delegations)
+            yield return delegation.To;
+        foreach (var vote in approval.Votes)
+            yield return vote.By;
+        foreach (var person in approval.RetractedBy)
+            yield return person;
+        foreach (var address in approval.Request.NotifyUsers)
+            yield return Principal.User(address);
+        if (approval.Request.Initiator is { } initiator)
+            yield return initiator;
+    }
 }

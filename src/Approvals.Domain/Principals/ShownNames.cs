@@ -41,7 +41,7 @@ public sealed class ShownNames
     public static IEnumerable<Principal> In(Approval approval)
     {
         var request = approval.Request;
-        return request.Stages.SelectMany(stage => stage.Rules).SelectMany(rule => rule.From)
+        return request.NamedInRules()
             .Concat(request.Escalation.SelectMany(level => level.To))
             .Concat(request.NotifyUsers.Select(address => Principal.TryParse("user:" + address, out var person) ? person : null).OfType<Principal>())
             .Concat(approval.Votes.SelectMany(vote => vote.OnBehalfOf is { } other ? new[] { vote.By, other } : [vote.By]))

@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using System.Text.Json.Serialization;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Conditions;
@@ -33,7 +34,7 @@ public sealed record ApprovalRequest
     public string? JobId { get; init; }
 
     /// <summary>At most <see cref="CreateRequestValidator.MaxTags"/>, by which lists can be filtered.</summary>
-    public IReadOnlyDictionary<string, string> Tags { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, string> Tags { get; init; } = ReadOnlyDictionary<string, string>.Empty;
 
     /// <summary>Who created the request.</summary>
     public required Principal Requester { get; init; }
@@ -139,6 +140,10 @@ public sealed record ApprovalRequest
     /// <summary>The person who started what asks; null if nobody is known.</summary>
     [JsonIgnore]
     public Principal? StartedBy => Initiator ?? (Requester.IsUser ? Requester : null);
+
+    /// <summary>The principals that the rules of all stages name, once for each time that they are named.</summary>
+    public IEnumerable<Principal> NamedInRules() =>
+        Stages is [{ Rules: [var only] }] ? only.From : Stages.SelectMany(stage => stage.Rules).SelectMany(rule => rule.From);
 
     /// <summary>True if this principal asked, or started what asks, and the request does not allow self-approval.</summary>
     public bool KeepsFromDeciding(Principal principal) => KeepsFromDeciding(principal.Text);

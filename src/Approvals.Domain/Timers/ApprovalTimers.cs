@@ -10,8 +10,7 @@ public static class ApprovalTimers
     /// </summary>
     public static IReadOnlyList<ApprovalTimer> Upcoming(Approval? approval) => approval switch
     {
-        Approval.Pending pending =>
-            [.. new[] { Escalation(pending), Reminder(pending), Deadline(pending) }.OfType<ApprovalTimer>().OrderBy(timer => timer.At).ThenByDescending(timer => timer.Kind)],
+        Approval.Pending pending => InOrder(Escalation(pending), Reminder(pending), Deadline(pending)),
         Approval.Decided { Allowance: { Ended: null } allowance } => [new ApprovalTimer(TimerKind.AllowanceEnd, allowance.Until)],
         _ => [],
     };
@@ -20,17 +19,31 @@ public static class ApprovalTimers
     public static IReadOnlyList<long> ReminderMarks(Approval approval) =>
         [.. approval.Request.RemindBeforeMs.Distinct().OrderDescending()];
 
+    private static List<ApprovalTimer> InOrder(params ReadOnlySpan<ApprovalTimer?> timers)
+    {
+        var set = new List<ApprovalTimer>(timers.Length);
+        foreach (var timer in timers)
+        {
+            if (timer is not null)
+                set.Add(timer);
+        }
+
+        set.Sort((one, other) => (one.At, -(int)one.Kind).CompareTo((other.At, -(int)other.Kind)));
+        return set;
+    }
+
     /// <summary>Levels are taken in order, so the time of a level is also the latest time for those before it that have none.</summary>
     private static ApprovalTimer? Escalation(Approval.Pending pending) =>
-        pending.Request.Escalation.Skip(pending.EscalationLevel).Select(level => level.AfterMs).FirstOrDefault(time => time is not null) is { } after
+        pending.EscalationLevel < pending.Request.Escalation.Count
+        && pending.Request.Escalation.Skip(pending.EscalationLevel).Select(level => level.AfterMs).FirstOrDefault(time => time is not null) is { } after
             ? new ApprovalTimer(TimerKind.Escalation, pending.CreatedAt.AddMilliseconds(after))
             : null;
 
     private static ApprovalTimer? Reminder(Approval.Pending pending)
     {
-        var marks = ReminderMarks(pending);
-        if (pending.Deadline is not { } deadline)
+        if (pending.Deadline is not { } deadline || pending.Request.RemindBeforeMs.Count == 0)
             return null;
+        var marks = ReminderMarks(pending);
         for (var i = pending.RemindersSent; i < marks.Count; i++)
         {
             // A reminder that would be due before the approval began, or before its deadline was moved, would only repeat the request for a vote.

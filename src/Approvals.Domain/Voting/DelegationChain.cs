@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using Approvals.Domain.Delegations;
 using Approvals.Domain.Principals;
 
@@ -6,14 +7,20 @@ namespace Approvals.Domain.Voting;
 /// <summary>Finds who has whose voting right, following delegations to their end.</summary>
 public sealed class DelegationChain
 {
-    private readonly Dictionary<Principal, Principal> next = [];
-    private readonly ILookup<Principal, Delegation> receivedBy;
+    private static readonly ILookup<Principal, Delegation> NothingReceived = Array.Empty<Delegation>().ToLookup(delegation => delegation.To);
 
+    private readonly IReadOnlyDictionary<Principal, Principal> next = ReadOnlyDictionary<Principal, Principal>.Empty;
+    private readonly ILookup<Principal, Delegation> receivedBy = NothingReceived;
     private readonly Approval approval;
 
     private DelegationChain(Approval approval)
     {
         this.approval = approval;
+        // Because most approvals have no delegation, and one command asks for the chain a dozen times.
+        if (approval.Delegations.Count == 0)
+            return;
+        var holders = new Dictionary<Principal, Principal>();
+        next = holders;
         Active = [.. approval.Delegations.Where(delegation => delegation.IsActive)];
         // Because a right counts only once, it stays with the person who has voted with it, even if somebody between the two has revoked.
         foreach (var delegation in Active)
@@ -21,14 +28,14 @@ public sealed class DelegationChain
             var holder = approval.Votes.FirstOrDefault(vote => vote.Delegators.Contains(delegation.From))?.By ?? delegation.To;
             // The approval may name the delegator twice. Both names are then without a vote.
             foreach (var name in delegation.Principals.Where(principal => principal.IsUser).Prepend(delegation.From))
-                next.TryAdd(name, holder);
+                holders.TryAdd(name, holder);
         }
 
         receivedBy = Active.ToLookup(delegation => HolderOf(delegation.From));
     }
 
     /// <summary>The delegations that are not revoked.</summary>
-    public IReadOnlyList<Delegation> Active { get; }
+    public IReadOnlyList<Delegation> Active { get; } = [];
 
     /// <summary>The chain of the delegations of an approval, as they are now.</summary>
     public static DelegationChain Of(Approval approval) => new(approval);

@@ -10,7 +10,7 @@ public static class Eligibility
 {
     /// <summary>The principals that the approval names in its rules and escalation levels, including levels that were not taken yet.</summary>
     public static IEnumerable<Principal> Named(Approval approval) =>
-        approval.Request.Stages.SelectMany(stage => stage.Rules).SelectMany(rule => rule.From)
+        approval.Request.NamedInRules()
             .Concat(approval.Request.Escalation.SelectMany(level => level.To))
             .Distinct();
 
