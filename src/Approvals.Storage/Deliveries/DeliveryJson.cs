@@ -11,6 +11,10 @@ internal sealed partial class DeliveryJson : JsonSerializerContext
 {
     public static JsonElement Element(DeliveryAttempt attempt) => JsonSerializer.SerializeToElement(attempt, Default.DeliveryAttempt);
 
+    /// <summary>The history of a delivery whose first attempt took no time.</summary>
+    public static string SentAtOnce(DateTimeOffset at) =>
+        JsonSerializer.Serialize([new DeliveryAttempt(at, Domain.Notifications.DeliveryStatus.Sent, null, null, 0)], Default.IReadOnlyListDeliveryAttempt);
+
     public static IReadOnlyList<DeliveryAttempt> Read(string? history) =>
         history is null ? [] : JsonSerializer.Deserialize(history, Default.IReadOnlyListDeliveryAttempt) ?? [];
 }

@@ -28,7 +28,7 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
 
     private const string InsertedColumns = """
         id, approval_id, version, event, priority, created_at, shard, recipient, channel, destination, template, status, asks, update_only, last_error, note,
-          fallbacks, attempts, history
+          fallbacks
         """;
 
     /// <summary>Events of a newer version must not take the places of the others in a batch.</summary>
@@ -42,9 +42,11 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
     /// <summary>The condition that selects the outbox messages of <see cref="KeysOf"/>.</summary>
     private readonly string isGiven = $"approval_id {database.Dialect.In("@ids")} AND approval_id || ' ' || version {database.Dialect.In("@messages")}";
 
+    /// <summary>An in-app notification is delivered as soon as its row exists, so the row begins with one successful attempt: <c>@sentAtOnce</c>.</summary>
     private readonly string insert = $"""
-        INSERT INTO approval_notifications ({InsertedColumns}, next_attempt_at, sent_at)
-        SELECT {InsertedColumns}, CASE WHEN status = 'pending' THEN coalesce(not_before, now()) END, CASE WHEN status = 'sent' THEN now() END
+        INSERT INTO approval_notifications ({InsertedColumns}, next_attempt_at, sent_at, attempts, history)
+        SELECT {InsertedColumns}, CASE WHEN status = 'pending' THEN coalesce(not_before, now()) END, CASE WHEN status = 'sent' THEN now() END,
+          CASE WHEN status = 'sent' THEN 1 ELSE 0 END, CASE WHEN status = 'sent' THEN {database.Dialect.Either("(SELECT CAST(@sentAtOnce AS jsonb))", "@sentAtOnce")} END
         FROM {database.Dialect.Rows("@rows", "made", NewDeliveryRow.Columns)}
         WHERE true ON CONFLICT DO NOTHING
         """;
@@ -279,7 +281,7 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
     private Task<int> WriteAsync(DbConnection connection, IReadOnlyList<DeliveryPlan> plans, CancellationToken cancellationToken)
     {
         var rows = plans.SelectMany(plan => plan.Deliveries.Select(
-            made => new NewDeliveryRow(made, plan.Message.ApprovalId, plan.Message.Version, plan.Message.Priority, plan.Message.CreatedAt, plan.Message.Now))).ToList();
+            made => new NewDeliveryRow(made, plan.Message.ApprovalId, plan.Message.Version, plan.Message.Priority, plan.Message.CreatedAt))).ToList();
         var (obsolete, resolved) = (plans.SelectMany(plan => plan.Obsolete).ToArray(), plans.SelectMany(plan => plan.Resolved).ToArray());
         var replaced = plans.SelectMany(plan => plan.Replaced).ToArray();
         // An empty list gets no statement, because it contradicts every condition. A contradiction implies the predicate of every partial index, so
@@ -300,7 +302,8 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
         };
         var (ids, messages) = KeysOf(plans.Select(plan => plan.Message));
         return connection.ExecuteAsync(
-            string.Join(";\n", statements.OfType<string>()), new { rows = new RowsParameter<NewDeliveryRow>(rows), obsolete, resolved, replaced, ids, messages }, cancellationToken);
+            string.Join(";\n", statements.OfType<string>()),
+            new { rows = RowsParameter.Of(rows), sentAtOnce = DeliveryJson.SentAtOnce(plans[0].Message.Now), obsolete, resolved, replaced, ids, messages }, cancellationToken);
     }
 
     /// <summary>Changes nothing for a delivery whose lease was lost.</summary>
@@ -381,8 +384,8 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
                 row => (Now: row.Time(0), IsPending: row.GetBoolean(1)), cancellationToken);
             if (failed is [var (now, isPending)] && instead.Where(next => isPending || !next.IsVoteRequest).ToList() is { Count: > 0 } wanted)
             {
-                var made = wanted.Select(next => new NewDeliveryRow(next, delivery.ApprovalId, delivery.Version, delivery.Priority, now, now));
-                await connection.ExecuteAsync(insert, new { rows = new RowsParameter<NewDeliveryRow>(made) }, cancellationToken);
+                var made = wanted.Select(next => new NewDeliveryRow(next, delivery.ApprovalId, delivery.Version, delivery.Priority, now));
+                await connection.ExecuteAsync(insert, new { rows = RowsParameter.Of(made), sentAtOnce = DeliveryJson.SentAtOnce(now) }, cancellationToken);
             }
         }
 
@@ -414,12 +417,11 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
 }
 
 /// <summary>The row of a new delivery, for <see cref="SqlDialect.Rows"/>.</summary>
-internal sealed class NewDeliveryRow(NewDelivery delivery, Guid approvalId, int version, Priority priority, DateTimeOffset createdAt, DateTimeOffset now)
+internal sealed class NewDeliveryRow(NewDelivery delivery, Guid approvalId, int version, Priority priority, DateTimeOffset createdAt)
 {
     public const string Columns = """
         id uuid, approval_id uuid, version integer, event text, priority smallint, created_at timestamptz, shard smallint, recipient text, channel text,
-        destination text, template text, status text, asks boolean, update_only boolean, last_error text, note text, fallbacks text[], attempts integer,
-        history jsonb, not_before timestamptz
+        destination text, template text, status text, asks boolean, update_only boolean, last_error text, note text, fallbacks text[], not_before timestamptz
         """;
 
     public Guid Id => delivery.Id;
@@ -457,9 +459,4 @@ internal sealed class NewDeliveryRow(NewDelivery delivery, Guid approvalId, int 
     public IReadOnlyList<string> Fallbacks => delivery.Fallbacks ?? [];
 
     public DateTimeOffset? NotBefore => delivery.NotBefore;
-
-    /// <summary>An in-app notification is delivered as soon as its row exists, so the row begins with one successful attempt.</summary>
-    public int Attempts => delivery.Status == DeliveryStatus.Sent ? 1 : 0;
-
-    public JsonElement[]? History => Attempts == 0 ? null : [DeliveryJson.Element(new DeliveryAttempt(now, DeliveryStatus.Sent, null, null, 0))];
 }
