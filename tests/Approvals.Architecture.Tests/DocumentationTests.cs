@@ -22,6 +22,13 @@ public sealed partial class DocumentationTests
         }
     }
 
+    [Fact]
+    public void First_change_opens_a_request_that_the_demo_has()
+    {
+        var title = File.ReadAllText(Path.Combine(Source.Root, "docs/first-change.md")).Split("Open **")[1].Split("**")[0];
+        File.ReadAllText(Path.Combine(Source.Root, "src/Approvals.Host/Demo/demo.json")).ShouldContain($"\"title\": \"{title}\"");
+    }
+
     /// <summary>A relative link. Its text can be the name of a type in backticks.</summary>
     [GeneratedRegex(@"\[(`(?<name>[\w.]+)`|[^\]]*)\]\((?<target>(?!\w+:)[^)#\s]+)(#[^)]*)?\)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
     private static partial Regex Link();
