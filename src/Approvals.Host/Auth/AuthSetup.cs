@@ -1,3 +1,4 @@
+using Approvals.Actors.Changes;
 using Approvals.Channels;
 using Approvals.Host.Agents;
 using Approvals.Host.Auth.ApiKeys;
@@ -32,7 +33,7 @@ public static class AuthSetup
         services.AddSingleton(new ConfiguredApiKeys(options.ApiKeys));
         services.AddSingleton(limits);
         services.AddSingleton<ApiKeyDirectory>();
-        services.AddSingleton<ApiKeyRevocations>();
+        services.AddSingleton<ApiKeyRevocations>().AddSingleton<IReconciler>(provider => provider.GetRequiredService<ApiKeyRevocations>());
         services.AddSingleton<AgentDirectory>().AddSingleton<ApiKeyService>();
         services.AddHostedService(provider => ActivatorUtilities.CreateInstance<BootstrapKey>(provider, Console.Out));
         services.AddSingleton<EmbedTokens>();

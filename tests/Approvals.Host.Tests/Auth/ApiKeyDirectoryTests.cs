@@ -148,15 +148,27 @@ public sealed class ApiKeyDirectoryTests : IDisposable
     public async Task Stream_ends_once_when_its_api_key_is_revoked()
     {
         var (_, id) = StoreKey("ci");
-        using var watch = new ApiKeyRevocations(keys, time);
+        var watch = new ApiKeyRevocations(keys);
         var ended = 0;
         using var watching = watch.Subscribe(id, () => ended++);
-        time.Advance(TimeSpan.FromSeconds(2));
+        await watch.ReconcileAsync(default);
         ended.ShouldBe(0);
         await store.RevokeAsync(id, default);
         watch.End(id);
         ended.ShouldBe(1);
         watch.End(id);
+        ended.ShouldBe(1);
+    }
+
+    [Fact]
+    public async Task Stream_ends_when_its_api_key_is_revoked_on_another_node()
+    {
+        var (_, id) = StoreKey("ci");
+        var watch = new ApiKeyRevocations(keys);
+        var ended = 0;
+        using var watching = watch.Subscribe(id, () => ended++);
+        await store.RevokeAsync(id, default);
+        await watch.ReconcileAsync(default);
         ended.ShouldBe(1);
     }
 

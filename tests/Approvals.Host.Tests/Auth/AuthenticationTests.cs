@@ -134,11 +134,8 @@ public sealed class AuthenticationTests : IAsyncDisposable
         (await starting.SendAsync("/health/ready", header)).Response.StatusCode.ShouldBe(204);
         (await starting.IdentifyAsync(Key)).ShouldNotBeNull("keys do not end with sessions");
         ended.IsDown = false;
-        await Testing.Eventually.Async(async () =>
-        {
-            time.Advance(TimeSpan.FromSeconds(1));
-            return (await starting.SendAsync("/api/approvals", header)).GetCaller() is not null;
-        });
+        await starting.Services.GetRequiredService<EndedSessions>().ReconcileAsync(default);
+        (await starting.SendAsync("/api/approvals", header)).GetCaller().ShouldNotBeNull();
     }
 
     [Fact]

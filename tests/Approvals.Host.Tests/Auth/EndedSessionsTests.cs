@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using Approvals.Actors;
 using Approvals.Application.Journal;
 using Approvals.Domain.Principals;
 using Approvals.Host.Auth;
@@ -29,18 +28,16 @@ public sealed class EndedSessionsTests : IAsyncLifetime
         readiness.MarkSchemaPrepared();
         (first, second) = (Node(), Node());
 
-        EndedSessions Node() => new(store, readiness, new BackgroundLoop(time, NullLogger<BackgroundLoop>.Instance), time, NullLogger<EndedSessions>.Instance);
+        EndedSessions Node() => new(store, readiness, time, NullLogger<EndedSessions>.Instance);
     }
 
     public Task InitializeAsync() => Task.WhenAll(first.StartAsync(default), second.StartAsync(default));
 
-    public async Task DisposeAsync()
+    public Task DisposeAsync()
     {
-        await Task.WhenAll(first.StopAsync(default), second.StopAsync(default));
-        first.Dispose();
-        second.Dispose();
         rights.Dispose();
         drain.Dispose();
+        return Task.CompletedTask;
     }
 
     [Fact]
@@ -77,9 +74,21 @@ public sealed class EndedSessionsTests : IAsyncLifetime
     {
         var session = Guid.CreateVersion7(time.GetUtcNow());
         store.Sessions[session] = true;
-        await second.StopAsync(default);
         await second.StartAsync(default);
         second.Contains(In(session)).ShouldBeTrue();
+    }
+
+    [Fact]
+    public async Task Node_that_starts_before_the_schema_is_prepared_knows_them_as_soon_as_it_is()
+    {
+        var readiness = new Readiness(new FakeReader(), drain);
+        var early = new EndedSessions(store, readiness, time, NullLogger<EndedSessions>.Instance);
+        await early.StartAsync(default);
+        var poll = early.ReconcileAsync(default);
+        early.IsKnown.ShouldBeFalse();
+        readiness.MarkSchemaPrepared();
+        await poll;
+        early.IsKnown.ShouldBeTrue();
     }
 
     [Fact]
@@ -126,15 +135,10 @@ public sealed class EndedSessionsTests : IAsyncLifetime
         return new CredentialLifetimes(rights, time, sessions: node).Begin(context);
     }
 
-    /// <summary>Lets less time pass than after which every stream of a session ends.</summary>
     private async Task AfterPollAsync(Func<bool> condition)
     {
-        var limit = time.GetUtcNow() + Session.LongestWithoutCookie / 2;
-        await Eventually.Async(() =>
-        {
-            if (!condition() && time.GetUtcNow() < limit)
-                time.Advance(EndedSessions.PollInterval);
-            return condition();
-        });
+        await first.ReconcileAsync(default);
+        await second.ReconcileAsync(default);
+        await Eventually.Async(condition);
     }
 }

@@ -74,11 +74,11 @@ public sealed class ApiKeyDirectory(ConfiguredApiKeys configured, IApiKeyStore s
     }
 
     /// <summary>Returns those of these keys that are still valid; null when the database does not answer.</summary>
-    public async Task<IReadOnlySet<Guid>?> LiveAsync(IReadOnlyCollection<Guid> ids)
+    public async Task<IReadOnlySet<Guid>?> LiveAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken)
     {
         try
         {
-            return await store.LiveAsync(ids, CancellationToken.None);
+            return await store.LiveAsync(ids, cancellationToken);
         }
         catch (Exception unavailable) when (unavailable is JournalUnavailableException or JournalOverloadedException)
         {

@@ -1,47 +1,33 @@
+using Approvals.Actors.Changes;
+
 namespace Approvals.Host.Auth.ApiKeys;
 
 /// <summary>
 /// Ends streams and long polls when the API key that opened them is revoked. Every two seconds one query checks all these keys, however many streams
 /// there are.
 /// </summary>
-public sealed class ApiKeyRevocations(ApiKeyDirectory keys, TimeProvider time) : IDisposable
+public sealed class ApiKeyRevocations(ApiKeyDirectory keys) : IReconciler
 {
-    private static readonly TimeSpan Period = TimeSpan.FromSeconds(2);
-
     private readonly CredentialSubscriptions<Guid> subscriptions = new();
-    private readonly Lock starting = new();
-    private ITimer? timer;
-    private int checking;
+
+    public string Name => "api-key-revocations";
+
+    public TimeSpan Interval => TimeSpan.FromSeconds(2);
 
     /// <summary>Calls <paramref name="ended"/> once the key is not valid any more, until the result is disposed.</summary>
-    public IDisposable Subscribe(Guid keyId, Action ended)
-    {
-        var one = subscriptions.Add(keyId, ended);
-        lock (starting)
-            timer ??= time.CreateTimer(_ => _ = CheckAsync(), null, Period, Period);
-        return one;
-    }
+    public IDisposable Subscribe(Guid keyId, Action ended) => subscriptions.Add(keyId, ended);
 
     /// <summary>Ends at once what was opened with a key that was revoked on this node.</summary>
     public void End(Guid keyId) => subscriptions.End(id => id == keyId);
 
-    public void Dispose() => timer?.Dispose();
-
-    private async Task CheckAsync()
+    public async Task ReconcileAsync(CancellationToken cancellationToken)
     {
-        if (subscriptions.IsEmpty || Interlocked.Exchange(ref checking, 1) == 1)
+        if (subscriptions.IsEmpty)
             return;
-        try
-        {
-            var ids = subscriptions.Credentials;
-            if (await keys.LiveAsync(ids) is not { } live)
-                return;
-            foreach (var id in ids.Where(id => !live.Contains(id)))
-                End(id);
-        }
-        finally
-        {
-            Volatile.Write(ref checking, 0);
-        }
+        var ids = subscriptions.Credentials;
+        if (await keys.LiveAsync(ids, cancellationToken) is not { } live)
+            return;
+        foreach (var id in ids.Where(id => !live.Contains(id)))
+            End(id);
     }
 }

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using Approvals.Actors;
+using Approvals.Actors.Changes;
 using Approvals.Application.Journal;
 using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
@@ -14,10 +14,8 @@ namespace Approvals.Host.Auth.Sessions;
 /// a person whom an operator signed out. What ends on this node is refused here at once. Other nodes poll the database every two seconds, so no request
 /// has to read it.
 /// </summary>
-public sealed class EndedSessions(IEndedSessionStore store, Readiness readiness, BackgroundLoop loop, TimeProvider time, ILogger<EndedSessions> log) : BackgroundService
+public sealed class EndedSessions(IEndedSessionStore store, Readiness readiness, TimeProvider time, ILogger<EndedSessions> log) : IHostedService, IReconciler
 {
-    public static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(2);
-
     /// <summary>How long a person who signs in or out waits for the database. The write goes on after that.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(1);
 
@@ -33,6 +31,10 @@ public sealed class EndedSessions(IEndedSessionStore store, Readiness readiness,
     private ImmutableDictionary<TokenDigest, DateTimeOffset> people = ImmutableDictionary<TokenDigest, DateTimeOffset>.Empty;
     private DateTimeOffset? position;
     private volatile bool isKnown;
+
+    public string Name => "ended-sessions";
+
+    public TimeSpan Interval => TimeSpan.FromSeconds(2);
 
     /// <summary>False until the database was read once. Until then no credential of a person may be accepted, because it may have ended.</summary>
     public bool IsKnown => isKnown;
@@ -87,7 +89,7 @@ public sealed class EndedSessions(IEndedSessionStore store, Readiness readiness,
     }
 
     /// <summary>Reads the ended sessions before the first request, because a cookie that was refused before a restart must be refused after it.</summary>
-    public override async Task StartAsync(CancellationToken cancellationToken)
+    public async Task StartAsync(CancellationToken cancellationToken)
     {
         try
         {
@@ -98,27 +100,19 @@ public sealed class EndedSessions(IEndedSessionStore store, Readiness readiness,
         {
             log.LogWarning("Could not read which sessions have ended: {Reason}", failure.Message);
         }
-
-        await base.StartAsync(cancellationToken);
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        await readiness.WhenSchemaPrepared.WaitAsync(stoppingToken);
-        await loop.RunAsync(nameof(EndedSessions), PollAsync, stoppingToken);
-    }
+    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    private async Task PollAsync(CancellationToken cancellationToken)
+    public async Task ReconcileAsync(CancellationToken cancellationToken)
     {
-        while (!cancellationToken.IsCancellationRequested)
-        {
-            await ReadAsync(cancellationToken);
-            foreach (var (session, _) in unwritten)
-                await WriteAsync(session, cancellationToken);
-            foreach (var old in ended.Where(entry => time.GetElapsedTime(entry.Value) > KeepFor))
-                ended.TryRemove(old);
-            await Task.Delay(PollInterval, time, cancellationToken);
-        }
+        // Because people are refused until the first read, we wait for the schema here and not for the next call.
+        await readiness.WhenSchemaPrepared.WaitAsync(cancellationToken);
+        await ReadAsync(cancellationToken);
+        foreach (var (session, _) in unwritten)
+            await WriteAsync(session, cancellationToken);
+        foreach (var old in ended.Where(entry => time.GetElapsedTime(entry.Value) > KeepFor))
+            ended.TryRemove(old);
     }
 
     private async Task WriteAsync(Guid session, CancellationToken cancellationToken)

@@ -1,3 +1,4 @@
+using Approvals.Actors.Changes;
 using Approvals.Host.Addresses;
 using Approvals.Host.Auth.SignIn;
 using Approvals.Host.Configuration;
@@ -34,6 +35,7 @@ public static class SessionServices
             .Configure<SessionTickets>((cookie, tickets) => cookie.SessionStore = tickets)
             .PostConfigure(cookie => cookie.TicketDataFormat = new EarlierCookies(cookie.TicketDataFormat));
         services.AddSingleton<EndedSessions>().AddHostedService(provider => provider.GetRequiredService<EndedSessions>());
+        services.AddSingleton<IReconciler>(provider => provider.GetRequiredService<EndedSessions>());
         services.AddSingleton<PersonSignOut>();
         services.AddRazorComponents();
         services.AddAntiforgery(forgery => Configure(forgery, settings.PublicUrl));
