@@ -9,14 +9,13 @@ internal sealed class ScimGroups(IDirectoryGroupStore store, DirectoryGroups gro
 {
     public const string Kind = "group";
     private const string Members = "members";
-    private const int MaxAttempts = 10;
 
     /// <exception cref="ScimException">A value is missing or wrong, or another group has the name.</exception>
     public async Task<DirectoryGroup> CreateAsync(JsonObject body, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
         var group = Describe(new DirectoryGroup(Guid.CreateVersion7(now), null!, null, "", now, now, null), ScimSchema.Group.Clean(body));
-        return await SaveAsync(group, MemberChange.None.Add(IdsIn(body[Members])), cancellationToken) ?? throw Busy(group.Id);
+        return await SaveAsync(group, MemberChange.None.Add(IdsIn(body[Members])), cancellationToken) ?? throw ScimException.Busy(group.Id);
     }
 
     /// <summary>Replaces name and members.</summary>
@@ -43,37 +42,22 @@ internal sealed class ScimGroups(IDirectoryGroupStore store, DirectoryGroups gro
     /// <exception cref="ScimException">There is no such group.</exception>
     public async Task DeleteAsync(Guid id, Action<DirectoryGroup> check, CancellationToken cancellationToken)
     {
-        for (var attempt = 1; attempt <= MaxAttempts; attempt++)
-        {
-            var group = await store.FindAsync(id, cancellationToken) ?? throw ScimException.NotFound(Kind, id.ToString());
-            check(group);
-            if (!await store.DeleteAsync(group, cancellationToken))
-                continue;
-            await groups.OnChangedAsync();
-            return;
-        }
-
-        throw Busy(id);
+        await ScimWrites.RetryAsync(store, Kind, id, check, async group => await store.DeleteAsync(group, cancellationToken) ? group : null, cancellationToken);
+        await groups.OnChangedAsync();
     }
 
     /// <param name="check">Called with what is stored, before it is changed.</param>
     /// <exception cref="ScimException">There is no such group, or the change is refused.</exception>
-    private async Task<DirectoryGroup> ChangeAsync(
-        Guid id, Action<DirectoryGroup> check, Func<DirectoryGroup, (DirectoryGroup Group, MemberChange Members)> change, CancellationToken cancellationToken)
-    {
-        for (var attempt = 1; attempt <= MaxAttempts; attempt++)
-        {
-            var before = await store.FindAsync(id, cancellationToken) ?? throw ScimException.NotFound(Kind, id.ToString());
-            check(before);
-            var (after, members) = change(before);
-            if (after == before && members.IsNone)
-                return before;
-            if (await SaveAsync(after with { ChangedAt = time.GetUtcNow() }, members, cancellationToken) is { } saved)
-                return saved;
-        }
-
-        throw Busy(id);
-    }
+    private Task<DirectoryGroup> ChangeAsync(
+        Guid id, Action<DirectoryGroup> check, Func<DirectoryGroup, (DirectoryGroup Group, MemberChange Members)> change, CancellationToken cancellationToken) =>
+        ScimWrites.RetryAsync(
+            store, Kind, id, check,
+            async before =>
+            {
+                var (after, members) = change(before);
+                return after == before && members.IsNone ? before : await SaveAsync(after with { ChangedAt = time.GetUtcNow() }, members, cancellationToken);
+            },
+            cancellationToken);
 
     /// <returns>Null when the group was changed meanwhile.</returns>
     private async Task<DirectoryGroup?> SaveAsync(DirectoryGroup group, MemberChange members, CancellationToken cancellationToken)
@@ -139,6 +123,4 @@ internal sealed class ScimGroups(IDirectoryGroupStore store, DirectoryGroups gro
             ? group with { Principal = principal, DisplayName = name, ExternalId = attributes["externalId"]?.GetValue<string>() }
             : throw ScimException.InvalidValue(Principal.DescribeError("group:" + name, $"No group can be named in requests as '{name}', the displayName. Rename it in the directory."));
     }
-
-    private static ScimException Busy(Guid id) => new(StatusCodes.Status503ServiceUnavailable, null, $"'{id}' is being changed by others. Repeat the request.");
 }

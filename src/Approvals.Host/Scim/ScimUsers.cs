@@ -12,7 +12,6 @@ internal sealed class ScimUsers(
     IDirectoryUserStore store, PersonDirectory people, IPersonStore persons, PersonSignOut signOut, DirectoryGroups groups, TimeProvider time, ILogger<ScimUsers> log)
 {
     public const string Kind = "user";
-    private const int MaxAttempts = 10;
 
     /// <summary>Who signs people out, for the log.</summary>
     private static readonly Caller Directory = new(Principal.Service("directory"), [], Roles.None);
@@ -22,45 +21,36 @@ internal sealed class ScimUsers(
     {
         var now = time.GetUtcNow();
         var user = Describe(new DirectoryUser(Guid.CreateVersion7(now), null!, null, Guid.Empty, IsActive: true, "", now, now, null), ScimSchema.User.Clean(body));
-        return await SaveAsync(user, cancellationToken) ?? throw Busy(user.Id);
+        return await SaveAsync(user, cancellationToken) ?? throw ScimException.Busy(user.Id);
     }
 
     /// <param name="check">Called with what is stored, before it is changed.</param>
     /// <param name="change">Returns the new attributes.</param>
     /// <exception cref="ScimException">There is no such person, or the change is refused.</exception>
-    public async Task<DirectoryUser> ChangeAsync(Guid id, Action<DirectoryUser> check, Func<JsonObject, JsonObject> change, CancellationToken cancellationToken)
-    {
-        for (var attempt = 1; attempt <= MaxAttempts; attempt++)
-        {
-            var before = await store.FindAsync(id, cancellationToken) ?? throw ScimException.NotFound(Kind, id.ToString());
-            check(before);
-            var after = Describe(before, change(AttributesOf(before)));
-            if (after == before)
-                return before;
-            if (await SaveAsync(after with { ChangedAt = time.GetUtcNow() }, cancellationToken) is { } saved)
-                return saved;
-        }
-
-        throw Busy(id);
-    }
+    public Task<DirectoryUser> ChangeAsync(Guid id, Action<DirectoryUser> check, Func<JsonObject, JsonObject> change, CancellationToken cancellationToken) =>
+        ScimWrites.RetryAsync(
+            store, Kind, id, check,
+            async before =>
+            {
+                var after = Describe(before, change(AttributesOf(before)));
+                return after == before ? before : await SaveAsync(after with { ChangedAt = time.GetUtcNow() }, cancellationToken);
+            },
+            cancellationToken);
 
     /// <exception cref="ScimException">There is no such person.</exception>
     public async Task DeleteAsync(Guid id, Action<DirectoryUser> check, CancellationToken cancellationToken)
     {
-        for (var attempt = 1; attempt <= MaxAttempts; attempt++)
-        {
-            var user = await store.FindAsync(id, cancellationToken) ?? throw ScimException.NotFound(Kind, id.ToString());
-            check(user);
-            // Before the user is deleted, so that a repeat after a failure finds them.
-            if (await persons.FindAsync(user.PersonId, cancellationToken) is { IsActive: true } person)
-                await EndAsync(person, cancellationToken);
-            if (!await store.DeleteAsync(user, cancellationToken))
-                continue;
-            await groups.OnChangedAsync();
-            return;
-        }
-
-        throw Busy(id);
+        await ScimWrites.RetryAsync(
+            store, Kind, id, check,
+            async user =>
+            {
+                // Before the user is deleted, so that a repeat after a failure finds them.
+                if (await persons.FindAsync(user.PersonId, cancellationToken) is { IsActive: true } person)
+                    await EndAsync(person, cancellationToken);
+                return await store.DeleteAsync(user, cancellationToken) ? user : null;
+            },
+            cancellationToken);
+        await groups.OnChangedAsync();
     }
 
     public static JsonObject AttributesOf(DirectoryUser user) => JsonNode.Parse(user.Attributes, ScimSchema.AnyCase)!.AsObject();
@@ -170,6 +160,4 @@ internal sealed class ScimUsers(
 
     private static ScimException ExternalIdTaken(DirectoryUser user) => ScimException.NameTaken(
         $"Another user has the externalId '{user.ExternalId}', and two with the same would be taken for one person. Map externalId to an id that is unique, such as Entra's objectId.");
-
-    private static ScimException Busy(Guid id) => new(StatusCodes.Status503ServiceUnavailable, null, $"'{id}' is being changed by others. Repeat the request.");
 }
