@@ -1,12 +1,12 @@
-using System.Collections.Concurrent;
 using System.Security.Cryptography;
+using Microsoft.Extensions.Caching.Memory;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Tokens;
 
 namespace Approvals.Channels.GitHub;
 
 /// <summary>The tokens of the app: the one that it makes of its key, and those that GitHub gives it for each installation.</summary>
-public sealed class GitHubTokens(GitHubConnection connection, GitHubOptions options, TimeProvider time)
+public sealed class GitHubTokens(GitHubConnection connection, GitHubOptions options, IMemoryCache cache, TimeProvider time)
 {
     /// <summary>GitHub takes at most ten minutes, and its clock may be behind ours.</summary>
     private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(8);
@@ -16,8 +16,8 @@ public sealed class GitHubTokens(GitHubConnection connection, GitHubOptions opti
     /// <summary>A token is not used in the last minutes of its hour, because a call takes time and clocks differ.</summary>
     private static readonly TimeSpan Margin = TimeSpan.FromMinutes(5);
 
-    private readonly ConcurrentDictionary<string, long> installations = new(StringComparer.OrdinalIgnoreCase);
-    private readonly ConcurrentDictionary<long, InstallationToken> tokens = new();
+    private static readonly MemoryCacheEntryOptions WhileUsed = new() { SlidingExpiration = TimeSpan.FromDays(1), Size = 1 };
+
     private readonly Lazy<SigningCredentials> key = new(() => new SigningCredentials(new RsaSecurityKey(KeyOf(options.PrivateKey!)), SecurityAlgorithms.RsaSha256));
 
     /// <summary>The token with which the app speaks for itself.</summary>
@@ -44,25 +44,31 @@ public sealed class GitHubTokens(GitHubConnection connection, GitHubOptions opti
     /// <summary>Forgets what GitHub does not take any more, because the app was installed anew or the token was revoked.</summary>
     public void Discard(string repository)
     {
-        if (installations.TryRemove(repository, out var installation))
-            tokens.TryRemove(installation, out _);
+        if (cache.TryGetValue(InstallationKey(repository), out long installation))
+            cache.Remove(TokenKey(installation));
+        cache.Remove(InstallationKey(repository));
     }
+
+    /// <summary>Because GitHub ignores the case of a repository's name, we do too.</summary>
+    private static (string Owner, string Repository) InstallationKey(string repository) => (nameof(GitHubTokens), repository.ToUpperInvariant());
+
+    private static (string Owner, long Installation) TokenKey(long installation) => (nameof(GitHubTokens), installation);
 
     /// <returns>Null when GitHub knows no installation for the repository, or not the one that it had.</returns>
     private async Task<string?> FindTokenAsync(string repository, CancellationToken cancellationToken)
     {
         try
         {
-            if (!installations.TryGetValue(repository, out var installation))
+            if (!cache.TryGetValue(InstallationKey(repository), out long installation))
             {
                 var found = await connection.SendAsync(HttpMethod.Get, new Uri($"repos/{repository}/installation", UriKind.Relative), OfApp(), null, cancellationToken);
-                installations[repository] = installation = found.Read(GitHubJson.Default.Installation).Id;
+                installation = cache.Set(InstallationKey(repository), found.Read(GitHubJson.Default.Installation).Id, WhileUsed);
             }
 
-            if (tokens.TryGetValue(installation, out var token) && token.ExpiresAt - Margin > time.GetUtcNow())
+            if (cache.Get<InstallationToken>(TokenKey(installation)) is { } token && token.ExpiresAt - Margin > time.GetUtcNow())
                 return token.Token;
             var made = await connection.SendAsync(HttpMethod.Post, new Uri($"app/installations/{installation}/access_tokens", UriKind.Relative), OfApp(), null, cancellationToken);
-            return (tokens[installation] = made.Read(GitHubJson.Default.InstallationToken)).Token;
+            return cache.Set(TokenKey(installation), made.Read(GitHubJson.Default.InstallationToken), WhileUsed).Token;
         }
         catch (GitHubException absent) when (absent.Status == 404)
         {

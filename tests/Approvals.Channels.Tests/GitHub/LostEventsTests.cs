@@ -6,6 +6,7 @@ using Approvals.Channels.GitHub;
 using Approvals.Channels.Tests.Support;
 using Approvals.Testing;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
@@ -34,9 +35,10 @@ public sealed class LostEventsTests
         using var key = RSA.Create(2048);
         var options = new GitHubOptions { AppId = "1", PrivateKey = key.ExportRSAPrivateKeyPem(), BaseUrl = github.Url, SweepInterval = TimeSpan.FromMilliseconds(1) };
         var connection = new GitHubConnection(options, HttpClients.Factory(), time);
+        using var cache = new MemoryCache(new MemoryCacheOptions());
         // Because these events have no payload, nobody is asked.
         using var events = new LostEvents(
-            new GitHubApi(connection, new GitHubTokens(connection, options, time)), requests: null!, options, new FirstShard(), new BackgroundLoop(time, NullLogger<BackgroundLoop>.Instance), time,
+            new GitHubApi(connection, new GitHubTokens(connection, options, cache, time)), requests: null!, options, new FirstShard(), new BackgroundLoop(time, NullLogger<BackgroundLoop>.Instance), time,
             NullLogger<LostEvents>.Instance);
 
         await events.StartAsync(CancellationToken.None);

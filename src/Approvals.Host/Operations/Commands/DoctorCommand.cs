@@ -19,6 +19,7 @@ using Approvals.Host.Configuration;
 using Approvals.Host.Redeeming;
 using Approvals.Storage;
 using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Approvals.Host.Operations.Commands;
@@ -183,7 +184,8 @@ internal static class DoctorChecks
     private static async Task<IReadOnlyList<Finding>> GitHubAsync(GitHubOptions options, CancellationToken cancellationToken)
     {
         var connection = new GitHubConnection(options, Http, TimeProvider.System);
-        var app = await new GitHubApi(connection, new GitHubTokens(connection, options, TimeProvider.System)).AppAsync(cancellationToken);
+        using var cache = new MemoryCache(new MemoryCacheOptions());
+        var app = await new GitHubApi(connection, new GitHubTokens(connection, options, cache, TimeProvider.System)).AppAsync(cancellationToken);
         var missing = string.Join(", ", app.Missing);
         return [missing.Length == 0 ? Finding.Ok("github", $"answers the app {app.Slug}") : Finding.Wrong("github", $"the app {app.Slug} lacks {missing}", "correct the app at GitHub")];
     }
