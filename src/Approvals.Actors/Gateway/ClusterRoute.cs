@@ -157,7 +157,7 @@ internal sealed class ClusterRoute : IDisposable
     private static bool IsUnknown(object reply) => reply is CommandFailed { Failure: CommandFailure.OutcomeUnknown };
 
     private static CommandFailed Unanswered(ExecuteCommand execute) =>
-        new(execute.ApprovalId, CommandFailure.OutcomeUnknown, "The approval's entity did not answer in time; whether it will is not known.");
+        new(execute.ApprovalId, CommandFailure.OutcomeUnknown, "The approval's entity did not answer in time; the command may or may not take effect.");
 
     private static object Count(Counter<long> by, object reply)
     {

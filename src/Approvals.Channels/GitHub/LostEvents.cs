@@ -56,7 +56,7 @@ public sealed class LostEvents(
             }
             catch (Exception failure) when (failure is GitHubException or HttpRequestException or TimeoutException)
             {
-                log.LogWarning("Not all events that GitHub could not deliver are known: {Reason}", failure.Message);
+                log.LogWarning("Could not read the whole list of failed webhook deliveries from GitHub; trying again later: {Reason}", failure.Message);
                 if (failure is GitHubException { RetryAfter: { } asked })
                     await Task.Delay(asked, time, cancellationToken);
             }

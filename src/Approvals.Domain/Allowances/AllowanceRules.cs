@@ -41,7 +41,7 @@ internal static class AllowanceRules
         }
 
         if (command.StarterNames.Any(approval.Decision.By.Contains))
-            return GuardResult.Refused(RefusalCode.SelfApproval, "Who started the run has granted the allowance.");
+            return GuardResult.Refused(RefusalCode.SelfApproval, "An allowance does not cover a run that was started by somebody who granted it.");
         if (allowance.UseFor(command.By, command.Key?.Scope) is not null)
             return GuardResult.Done;
         return allowance.Left > 0

@@ -65,7 +65,7 @@ internal static class VoteRules
         ? null
         : GuardResult.Refused(RefusalCode.AlreadyVoted, context.Approval!.OwnVoteOf(caller) is not null
             ? "You voted differently before; retract that vote first."
-            : $"{vote.By} has voted and has shown a name that is yours too. A name counts once.");
+            : $"{vote.By} has already voted and shares a user name or email address with you, so you cannot vote too.");
 
     private static GuardResult? InOpenStage(DecisionContext context, VotingRight right) => right.CountsIn(context.Approval!, context.Approval!.Stage)
         ? null

@@ -73,7 +73,7 @@ internal sealed class HookGate(string agent, HookFormat format, IApprovalApi api
         }
         catch (TimeoutException)
         {
-            return Away("It was silent after the time was over.");
+            return Away("Timed out waiting for its answer.");
         }
     }
 

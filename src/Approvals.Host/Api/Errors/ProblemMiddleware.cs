@@ -55,7 +55,7 @@ public sealed class ProblemMiddleware(RequestDelegate next, ILogger<ProblemMiddl
         if (problem.Kind == ErrorKind.Internal)
             logger.LogError(failure, "A request failed unexpectedly.");
         else if (problem.Kind == ErrorKind.Unavailable)
-            logger.LogWarning("A request was put off: {Reason}", failure.Message);
+            logger.LogWarning("A request failed with 503 and can be repeated: {Reason}", failure.Message);
         if (context.Response.HasStarted && context.GetEndpoint()?.Metadata.GetMetadata<ProblemForm>() is null)
             // The answer has begun. The connection is aborted, so that the client does not take a part of the answer for all of it.
             context.Abort();
