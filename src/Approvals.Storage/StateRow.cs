@@ -8,22 +8,33 @@ using Approvals.Domain.Text;
 namespace Approvals.Storage;
 
 /// <summary>The texts of a state row. They are written before the entry is queued, so that the loop that commits only copies them.</summary>
-/// <param name="Comments">Null when the comments did not change.</param>
-/// <param name="Remarks">Large remarks are stored separately from the state; null when the state contains them.</param>
-internal sealed record StateRow(
-    string Status,
-    string State,
-    string? Comments,
-    string? Remarks,
-    string? Request,
-    string? Tags,
-    DateTimeOffset? Deadline,
-    DateTimeOffset? DecidedAt,
-    string? Outcome,
-    string? Cause,
-    IReadOnlyList<string> Words)
+internal sealed record StateRow
 {
     private static readonly string CommentedType = EventTypes.NameOf(typeof(ApprovalEvent.Commented));
+
+    public required string Status { get; init; }
+
+    public required string State { get; init; }
+
+    /// <summary>Null when the comments did not change.</summary>
+    public required string? Comments { get; init; }
+
+    /// <summary>Large remarks are stored separately from the state; null when the state contains them.</summary>
+    public required string? Remarks { get; init; }
+
+    public required string? Request { get; init; }
+
+    public required string? Tags { get; init; }
+
+    public required DateTimeOffset? Deadline { get; init; }
+
+    public required DateTimeOffset? DecidedAt { get; init; }
+
+    public required string? Outcome { get; init; }
+
+    public required string? Cause { get; init; }
+
+    public required IReadOnlyList<string> Words { get; init; }
 
     public static StateRow Of(JournalEntry entry)
     {
@@ -32,18 +43,20 @@ internal sealed record StateRow(
         var erases = entry.ErasedVersions.Count > 0;
         var isLarge = Approvals.Domain.Remarks.AreLarge(after);
         var snapshot = isLarge ? ApprovalSnapshot.Of(after).WithoutRemarks() : ApprovalSnapshot.Of(after);
-        return new StateRow(
-            EnumNames.Of(ApprovalView.StatusOf(after)),
-            JsonSerializer.Serialize(snapshot, DomainJson.Compact.ApprovalSnapshot),
-            erases || entry.Rows.Any(row => row.Type == CommentedType) ? JsonSerializer.Serialize(after.Comments, DomainJson.Compact.IReadOnlyListComment) : null,
-            isLarge ? JsonSerializer.Serialize(Approvals.Domain.Remarks.Of(after), DomainJson.Compact.Remarks) : null,
-            entry.IsCreate || erases ? JsonSerializer.Serialize(after.Request, DomainJson.Compact.ApprovalRequest) : null,
-            entry.IsCreate && after.Request.Tags.Count > 0 ? JsonSerializer.Serialize(after.Request.Tags) : null,
-            (after as Approval.Pending)?.Deadline,
-            decision?.At,
-            decision is null ? null : EnumNames.Of(decision.Outcome),
-            decision is null ? null : EnumNames.Of(decision.Cause),
-            entry.IsCreate ? SearchWords.Of(after.Request) : []);
+        return new StateRow
+        {
+            Status = EnumNames.Of(ApprovalView.StatusOf(after)),
+            State = JsonSerializer.Serialize(snapshot, DomainJson.Compact.ApprovalSnapshot),
+            Comments = erases || entry.Rows.Any(row => row.Type == CommentedType) ? JsonSerializer.Serialize(after.Comments, DomainJson.Compact.IReadOnlyListComment) : null,
+            Remarks = isLarge ? JsonSerializer.Serialize(Approvals.Domain.Remarks.Of(after), DomainJson.Compact.Remarks) : null,
+            Request = entry.IsCreate || erases ? JsonSerializer.Serialize(after.Request, DomainJson.Compact.ApprovalRequest) : null,
+            Tags = entry.IsCreate && after.Request.Tags.Count > 0 ? JsonSerializer.Serialize(after.Request.Tags) : null,
+            Deadline = (after as Approval.Pending)?.Deadline,
+            DecidedAt = decision?.At,
+            Outcome = decision is null ? null : EnumNames.Of(decision.Outcome),
+            Cause = decision is null ? null : EnumNames.Of(decision.Cause),
+            Words = entry.IsCreate ? SearchWords.Of(after.Request) : [],
+        };
     }
 
     /// <param name="comments">The text from the database; null when there is none or it was not read.</param>

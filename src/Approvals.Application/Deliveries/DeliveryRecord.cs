@@ -3,21 +3,35 @@ using Approvals.Domain.Notifications;
 namespace Approvals.Application.Deliveries;
 
 /// <summary>A delivery as people see it.</summary>
-/// <param name="Recipient">Null if the reader may not know it.</param>
-/// <param name="Event">The kind of event in camel case, such as <c>stageOpened</c>.</param>
-/// <param name="LastError">Null also if the reader may not know it.</param>
-/// <param name="History">All attempts, the oldest first.</param>
-public sealed record DeliveryRecord(
-    Guid Id,
-    Guid ApprovalId,
-    string Channel,
-    string? Recipient,
-    string Event,
-    string Template,
-    DeliveryStatus Status,
-    int Attempts,
-    string? LastError,
-    IReadOnlyList<DeliveryAttempt> History,
-    DateTimeOffset CreatedAt,
-    DateTimeOffset? SentAt,
-    DateTimeOffset? ReadAt);
+public sealed record DeliveryRecord
+{
+    public required Guid Id { get; init; }
+
+    public required Guid ApprovalId { get; init; }
+
+    public required string Channel { get; init; }
+
+    /// <summary>Null if the reader may not know it.</summary>
+    public required string? Recipient { get; init; }
+
+    /// <summary>The kind of event in camel case, such as <c>stageOpened</c>.</summary>
+    public required string Event { get; init; }
+
+    public required string Template { get; init; }
+
+    public required DeliveryStatus Status { get; init; }
+
+    public required int Attempts { get; init; }
+
+    /// <summary>Null also if the reader may not know it.</summary>
+    public required string? LastError { get; init; }
+
+    /// <summary>All attempts, the oldest first.</summary>
+    public required IReadOnlyList<DeliveryAttempt> History { get; init; }
+
+    public required DateTimeOffset CreatedAt { get; init; }
+
+    public required DateTimeOffset? SentAt { get; init; }
+
+    public required DateTimeOffset? ReadAt { get; init; }
+}

@@ -5,41 +5,62 @@ using Approvals.Domain.Requests;
 namespace Approvals.Application.Deliveries;
 
 /// <summary>A delivery that this node has leased: no other node sends it before the lease ends.</summary>
-/// <param name="Version">The version of the event.</param>
-/// <param name="Priority">That of the request, or <see cref="IDeliveryQueue.UpdatePriority"/>.</param>
-/// <param name="Attempts">Attempts since the delivery was made, or since an operator asked to send it again.</param>
-/// <param name="IsVoteRequest">True if it asks the recipient for a vote.</param>
-/// <param name="UpdateOnly">True if it only corrects an earlier message.</param>
-/// <param name="IsHeld">True if it has waited to be joined with others.</param>
-/// <param name="Digest">The digest that it was joined into; null if it is sent alone.</param>
-/// <param name="Note">Text that the message contains beside the approval.</param>
-/// <param name="Reference">The channel's reference of the message about this approval that was sent last to this destination; null if there is none.</param>
-/// <param name="DisabledBecause">Why nothing may be sent to the destination; null if it may be used.</param>
-/// <param name="Fallbacks">The channels to try, in this order, when all channels of the recipient have failed.</param>
-/// <param name="Approval">The state at the time of the lease.</param>
-public sealed record LeasedDelivery(
-    Guid Id,
-    Guid ApprovalId,
-    int Version,
-    NotificationKind Event,
-    string Recipient,
-    string Channel,
-    string Destination,
-    string Template,
-    Priority Priority,
-    int Attempts,
-    bool IsVoteRequest,
-    bool UpdateOnly,
-    bool IsHeld,
-    Guid? Digest,
-    string? Note,
-    string? Reference,
-    string? DisabledBecause,
-    IReadOnlyList<string> Fallbacks,
-    DateTimeOffset CreatedAt,
-    DateTimeOffset DatabaseTime,
-    Approval Approval)
+public sealed record LeasedDelivery
 {
+    public required Guid Id { get; init; }
+
+    public required Guid ApprovalId { get; init; }
+
+    /// <summary>The version of the event.</summary>
+    public required int Version { get; init; }
+
+    public required NotificationKind Event { get; init; }
+
+    public required string Recipient { get; init; }
+
+    public required string Channel { get; init; }
+
+    public required string Destination { get; init; }
+
+    public required string Template { get; init; }
+
+    /// <summary>That of the request, or <see cref="IDeliveryQueue.UpdatePriority"/>.</summary>
+    public required Priority Priority { get; init; }
+
+    /// <summary>Attempts since the delivery was made, or since an operator asked to send it again.</summary>
+    public required int Attempts { get; init; }
+
+    /// <summary>True if it asks the recipient for a vote.</summary>
+    public required bool IsVoteRequest { get; init; }
+
+    /// <summary>True if it only corrects an earlier message.</summary>
+    public required bool UpdateOnly { get; init; }
+
+    /// <summary>True if it has waited to be joined with others.</summary>
+    public required bool IsHeld { get; init; }
+
+    /// <summary>The digest that it was joined into; null if it is sent alone.</summary>
+    public required Guid? Digest { get; init; }
+
+    /// <summary>Text that the message contains beside the approval.</summary>
+    public required string? Note { get; init; }
+
+    /// <summary>The channel's reference of the message about this approval that was sent last to this destination; null if there is none.</summary>
+    public required string? Reference { get; init; }
+
+    /// <summary>Why nothing may be sent to the destination; null if it may be used.</summary>
+    public required string? DisabledBecause { get; init; }
+
+    /// <summary>The channels to try, in this order, when all channels of the recipient have failed.</summary>
+    public required IReadOnlyList<string> Fallbacks { get; init; }
+
+    public required DateTimeOffset CreatedAt { get; init; }
+
+    public required DateTimeOffset DatabaseTime { get; init; }
+
+    /// <summary>The state at the time of the lease.</summary>
+    public required Approval Approval { get; init; }
+
     /// <summary>How many attempts there were before an operator last asked to send it again; 0 if nobody asked.</summary>
     public int AttemptsBefore { get; init; }
 

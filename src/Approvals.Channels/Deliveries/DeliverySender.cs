@@ -98,10 +98,20 @@ internal sealed class DeliverySender : ReceiveActor
         return parts[^1] with { Id = first.Digest ?? first.Id, Resend = first.AttemptsBefore, Template = MessageTemplates.Digest, Reference = null, Digest = parts };
     }
 
-    private OutgoingMessage Message(LeasedDelivery delivery) => new(
-        delivery.Id, delivery.ApprovalId, delivery.Version, delivery.Event, delivery.Template, delivery.Recipient, delivery.Destination, delivery.Approval,
-        delivery.Reference, [], delivery.Note, delivery.UpdateOnly)
+    private OutgoingMessage Message(LeasedDelivery delivery) => new()
     {
+        Id = delivery.Id,
+        ApprovalId = delivery.ApprovalId,
+        Version = delivery.Version,
+        Event = delivery.Event,
+        Template = delivery.Template,
+        Recipient = delivery.Recipient,
+        Destination = delivery.Destination,
+        Approval = delivery.Approval,
+        Reference = delivery.Reference,
+        Digest = [],
+        Note = delivery.Note,
+        UpdateOnly = delivery.UpdateOnly,
         IsVoteRequest = services.Rules.IsVoteRequest(delivery),
         Resend = delivery.AttemptsBefore,
         EventAt = delivery.UpdateOnly ? null : delivery.CreatedAt,

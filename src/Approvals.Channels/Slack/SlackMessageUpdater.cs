@@ -27,8 +27,19 @@ public sealed class SlackMessageUpdater(SlackMessenger messenger, DeliveryPlanne
     private OutgoingMessage CardOf(Approval approval, Principal person, bool isPrivate)
     {
         var (recipient, destination) = isPrivate ? (person.Text, SlackDestination.Person + person.Name) : ("", "");
-        var message = new OutgoingMessage(
-            approval.Id, approval.Id, approval.Version, NotificationKind.Requested, MessageTemplates.Requested, recipient, destination, approval, null, []);
+        var message = new OutgoingMessage
+        {
+            Id = approval.Id,
+            ApprovalId = approval.Id,
+            Version = approval.Version,
+            Event = NotificationKind.Requested,
+            Template = MessageTemplates.Requested,
+            Recipient = recipient,
+            Destination = destination,
+            Approval = approval,
+            Reference = null,
+            Digest = [],
+        };
         return SlackMessenger.PresentStateOf(message with { IsVoteRequest = planner.IsAsked(approval, person.Text) });
     }
 

@@ -40,8 +40,20 @@ public static class Samples
     private static OutgoingMessage MessageOf(string template, Approval approval) =>
         One(template, approval) with { Digest = template == MessageTemplates.Digest ? [One(MessageTemplates.Requested, approval), One(MessageTemplates.Progress, approval)] : [] };
 
-    private static OutgoingMessage One(string template, Approval approval) => new(
-        Id, approval.Id, approval.Version, KindOf(template), template, Approver.Self.Text, Approver.Self.Name, approval, null, [], template == MessageTemplates.Undelivered ? "email to <bob@example.com>: \"550\" refused" : null);
+    private static OutgoingMessage One(string template, Approval approval) => new()
+    {
+        Id = Id,
+        ApprovalId = approval.Id,
+        Version = approval.Version,
+        Event = KindOf(template),
+        Template = template,
+        Recipient = Approver.Self.Text,
+        Destination = Approver.Self.Name,
+        Approval = approval,
+        Reference = null,
+        Digest = [],
+        Note = template == MessageTemplates.Undelivered ? "email to <bob@example.com>: \"550\" refused" : null,
+    };
 
     private static NotificationKind KindOf(string template) => template switch
     {

@@ -271,9 +271,17 @@ public sealed class DeliveryPlanner(IRecipientDirectory directory)
         public NewDelivery New(string recipient, string channel, string destination)
         {
             var asks = planner.AsksForVote(message.Approval, message.Event, recipient);
-            return new NewDelivery(
-                DeliveryId.Of(message.ApprovalId, message.Version, message.CreatedAt, message.Event, channel, destination),
-                message.Event, recipient, channel, destination, MessageTemplates.For(message.Event, asks), IsVoteRequest: asks, Note: Note);
+            return new NewDelivery
+            {
+                Id = DeliveryId.Of(message.ApprovalId, message.Version, message.CreatedAt, message.Event, channel, destination),
+                Event = message.Event,
+                Recipient = recipient,
+                Channel = channel,
+                Destination = destination,
+                Template = MessageTemplates.For(message.Event, asks),
+                IsVoteRequest = asks,
+                Note = Note,
+            };
         }
     }
 }

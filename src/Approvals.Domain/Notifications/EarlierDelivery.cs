@@ -1,9 +1,26 @@
 namespace Approvals.Domain.Notifications;
 
 /// <summary>A delivery that the approval has already.</summary>
-/// <param name="IsVoteRequest">True if it asks the recipient for a vote.</param>
-/// <param name="IsLeased">True if a node is sending it at this moment.</param>
-/// <param name="IsUpdate">True if it only corrects an earlier message.</param>
-public sealed record EarlierDelivery(
-    Guid Id, NotificationKind Event, string Recipient, string Channel, string Destination, DeliveryStatus Status, bool IsVoteRequest, bool IsLeased,
-    bool IsUpdate = false);
+public sealed record EarlierDelivery
+{
+    public required Guid Id { get; init; }
+
+    public required NotificationKind Event { get; init; }
+
+    public required string Recipient { get; init; }
+
+    public required string Channel { get; init; }
+
+    public required string Destination { get; init; }
+
+    public required DeliveryStatus Status { get; init; }
+
+    /// <summary>True if it asks the recipient for a vote.</summary>
+    public required bool IsVoteRequest { get; init; }
+
+    /// <summary>True if a node is sending it at this moment.</summary>
+    public required bool IsLeased { get; init; }
+
+    /// <summary>True if it only corrects an earlier message.</summary>
+    public bool IsUpdate { get; init; }
+}

@@ -11,18 +11,47 @@ namespace Approvals.Host.Api;
 /// verified by record and hash. The salt is removed together with the address, because salt and hash would let a caller find out the address by
 /// trying all of them. The names of others that the actor's credential showed are treated like the address.
 /// </summary>
-/// <param name="Payload">Exact JSON text; null after erasure, or when it holds a client address that the caller may not see.</param>
-/// <param name="Record">Exact JSON text over which the hash is computed.</param>
-public sealed record AuditEntry(
-    int Version, string Type, DateTimeOffset At, Principal? Actor, Channel? Channel, RawJson? Data, string? Payload, string Record, string PrevHash, string Hash)
+public sealed record AuditEntry
 {
+    public required int Version { get; init; }
+
+    public required string Type { get; init; }
+
+    public required DateTimeOffset At { get; init; }
+
+    public required Principal? Actor { get; init; }
+
+    public required Channel? Channel { get; init; }
+
+    public required RawJson? Data { get; init; }
+
+    /// <summary>Exact JSON text; null after erasure, or when it holds a client address that the caller may not see.</summary>
+    public required string? Payload { get; init; }
+
+    /// <summary>Exact JSON text over which the hash is computed.</summary>
+    public required string Record { get; init; }
+
+    public required string PrevHash { get; init; }
+
+    public required string Hash { get; init; }
+
     public static AuditEntry Of(JournalRow row, bool withAddress)
     {
         var payload = row.Payload is null ? null : JsonSerializer.Deserialize(row.Payload, DomainJson.Compact.AuditPayload);
         var isHidden = !withAddress && payload is { Address: not null } or { SharedNames: not null };
         var data = isHidden ? JsonSerializer.Serialize(payload! with { Address = null, SharedNames = null, Salt = null! }, DomainJson.Compact.AuditPayload) : row.Payload;
-        return new(
-            row.Version, row.Type, row.At, payload?.Actor, payload?.Channel, data is null ? null : new RawJson(data), isHidden ? null : row.Payload,
-            row.Record, row.PrevHash, row.Hash);
+        return new AuditEntry
+        {
+            Version = row.Version,
+            Type = row.Type,
+            At = row.At,
+            Actor = payload?.Actor,
+            Channel = payload?.Channel,
+            Data = data is null ? null : new RawJson(data),
+            Payload = isHidden ? null : row.Payload,
+            Record = row.Record,
+            PrevHash = row.PrevHash,
+            Hash = row.Hash,
+        };
     }
 }

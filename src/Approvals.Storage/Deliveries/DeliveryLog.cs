@@ -49,8 +49,20 @@ internal sealed class DeliveryLog(SqlDatabase database) : IDeliveryLog
             new { approvalId }, cancellationToken);
     }
 
-    private static DeliveryRecord Record(DbDataReader row) => new(
-        row.GetGuid(0), row.GetGuid(1), row.GetString(2), row.GetString(3), row.GetString(4), row.GetString(5),
-        Enum.Parse<DeliveryStatus>(row.GetString(6), ignoreCase: true), row.GetInt32(7), row.TextOrNull(8), DeliveryJson.Read(row.TextOrNull(9)), row.Time(10),
-        row.TimeOrNull(11), row.TimeOrNull(12));
+    private static DeliveryRecord Record(DbDataReader row) => new()
+    {
+        Id = row.GetGuid(0),
+        ApprovalId = row.GetGuid(1),
+        Channel = row.GetString(2),
+        Recipient = row.GetString(3),
+        Event = row.GetString(4),
+        Template = row.GetString(5),
+        Status = Enum.Parse<DeliveryStatus>(row.GetString(6), ignoreCase: true),
+        Attempts = row.GetInt32(7),
+        LastError = row.TextOrNull(8),
+        History = DeliveryJson.Read(row.TextOrNull(9)),
+        CreatedAt = row.Time(10),
+        SentAt = row.TimeOrNull(11),
+        ReadAt = row.TimeOrNull(12),
+    };
 }

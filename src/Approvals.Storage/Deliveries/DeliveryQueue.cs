@@ -209,12 +209,29 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
         var restored = new RestoredApprovals();
         var leased = await connection.QueryAsync(
             sql, values,
-            row => EnumNames.Find<NotificationKind>(row.GetString("event")) is not { } kind || restored.Of(row) is not { } approval ? null : new LeasedDelivery(
-                row.GetGuid("id"), approval.Id, row.GetInt32("version"), kind, row.GetString("recipient"), row.GetString("channel"),
-                row.GetString("destination"), row.GetString("template"), (Priority)row.GetInt32("priority"), row.GetInt32("attempts"), row.GetBoolean("asks"),
-                row.GetBoolean("update_only"), row.GetBoolean("held"), row.IsDBNull("digest_id") ? null : row.GetGuid("digest_id"), row.TextOrNull("note"),
-                row.TextOrNull("remote_reference"), row.TextOrNull("disabled_reason"), row.Texts("fallbacks"), row.Time("created_at"), row.Time("now"), approval)
+            row => EnumNames.Find<NotificationKind>(row.GetString("event")) is not { } kind || restored.Of(row) is not { } approval ? null : new LeasedDelivery
             {
+                Id = row.GetGuid("id"),
+                ApprovalId = approval.Id,
+                Version = row.GetInt32("version"),
+                Event = kind,
+                Recipient = row.GetString("recipient"),
+                Channel = row.GetString("channel"),
+                Destination = row.GetString("destination"),
+                Template = row.GetString("template"),
+                Priority = (Priority)row.GetInt32("priority"),
+                Attempts = row.GetInt32("attempts"),
+                IsVoteRequest = row.GetBoolean("asks"),
+                UpdateOnly = row.GetBoolean("update_only"),
+                IsHeld = row.GetBoolean("held"),
+                Digest = row.IsDBNull("digest_id") ? null : row.GetGuid("digest_id"),
+                Note = row.TextOrNull("note"),
+                Reference = row.TextOrNull("remote_reference"),
+                DisabledBecause = row.TextOrNull("disabled_reason"),
+                Fallbacks = row.Texts("fallbacks"),
+                CreatedAt = row.Time("created_at"),
+                DatabaseTime = row.Time("now"),
+                Approval = approval,
                 AttemptsBefore = row.GetInt32("schedule_from"),
                 DisabledAddress = row.TextOrNull("disabled_address"),
             },
@@ -261,9 +278,18 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
             FROM approval_notifications WHERE approval_id {dialect.In("@changed")} ORDER BY approval_id, version, id
             """,
             new { changed = changes.Keys.ToArray() },
-            row => (Approval: row.GetGuid("approval_id"), Delivery: EnumNames.Find<NotificationKind>(row.GetString("event")) is not { } kind ? null : new EarlierDelivery(
-                row.GetGuid("id"), kind, row.GetString("recipient"), row.GetString("channel"), row.GetString("destination"),
-                Enum.Parse<DeliveryStatus>(row.GetString("status"), ignoreCase: true), row.GetBoolean("asks"), row.GetBoolean("is_leased"), row.GetBoolean("update_only"))),
+            row => (Approval: row.GetGuid("approval_id"), Delivery: EnumNames.Find<NotificationKind>(row.GetString("event")) is not { } kind ? null : new EarlierDelivery
+            {
+                Id = row.GetGuid("id"),
+                Event = kind,
+                Recipient = row.GetString("recipient"),
+                Channel = row.GetString("channel"),
+                Destination = row.GetString("destination"),
+                Status = Enum.Parse<DeliveryStatus>(row.GetString("status"), ignoreCase: true),
+                IsVoteRequest = row.GetBoolean("asks"),
+                IsLeased = row.GetBoolean("is_leased"),
+                IsUpdate = row.GetBoolean("update_only"),
+            }),
             cancellationToken);
         var preferences = facts.Where(fact => fact.Preferences is not null)
             .ToDictionary(fact => fact.Name, fact => PreferencesText.Read(fact.Preferences!), StringComparer.Ordinal);

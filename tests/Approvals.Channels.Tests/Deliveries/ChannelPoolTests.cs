@@ -305,9 +305,30 @@ public sealed class ChannelPoolTests : TestKit
         {
             var approval = CommandSteps.Create(Guid.CreateVersion7(), DateTimeOffset.UnixEpoch).After;
             var recipient = approval.Request.Stages[0].Rules[0].From[0].Text;
-            queue.Add(new LeasedDelivery(
-                Guid.NewGuid(), approval.Id, 1, NotificationKind.Requested, recipient, channel.Name, recipient, "approval-requested", isUpdate ? IDeliveryQueue.UpdatePriority : priority, 0,
-                !isUpdate, isUpdate, isHeld, null, null, isUpdate ? "earlier" : null, disabledBecause, [], approval.CreatedAt, time.GetUtcNow(), approval));
+            queue.Add(new LeasedDelivery
+            {
+                Id = Guid.NewGuid(),
+                ApprovalId = approval.Id,
+                Version = 1,
+                Event = NotificationKind.Requested,
+                Recipient = recipient,
+                Channel = channel.Name,
+                Destination = recipient,
+                Template = "approval-requested",
+                Priority = isUpdate ? IDeliveryQueue.UpdatePriority : priority,
+                Attempts = 0,
+                IsVoteRequest = !isUpdate,
+                UpdateOnly = isUpdate,
+                IsHeld = isHeld,
+                Digest = null,
+                Note = null,
+                Reference = isUpdate ? "earlier" : null,
+                DisabledBecause = disabledBecause,
+                Fallbacks = [],
+                CreatedAt = approval.CreatedAt,
+                DatabaseTime = time.GetUtcNow(),
+                Approval = approval,
+            });
         }
 
         (to ?? supervisor).Tell(new ChannelSupervisor.DeliveriesDue(channel.Name, IsUrgent: priority >= Priority.High));

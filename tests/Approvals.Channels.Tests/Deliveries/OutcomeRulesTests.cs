@@ -1,6 +1,7 @@
 using Approvals.Application.Deliveries;
 using Approvals.Channels.Deliveries;
 using Approvals.Channels.Tests.Support;
+using Approvals.Domain;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Requests;
 using Approvals.Testing;
@@ -22,10 +23,11 @@ public sealed class OutcomeRulesTests
         var rules = new OutcomeRules(new DeliveryPlanner(new ChannelDirectory([webhook], options)), options, new Random(1));
         var created = DateTimeOffset.UnixEpoch;
         var decided = CommandSteps.Next(CommandSteps.Create(Guid.CreateVersion7(), created).After, created, Some.Cancel()).After;
-        var delivery = new LeasedDelivery(
-            Guid.NewGuid(), decided.Id, 1, NotificationKind.Requested, Notification.DefaultWebhook, "webhook", "webhook", "approval-requested", Priority.Normal, attempts,
-            false, false, false, null, null, null, null, [], created, created.AddSeconds(seconds), decided)
+        var delivery = DeliveryOf(decided, "webhook", "webhook", created) with
         {
+            Recipient = Notification.DefaultWebhook,
+            Attempts = attempts,
+            DatabaseTime = created.AddSeconds(seconds),
             AttemptsBefore = isManualRetry ? 1 : 0,
         };
 
@@ -44,10 +46,11 @@ public sealed class OutcomeRulesTests
         var rules = new OutcomeRules(new DeliveryPlanner(new ChannelDirectory([slack], options)), options, new Random(1));
         var created = DateTimeOffset.UnixEpoch;
         var decided = CommandSteps.Next(CommandSteps.Create(Guid.CreateVersion7(), created).After, created, Some.Cancel()).After;
-        var delivery = new LeasedDelivery(
-            Guid.NewGuid(), decided.Id, 1, kind, recipient, "slack", "ci", MessageTemplates.For(kind, asks: false), Priority.Normal, 0,
-            false, false, false, null, null, null, null, [], created, created, decided)
+        var delivery = DeliveryOf(decided, "slack", "ci", created) with
         {
+            Event = kind,
+            Recipient = recipient,
+            Template = MessageTemplates.For(kind, asks: false),
             AttemptsBefore = 1,
         };
 
@@ -64,9 +67,14 @@ public sealed class OutcomeRulesTests
         var rules = new OutcomeRules(new DeliveryPlanner(new ChannelDirectory([slack, new InAppChannel()], options)), options, new Random(1));
         var created = DateTimeOffset.UnixEpoch;
         var decided = CommandSteps.Next(CommandSteps.Create(Guid.CreateVersion7(), created).After, created, Some.Cancel()).After;
-        var delivery = new LeasedDelivery(
-            Guid.NewGuid(), decided.Id, decided.Version, NotificationKind.Decided, Some.Ann.Self.Text, "slack", "ann", "approval-decided", Priority.Normal, 0,
-            false, updateOnly, false, null, null, "C1/1", null, [], created, created, decided);
+        var delivery = DeliveryOf(decided, "slack", "ann", created) with
+        {
+            Version = decided.Version,
+            Event = NotificationKind.Decided,
+            Template = "approval-decided",
+            UpdateOnly = updateOnly,
+            Reference = "C1/1",
+        };
 
         var outcome = rules.Of(delivery, new SendResult.GiveUp("The channel is archived."), created, TimeSpan.Zero);
 
@@ -82,9 +90,12 @@ public sealed class OutcomeRulesTests
         var rules = new OutcomeRules(new DeliveryPlanner(new ChannelDirectory([discord], options)), options, new Random(1));
         var created = DateTimeOffset.UnixEpoch;
         var approval = CommandSteps.Create(Guid.CreateVersion7(), created).After;
-        var delivery = new LeasedDelivery(
-            Guid.NewGuid(), approval.Id, 1, NotificationKind.Requested, Some.Ann.Self.Text, "discord", "webhook", "approval-requested", IDeliveryQueue.UpdatePriority, 0,
-            false, true, false, null, null, "1", null, [], created, created, approval);
+        var delivery = DeliveryOf(approval, "discord", "webhook", created) with
+        {
+            Priority = IDeliveryQueue.UpdatePriority,
+            UpdateOnly = true,
+            Reference = "1",
+        };
 
         rules.Of(delivery, new SendResult.GiveUp("The thread is archived."), created, TimeSpan.Zero).Status.ShouldBe(DeliveryStatus.Dropped);
     }
@@ -100,9 +111,11 @@ public sealed class OutcomeRulesTests
         var rules = new OutcomeRules(new DeliveryPlanner(new ChannelDirectory([slack, new InAppChannel()], options)), options, new Random(1));
         var created = DateTimeOffset.UnixEpoch;
         var approval = CommandSteps.Create(Guid.CreateVersion7(), created).After;
-        var delivery = new LeasedDelivery(
-            Guid.NewGuid(), approval.Id, 1, NotificationKind.Requested, Some.Ann.Self.Text, "slack", "ann", "approval-requested", Priority.Normal, options.Retry.Schedule.Count,
-            true, false, false, null, null, null, null, [], created, created, approval);
+        var delivery = DeliveryOf(approval, "slack", "ann", created) with
+        {
+            Attempts = options.Retry.Schedule.Count,
+            IsVoteRequest = true,
+        };
 
         var outcome = rules.Of(delivery, new SendResult.TryLater("Wait.", 429, TimeSpan.FromSeconds(37)) { IsRateLimited = isRateLimited }, created.AddHours(hours), TimeSpan.Zero);
 
@@ -123,9 +136,7 @@ public sealed class OutcomeRulesTests
         var rules = new OutcomeRules(new DeliveryPlanner(new ChannelDirectory([email], options)), options, new Random(1));
         var created = DateTimeOffset.UnixEpoch;
         var approval = CommandSteps.Create(Guid.CreateVersion7(), created).After;
-        var delivery = new LeasedDelivery(
-            Guid.NewGuid(), approval.Id, 1, NotificationKind.Requested, Some.Ann.Self.Text, "email", "ann", "approval-requested", Priority.Normal, attempts,
-            true, false, false, null, null, null, null, [], created, created, approval);
+        var delivery = DeliveryOf(approval, "email", "ann", created) with { Attempts = attempts, IsVoteRequest = true };
 
         var outcome = rules.Of(delivery, new SendResult.TryLater("Connection refused.") { IsOutage = isOutage }, created.AddHours(hours), TimeSpan.Zero);
 
@@ -134,4 +145,29 @@ public sealed class OutcomeRulesTests
         outcome.After.ShouldNotBe(TimeSpan.FromMinutes(minutes), "messages that failed together are not sent again together");
         (outcome.Attempt is not null).ShouldBe(isCounted);
     }
+
+    private static LeasedDelivery DeliveryOf(Approval approval, string channel, string destination, DateTimeOffset created) => new()
+    {
+        Id = Guid.NewGuid(),
+        ApprovalId = approval.Id,
+        Version = 1,
+        Event = NotificationKind.Requested,
+        Recipient = Some.Ann.Self.Text,
+        Channel = channel,
+        Destination = destination,
+        Template = "approval-requested",
+        Priority = Priority.Normal,
+        Attempts = 0,
+        IsVoteRequest = false,
+        UpdateOnly = false,
+        IsHeld = false,
+        Digest = null,
+        Note = null,
+        Reference = null,
+        DisabledBecause = null,
+        Fallbacks = [],
+        CreatedAt = created,
+        DatabaseTime = created,
+        Approval = approval,
+    };
 }

@@ -51,7 +51,19 @@ internal static class Messages
 
     public static OutgoingMessage About(
         Approval approval, string template = MessageTemplates.Requested, string? reference = null, string destination = "ann@example.com", string recipient = "user:ann@example.com") =>
-        new(Guid.CreateVersion7(), approval.Id, approval.Version, KindOf(template), template, recipient, destination, approval, reference, []);
+        new()
+        {
+            Id = Guid.CreateVersion7(),
+            ApprovalId = approval.Id,
+            Version = approval.Version,
+            Event = KindOf(template),
+            Template = template,
+            Recipient = recipient,
+            Destination = destination,
+            Approval = approval,
+            Reference = reference,
+            Digest = [],
+        };
 
     public static IReadOnlyDictionary<string, object?> ModelOf(OutgoingMessage message) =>
         MessageModel.Of(message, Links.Approval, new ConfirmLinks(Page + "/r/t?verdict=approve", Page + "/r/t?verdict=reject"), buttons: true);

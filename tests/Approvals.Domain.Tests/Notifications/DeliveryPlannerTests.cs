@@ -263,8 +263,17 @@ public sealed class DeliveryPlannerTests
     private static OutboxMessage WithPreferences(OutboxMessage message, PersonalPreferences ofAnn) =>
         message with { Preferences = new Dictionary<string, PersonalPreferences> { ["user:ann"] = ofAnn } };
 
-    private static EarlierDelivery DeliveryBefore(string channel, DeliveryStatus status) =>
-        new(Guid.NewGuid(), NotificationKind.Requested, "user:ann", channel, "user:ann", status, IsVoteRequest: true, IsLeased: false);
+    private static EarlierDelivery DeliveryBefore(string channel, DeliveryStatus status) => new()
+    {
+        Id = Guid.NewGuid(),
+        Event = NotificationKind.Requested,
+        Recipient = "user:ann",
+        Channel = channel,
+        Destination = "user:ann",
+        Status = status,
+        IsVoteRequest = true,
+        IsLeased = false,
+    };
 
     private static string[] Planned(OutboxMessage message, FixedDirectory? directory = null) =>
         [.. new DeliveryPlanner(directory ?? new FixedDirectory()).Plan(message).Deliveries.Select(Described)];

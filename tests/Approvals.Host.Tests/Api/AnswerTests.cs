@@ -149,10 +149,22 @@ public sealed class AnswerTests : IDisposable
         foreach (var i in new[] { 1, 2 })
         {
             host.Deliveries.Items[Id(10 + i)] = new InAppNotification(Id(10 + i), Id(1), "requested", "user:ann", "Deploy <b>", host.World.Now.AddMinutes(i), null, i == 1 ? host.World.Now : null);
-            host.Deliveries.Records[Id(20 + i)] = new DeliveryRecord(
-                Id(20 + i), Id(1), "slack", "user:ann", "requested", "approval-requested", i == 1 ? DeliveryStatus.Failed : DeliveryStatus.Pending, 2, i == 1 ? "No <such> channel" : null,
-                i == 1 ? [new DeliveryAttempt(host.World.Now, DeliveryStatus.Failed, 404, "No", 12), new DeliveryAttempt(host.World.Now, DeliveryStatus.Sent, null, null, 0)] : [],
-                host.World.Now, i == 1 ? host.World.Now : null, null);
+            host.Deliveries.Records[Id(20 + i)] = new DeliveryRecord
+            {
+                Id = Id(20 + i),
+                ApprovalId = Id(1),
+                Channel = "slack",
+                Recipient = "user:ann",
+                Event = "requested",
+                Template = "approval-requested",
+                Status = i == 1 ? DeliveryStatus.Failed : DeliveryStatus.Pending,
+                Attempts = 2,
+                LastError = i == 1 ? "No <such> channel" : null,
+                History = i == 1 ? [new DeliveryAttempt(host.World.Now, DeliveryStatus.Failed, 404, "No", 12), new DeliveryAttempt(host.World.Now, DeliveryStatus.Sent, null, null, 0)] : [],
+                CreatedAt = host.World.Now,
+                SentAt = i == 1 ? host.World.Now : null,
+                ReadAt = null,
+            };
         }
 
         await Ask("ann", $"GET /api/approvals/{Id(1)}/notifications");

@@ -506,9 +506,19 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         var state = (await approval.Service.Services.GetRequiredService<IApprovalReader>().FindAsync(id, default))!;
         var channel = approval.Service.Services.GetServices<IChannel>().Single(channel => channel.Name == "slack");
         var sent = await channel.SendAsync(
-            new OutgoingMessage(
-                Guid.CreateVersion7(), id, state.Version, NotificationKind.Requested, MessageTemplates.Requested, "user:" + ann.Email,
-                shared is null ? "dm:" + ann.Email : "channel:" + shared, state, null, []),
+            new OutgoingMessage
+            {
+                Id = Guid.CreateVersion7(),
+                ApprovalId = id,
+                Version = state.Version,
+                Event = NotificationKind.Requested,
+                Template = MessageTemplates.Requested,
+                Recipient = "user:" + ann.Email,
+                Destination = shared is null ? "dm:" + ann.Email : "channel:" + shared,
+                Approval = state,
+                Reference = null,
+                Digest = [],
+            },
             default);
         return SlackReference.Parse(sent.ShouldBeOfType<SendResult.Delivered>().Reference)!;
     }

@@ -12,7 +12,20 @@ public sealed class OperatorPageTests(SharedBrowserTestHost shared)
 {
     private static readonly DateTimeOffset Now = new(2027, 1, 31, 9, 30, 0, TimeSpan.Zero);
 
-    private static readonly NodeView Up = new("vm-1", "http://10.0.0.1", "up", "1.0", Now, 200, 3, [.. Enumerable.Range(0, 30).Select(shard => (short)shard)], 0, 0, true);
+    private static readonly NodeView Up = new()
+    {
+        Id = "vm-1",
+        Address = "http://10.0.0.1",
+        State = "up",
+        Version = "1.0",
+        StartedAt = Now,
+        HeartbeatAgeMs = 200,
+        ClockOffsetMs = 3,
+        Shards = [.. Enumerable.Range(0, 30).Select(shard => (short)shard)],
+        Armed = 0,
+        Active = 0,
+        Reachable = true,
+    };
 
     private readonly BrowserTestHost site = shared.Site;
 

@@ -289,7 +289,16 @@ public abstract class DeliveryContract : JournalContract
         var claimed = (await PlanAsync("left")).Leased;
         foreach (var delivery in claimed.Where(delivery => delivery.Recipient == "user:ann"))
         {
-            var instead = new NewDelivery(Guid.CreateVersion7(), delivery.Event, delivery.Recipient, "in-app", delivery.Recipient, "approval-requested", DeliveryStatus.Sent);
+            var instead = new NewDelivery
+            {
+                Id = Guid.CreateVersion7(),
+                Event = delivery.Event,
+                Recipient = delivery.Recipient,
+                Channel = "in-app",
+                Destination = delivery.Recipient,
+                Template = "approval-requested",
+                Status = DeliveryStatus.Sent,
+            };
             await Queue.WriteOutcomesAsync("left", [new DeliveryOutcome(delivery, DeliveryStatus.Failed, Error: "gone", Disables: true, IfAllFailed: [instead])], default);
             (await LogAsync(delivery)).Count(record => record.Channel == "in-app").ShouldBe(1);
         }
@@ -301,8 +310,17 @@ public abstract class DeliveryContract : JournalContract
         var created = await CreatedAsync();
         var leased = (await PlanAsync("left")).Leased[0];
         (await AppendAsync(CommandSteps.Next(created, await NowAsync(), Some.Cancel()))).ShouldBeTrue();
-        NewDelivery Instead(bool asks) =>
-            new(Guid.CreateVersion7(), leased.Event, leased.Recipient, "in-app", leased.Recipient, "approval-requested", DeliveryStatus.Sent, IsVoteRequest: asks);
+        NewDelivery Instead(bool asks) => new()
+        {
+            Id = Guid.CreateVersion7(),
+            Event = leased.Event,
+            Recipient = leased.Recipient,
+            Channel = "in-app",
+            Destination = leased.Recipient,
+            Template = "approval-requested",
+            Status = DeliveryStatus.Sent,
+            IsVoteRequest = asks,
+        };
         await Queue.WriteOutcomesAsync("left", [new DeliveryOutcome(leased, DeliveryStatus.Failed, Error: "gone", IfAllFailed: [Instead(asks: true), Instead(asks: false)])], default);
         (await LogAsync(leased)).Where(record => record.Channel == "in-app").ShouldHaveSingleItem();
     }
@@ -331,8 +349,17 @@ public abstract class DeliveryContract : JournalContract
     private static DeliveryOutcome Failed(LeasedDelivery delivery) => new(
         delivery, DeliveryStatus.Pending, new DeliveryAttempt(delivery.DatabaseTime, DeliveryStatus.Failed, 500, "no", 12), "no", After: TimeSpan.FromHours(1));
 
-    private static NewDelivery UpdateForAnn() =>
-        new(Guid.CreateVersion7(), NotificationKind.Requested, "user:ann", "email", "user:ann", "approval-requested", UpdateOnly: true);
+    private static NewDelivery MailTo(string recipient, NotificationKind kind) => new()
+    {
+        Id = Guid.CreateVersion7(),
+        Event = kind,
+        Recipient = recipient,
+        Channel = "email",
+        Destination = recipient,
+        Template = "approval-requested",
+    };
+
+    private static NewDelivery UpdateForAnn() => MailTo("user:ann", NotificationKind.Requested) with { UpdateOnly = true };
 
     /// <summary>An approval whose requests were sent.</summary>
     private async Task<Approval> AskedAsync()
@@ -364,7 +391,7 @@ public abstract class DeliveryContract : JournalContract
 
     private async Task<IReadOnlyList<DeliveryPlan>> PlansAsync() =>
         [.. (await Queue.ReadOutboxAsync(WorkQuery.Of(Everywhere, 100), people => people, default)).Select(message => new DeliveryPlan(message, [.. message.Recipients.Select(recipient =>
-            new NewDelivery(Guid.CreateVersion7(), message.Event, recipient, "email", recipient, "approval-requested"))], [], []))];
+            MailTo(recipient, message.Event))], [], []))];
 
     private Task<IReadOnlyList<LeasedDelivery>> LeaseAsync(string owner, int places = 10, string? busy = null, bool corrects = false, string? decisionsOnly = null) =>
         Queue.LeaseAsync(WorkQuery.Of(Everywhere, 100), Terms(owner, null, places, busy, corrects) with { DecisionsOnly = KeysOf(decisionsOnly) }, default);

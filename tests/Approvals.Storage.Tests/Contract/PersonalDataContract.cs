@@ -167,7 +167,18 @@ public abstract class PersonalDataContract : JournalContract
     {
         var queue = Services.GetRequiredService<IDeliveryQueue>();
         var messages = await queue.ReadOutboxAsync(WorkQuery.Of([id], 10), people => people, default);
-        var delivery = new NewDelivery(Guid.NewGuid(), messages[^1].Event, recipient, "email", destination ?? recipient, "approval-requested", DeliveryStatus.Failed, Error: error, Note: error);
+        var delivery = new NewDelivery
+        {
+            Id = Guid.NewGuid(),
+            Event = messages[^1].Event,
+            Recipient = recipient,
+            Channel = "email",
+            Destination = destination ?? recipient,
+            Template = "approval-requested",
+            Status = DeliveryStatus.Failed,
+            Error = error,
+            Note = error,
+        };
         (await queue.WriteAsync([.. messages.Select((message, i) => new DeliveryPlan(message, i == messages.Count - 1 ? [delivery] : [], [], []))], default)).ShouldBe([id]);
     }
 }

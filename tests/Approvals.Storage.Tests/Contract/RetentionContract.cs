@@ -132,7 +132,17 @@ public abstract class RetentionContract : JournalContract
         var queue = Services.GetRequiredService<IDeliveryQueue>();
         var message = (await queue.ReadOutboxAsync(WorkQuery.Of([id], 10), people => people, default)).ShouldHaveSingleItem();
         var deliveries = Enumerable.Range(0, copies).Select(i => i == 0 ? "user:ann" : "user:ann-" + i).Select(recipient =>
-            new NewDelivery(Guid.NewGuid(), message.Event, recipient, "in-app", recipient, "approval-requested", DeliveryStatus.Sent, IsVoteRequest: message.Event == NotificationKind.Requested));
+            new NewDelivery
+            {
+                Id = Guid.NewGuid(),
+                Event = message.Event,
+                Recipient = recipient,
+                Channel = "in-app",
+                Destination = recipient,
+                Template = "approval-requested",
+                Status = DeliveryStatus.Sent,
+                IsVoteRequest = message.Event == NotificationKind.Requested,
+            });
         (await queue.WriteAsync([new DeliveryPlan(message, [.. deliveries], [], [])], default)).ShouldBe([id]);
     }
 

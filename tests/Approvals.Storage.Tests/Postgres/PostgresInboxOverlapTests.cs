@@ -106,5 +106,17 @@ public sealed class PostgresInboxOverlapTests
 
     private static DeliveryPlan Plan(OutboxMessage message) => message.Event == NotificationKind.Decided
         ? new DeliveryPlan(message, [], [], [.. message.Earlier.Select(earlier => earlier.Id)])
-        : new DeliveryPlan(message, [new NewDelivery(Guid.NewGuid(), message.Event, "user:ann", "in-app", "user:ann", "approval-requested", DeliveryStatus.Sent, IsVoteRequest: true)], [], []);
+        : new DeliveryPlan(message, [ToAnn(message)], [], []);
+
+    private static NewDelivery ToAnn(OutboxMessage message) => new()
+    {
+        Id = Guid.NewGuid(),
+        Event = message.Event,
+        Recipient = "user:ann",
+        Channel = "in-app",
+        Destination = "user:ann",
+        Template = "approval-requested",
+        Status = DeliveryStatus.Sent,
+        IsVoteRequest = true,
+    };
 }
