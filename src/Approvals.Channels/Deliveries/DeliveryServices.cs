@@ -7,6 +7,7 @@ using Approvals.Domain.Notifications;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Logging;
 
 namespace Approvals.Channels.Deliveries;
 
@@ -34,7 +35,18 @@ public static class DeliveryServices
         services.AddSingleton<IReconciler, OutOfOfficeReconciler>();
         services.AddSingleton<IReconciler, PersonReconciler>();
         services.AddSingleton<IReconciler, DirectoryReconciler>();
+        services.AddSingleton<OutboxExpander>();
+        services.AddPoolServices();
         services.AddHostedService<Dispatcher>();
         return services;
+    }
+
+    private static void AddPoolServices(this IServiceCollection services)
+    {
+        // Because only the owner of a lease may write its outcome, the pools and the writer get the same id.
+        var owner = $"{Environment.MachineName}:{Environment.ProcessId}:{Guid.NewGuid():N}";
+        services.AddSingleton(provider => ActivatorUtilities.CreateInstance<OutcomeRules>(provider, Random.Shared));
+        services.AddSingleton(provider => ActivatorUtilities.CreateInstance<OutcomeWriter>(provider, owner, provider.GetRequiredService<ILogger<Dispatcher>>()));
+        services.AddSingleton(provider => ActivatorUtilities.CreateInstance<PoolServices>(provider, owner));
     }
 }

@@ -1,0 +1,69 @@
+using Akka.Actor;
+using Approvals.Actors.Notifications;
+using Approvals.Application.Deliveries;
+using Approvals.Channels.OutOfOffice;
+using Approvals.Domain.Notifications;
+using Approvals.Domain.Requests;
+using Microsoft.Extensions.Logging;
+
+namespace Approvals.Channels.Deliveries;
+
+/// <summary>Turns outbox messages into deliveries, and carries out the commands that they ask for. The <see cref="Dispatcher"/> says when.</summary>
+/// <param name="logger">That of the dispatcher, because operators filter the log by its category.</param>
+internal sealed class OutboxExpander(
+    IDeliveryQueue queue, DeliveryPlanner planner, PendingDelegations delegations, PendingSupersessions supersessions, NotificationSubscriptions notifications,
+    ILogger<Dispatcher> logger)
+{
+    /// <summary>Plans and writes the deliveries of one batch.</summary>
+    /// <param name="supervisor">The <see cref="ChannelSupervisor"/>, which is told after each write, so that no delivery waits for the commands of other approvals.</param>
+    /// <returns>The number of approvals, and those that a command has changed since they were read, so that they must be planned again.</returns>
+    public async Task<(int Approvals, IReadOnlyCollection<Guid> Changed)> PlanAsync(WorkQuery query, IActorRef supervisor, CancellationToken cancellationToken)
+    {
+        var messages = (await queue.ReadOutboxAsync(query, planner.PeopleOf, cancellationToken)).ToLookup(message => message.ApprovalId);
+        var commanding = messages.Where(approval => approval.Any(message => PendingDelegations.IsNeededFor(message) || PendingSupersessions.AreNeededFor(message))).ToList();
+        await WriteAsync(messages.Except(commanding).SelectMany(approval => approval), supervisor, cancellationToken);
+        var results = await Task.WhenAll(commanding.Select(async approval => (Approval: approval, HasChanged: await CommandAsync(approval, cancellationToken))));
+        await WriteAsync(results.Where(result => result.HasChanged == false).SelectMany(result => result.Approval), supervisor, cancellationToken);
+        return (messages.Count - results.Count(result => result.HasChanged is null), [.. results.Where(result => result.HasChanged == true).Select(result => result.Approval.Key)]);
+    }
+
+    /// <summary>Carries out what the messages of one approval ask for beside deliveries.</summary>
+    /// <returns>Whether the approval has changed; null when a command failed.</returns>
+    private async Task<bool?> CommandAsync(IGrouping<Guid, OutboxMessage> approval, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var hasChanged = false;
+            foreach (var message in approval)
+            {
+                if (PendingSupersessions.AreNeededFor(message))
+                    hasChanged |= await supersessions.EndAsync(message, cancellationToken);
+                hasChanged |= await delegations.DelegateAsync(message, cancellationToken);
+            }
+
+            return hasChanged;
+        }
+        catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
+        {
+            // One approval that takes no command, for example because its row is locked, must not hold up the others. The next poll finds it again.
+            logger.LogWarning("The messages of approval {ApprovalId} wait, because a command failed: {Reason}", approval.Key, failure.Message);
+            return null;
+        }
+    }
+
+    private async Task WriteAsync(IEnumerable<OutboxMessage> messages, IActorRef supervisor, CancellationToken cancellationToken)
+    {
+        List<DeliveryPlan> plans = [.. messages.Select(planner.Plan)];
+        if (plans.Count == 0)
+            return;
+        var written = await queue.WriteAsync(plans, cancellationToken);
+        var deliveries = plans.Where(plan => written.Contains(plan.Message.ApprovalId)).SelectMany(plan => plan.Deliveries.Select(delivery => (plan.Message, Delivery: delivery))).ToList();
+        foreach (var (_, delivery) in deliveries.Where(made => made.Delivery.Channel == ChannelNames.InApp && made.Delivery.Status != DeliveryStatus.Dropped))
+            notifications.Publish(delivery.Recipient);
+        foreach (var due in deliveries.Where(made => made.Delivery is { Status: DeliveryStatus.Pending, NotBefore: null }).ToLookup(made => made.Delivery.Channel, made => made.Message))
+        {
+            supervisor.Tell(new ChannelSupervisor.DeliveriesDue(
+                due.Key, due.Select(message => message.ApprovalId).ToHashSet(), IsUrgent: due.Any(message => message.Priority >= Priority.High)));
+        }
+    }
+}
