@@ -2,6 +2,7 @@ using Approvals.Application;
 using Approvals.Application.Reading;
 using Approvals.Domain.Inbox;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.People;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Host.Api.Streaming;
@@ -15,6 +16,13 @@ public sealed class StreamClient
     public const int Capacity = 5_000;
 
     private readonly Lock gate = new();
+
+    /// <summary>The names that mean this caller in every approval, because nobody else has ever had them.</summary>
+    private readonly HashSet<string> ownNames;
+
+    /// <summary>The principals of an audience by which this caller surely may see the approval; none without the role approver.</summary>
+    private readonly HashSet<string> inbox;
+
     private Dictionary<(Guid, string?), StreamMessage> waiting = [];
     private bool isReset;
     private bool isSlow;
@@ -23,20 +31,17 @@ public sealed class StreamClient
     public StreamClient(Caller caller)
     {
         Caller = caller;
-        Inbox = caller.Is(Roles.Approver)
-            ? NotificationRecipients.Of(caller).ToHashSet(StringComparer.Ordinal)
-            : new HashSet<string>(StringComparer.Ordinal);
-        Names = (caller.Person?.NamesNow ?? [caller.Self]).Select(name => name.Text).ToHashSet(StringComparer.Ordinal);
+        var held = caller.Person?.Names ?? [new HeldName(caller.Self, HeldName.Always)];
+        ownNames = [.. held.Where(name => name.Since == HeldName.Always && name.Until is null).Select(name => name.Name.Text)];
+        inbox = caller.Is(Roles.Approver) ? [.. ownNames, .. caller.Groups.Select(group => group.Text), InboxRow.Anyone] : [];
+        Names = held.Select(name => name.Name.Text).Append(caller.Self.Text).Concat(inbox).ToHashSet(StringComparer.Ordinal);
         Addresses = NotificationRecipients.Of(caller).ToHashSet(StringComparer.Ordinal);
     }
 
     public Caller Caller { get; }
 
-    /// <summary>The names under which this caller may have asked.</summary>
+    /// <summary>An approval that this caller may see has one of these in its audience, unless the caller sees everything.</summary>
     public IReadOnlySet<string> Names { get; }
-
-    /// <summary>The names in an approval's audience by which this caller may see it; empty without the role approver.</summary>
-    public IReadOnlySet<string> Inbox { get; }
 
     /// <summary>The recipients whose in-app notifications this caller sees.</summary>
     public IReadOnlySet<string> Addresses { get; }
@@ -46,9 +51,16 @@ public sealed class StreamClient
     /// <summary>Raised in addition to <see cref="Filled"/> while a decision is among the messages.</summary>
     public AsyncSignal Decided { get; } = new();
 
-    /// <summary>Gives the same answer as <see cref="Domain.Policy.Visibility"/>, but from the stored audience of the approval.</summary>
-    public bool MaySee(Audience? audience) => Caller.ReadsEverything
-        || (audience is not null && (Names.Contains(audience.Requester) || audience.Principals.Any(Inbox.Contains)));
+    /// <summary>
+    /// What the audience tells of <see cref="Domain.Policy.Visibility.MayRead"/>. Null if only the approval itself can tell: for a name that has changed
+    /// hands, and for a caller without the role approver, who may have started the run.
+    /// </summary>
+    public bool? MaySee(Audience? audience) =>
+        Caller.ReadsEverything ? true
+        : audience is null ? false
+        : ownNames.Contains(audience.Requester) || audience.Principals.Any(inbox.Contains) ? true
+        : Names.Contains(audience.Requester) || audience.Principals.Any(Names.Contains) ? null
+        : false;
 
     /// <summary>Does not wake the subscriber. <see cref="Wake"/> is called when the position that belongs to the message is known.</summary>
     public void Put(StreamMessage message)

@@ -1,7 +1,10 @@
 using Approvals.Actors.Changes;
 using Approvals.Actors.Notifications;
 using Approvals.Application.Changes;
+using Approvals.Application.Journal;
 using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.Policy;
 
 namespace Approvals.Host.Api.Streaming;
 
@@ -14,18 +17,23 @@ public sealed class StreamHub : IEventSubscriber, IDisposable
     /// <summary>A client that missed more events than this has to read everything again.</summary>
     public const int MostReplayed = 2_000;
 
+    /// <summary>Enough to share a query, and few enough for the memory, because an approval may be large.</summary>
+    private const int MostReadAtOnce = 50;
+
     private readonly EventStreamReader reader;
     private readonly IEventLog eventLog;
     private readonly IAudienceReader audiences;
+    private readonly IJournal journal;
     private readonly ILogger<StreamHub> log;
     private readonly IDisposable notificationSubscription;
     private readonly Lock gate = new();
     private readonly SubscriberIndex index = new();
     private long position;
 
-    public StreamHub(EventStreamReader reader, IEventLog eventLog, IAudienceReader audiences, NotificationSubscriptions notifications, ILogger<StreamHub> log)
+    public StreamHub(
+        EventStreamReader reader, IEventLog eventLog, IAudienceReader audiences, IJournal journal, NotificationSubscriptions notifications, ILogger<StreamHub> log)
     {
-        (this.reader, this.eventLog, this.audiences, this.log) = (reader, eventLog, audiences, log);
+        (this.reader, this.eventLog, this.audiences, this.journal, this.log) = (reader, eventLog, audiences, journal, log);
         notificationSubscription = notifications.Subscribe(NotifyRecipient, () => index.Addresses);
     }
 
@@ -76,30 +84,22 @@ public sealed class StreamHub : IEventSubscriber, IDisposable
         }
 
         var known = client.Caller.ReadsEverything || page.Rows.Count == 0 ? NoAudiences : await AudiencesAsync(page.Rows, cancellationToken);
-        foreach (var row in page.Rows.Where(row => client.MaySee(known.GetValueOrDefault(row.Id))))
-            client.Put(MessageOf(row));
+        await PutAsync(page.Rows, known, _ => [client], cancellationToken);
         client.Wake();
     }
 
     public async Task ReceiveAsync(IReadOnlyList<EventNotification> news, long position, CancellationToken cancellationToken)
     {
-        var notified = new HashSet<StreamClient>();
+        HashSet<StreamClient> notified;
         try
         {
             var known = news.Count > 0 && index.NeedsAudience ? await AudiencesAsync(news, cancellationToken) : NoAudiences;
-            foreach (var row in news)
-            {
-                foreach (var client in index.FindByAudience(known.GetValueOrDefault(row.Id)))
-                {
-                    client.Put(MessageOf(row));
-                    notified.Add(client);
-                }
-            }
+            notified = await PutAsync(news, known, index.FindByAudience, cancellationToken);
         }
         catch (Exception fault) when (!cancellationToken.IsCancellationRequested)
         {
             // These events do not come again, so all subscribers have to read everything again.
-            log.LogWarning("Whom {Count} events concern could not be read, so every listener reads anew: {Reason}", news.Count, fault.Message);
+            log.LogWarning("Could not read who may see {Count} events, so all subscribers reload: {Reason}", news.Count, fault.Message);
             Reset(position);
             return;
         }
@@ -119,6 +119,66 @@ public sealed class StreamHub : IEventSubscriber, IDisposable
         }
     }
 
+    /// <summary>Gives each event to those of the candidates who may see its approval.</summary>
+    /// <returns>Those who have something to send.</returns>
+    private async Task<HashSet<StreamClient>> PutAsync(
+        IReadOnlyList<EventNotification> rows, IReadOnlyDictionary<Guid, Audience> known, Func<Audience?, IEnumerable<StreamClient>> candidates, CancellationToken cancellationToken)
+    {
+        var notified = new HashSet<StreamClient>();
+        var unsure = new List<(StreamClient Client, EventNotification Row)>();
+        foreach (var row in rows)
+        {
+            var audience = known.GetValueOrDefault(row.Id);
+            foreach (var client in candidates(audience))
+            {
+                if (client.MaySee(audience) is not { } maySee)
+                    unsure.Add((client, row));
+                else if (maySee)
+                    Put(client, row);
+            }
+        }
+
+        foreach (var part in unsure.GroupBy(one => one.Row.Id).Chunk(MostReadAtOnce))
+        {
+            var approvals = await TryReadAsync([.. part.Select(approval => approval.Key)], cancellationToken);
+            foreach (var (client, row) in part.SelectMany(approval => approval))
+            {
+                if (approvals is null)
+                {
+                    client.Reset();
+                    notified.Add(client);
+                }
+                else if (approvals.TryGetValue(row.Id, out var approval) && Visibility.MayRead(approval, client.Caller))
+                {
+                    Put(client, row);
+                }
+            }
+        }
+
+        return notified;
+
+        void Put(StreamClient client, EventNotification row)
+        {
+            client.Put(new StreamMessage(row.Type, row.Id, row.Version));
+            notified.Add(client);
+        }
+    }
+
+    /// <summary>Not through <see cref="IApprovalReader"/>, because it may wait for due timers and for a standby, and all subscribers would wait with it.</summary>
+    /// <returns>Null after a failure, which must not concern the subscribers who did not need these approvals.</returns>
+    private async Task<IReadOnlyDictionary<Guid, Approval>?> TryReadAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return (await journal.LoadAsync(ids, cancellationToken)).Approvals;
+        }
+        catch (Exception fault) when (!cancellationToken.IsCancellationRequested)
+        {
+            log.LogWarning("Could not read who may see {Count} approvals, so some subscribers reload: {Reason}", ids.Count, fault.Message);
+            return null;
+        }
+    }
+
     /// <summary>Notifies all subscribers who see the in-app notifications of a recipient.</summary>
     private void NotifyRecipient(string recipient)
     {
@@ -133,6 +193,4 @@ public sealed class StreamHub : IEventSubscriber, IDisposable
 
     private Task<IReadOnlyDictionary<Guid, Audience>> AudiencesAsync(IReadOnlyList<EventNotification> rows, CancellationToken cancellationToken) =>
         audiences.AudiencesAsync(rows.Select(row => row.Id).ToHashSet(), cancellationToken);
-
-    private static StreamMessage MessageOf(EventNotification row) => new(row.Type, row.Id, row.Version);
 }

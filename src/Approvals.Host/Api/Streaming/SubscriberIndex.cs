@@ -7,9 +7,7 @@ public sealed class SubscriberIndex
 {
     private readonly Lock gate = new();
     private readonly HashSet<StreamClient> everything = [];
-    private readonly Dictionary<string, HashSet<StreamClient>> byInbox = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, HashSet<StreamClient>> bySelf = new(StringComparer.Ordinal);
-
+    private readonly Dictionary<string, HashSet<StreamClient>> byName = new(StringComparer.Ordinal);
     private readonly Dictionary<string, HashSet<StreamClient>> byAddress = new(StringComparer.Ordinal);
 
     public int Count { get; private set; }
@@ -41,10 +39,8 @@ public sealed class SubscriberIndex
             Count--;
             foreach (var list in ListsOf(client))
                 list.Remove(client);
-            foreach (var name in client.Inbox.Where(name => byInbox.TryGetValue(name, out var list) && list.Count == 0))
-                byInbox.Remove(name);
-            foreach (var name in client.Names.Where(name => bySelf.TryGetValue(name, out var list) && list.Count == 0))
-                bySelf.Remove(name);
+            foreach (var name in client.Names.Where(name => byName.TryGetValue(name, out var list) && list.Count == 0))
+                byName.Remove(name);
             foreach (var name in client.Addresses.Where(name => byAddress.TryGetValue(name, out var list) && list.Count == 0))
                 byAddress.Remove(name);
         }
@@ -53,7 +49,7 @@ public sealed class SubscriberIndex
     public IReadOnlyCollection<StreamClient> All()
     {
         lock (gate)
-            return bySelf.Values.SelectMany(list => list).Concat(everything).ToHashSet();
+            return byName.Values.SelectMany(list => list).Concat(everything).ToHashSet();
     }
 
     /// <summary>The recipients whose in-app notifications the subscribers see.</summary>
@@ -73,7 +69,7 @@ public sealed class SubscriberIndex
             return byAddress.TryGetValue(recipient, out var list) ? [.. list] : [];
     }
 
-    /// <summary>The subscribers who may see an approval with this audience. Without an audience: those who may see everything.</summary>
+    /// <summary>The subscribers whom this audience names, and those who see everything.</summary>
     public IReadOnlyCollection<StreamClient> FindByAudience(Audience? audience)
     {
         lock (gate)
@@ -81,11 +77,9 @@ public sealed class SubscriberIndex
             if (audience is null)
                 return [.. everything];
             var found = new HashSet<StreamClient>(everything);
-            if (bySelf.TryGetValue(audience.Requester, out var requesting))
-                found.UnionWith(requesting);
-            foreach (var name in audience.Principals)
+            foreach (var name in audience.Principals.Append(audience.Requester))
             {
-                if (byInbox.TryGetValue(name, out var list))
+                if (byName.TryGetValue(name, out var list))
                     found.UnionWith(list);
             }
 
@@ -94,7 +88,7 @@ public sealed class SubscriberIndex
     }
 
     private IEnumerable<HashSet<StreamClient>> ListsOf(StreamClient client) => client.Addresses.Select(name => ListOf(byAddress, name)).Concat(
-        client.Caller.ReadsEverything ? [everything] : [.. client.Names.Select(name => ListOf(bySelf, name)), .. client.Inbox.Select(name => ListOf(byInbox, name))]);
+        client.Caller.ReadsEverything ? [everything] : client.Names.Select(name => ListOf(byName, name)));
 
     private static HashSet<StreamClient> ListOf(Dictionary<string, HashSet<StreamClient>> lists, string name) =>
         lists.TryGetValue(name, out var list) ? list : lists[name] = [];

@@ -39,7 +39,7 @@ public sealed class StreamSessionTests : IAsyncLifetime
         // The reader's own clock stands still, so that only the test gives events to the hub.
         var still = new ManualTime();
         reader = new EventStreamReader(new EmptyEventLog(), new ChangeFeed(), new ActorOptions(), new BackgroundLoop(still, NullLogger<BackgroundLoop>.Instance), still);
-        hub = new StreamHub(reader, new EmptyEventLog(), new NoAudiences(), new NotificationSubscriptions(), NullLogger<StreamHub>.Instance);
+        hub = new StreamHub(reader, new EmptyEventLog(), new NoAudiences(), journal: null!, new NotificationSubscriptions(), NullLogger<StreamHub>.Instance);
         var context = new DefaultHttpContext();
         context.SetCaller(Some.Person("audrey", Roles.Auditor));
         lifetime = new CredentialLifetimes(rights, time).Begin(context);
