@@ -26,7 +26,7 @@ public abstract record Approval
     /// <summary>Who the requester is under any name; null for a service, and if only the name is known.</summary>
     public Guid? RequesterPerson { get; init; }
 
-    /// <summary>Who has acted with a credential that showed a name of somebody else. Empty after the decision, because nobody votes then.</summary>
+    /// <summary>Who has acted with a credential that showed a name of somebody else. After the decision it stays only in what was approved, because that can serve a later run.</summary>
     public IReadOnlyList<SharedName> SharedNames { get; init; } = [];
 
     /// <summary>How many events the approval has had.</summary>
@@ -149,9 +149,6 @@ public abstract record Approval
 
         /// <summary>The time after which an approval does not count any more; null: for ever, or not approved.</summary>
         public DateTimeOffset? ValidUntil => Decision.Outcome == Outcome.Approved && Request.ValidForMs is { } time ? Decision.At.AddMilliseconds(time) : null;
-
-        /// <summary>True if an approval does not count any more.</summary>
-        public bool IsExpiredAt(DateTimeOffset now) => ValidUntil <= now;
 
         /// <summary>What the requester got for this audience; null if nothing.</summary>
         public Redemption? RedemptionFor(string audience) => Redemptions.FirstOrDefault(redemption => redemption.Audience == audience);

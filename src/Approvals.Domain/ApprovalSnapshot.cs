@@ -151,12 +151,12 @@ public sealed record ApprovalSnapshot
                 UpdatedAt = UpdatedAt,
                 HeadHash = HeadHash,
                 ClosedStageLevels = ClosedStageLevels ?? [.. Enumerable.Repeat(EscalationLevel, Stage)],
-                SharedNames = SharedNames ?? [],
             };
         return approval with
         {
             Stage = Stage,
             RequesterPerson = RequesterPerson,
+            SharedNames = SharedNames ?? [],
             Votes = votes,
             RetractedBy = RetractedBy,
             Delegations = delegations,

@@ -123,6 +123,7 @@ public static class Evolver
         Id = approval.Id,
         Request = approval.Request,
         RequesterPerson = approval.RequesterPerson,
+        SharedNames = decided.Outcome == Outcome.Approved ? approval.SharedNames : [],
         Version = recorded.Version,
         Revision = approval.Revision,
         Stage = approval.Stage,

@@ -3,6 +3,7 @@ using Approvals.Application.NamedPolicies;
 using Approvals.Application.People;
 using Approvals.Domain;
 using Approvals.Domain.Allowances;
+using Approvals.Domain.People;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 
@@ -22,13 +23,14 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
     {
         if (CoveredCall.Of(create.Request) is not { } call)
             return null;
-        var starters = await NamesOfAsync(create.Request.StartedBy, cancellationToken).ConfigureAwait(false);
+        var starter = await StarterOfAsync(create.Request, create.Caller, cancellationToken).ConfigureAwait(false);
         foreach (var approval in await allowances.CoveringAsync(call, create.Key?.Scope, cancellationToken).ConfigureAwait(false))
         {
             var use = new ApprovalCommand.UseAllowance(create.Caller, id, call)
             {
                 Key = create.Key,
-                StarterNames = starters,
+                StarterNames = NamesOf(create.Request.StartedBy, starter),
+                Starter = starter,
                 WithoutSay = await WithoutSayAsync(approval, cancellationToken).ConfigureAwait(false),
             };
             // One that another request has used up meanwhile refuses, and the next one is asked.
@@ -44,11 +46,13 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
     {
         if (CoveredCall.Of(request) is not { } call)
             return false;
+        var starter = await StarterOfAsync(request, null, cancellationToken).ConfigureAwait(false);
         foreach (var approval in await allowances.CoveringAsync(call, null, cancellationToken).ConfigureAwait(false))
         {
             var use = new ApprovalCommand.UseAllowance(new Caller(request.Requester, [], Roles.Requester), Guid.Empty, call)
             {
-                StarterNames = await NamesOfAsync(request.StartedBy, cancellationToken).ConfigureAwait(false),
+                StarterNames = NamesOf(request.StartedBy, starter),
+                Starter = starter,
                 WithoutSay = await WithoutSayAsync(approval, cancellationToken).ConfigureAwait(false),
             };
             // The database has compared its time with the end already.
@@ -127,9 +131,14 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
         }
     }
 
-    private async Task<IReadOnlyList<Principal>> NamesOfAsync(Principal? person, CancellationToken cancellationToken) => person is null
-        ? []
-        : [.. ((await people.FindAsync(person, cancellationToken).ConfigureAwait(false))?.Names ?? []).Select(held => held.Name).Append(person).Distinct()];
+    /// <summary>A person who asks is taken as their credential shows them, because only it knows the names that they share with others.</summary>
+    private async Task<Person?> StarterOfAsync(ApprovalRequest request, Caller? requester, CancellationToken cancellationToken) =>
+        request.StartedBy is not { } name ? null
+        : requester is { Person: { } own } && requester.Is(name) ? own
+        : await people.FindAsync(name, cancellationToken).ConfigureAwait(false);
+
+    private static IReadOnlyList<Principal> NamesOf(Principal? name, Person? person) =>
+        name is null ? [] : [.. (person?.Names ?? []).Select(held => held.Name).Append(name).Distinct()];
 
     private Task<IReadOnlyList<Principal>> WithoutSayAsync(Approval approval, CancellationToken cancellationToken) => WithoutSayAsync(approval, [], cancellationToken);
 

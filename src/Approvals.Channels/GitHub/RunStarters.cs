@@ -1,7 +1,7 @@
 using Approvals.Application.People;
 using Approvals.Domain;
+using Approvals.Domain.People;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Channels.GitHub;
 
@@ -17,8 +17,6 @@ public sealed class RunStarters(GitHubOptions options, PersonDirectory people)
     {
         if (approval.Request.AllowSelfApproval || Of(run.TriggeringActor) is not { } starter)
             return false;
-        var person = await people.FindAsync(starter, cancellationToken);
-        return approval.Decision.By.Any(name => name == starter || person is not null && person.HasHeld(name, approval.CreatedAt))
-            || approval.Votes.Any(vote => vote.Verdict == Verdict.Approve && (vote.By == starter || person?.MayBe(vote.Person, approval.CreatedAt) == true));
+        return approval.MayBeApprovedBy(starter, await people.FindAsync(starter, cancellationToken));
     }
 }

@@ -8,10 +8,10 @@ namespace Approvals.Client.Contracts;
 /// <param name="At">When the event happened, in UTC.</param>
 /// <param name="Actor">The principal that caused the event; null for events that the clock or the rules caused, and after erasure.</param>
 /// <param name="Channel"><c>api</c>, <c>web</c>, <c>slack</c> or <c>email</c>; null when <paramref name="Actor"/> is null.</param>
-/// <param name="Data">The payload as JSON, without a client address that the caller may not see; null after erasure.</param>
+/// <param name="Data">The payload as JSON, without what only auditors and operators may see; null after erasure.</param>
 /// <param name="Payload">
-/// The exact text whose SHA-256 is in <paramref name="Record"/>; null after erasure, and when the text has a client address that the caller may not
-/// see.
+/// The exact text whose SHA-256 is in <paramref name="Record"/>; null after erasure, and when the text has a client address or shared names, which the
+/// caller may not see.
 /// </param>
 /// <param name="Record">The exact JSON text that <paramref name="Hash"/> covers.</param>
 /// <param name="PrevHash">The hash of the row before; 64 zeros for the first row.</param>

@@ -40,7 +40,7 @@ internal static class AllowanceRules
             return GuardResult.Refused(RefusalCode.Forbidden, "Somebody who granted the allowance may not decide any more.");
         }
 
-        if (command.StarterNames.Any(approval.Decision.By.Contains))
+        if (command.StarterNames.Any(name => approval.MayBeApprovedBy(name, command.Starter)))
             return GuardResult.Refused(RefusalCode.SelfApproval, "An allowance does not cover a run that was started by somebody who granted it.");
         if (allowance.UseFor(command.By, command.Key?.Scope) is not null)
             return GuardResult.Done;

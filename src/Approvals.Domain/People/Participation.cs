@@ -26,6 +26,15 @@ public static class Participation
             || (approval.Request.Initiator is { } initiator && approval.MayBe(caller, initiator, approval.Request.InitiatorPerson))
             || approval.Request.StarterNames?.Any(name => caller.MayBe(name, approval.CreatedAt)) == true);
 
+    /// <summary>True if this person may be one of those who approved, by an override, an allowance or a vote; by a vote also with another account.</summary>
+    /// <param name="person">Null if only the name is known.</param>
+    public static bool MayBeApprovedBy(this Approval.Decided approval, Principal name, Person? person)
+    {
+        var somebody = new Caller(name, [], Roles.None) { Person = person };
+        return approval.Decision.By.Any(by => somebody.MayBe(by, approval.CreatedAt))
+            || approval.Votes.Any(vote => vote.Verdict == Verdict.Approve && approval.MayBe(somebody, vote.By, vote.Person));
+    }
+
     /// <summary>The standing vote because of which the caller does not vote; null if there is none.</summary>
     public static Vote? VoteOf(this Approval approval, Caller caller) =>
         approval.Votes.FirstOrDefault(vote => approval.MayBe(caller, vote.By, vote.Person)) ?? approval.VoteOf(caller.Self);

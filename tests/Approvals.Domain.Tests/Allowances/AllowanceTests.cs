@@ -1,6 +1,7 @@
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.Json;
+using Approvals.Domain.People;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -142,6 +143,18 @@ public sealed class AllowanceTests
         var scenario = Given(Asked(Request), Allowed(Ann, 5)).When(Erase(Some.Operator)).Then(AllowanceEnded(AllowanceEnd.Erasure), Erased(4));
         scenario.Decision().Allowance!.Call.ShouldBeNull();
         scenario.When(Use(1)).ThenRefused(RefusalCode.Expired);
+    }
+
+    [Fact]
+    public void Name_that_the_granter_shares_starts_no_covered_run_and_goes_with_an_erasure()
+    {
+        var shared = Principal.User("shared@example.com");
+        var ann = Ann with { Person = new Person(Guid.NewGuid(), [new HeldName(Ann.Self, HeldName.Always)]) { SharedNames = [shared] } };
+        var scenario = Given(Asked(Request), Allowed(ann, 5));
+        scenario.When(Use(1) with { StarterNames = [shared] }).ThenRefused(RefusalCode.SelfApproval);
+        scenario.When(Use(1) with { StarterNames = [Bob.Self] }).Then(AllowanceUsed(Ci));
+        scenario.When(Erase(ann with { Roles = Roles.Operator })).Last!.Events.Select(recorded => recorded.SharedNames).ShouldBe([null, null]);
+        scenario.Decision().SharedNames.ShouldBeEmpty();
     }
 
     [Fact]

@@ -64,6 +64,24 @@ public abstract class SuccessorTests(SuccessorTests.Company company)
         (await approval.Approve(Account("second-" + suffix, "2", address: Ann, isDated: isDated))).ExpectProblem(403, "self-approval");
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Allowance_that_one_account_granted_covers_no_run_that_the_other_starts(bool isDated)
+    {
+        await SignInAsync(Account("first-" + suffix, "1", address: Ann));
+        var agent = new User("agent-" + suffix, (await service.PostAsync(Root, "/api/keys", new { name = "agent-" + suffix, roles = new[] { "requester" } })).Expect(201).String("key"));
+        var policy = new { requesters = new[] { "service:" + agent.Name }, approvers = new[] { "group:" + Team }, allowance = new { sameAs = new[] { "/tool" }, uses = 5, forMs = 3_600_000 } };
+        (await service.SendAsync(Root, HttpMethod.Put, "/api/policies/" + agent.Name, policy)).Expect(201);
+        var granted = await service.CreateAsync(agent, RunOf(Bob));
+        (await granted.Approve(Account("second-" + suffix, "2", address: Ann, isDated: isDated), new { allowance = new { uses = 5, forMs = 3_600_000 } })).Expect(200);
+
+        (await service.PostAsync(agent, "/api/approvals", RunOf("first-" + suffix))).Expect(201).String("status").ShouldBe("pending");
+        (await service.PostAsync(agent, "/api/approvals", RunOf(Bob))).Expect(201).String("status").ShouldBe("approved");
+
+        static object RunOf(string initiator) => new { title = "Run", context = new { tool = "write_file" }, initiator = "user:" + initiator };
+    }
+
     [Fact]
     public async Task Address_that_passes_through_a_third_account_counts_once()
     {
@@ -153,6 +171,46 @@ public abstract class SuccessorTests(SuccessorTests.Company company)
     }
 
     [Fact]
+    public async Task Stream_tells_of_a_request_whoever_may_read_it_when_a_name_has_changed_hands()
+    {
+        var (predecessor, successor, renamed) = (Account(Ann, "1", issuedIn: -10), Account(Ann, "2"), Account("renamed-" + suffix, "1", issuedIn: 25));
+        await SignInAsync(predecessor);
+        var asked = await service.CreateAsync(Ci, new { title = "Asked of the predecessor", approvers = new[] { "user:" + Ann } });
+        var own = await service.CreateAsync(predecessor, new { title = "Asked by the predecessor", approvers = new[] { "user:" + Bob } });
+        await SignInAsync(successor, renamed);
+        await using var toSuccessor = await service.ListenAsync(successor);
+        await using var toRenamed = await service.ListenAsync(renamed);
+        var since = await toSuccessor.PositionAsync();
+        await toRenamed.PositionAsync();
+
+        foreach (var earlier in new[] { asked, own })
+        {
+            (await earlier.Get(successor)).Expect(404);
+            (await earlier.Post(Root, "/cancel", new { })).Expect(200);
+        }
+
+        (await toRenamed.NextChangeAsync()).Id.ShouldBe(own.Id);
+        // The successor hears of this one first, so not of the others.
+        var later = await service.CreateAsync(Ci, new { title = "Asked of the successor", approvers = new[] { "user:" + Ann } });
+        (await toSuccessor.NextChangeAsync()).Id.ShouldBe(later.Id);
+        await using var resumed = await service.ListenAsync(successor, $"?since={since}");
+        await resumed.PositionAsync();
+        (await resumed.NextChangeAsync()).Id.ShouldBe(later.Id);
+    }
+
+    [Fact]
+    public async Task Stream_tells_who_started_the_run_also_without_the_role_approver()
+    {
+        var key = (await service.PostAsync(Root, "/api/keys", new { name = "ci-" + suffix, roles = new[] { "requester" } })).Expect(201).String("key");
+        var ci = new User("ci-" + suffix, key);
+        await using var listener = await service.ListenAsync(Named(Ann, "requester"));
+        await listener.PositionAsync();
+        await service.CreateAsync(ci, new { title = "Names her without the role", approvers = new[] { "user:" + Ann } });
+        var started = await service.CreateAsync(ci, new { title = "Started by her", approvers = new[] { "user:" + Bob }, initiator = "user:" + Ann });
+        (await listener.NextChangeAsync()).Id.ShouldBe(started.Id);
+    }
+
+    [Fact]
     public async Task Key_of_a_predecessor_does_not_lead_to_their_request()
     {
         var body = new { title = "Deploy", approvers = new[] { "user:" + Bob } };
@@ -193,7 +251,7 @@ public abstract class SuccessorTests(SuccessorTests.Company company)
         new(name, Tokens.Of(new { preferred_username = name, roles = new[] { role }, exp = TimeProvider.System.GetUtcNow().AddHours(12).ToUnixTimeSeconds() }));
 
     /// <summary>A dated token is from 20 of the 30 s ahead that the service accepts, so that it is newer than whatever the test does before it is used.</summary>
-    private User Account(string name, string subject, string issuer = "https://id.example.com", string? address = null, bool isDated = true)
+    private User Account(string name, string subject, string issuer = "https://id.example.com", string? address = null, bool isDated = true, int issuedIn = 20)
     {
         var now = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds();
         var claims = new Dictionary<string, object>(StringComparer.Ordinal)
@@ -206,7 +264,7 @@ public abstract class SuccessorTests(SuccessorTests.Company company)
             ["exp"] = now + 3600,
         };
         if (isDated)
-            claims["iat"] = now + 20;
+            claims["iat"] = now + issuedIn;
         if (address is not null)
             (claims["email"], claims["email_verified"]) = (address, true);
         return new User(name, Tokens.Of(claims));
