@@ -42,28 +42,32 @@ internal static class EntityHosting
         var entities = services.GetRequiredService<EntityServices>();
         LocalEntities.StartDeadLetterResponder(system);
         LocalEntities.StartPassivation(system, entities);
-        gateway.AttachCluster(new ClusterRoute(new RouteServices(
-            registry.Get<ApprovalShards>(),
-            entities.Active,
-            LocalEntities.StartStandIns(system, entities),
-            services.GetRequiredService<ClusterMembers>(),
-            entities.Reads,
-            entities.Clock,
-            entities.Options,
-            entities.Time)));
+        gateway.AttachCluster(new ClusterRoute(new RouteServices
+        {
+            Region = registry.Get<ApprovalShards>(),
+            Active = entities.Active,
+            StandIns = LocalEntities.StartStandIns(system, entities),
+            Members = services.GetRequiredService<ClusterMembers>(),
+            Reads = entities.Reads,
+            Clock = entities.Clock,
+            Options = entities.Options,
+            Time = entities.Time,
+        }));
         system.RegisterOnTermination(() => gateway.AttachCluster(null));
     });
 
     /// <summary>Exchanges signals about commits with the other nodes of the cluster.</summary>
     public static AkkaConfigurationBuilder AddChangeRelay(this AkkaConfigurationBuilder builder, IServiceProvider services) => builder.WithActors((system, _) => system.ActorOf(
-        Props.Create<ChangeRelay>(new RelayServices(
-            services.GetRequiredService<Node>(),
-            services.GetRequiredService<PendingSignals>(),
-            services.GetRequiredService<ChangeFeed>(),
-            services.GetRequiredService<NotificationSubscriptions>(),
-            services.GetRequiredService<EventStreamReader>(),
-            services.GetRequiredService<Reconciliation>(),
-            services.GetRequiredService<ApprovalGateway>(),
-            services.GetRequiredService<ActorOptions>())),
+        Props.Create<ChangeRelay>(new RelayServices
+        {
+            Self = services.GetRequiredService<Node>(),
+            PendingSignals = services.GetRequiredService<PendingSignals>(),
+            Feed = services.GetRequiredService<ChangeFeed>(),
+            Notifications = services.GetRequiredService<NotificationSubscriptions>(),
+            EventStream = services.GetRequiredService<EventStreamReader>(),
+            Reconciliation = services.GetRequiredService<Reconciliation>(),
+            Gateway = services.GetRequiredService<ApprovalGateway>(),
+            Options = services.GetRequiredService<ActorOptions>(),
+        }),
         "change-relay"));
 }

@@ -51,8 +51,16 @@ internal sealed class DecisionContext(Guid id, Approval? approval, DateTimeOffse
     private void Add(ApprovalEvent raised, Principal? actor, Channel? channel, string? address, IdempotencyRecord? key, Guid source, Person? person = null)
     {
         var at = Approval is { } known && known.UpdatedAt > Now ? known.UpdatedAt : Now;
-        var recorded = new RecordedEvent(Id, (Approval?.Version ?? 0) + 1, at, actor, channel, address, key, raised)
+        var recorded = new RecordedEvent
         {
+            ApprovalId = Id,
+            Version = (Approval?.Version ?? 0) + 1,
+            At = at,
+            Actor = actor,
+            Channel = channel,
+            Address = address,
+            Key = key,
+            Event = raised,
             CommandId = source,
             Person = person?.Id,
             // Only where it keeps somebody from voting, because a name in the event of an erasure could never be erased.

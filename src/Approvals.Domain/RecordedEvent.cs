@@ -5,20 +5,28 @@ namespace Approvals.Domain;
 /// <summary>
 /// An event with its position, time and origin. Actor, channel and address are null if no caller caused the event, but a timer or another event.
 /// </summary>
-/// <param name="Version">Position of the event in its approval: 1, 2, 3 …</param>
-/// <param name="At">By the database's clock, in whole milliseconds.</param>
-/// <param name="Address">The IP address of the caller, if it is known.</param>
-/// <param name="Key">The idempotency key of the command that caused the event.</param>
-public sealed record RecordedEvent(
-    Guid ApprovalId,
-    int Version,
-    DateTimeOffset At,
-    Principal? Actor,
-    Channel? Channel,
-    string? Address,
-    IdempotencyRecord? Key,
-    ApprovalEvent Event)
+public sealed record RecordedEvent
 {
+    public required Guid ApprovalId { get; init; }
+
+    /// <summary>Position of the event in its approval: 1, 2, 3 …</summary>
+    public required int Version { get; init; }
+
+    /// <summary>By the database's clock, in whole milliseconds.</summary>
+    public required DateTimeOffset At { get; init; }
+
+    public required Principal? Actor { get; init; }
+
+    public required Channel? Channel { get; init; }
+
+    /// <summary>The IP address of the caller, if it is known.</summary>
+    public required string? Address { get; init; }
+
+    /// <summary>The idempotency key of the command that caused the event.</summary>
+    public required IdempotencyRecord? Key { get; init; }
+
+    public required ApprovalEvent Event { get; init; }
+
     /// <summary>Who the actor is under any name: the <see cref="People.Person.Id"/>. Null if only the name is known.</summary>
     public Guid? Person { get; init; }
 

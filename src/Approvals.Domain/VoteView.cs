@@ -5,19 +5,38 @@ using Approvals.Domain.Voting;
 namespace Approvals.Domain;
 
 /// <summary>A standing vote, as clients get it.</summary>
-/// <param name="OnBehalfOf">A delegator, if the vote counts only because of delegations; otherwise null.</param>
-/// <param name="Stage">Zero-based index of the stage.</param>
-public sealed record VoteView(
-    Principal By,
-    Principal? OnBehalfOf,
-    Verdict Verdict,
-    string? Reason,
-    string? Comment,
-    RawJson? Inputs,
-    int Stage,
-    Channel Channel,
-    DateTimeOffset At)
+public sealed record VoteView
 {
-    public static VoteView Of(Vote vote) => new(
-        vote.By, vote.OnBehalfOf, vote.Verdict, vote.Reason, vote.Comment, vote.Inputs, vote.Stage, vote.Channel, vote.At);
+    public required Principal By { get; init; }
+
+    /// <summary>A delegator, if the vote counts only because of delegations; otherwise null.</summary>
+    public required Principal? OnBehalfOf { get; init; }
+
+    public required Verdict Verdict { get; init; }
+
+    public required string? Reason { get; init; }
+
+    public required string? Comment { get; init; }
+
+    public required RawJson? Inputs { get; init; }
+
+    /// <summary>Zero-based index of the stage.</summary>
+    public required int Stage { get; init; }
+
+    public required Channel Channel { get; init; }
+
+    public required DateTimeOffset At { get; init; }
+
+    public static VoteView Of(Vote vote) => new()
+    {
+        By = vote.By,
+        OnBehalfOf = vote.OnBehalfOf,
+        Verdict = vote.Verdict,
+        Reason = vote.Reason,
+        Comment = vote.Comment,
+        Inputs = vote.Inputs,
+        Stage = vote.Stage,
+        Channel = vote.Channel,
+        At = vote.At,
+    };
 }

@@ -1,3 +1,4 @@
+using System.Data;
 using System.Data.Common;
 using Approvals.Domain.Audit;
 
@@ -8,8 +9,15 @@ internal static class JournalRows
 {
     public const string Columns = "version, type, at, payload, record, prev_hash, hash, idempotency_key";
 
-    /// <param name="first">The place of the first of the <see cref="Columns"/>.</param>
-    public static JournalRow Read(DbDataReader row, int first) => new(
-        row.GetInt32(first), row.GetString(first + 1), row.Time(first + 2), row.TextOrNull(first + 3), row.GetString(first + 4), row.GetString(first + 5),
-        row.GetString(first + 6), row.TextOrNull(first + 7));
+    public static JournalRow Read(DbDataReader row) => new()
+    {
+        Version = row.GetInt32("version"),
+        Type = row.GetString("type"),
+        At = row.Time("at"),
+        Payload = row.TextOrNull("payload"),
+        Record = row.GetString("record"),
+        PrevHash = row.GetString("prev_hash"),
+        Hash = row.GetString("hash"),
+        IdempotencyKey = row.TextOrNull("idempotency_key"),
+    };
 }

@@ -108,12 +108,14 @@ public static class ClusterHosting
         services.GetRequiredService<TimeProvider>(),
         services.GetRequiredService<ILogger<MemberDowning>>());
 
-    private static DiscoveryServices ServicesOf(IServiceProvider services) => new(
-        services.GetRequiredService<Node>(),
-        services.GetRequiredService<IClusterDirectory>(),
-        services.GetRequiredService<NodeLifecycle>(),
-        services.GetRequiredService<CurrentLoad>().Read,
-        services.GetRequiredService<INodeExit>(),
-        services.GetRequiredService<TimeProvider>(),
-        services.GetRequiredService<ILogger<ClusterDiscovery>>());
+    private static DiscoveryServices ServicesOf(IServiceProvider services) => new()
+    {
+        Self = services.GetRequiredService<Node>(),
+        Directory = services.GetRequiredService<IClusterDirectory>(),
+        Lifecycle = services.GetRequiredService<NodeLifecycle>(),
+        Load = services.GetRequiredService<CurrentLoad>().Read,
+        Exit = services.GetRequiredService<INodeExit>(),
+        Time = services.GetRequiredService<TimeProvider>(),
+        Log = services.GetRequiredService<ILogger<ClusterDiscovery>>(),
+    };
 }

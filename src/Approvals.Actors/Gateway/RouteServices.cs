@@ -6,8 +6,24 @@ using Approvals.Application.Timers;
 namespace Approvals.Actors.Gateway;
 
 /// <summary>The services that <see cref="ClusterRoute"/> uses.</summary>
-/// <param name="Region">The shard region, which finds the entities of all shards on all nodes.</param>
-/// <param name="Active">The active entities of the shards on this node.</param>
-/// <param name="StandIns">The parent of the stand-ins on this node.</param>
-internal sealed record RouteServices(
-    IActorRef Region, ActiveEntities Active, IActorRef StandIns, ClusterMembers Members, StateReads Reads, DatabaseClock Clock, ActorOptions Options, TimeProvider Time);
+internal sealed record RouteServices
+{
+    /// <summary>The shard region, which finds the entities of all shards on all nodes.</summary>
+    public required IActorRef Region { get; init; }
+
+    /// <summary>The active entities of the shards on this node.</summary>
+    public required ActiveEntities Active { get; init; }
+
+    /// <summary>The parent of the stand-ins on this node.</summary>
+    public required IActorRef StandIns { get; init; }
+
+    public required ClusterMembers Members { get; init; }
+
+    public required StateReads Reads { get; init; }
+
+    public required DatabaseClock Clock { get; init; }
+
+    public required ActorOptions Options { get; init; }
+
+    public required TimeProvider Time { get; init; }
+}

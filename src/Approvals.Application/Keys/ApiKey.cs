@@ -1,16 +1,30 @@
 namespace Approvals.Application.Keys;
 
 /// <summary>An API key without its secret.</summary>
-/// <param name="Name">The key acts as <c>service:NAME</c>.</param>
-/// <param name="Prefix">The first characters of the key, by which people recognise it.</param>
-/// <param name="Roles">The names of roles, as in tokens.</param>
-/// <param name="Groups">The names of groups.</param>
-/// <param name="ExpiresAt">Null: never.</param>
-/// <param name="LastUsedAt">Exact to a minute; null if it was never used.</param>
-public sealed record ApiKey(
-    Guid Id, string Name, string Prefix, IReadOnlyList<string> Roles, IReadOnlyList<string> Groups, DateTimeOffset CreatedAt, DateTimeOffset? ExpiresAt,
-    DateTimeOffset? LastUsedAt)
+public sealed record ApiKey
 {
+    public required Guid Id { get; init; }
+
+    /// <summary>The key acts as <c>service:NAME</c>.</summary>
+    public required string Name { get; init; }
+
+    /// <summary>The first characters of the key, by which people recognise it.</summary>
+    public required string Prefix { get; init; }
+
+    /// <summary>The names of roles, as in tokens.</summary>
+    public required IReadOnlyList<string> Roles { get; init; }
+
+    /// <summary>The names of groups.</summary>
+    public required IReadOnlyList<string> Groups { get; init; }
+
+    public required DateTimeOffset CreatedAt { get; init; }
+
+    /// <summary>Null: never.</summary>
+    public required DateTimeOffset? ExpiresAt { get; init; }
+
+    /// <summary>Exact to a minute; null if it was never used.</summary>
+    public required DateTimeOffset? LastUsedAt { get; init; }
+
     /// <summary>Null for the key of another program than an agent.</summary>
     public AgentProfile? Agent { get; init; }
 }

@@ -4,17 +4,32 @@ using Approvals.Domain.Principals;
 namespace Approvals.Application.PersonalData;
 
 /// <summary>What an erasure of a person would remove from decided approvals, in numbers.</summary>
-/// <param name="Approvals">Those that name the person. All texts in them are removed, whoever wrote them.</param>
-/// <param name="Requests">How many of them the person asked for.</param>
-/// <param name="Votes">By the person or on behalf of the person. They go on counting, without the name.</param>
-/// <param name="Delegations">From the person and to the person. They stay, without the name.</param>
-/// <param name="Comments">By anybody.</param>
-/// <param name="Deliveries">Messages that the person got, or read as a member of a group, also about approvals that do not name the person.</param>
-/// <param name="Pending">Approvals that would be left, because they have to be decided first.</param>
-/// <param name="IsComplete">False if there was no time to examine every approval, so that there may be more of everything.</param>
-public sealed record PersonSummary(
-    int Approvals = 0, int Requests = 0, int Votes = 0, int Delegations = 0, int Comments = 0, int Deliveries = 0, int Pending = 0, bool IsComplete = false)
+public sealed record PersonSummary
 {
+    /// <summary>Those that name the person. All texts in them are removed, whoever wrote them.</summary>
+    public int Approvals { get; init; }
+
+    /// <summary>How many of them the person asked for.</summary>
+    public int Requests { get; init; }
+
+    /// <summary>By the person or on behalf of the person. They go on counting, without the name.</summary>
+    public int Votes { get; init; }
+
+    /// <summary>From the person and to the person. They stay, without the name.</summary>
+    public int Delegations { get; init; }
+
+    /// <summary>By anybody.</summary>
+    public int Comments { get; init; }
+
+    /// <summary>Messages that the person got, or read as a member of a group, also about approvals that do not name the person.</summary>
+    public int Deliveries { get; init; }
+
+    /// <summary>Approvals that would be left, because they have to be decided first.</summary>
+    public int Pending { get; init; }
+
+    /// <summary>False if there was no time to examine every approval, so that there may be more of everything.</summary>
+    public bool IsComplete { get; init; }
+
     internal PersonSummary With(Approval approval, Principal person, bool isNamed, int deliveries) => this with
     {
         Approvals = Approvals + (isNamed ? 1 : 0),

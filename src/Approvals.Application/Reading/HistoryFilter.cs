@@ -5,27 +5,39 @@ using Approvals.Domain.Requests;
 namespace Approvals.Application.Reading;
 
 /// <summary>Selects and orders decided approvals. Null in a field selects all.</summary>
-/// <param name="From">Time of decision, inclusive.</param>
-/// <param name="To">Time of decision, exclusive.</param>
-/// <param name="Approver">A person who voted.</param>
-/// <param name="Tag">A tag as people see it, <c>key:value</c>. Both the key and the value may contain colons.</param>
-/// <param name="Words">Folded words. Each must be the id of the approval or the beginning of one of its <see cref="Domain.Text.SearchWords"/>.</param>
-/// <param name="Limit">The most approvals to return.</param>
-/// <param name="After">The end of the page before; null for the first page.</param>
-public sealed record HistoryFilter(
-    ApprovalStatus? Status,
-    DateTimeOffset? From,
-    DateTimeOffset? To,
-    Principal? Requester,
-    Principal? Approver,
-    string? WorkflowId,
-    string? Tag,
-    Priority? Priority,
-    IReadOnlyList<string> Words,
-    int Limit,
-    PageKey? After,
-    HistorySort Sort = HistorySort.Newest)
+public sealed record HistoryFilter
 {
+    public ApprovalStatus? Status { get; init; }
+
+    /// <summary>Time of decision, inclusive.</summary>
+    public DateTimeOffset? From { get; init; }
+
+    /// <summary>Time of decision, exclusive.</summary>
+    public DateTimeOffset? To { get; init; }
+
+    public Principal? Requester { get; init; }
+
+    /// <summary>A person who voted.</summary>
+    public Principal? Approver { get; init; }
+
+    public string? WorkflowId { get; init; }
+
+    /// <summary>A tag as people see it, <c>key:value</c>. Both the key and the value may contain colons.</summary>
+    public string? Tag { get; init; }
+
+    public Priority? Priority { get; init; }
+
+    /// <summary>Folded words. Each must be the id of the approval or the beginning of one of its <see cref="Domain.Text.SearchWords"/>.</summary>
+    public IReadOnlyList<string> Words { get; init; } = [];
+
+    /// <summary>The most approvals to return.</summary>
+    public required int Limit { get; init; }
+
+    /// <summary>The end of the page before; null for the first page.</summary>
+    public PageKey? After { get; init; }
+
+    public HistorySort Sort { get; init; } = HistorySort.Newest;
+
     /// <summary>Only approvals with these ids, whatever their size is; null for all.</summary>
     public IReadOnlyList<Guid>? Only { get; init; }
 }

@@ -4,22 +4,31 @@ using Approvals.Domain.Requests;
 namespace Approvals.Application.Reading;
 
 /// <summary>Selects and orders pending approvals. Null in a field selects all.</summary>
-/// <param name="Mine">True: only approvals that wait for the reader's vote.</param>
-/// <param name="Words">Folded words. Each must be the id of the approval or the beginning of one of its <see cref="Domain.Text.SearchWords"/>.</param>
-/// <param name="Tag">A tag as people see it, <c>key:value</c>. Both the key and the value may contain colons.</param>
-/// <param name="Limit">The most approvals to return.</param>
-/// <param name="After">The end of the page before; null for the first page.</param>
-public sealed record PendingFilter(
-    bool Mine,
-    IReadOnlyList<string> Words,
-    Priority? Priority,
-    string? WorkflowId,
-    Principal? Requester,
-    string? Tag,
-    PendingSort Sort,
-    int Limit,
-    PageKey? After)
+public sealed record PendingFilter
 {
+    /// <summary>True: only approvals that wait for the reader's vote.</summary>
+    public bool Mine { get; init; }
+
+    /// <summary>Folded words. Each must be the id of the approval or the beginning of one of its <see cref="Domain.Text.SearchWords"/>.</summary>
+    public IReadOnlyList<string> Words { get; init; } = [];
+
+    public Priority? Priority { get; init; }
+
+    public string? WorkflowId { get; init; }
+
+    public Principal? Requester { get; init; }
+
+    /// <summary>A tag as people see it, <c>key:value</c>. Both the key and the value may contain colons.</summary>
+    public string? Tag { get; init; }
+
+    public required PendingSort Sort { get; init; }
+
+    /// <summary>The most approvals to return.</summary>
+    public required int Limit { get; init; }
+
+    /// <summary>The end of the page before; null for the first page.</summary>
+    public PageKey? After { get; init; }
+
     /// <summary>Only approvals with these ids, whatever their size is; null for all.</summary>
     public IReadOnlyList<Guid>? Only { get; init; }
 }

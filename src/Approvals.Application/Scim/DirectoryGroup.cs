@@ -3,7 +3,21 @@ using Approvals.Domain.Principals;
 namespace Approvals.Application.Scim;
 
 /// <summary>A group of the company's directory, without its members.</summary>
-/// <param name="DisplayName">The name as it was sent.</param>
-/// <param name="Version">Also counts the changes of the members.</param>
-public sealed record DirectoryGroup(
-    Guid Id, Principal Principal, string? ExternalId, string DisplayName, DateTimeOffset CreatedAt, DateTimeOffset ChangedAt, long? Version) : IDirectoryEntry;
+public sealed record DirectoryGroup : IDirectoryEntry
+{
+    public required Guid Id { get; init; }
+
+    public required Principal Principal { get; init; }
+
+    public required string? ExternalId { get; init; }
+
+    /// <summary>The name as it was sent.</summary>
+    public required string DisplayName { get; init; }
+
+    public required DateTimeOffset CreatedAt { get; init; }
+
+    public required DateTimeOffset ChangedAt { get; init; }
+
+    /// <summary>Also counts the changes of the members.</summary>
+    public required long? Version { get; init; }
+}

@@ -3,9 +3,27 @@ using Approvals.Domain.Principals;
 namespace Approvals.Application.Scim;
 
 /// <summary>A person as the company's directory describes them.</summary>
-/// <param name="Principal">The name by which the person signs in.</param>
-/// <param name="PersonId">The <see cref="Domain.People.Person"/>, who may have other names too.</param>
-/// <param name="IsActive">False: the person has left.</param>
-/// <param name="Attributes">What the directory said, in JSON.</param>
-public sealed record DirectoryUser(
-    Guid Id, Principal Principal, string? ExternalId, Guid PersonId, bool IsActive, string Attributes, DateTimeOffset CreatedAt, DateTimeOffset ChangedAt, long? Version) : IDirectoryEntry;
+public sealed record DirectoryUser : IDirectoryEntry
+{
+    public required Guid Id { get; init; }
+
+    /// <summary>The name by which the person signs in.</summary>
+    public required Principal Principal { get; init; }
+
+    public required string? ExternalId { get; init; }
+
+    /// <summary>The <see cref="Domain.People.Person"/>, who may have other names too.</summary>
+    public required Guid PersonId { get; init; }
+
+    /// <summary>False: the person has left.</summary>
+    public required bool IsActive { get; init; }
+
+    /// <summary>What the directory said, in JSON.</summary>
+    public required string Attributes { get; init; }
+
+    public required DateTimeOffset CreatedAt { get; init; }
+
+    public required DateTimeOffset ChangedAt { get; init; }
+
+    public required long? Version { get; init; }
+}

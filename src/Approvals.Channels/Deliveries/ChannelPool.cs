@@ -231,7 +231,7 @@ internal sealed class ChannelPool : ReceiveActor, IWithTimers
         var permit = destination.TryAcquire(
             now, services.Rules.MayWait(delivery, channel!, now), isDecision: delivery.Event == NotificationKind.Decided, isUpdate: delivery.UpdateOnly);
         if (!permit.IsGranted)
-            return new DeliveryOutcome(delivery, DeliveryStatus.Pending, After: permit.Wait, Held: delivery.IsHeld || permit.IsHeld);
+            return new DeliveryOutcome { Delivery = delivery, Status = DeliveryStatus.Pending, After = permit.Wait, Held = delivery.IsHeld || permit.IsHeld };
 
         rate?.TakeAt(now);
         if (delivery.Priority == IDeliveryQueue.UpdatePriority)

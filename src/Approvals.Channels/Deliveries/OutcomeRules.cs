@@ -97,15 +97,21 @@ internal sealed class OutcomeRules(DeliveryPlanner planner, ChannelsOptions opti
         switch (result)
         {
             case SendResult.Delivered delivered:
-                return new DeliveryOutcome(delivery, DeliveryStatus.Sent, Attempt(DeliveryStatus.Sent, delivered.Code), Reference: delivered.Reference);
+                return new DeliveryOutcome
+                {
+                    Delivery = delivery,
+                    Status = DeliveryStatus.Sent,
+                    Attempt = Attempt(DeliveryStatus.Sent, delivered.Code),
+                    Reference = delivered.Reference,
+                };
             case SendResult.TryLater later:
                 var reason = Shown(later.Reason);
                 var delay = RetryDelay(options.Retry.Schedule, delivery.Attempts + 1, later.RetryAfter, random.NextDouble());
                 if (DelayWithoutAttempt(delivery, later, delay, at) is { } pause)
-                    return new DeliveryOutcome(delivery, DeliveryStatus.Pending, Error: reason, After: pause, Held: delivery.IsHeld);
+                    return new DeliveryOutcome { Delivery = delivery, Status = DeliveryStatus.Pending, Error = reason, After = pause, Held = delivery.IsHeld };
                 var attempt = Attempt(DeliveryStatus.Failed, later.Code, reason);
                 return delay is { } next
-                    ? new DeliveryOutcome(delivery, DeliveryStatus.Pending, attempt, reason, After: next, Held: delivery.IsHeld)
+                    ? new DeliveryOutcome { Delivery = delivery, Status = DeliveryStatus.Pending, Attempt = attempt, Error = reason, After = next, Held = delivery.IsHeld }
                     : Failed(delivery, reason, attempt);
             case SendResult.GiveUp given:
                 return Failed(delivery, Shown(given.Reason), Attempt(DeliveryStatus.Failed, given.Code, Shown(given.Reason))) with { Disables = given.DisablesDestination };
@@ -132,7 +138,7 @@ internal sealed class OutcomeRules(DeliveryPlanner planner, ChannelsOptions opti
     /// <summary>A reason may repeat what a receiver sent, also characters that PostgreSQL cannot store.</summary>
     private static string Shown(string reason) => HiddenCharacters.MarkLine(reason.Length > LongestReason ? reason[..LongestReason] + "…" : reason);
 
-    private static DeliveryOutcome Dropped(LeasedDelivery delivery, string reason) => new(delivery, DeliveryStatus.Dropped, Error: reason);
+    private static DeliveryOutcome Dropped(LeasedDelivery delivery, string reason) => new() { Delivery = delivery, Status = DeliveryStatus.Dropped, Error = reason };
 
     /// <summary>
     /// A failed update of an earlier message needs no replacement, because the person got that message. Before the decision, and beside its news, it does not
@@ -141,10 +147,32 @@ internal sealed class OutcomeRules(DeliveryPlanner planner, ChannelsOptions opti
     private DeliveryOutcome Failed(LeasedDelivery delivery, string error, DeliveryAttempt? attempt = null)
     {
         if (delivery.UpdateOnly)
-            return new DeliveryOutcome(delivery, delivery.Event == NotificationKind.Decided ? DeliveryStatus.Failed : DeliveryStatus.Dropped, attempt, error);
-        var message = new OutboxMessage(
-            delivery.ApprovalId, delivery.Version, delivery.Event, delivery.Priority, delivery.Approval.Request.NotifyChannels, [], delivery.Approval,
-            delivery.CreatedAt, delivery.DatabaseTime);
-        return new DeliveryOutcome(delivery, DeliveryStatus.Failed, attempt, error, IfAllFailed: planner.PlanAfterFailure(message, delivery.Recipient, delivery.Fallbacks, delivery.Channel));
+            return new DeliveryOutcome
+            {
+                Delivery = delivery,
+                Status = delivery.Event == NotificationKind.Decided ? DeliveryStatus.Failed : DeliveryStatus.Dropped,
+                Attempt = attempt,
+                Error = error,
+            };
+        var message = new OutboxMessage
+        {
+            ApprovalId = delivery.ApprovalId,
+            Version = delivery.Version,
+            Event = delivery.Event,
+            Priority = delivery.Priority,
+            Channels = delivery.Approval.Request.NotifyChannels,
+            Recipients = [],
+            Approval = delivery.Approval,
+            CreatedAt = delivery.CreatedAt,
+            Now = delivery.DatabaseTime,
+        };
+        return new DeliveryOutcome
+        {
+            Delivery = delivery,
+            Status = DeliveryStatus.Failed,
+            Attempt = attempt,
+            Error = error,
+            IfAllFailed = planner.PlanAfterFailure(message, delivery.Recipient, delivery.Fallbacks, delivery.Channel),
+        };
     }
 }

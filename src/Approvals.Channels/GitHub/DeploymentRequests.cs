@@ -150,7 +150,7 @@ public sealed class DeploymentRequests(
     /// <summary>Withdraws the requests for which no run waits any more.</summary>
     private async Task WithdrawAsync(GitHubEvent.RunEnded ended, CancellationToken cancellationToken)
     {
-        var filter = new PendingFilter(Mine: false, [], null, ended.Repository, null, null, PendingSort.Created, MostPending, null);
+        var filter = new PendingFilter { WorkflowId = ended.Repository, Sort = PendingSort.Created, Limit = MostPending };
         foreach (var listed in (await reader.PendingAsync(Reader, filter, cancellationToken)).Items.Where(approval => GitHubDeployment.RepositoryOf(approval.Request.Requester) is not null))
         {
             if (await reader.FindAsync(listed.Id, cancellationToken) is not Approval.Pending approval || GitHubDeployment.Of(approval) is not { Workflow: null })

@@ -14,13 +14,29 @@ public abstract record GitHubEvent(string Repository)
     public sealed record RunEnded(string Repository, long Run) : GitHubEvent(Repository);
 
     /// <summary>Somebody created a deployment that names the workflow which carries it out.</summary>
-    /// <param name="Workflow">The file of the workflow, such as <c>deploy.yml</c>.</param>
-    /// <param name="Branch">The default branch of the repository.</param>
-    /// <param name="Page">The address of the repository for people.</param>
-    /// <param name="Creator">The person who created it; null for a program.</param>
-    /// <param name="Run">The run that created it, as it says; null if it does not.</param>
-    public sealed record DeploymentCreated(
-        string Repository, long Deployment, string Environment, string Workflow, string Branch, string Commit, string Page, string? Creator, long? Run) : GitHubEvent(Repository);
+    public sealed record DeploymentCreated(string Repository) : GitHubEvent(Repository)
+    {
+        public required long Deployment { get; init; }
+
+        public required string Environment { get; init; }
+
+        /// <summary>The file of the workflow, such as <c>deploy.yml</c>.</summary>
+        public required string Workflow { get; init; }
+
+        /// <summary>The default branch of the repository.</summary>
+        public required string Branch { get; init; }
+
+        public required string Commit { get; init; }
+
+        /// <summary>The address of the repository for people.</summary>
+        public required string Page { get; init; }
+
+        /// <summary>The person who created it; null for a program.</summary>
+        public required string? Creator { get; init; }
+
+        /// <summary>The run that created it, as it says; null if it does not.</summary>
+        public required long? Run { get; init; }
+    }
 
     /// <summary>False for an event that never concerns approvals.</summary>
     /// <param name="name">The header <c>X-GitHub-Event</c>.</param>
@@ -43,8 +59,17 @@ public abstract record GitHubEvent(string Repository)
             ("workflow_run", { Action: "completed", Repository: { } repository, WorkflowRun: { } run }) => new RunEnded(repository.FullName, run.Id),
             ("deployment", { Action: "created", Repository: { DefaultBranch: { } branch, HtmlUrl: { } page } repository, Deployment: { Environment: { } environment, Task: { } task, Sha: { } commit } made })
                 when task.EndsWith(".yml", StringComparison.Ordinal) || task.EndsWith(".yaml", StringComparison.Ordinal) =>
-                new DeploymentCreated(
-                    repository.FullName, made.Id, environment, task, branch, commit, page, made.Creator is { Type: "User", Login: var login } ? login : null, RunIn(made.Payload)),
+                new DeploymentCreated(repository.FullName)
+                {
+                    Deployment = made.Id,
+                    Environment = environment,
+                    Workflow = task,
+                    Branch = branch,
+                    Commit = commit,
+                    Page = page,
+                    Creator = made.Creator is { Type: "User", Login: var login } ? login : null,
+                    Run = RunIn(made.Payload),
+                },
             (_, { Action: not null, Repository: not null }) => null,
             _ => throw new JsonException("The event has no action or no repository."),
         };

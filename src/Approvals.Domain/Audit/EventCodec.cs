@@ -24,7 +24,19 @@ public static class EventCodec
         if (JsonSerializer.Deserialize(payload, DomainJson.Compact.AuditPayload) is not { Type: not null, Event: not null } kept)
             throw new FormatException($"The payload of version {version} is not an event.");
         var body = (ApprovalEvent)JsonSerializer.Deserialize(kept.Event.Text, EventTypes.JsonOf(kept.Type))!;
-        return new RecordedEvent(id, version, at, kept.Actor, kept.Channel, kept.Address, kept.Key, body) { Person = kept.Person, SharedNames = kept.SharedNames };
+        return new RecordedEvent
+        {
+            ApprovalId = id,
+            Version = version,
+            At = at,
+            Actor = kept.Actor,
+            Channel = kept.Channel,
+            Address = kept.Address,
+            Key = kept.Key,
+            Event = body,
+            Person = kept.Person,
+            SharedNames = kept.SharedNames,
+        };
     }
 
     /// <summary>The <see cref="AuditRecord"/> of an event as JSON. The hash of the row covers this text.</summary>

@@ -24,8 +24,17 @@ public static class HashChain
             var payload = EventCodec.WritePayload(recorded, salt());
             var record = EventCodec.WriteRecord(recorded, Sha256(payload));
             var hash = Sha256(previous + record);
-            rows.Add(new JournalRow(
-                recorded.Version, EventTypes.NameOf(recorded.Event), recorded.At, payload, record, previous, hash, recorded.Key?.Scope));
+            rows.Add(new JournalRow
+            {
+                Version = recorded.Version,
+                Type = EventTypes.NameOf(recorded.Event),
+                At = recorded.At,
+                Payload = payload,
+                Record = record,
+                PrevHash = previous,
+                Hash = hash,
+                IdempotencyKey = recorded.Key?.Scope,
+            });
             previous = hash;
         }
 

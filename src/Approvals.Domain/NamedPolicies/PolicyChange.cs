@@ -31,7 +31,17 @@ public sealed record PolicyChange(string Name, int PolicyVersion, JournalRow Row
         var payload = JsonSerializer.Serialize(new AuditPayload(type, by.Name, by.Channel, by.Address, key, salt, new RawJson(body)), DomainJson.Compact.AuditPayload);
         var record = JsonSerializer.Serialize(new PolicyRecord(name, version, number, type, now, HashChain.Sha256(payload)), DomainJson.Compact.PolicyRecord);
         var previous = last?.Row.Hash ?? HashChain.Genesis;
-        return new PolicyChange(name, version, new JournalRow(number, type, now, payload, record, previous, HashChain.Sha256(previous + record), null));
+        return new PolicyChange(name, version, new JournalRow
+        {
+            Version = number,
+            Type = type,
+            At = now,
+            Payload = payload,
+            Record = record,
+            PrevHash = previous,
+            Hash = HashChain.Sha256(previous + record),
+            IdempotencyKey = null,
+        });
     }
 
     /// <summary>The policy as this change left it.</summary>

@@ -7,22 +7,31 @@ namespace Approvals.Domain.Notifications;
 /// <summary>
 /// An event that recipients have to be notified of. Its row is committed with the event, and removed when its deliveries are written.
 /// </summary>
-/// <param name="Version">The version of the event.</param>
-/// <param name="Channels">The channels that the request names.</param>
-/// <param name="Recipients">In the form of <see cref="Notification.Recipient"/>.</param>
-/// <param name="Approval">The newest state, which may be newer than the event.</param>
-/// <param name="Now">The database's time.</param>
-public sealed record OutboxMessage(
-    Guid ApprovalId,
-    int Version,
-    NotificationKind Event,
-    Priority Priority,
-    IReadOnlyList<string> Channels,
-    IReadOnlyList<string> Recipients,
-    Approval Approval,
-    DateTimeOffset CreatedAt,
-    DateTimeOffset Now)
+public sealed record OutboxMessage
 {
+    public required Guid ApprovalId { get; init; }
+
+    /// <summary>The version of the event.</summary>
+    public required int Version { get; init; }
+
+    public required NotificationKind Event { get; init; }
+
+    public required Priority Priority { get; init; }
+
+    /// <summary>The channels that the request names.</summary>
+    public required IReadOnlyList<string> Channels { get; init; }
+
+    /// <summary>In the form of <see cref="Notification.Recipient"/>.</summary>
+    public required IReadOnlyList<string> Recipients { get; init; }
+
+    /// <summary>The newest state, which may be newer than the event.</summary>
+    public required Approval Approval { get; init; }
+
+    public required DateTimeOffset CreatedAt { get; init; }
+
+    /// <summary>The database's time.</summary>
+    public required DateTimeOffset Now { get; init; }
+
     /// <summary>The preferences of the people who have set some, by principal.</summary>
     public IReadOnlyDictionary<string, PersonalPreferences> Preferences { get; init; } = ReadOnlyDictionary<string, PersonalPreferences>.Empty;
 

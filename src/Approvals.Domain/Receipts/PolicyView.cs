@@ -8,21 +8,39 @@ using Approvals.Domain.Requests;
 namespace Approvals.Domain.Receipts;
 
 /// <summary>The policy under which an approval was decided: these members of the request, as the event <c>requested</c> contains them.</summary>
-public sealed record PolicyView(
-    IReadOnlyList<Stage> Stages,
-    int RequireMinRejections,
-    bool AllowSelfApproval,
-    bool RequireComment,
-    long? TimeoutMs,
-    TimeoutAction TimeoutAction,
-    IReadOnlyList<EscalationLevel> Escalation,
-    Condition? AutoApprove,
-    IReadOnlyList<InputDefinition> Inputs)
+public sealed record PolicyView
 {
+    public required IReadOnlyList<Stage> Stages { get; init; }
+
+    public required int RequireMinRejections { get; init; }
+
+    public required bool AllowSelfApproval { get; init; }
+
+    public required bool RequireComment { get; init; }
+
+    public required long? TimeoutMs { get; init; }
+
+    public required TimeoutAction TimeoutAction { get; init; }
+
+    public required IReadOnlyList<EscalationLevel> Escalation { get; init; }
+
+    public required Condition? AutoApprove { get; init; }
+
+    public required IReadOnlyList<InputDefinition> Inputs { get; init; }
+
     /// <summary>The policy of a request.</summary>
-    public static PolicyView Of(ApprovalRequest request) => new(
-        request.Stages, request.RequireMinRejections, request.AllowSelfApproval, request.RequireComment, request.TimeoutMs, request.TimeoutAction, request.Escalation,
-        request.AutoApprove, request.Inputs);
+    public static PolicyView Of(ApprovalRequest request) => new()
+    {
+        Stages = request.Stages,
+        RequireMinRejections = request.RequireMinRejections,
+        AllowSelfApproval = request.AllowSelfApproval,
+        RequireComment = request.RequireComment,
+        TimeoutMs = request.TimeoutMs,
+        TimeoutAction = request.TimeoutAction,
+        Escalation = request.Escalation,
+        AutoApprove = request.AutoApprove,
+        Inputs = request.Inputs,
+    };
 
     /// <summary><c>sha256:</c> and the lower-case hex SHA-256 of the policy in RFC 8785 form.</summary>
     public string Hash() => "sha256:" + CanonicalJson.Hash(JsonSerializer.SerializeToElement(this, DomainJson.Compact.PolicyView));

@@ -53,7 +53,7 @@ public sealed class AgentStop(
 
     private async Task<int> WithdrawAsync(Principal agent, Caller caller, CancellationToken cancellationToken)
     {
-        var filter = new PendingFilter(Mine: false, [], null, null, agent, null, PendingSort.Created, AtOnce, null);
+        var filter = new PendingFilter { Requester = agent, Sort = PendingSort.Created, Limit = AtOnce };
         for (var count = 0; ;)
         {
             var found = await reader.PendingAsync(caller, filter, cancellationToken);

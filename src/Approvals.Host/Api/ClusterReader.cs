@@ -23,9 +23,17 @@ public sealed class ClusterReader(
             throw new ProblemException(new Problem(ErrorKind.Forbidden, "This needs the role auditor or operator."));
         var nodes = await table.ReadAsync(cancellationToken);
         var backlog = await backlogs.WaitingAsync(cancellationToken);
-        return new ClusterView(
-            [.. nodes.Select(node => NodeView.Of(node, self.NodeTimeout, node.Member is { } member ? cluster?.IsReachable(member) : null))],
-            backlog.Pending, backlog.Overdue, backlog.Backlog, (long)reader.Lag.TotalMilliseconds, backlog.IsExact, self.Id, deliveries.Channels);
+        return new ClusterView
+        {
+            Nodes = [.. nodes.Select(node => NodeView.Of(node, self.NodeTimeout, node.Member is { } member ? cluster?.IsReachable(member) : null))],
+            Pending = backlog.Pending,
+            Overdue = backlog.Overdue,
+            Backlog = backlog.Backlog,
+            JournalLagMs = (long)reader.Lag.TotalMilliseconds,
+            IsExact = backlog.IsExact,
+            Self = self.Id,
+            Channels = deliveries.Channels,
+        };
     }
 
     /// <summary>Asks a node to leave. Returns its id, or null when there is no such node.</summary>

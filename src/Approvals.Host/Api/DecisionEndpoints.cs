@@ -88,14 +88,36 @@ public sealed record DecisionRequest(HttpContext Context, Guid Id, TimeSpan Wait
 /// For workflow engines that read only the status code. By default only an approval gives a success code, so that an engine does not continue without
 /// one.
 /// </summary>
-public sealed record GateRequest(HttpContext Context, Guid Id, TimeSpan Wait, int Approved, int Pending, int Rejected, int Cancelled)
+public sealed record GateRequest
 {
+    public required HttpContext Context { get; init; }
+
+    public required Guid Id { get; init; }
+
+    public required TimeSpan Wait { get; init; }
+
+    public required int Approved { get; init; }
+
+    public required int Pending { get; init; }
+
+    public required int Rejected { get; init; }
+
+    public required int Cancelled { get; init; }
+
     public static ValueTask<GateRequest> BindAsync(HttpContext context)
     {
         var id = context.GetRequiredId();
         var query = new QueryReader(context.Request);
-        var request = new GateRequest(
-            context, id, DecisionRequest.ReadWait(query), Code("approved", 200), Code("pending", 404), Code("rejected", 403), Code("cancelled", 410));
+        var request = new GateRequest
+        {
+            Context = context,
+            Id = id,
+            Wait = DecisionRequest.ReadWait(query),
+            Approved = Code("approved", 200),
+            Pending = Code("pending", 404),
+            Rejected = Code("rejected", 403),
+            Cancelled = Code("cancelled", 410),
+        };
         query.ThrowIfInvalid();
         return ValueTask.FromResult(request);
 

@@ -11,19 +11,20 @@ public sealed record HistoryQuery(HistoryFilter Filter, byte[] Digest)
     {
         var query = new QueryReader(context.Request);
         var (from, to) = query.Span();
-        var filter = new HistoryFilter(
-            query.Word("status", Statuses, null),
-            from,
-            to,
-            query.Principal("requester"),
-            query.Principal("approver"),
-            query.Text("workflowId"),
-            query.Tag("tag"),
-            query.Word("priority", Lists.Priorities, null),
-            query.Words("q"),
-            query.Number("limit", 1, Lists.MaxLimit, Lists.DefaultLimit),
-            null,
-            query.Word("sort", Lists.HistorySorts, HistorySort.Newest));
+        var filter = new HistoryFilter
+        {
+            Status = query.Word("status", Statuses, null),
+            From = from,
+            To = to,
+            Requester = query.Principal("requester"),
+            Approver = query.Principal("approver"),
+            WorkflowId = query.Text("workflowId"),
+            Tag = query.Tag("tag"),
+            Priority = query.Word("priority", Lists.Priorities, null),
+            Words = query.Words("q"),
+            Limit = query.Number("limit", 1, Lists.MaxLimit, Lists.DefaultLimit),
+            Sort = query.Word("sort", Lists.HistorySorts, HistorySort.Newest),
+        };
         var cursor = query.Text("cursor");
         query.ThrowIfInvalid();
         var digest = Cursor.DigestOf(

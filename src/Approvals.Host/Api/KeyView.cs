@@ -2,10 +2,37 @@ using Approvals.Application.Keys;
 
 namespace Approvals.Host.Api;
 
-/// <param name="LastUsedAt">Accurate to one minute; null: never.</param>
-public sealed record KeyView(
-    Guid Id, string Prefix, string Name, IReadOnlyList<string> Roles, IReadOnlyList<string> Groups, DateTimeOffset CreatedAt, DateTimeOffset? ExpiresAt, DateTimeOffset? LastUsedAt,
-    AgentProfile? Agent)
+public sealed record KeyView
 {
-    public static KeyView Of(ApiKey key) => new(key.Id, key.Prefix, key.Name, key.Roles, key.Groups, key.CreatedAt, key.ExpiresAt, key.LastUsedAt, key.Agent);
+    public required Guid Id { get; init; }
+
+    public required string Prefix { get; init; }
+
+    public required string Name { get; init; }
+
+    public required IReadOnlyList<string> Roles { get; init; }
+
+    public required IReadOnlyList<string> Groups { get; init; }
+
+    public required DateTimeOffset CreatedAt { get; init; }
+
+    public required DateTimeOffset? ExpiresAt { get; init; }
+
+    /// <summary>Accurate to one minute; null: never.</summary>
+    public required DateTimeOffset? LastUsedAt { get; init; }
+
+    public required AgentProfile? Agent { get; init; }
+
+    public static KeyView Of(ApiKey key) => new()
+    {
+        Id = key.Id,
+        Prefix = key.Prefix,
+        Name = key.Name,
+        Roles = key.Roles,
+        Groups = key.Groups,
+        CreatedAt = key.CreatedAt,
+        ExpiresAt = key.ExpiresAt,
+        LastUsedAt = key.LastUsedAt,
+        Agent = key.Agent,
+    };
 }

@@ -9,16 +9,17 @@ public sealed record PendingQuery(PendingFilter Filter, byte[] Digest)
     public static ValueTask<PendingQuery> BindAsync(HttpContext context)
     {
         var query = new QueryReader(context.Request);
-        var filter = new PendingFilter(
-            query.Flag("mine"),
-            query.Words("q"),
-            query.Word("priority", Lists.Priorities, null),
-            query.Text("workflowId"),
-            query.Principal("requester"),
-            query.Tag("tag"),
-            query.Word("sort", Lists.Sorts, PendingSort.Deadline),
-            query.Number("limit", 1, Lists.MaxLimit, Lists.DefaultLimit),
-            null);
+        var filter = new PendingFilter
+        {
+            Mine = query.Flag("mine"),
+            Words = query.Words("q"),
+            Priority = query.Word("priority", Lists.Priorities, null),
+            WorkflowId = query.Text("workflowId"),
+            Requester = query.Principal("requester"),
+            Tag = query.Tag("tag"),
+            Sort = query.Word("sort", Lists.Sorts, PendingSort.Deadline),
+            Limit = query.Number("limit", 1, Lists.MaxLimit, Lists.DefaultLimit),
+        };
         var cursor = query.Text("cursor");
         query.ThrowIfInvalid();
         var digest = Cursor.DigestOf(

@@ -14,7 +14,17 @@ internal sealed class ScimGroups(IDirectoryGroupStore store, DirectoryGroups gro
     public async Task<DirectoryGroup> CreateAsync(JsonObject body, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        var group = Describe(new DirectoryGroup(Guid.CreateVersion7(now), null!, null, "", now, now, null), ScimSchema.Group.Clean(body));
+        var blank = new DirectoryGroup
+        {
+            Id = Guid.CreateVersion7(now),
+            Principal = null!,
+            ExternalId = null,
+            DisplayName = "",
+            CreatedAt = now,
+            ChangedAt = now,
+            Version = null,
+        };
+        var group = Describe(blank, ScimSchema.Group.Clean(body));
         return await SaveAsync(group, MemberChange.None.Add(IdsIn(body[Members])), cancellationToken) ?? throw ScimException.Busy(group.Id);
     }
 

@@ -20,7 +20,19 @@ internal sealed class ScimUsers(
     public async Task<DirectoryUser> CreateAsync(JsonObject body, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        var user = Describe(new DirectoryUser(Guid.CreateVersion7(now), null!, null, Guid.Empty, IsActive: true, "", now, now, null), ScimSchema.User.Clean(body));
+        var blank = new DirectoryUser
+        {
+            Id = Guid.CreateVersion7(now),
+            Principal = null!,
+            ExternalId = null,
+            PersonId = Guid.Empty,
+            IsActive = true,
+            Attributes = "",
+            CreatedAt = now,
+            ChangedAt = now,
+            Version = null,
+        };
+        var user = Describe(blank, ScimSchema.User.Clean(body));
         return await SaveAsync(user, cancellationToken) ?? throw ScimException.Busy(user.Id);
     }
 

@@ -26,7 +26,7 @@ internal sealed class ChainReader(SqlDatabase database) : IChainReader
     /// <remarks>A snapshot for each page, because PostgreSQL keeps deleted rows while there is an older snapshot, and reads of the queues pass over them.</remarks>
     public async IAsyncEnumerable<StoredChain> ReadAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var stray = await database.Unlimited.QueryAsync(strayRowsSql, new { Guid.Empty, PageSize }, row => JournalRows.Read(row, 0), cancellationToken);
+        var stray = await database.Unlimited.QueryAsync(strayRowsSql, new { Guid.Empty, PageSize }, JournalRows.Read, cancellationToken);
         if (stray.Count > 0)
             yield return new StoredChain(Guid.Empty, null, null, null, stray);
         for (Guid? after = Guid.Empty; after is { } start;)
@@ -65,7 +65,7 @@ internal sealed class ChainReader(SqlDatabase database) : IChainReader
                 row.GetGuid(0), (row.GetInt32(1), row.GetString(2)), row.GetString(3), (row.GetString(4), row.TextOrNull(5), row.TextOrNull(6)), []), cancellationToken);
         var written = await connection.QueryAsync(
             $"SELECT approval_id, {JournalRows.Columns} FROM approval_audit_log WHERE {isWanted("approval_id")} ORDER BY approval_id, version", values,
-            row => (Id: row.GetGuid(0), Row: JournalRows.Read(row, 1)), cancellationToken);
+            row => (Id: row.GetGuid(0), Row: JournalRows.Read(row)), cancellationToken);
         var (states, rows) = (stored.ToDictionary(chain => chain.ApprovalId), written.ToLookup(row => row.Id, row => row.Row));
         return [.. states.Keys.Union(rows.Select(chain => chain.Key)).Order()
             .Select(id => (states.GetValueOrDefault(id) ?? new StoredChain(id, null, null, null, [])) with { Rows = [.. rows[id]] })];

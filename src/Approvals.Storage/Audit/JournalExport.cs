@@ -16,7 +16,7 @@ internal sealed class JournalExport(SqlDatabase database) : IJournalExport
         {
             var page = await database.Unlimited.QueryAsync(
                 $"SELECT approval_id, position, {JournalRows.Columns} FROM approval_audit_log WHERE position > @after AND position <= @last ORDER BY position LIMIT @PageSize",
-                new { after, last, PageSize }, row => new ExportedRow(row.GetGuid(0), row.GetInt64(1), JournalRows.Read(row, 2)), cancellationToken);
+                new { after, last, PageSize }, row => new ExportedRow(row.GetGuid(0), row.GetInt64(1), JournalRows.Read(row)), cancellationToken);
             foreach (var row in page)
                 yield return row;
             (after, count) = (page.Count > 0 ? page[^1].Position : last, page.Count);

@@ -1,3 +1,4 @@
+using System.Data;
 using System.Data.Common;
 using Approvals.Application.Cluster;
 using Approvals.Storage.Migrations;
@@ -80,14 +81,23 @@ internal sealed class ClusterNodes(SqlDatabase database) : IClusterDirectory, IN
 
     public Task<IReadOnlyList<NodeRow>> ReadAsync(CancellationToken cancellationToken) => database.Background.QueryAsync(
         """
-        SELECT id, akka_address, akka_uid, address, state, version, started_at, clock_timestamp() - heartbeat_at, clock_offset_ms, shards, armed, active
+        SELECT id, akka_address, akka_uid, address, state, version, started_at, clock_timestamp() - heartbeat_at AS heartbeat_age, clock_offset_ms, shards, armed, active
         FROM cluster_nodes
         ORDER BY started_at, id
         """,
         null,
-        row => new NodeRow(
-            row.GetString(0), new NodeAddress(row.GetString(1), row.GetInt64(2)), row.TextOrNull(3), StateOf(row.GetString(4)), row.GetString(5), row.Time(6), row.Span(7),
-            row.IsDBNull(8) ? null : row.GetDouble(8), new NodeLoad(row.GetFieldValue<short[]>(9), row.GetInt32(10), row.GetInt32(11))),
+        row => new NodeRow
+        {
+            Id = row.GetString("id"),
+            Member = new NodeAddress(row.GetString("akka_address"), row.GetInt64("akka_uid")),
+            Address = row.TextOrNull("address"),
+            State = StateOf(row.GetString("state")),
+            Version = row.GetString("version"),
+            StartedAt = row.Time("started_at"),
+            HeartbeatAge = row.Span("heartbeat_age"),
+            ClockOffsetMs = row.IsDBNull("clock_offset_ms") ? null : row.GetDouble("clock_offset_ms"),
+            Load = new NodeLoad(row.GetFieldValue<short[]>("shards"), row.GetInt32("armed"), row.GetInt32("active")),
+        },
         cancellationToken);
 
     public async Task<bool> AskToDrainAsync(string id, TimeSpan nodeTimeout, CancellationToken cancellationToken) => await database.Background.ExecuteAsync(
@@ -103,19 +113,26 @@ internal sealed class ClusterNodes(SqlDatabase database) : IClusterDirectory, IN
         var rows = await database.Background.WriteAsync(
             $"""
             {change};
-            SELECT date_trunc('milliseconds', now.at), n.id, n.akka_address, n.akka_uid, n.state, n.cluster_id, now.at - n.heartbeat_at,
-              n.removed_at IS NOT NULL, n.drain_requested_at IS NOT NULL
+            SELECT date_trunc('milliseconds', now.at), n.id, n.akka_address, n.akka_uid, n.state, n.cluster_id, now.at - n.heartbeat_at AS heartbeat_age,
+              n.removed_at IS NOT NULL AS is_removed, n.drain_requested_at IS NOT NULL AS is_to_drain
             FROM (SELECT clock_timestamp() AS at) now LEFT JOIN cluster_nodes n ON true
             ORDER BY n.started_at, n.id
             """,
-            values, row => (At: row.Time(0), Node: row.IsDBNull(1) ? null : Node(row)), cancellationToken);
+            values, row => (At: row.Time(0), Node: row.IsDBNull("id") ? null : Node(row)), cancellationToken);
         var nodes = rows.Select(row => row.Node).OfType<ClusterNode>().ToList();
         return new DirectoryView(nodes.Find(node => node.Id == self), [.. nodes.Where(node => node.Id != self)], nodes.Max(node => node.ClusterId), rows[0].At);
     }
 
-    private static ClusterNode Node(DbDataReader row) => new(
-        row.GetString(1), new NodeAddress(row.GetString(2), row.GetInt64(3)), StateOf(row.GetString(4)), row.IsDBNull(5) ? null : row.GetInt64(5), row.Span(6),
-        row.GetBoolean(7), row.GetBoolean(8));
+    private static ClusterNode Node(DbDataReader row) => new()
+    {
+        Id = row.GetString("id"),
+        Address = new NodeAddress(row.GetString("akka_address"), row.GetInt64("akka_uid")),
+        State = StateOf(row.GetString("state")),
+        ClusterId = row.IsDBNull("cluster_id") ? null : row.GetInt64("cluster_id"),
+        HeartbeatAge = row.Span("heartbeat_age"),
+        IsRemoved = row.GetBoolean("is_removed"),
+        IsToDrain = row.GetBoolean("is_to_drain"),
+    };
 
     /// <summary>A state of a newer version counts as gone, so that this node neither joins through that node nor relies on its shards.</summary>
     private static NodeState StateOf(string text) => EnumNames.Find<NodeState>(text) ?? NodeState.Gone;

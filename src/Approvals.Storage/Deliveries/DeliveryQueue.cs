@@ -133,10 +133,17 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
                 ORDER BY i.approval_id, i.version
                 """,
                 new { ids = which.Approvals?.ToArray(), shards = which.Shards.ToArray(), which.Limit, known = KnownEvents, Priorities, starts.Current.Outbox },
-                row => EnumNames.Find<NotificationKind>(row.GetString("event")) is not { } kind || restored.Of(row) is not { } approval ? null : new OutboxMessage(
-                    approval.Id, row.GetInt32("version"), kind, (Priority)row.GetInt32("priority"), row.Texts("channels"), row.Texts("recipients"),
-                    approval, row.Time("created_at"), row.Time("now"))
+                row => EnumNames.Find<NotificationKind>(row.GetString("event")) is not { } kind || restored.Of(row) is not { } approval ? null : new OutboxMessage
                 {
+                    ApprovalId = approval.Id,
+                    Version = row.GetInt32("version"),
+                    Event = kind,
+                    Priority = (Priority)row.GetInt32("priority"),
+                    Channels = row.Texts("channels"),
+                    Recipients = row.Texts("recipients"),
+                    Approval = approval,
+                    CreatedAt = row.Time("created_at"),
+                    Now = row.Time("now"),
                     CommentBy = row.TextOrNull("payload") is { } payload
                         ? EventCodec.Read(approval.Id, row.GetInt32("version"), row.Time("created_at"), payload).Actor?.Text : null,
                 },

@@ -1,3 +1,4 @@
+using System.Data;
 using System.Data.Common;
 using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
@@ -8,14 +9,11 @@ internal sealed class ApiKeyStore(SqlDatabase database) : IApiKeyStore
 {
     private const string Columns = "id, name, prefix, roles, groups, created_at, expires_at, last_used_at, owner, run, host, questions_per_hour, calls_per_hour";
 
-    /// <summary>How many <see cref="Columns"/> there are.</summary>
-    private const int Own = 13;
-
     private const string IsLive = "revoked_at IS NULL AND (expires_at IS NULL OR expires_at > clock_timestamp())";
 
     private const string IsUseUnknown = "(last_used_at > clock_timestamp() - @minute) IS NOT TRUE";
 
-    private const string FoundColumns = $"{Columns}, {IsUseUnknown}, {IsLive}, revoked_at IS NOT NULL";
+    private const string FoundColumns = $"{Columns}, {IsUseUnknown} AS is_use_unknown, {IsLive} AS is_live, revoked_at IS NOT NULL AS is_revoked";
 
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
@@ -27,7 +25,7 @@ internal sealed class ApiKeyStore(SqlDatabase database) : IApiKeyStore
         VALUES (@Id, @Digest, @Name, @Prefix, @roles, @groups, @createdBy, date_trunc('milliseconds', clock_timestamp()), @ExpiresAt, @scope, @bodyHash,
           @Owner, @Run, @Host, @QuestionsPerHour, @CallsPerHour)
         ON CONFLICT DO NOTHING;
-        SELECT {Columns}, id = @Id, idempotency_body_hash FROM api_keys WHERE id = @Id OR idempotency_scope = @scope {database.Dialect.Lock("FOR UPDATE")}
+        SELECT {Columns}, id = @Id AS is_new, idempotency_body_hash FROM api_keys WHERE id = @Id OR idempotency_scope = @scope {database.Dialect.Lock("FOR UPDATE")}
         """,
         new
         {
@@ -47,7 +45,7 @@ internal sealed class ApiKeyStore(SqlDatabase database) : IApiKeyStore
             key.Agent?.QuestionsPerHour,
             key.Agent?.CallsPerHour,
         },
-        row => new AddedApiKey(KeyOf(row), row.GetBoolean(Own), row.TextOrNull(Own + 1)), cancellationToken))[0];
+        row => new AddedApiKey(KeyOf(row), row.GetBoolean("is_new"), row.TextOrNull("idempotency_body_hash")), cancellationToken))[0];
 
     public Task<FoundApiKey?> FindAsync(string digest, CancellationToken cancellationToken) => database.Requests.QuerySingleOrDefaultAsync(
         $"SELECT {FoundColumns} FROM api_keys WHERE key_hash = @digest", new { digest, minute = Minute }, FoundOf, cancellationToken);
@@ -76,14 +74,23 @@ internal sealed class ApiKeyStore(SqlDatabase database) : IApiKeyStore
     public Task MarkUsedAsync(Guid id, CancellationToken cancellationToken) => database.Requests.ExecuteAsync(
         $"UPDATE api_keys SET last_used_at = date_trunc('milliseconds', clock_timestamp()) WHERE id = @id AND {IsUseUnknown}", new { id, minute = Minute }, cancellationToken);
 
-    private static ApiKey KeyOf(DbDataReader row) => new(
-        row.GetGuid(0), row.GetString(1), row.GetString(2), row.Texts(3), row.Texts(4), row.Time(5), row.TimeOrNull(6), row.TimeOrNull(7))
+    private static ApiKey KeyOf(DbDataReader row) => new()
     {
-        Agent = row.TextOrNull(8) is { } owner ? new AgentProfile(owner, row.TextOrNull(9), row.TextOrNull(10), NumberOf(row, 11), NumberOf(row, 12)) : null,
+        Id = row.GetGuid("id"),
+        Name = row.GetString("name"),
+        Prefix = row.GetString("prefix"),
+        Roles = row.Texts("roles"),
+        Groups = row.Texts("groups"),
+        CreatedAt = row.Time("created_at"),
+        ExpiresAt = row.TimeOrNull("expires_at"),
+        LastUsedAt = row.TimeOrNull("last_used_at"),
+        Agent = row.TextOrNull("owner") is { } owner
+            ? new AgentProfile(owner, row.TextOrNull("run"), row.TextOrNull("host"), NumberOf(row, "questions_per_hour"), NumberOf(row, "calls_per_hour"))
+            : null,
     };
 
     private static FoundApiKey FoundOf(DbDataReader row) => new(
-        KeyOf(row), row.GetBoolean(Own + 1) ? ApiKeyStatus.Valid : row.GetBoolean(Own + 2) ? ApiKeyStatus.Revoked : ApiKeyStatus.Ended, row.GetBoolean(Own));
+        KeyOf(row), row.GetBoolean("is_live") ? ApiKeyStatus.Valid : row.GetBoolean("is_revoked") ? ApiKeyStatus.Revoked : ApiKeyStatus.Ended, row.GetBoolean("is_use_unknown"));
 
-    private static int? NumberOf(DbDataReader row, int column) => row.IsDBNull(column) ? null : row.GetInt32(column);
+    private static int? NumberOf(DbDataReader row, string column) => row.IsDBNull(column) ? null : row.GetInt32(column);
 }

@@ -1,3 +1,4 @@
+using System.Data;
 using System.Data.Common;
 using Approvals.Application.Cluster;
 using Approvals.Application.NamedPolicies;
@@ -19,8 +20,8 @@ internal sealed class NamedPolicyStore(SqlDatabase database, IOlderVersions olde
         database.Requests.QueryAsync($"SELECT {Columns} FROM policy_changes c WHERE {IsNewest}", null, ChangeOf, cancellationToken);
 
     public async Task<(PolicyChange? Last, DateTimeOffset Now)> LastAsync(string name, CancellationToken cancellationToken) => (await database.Requests.QueryAsync(
-        $"SELECT {Columns}, date_trunc('milliseconds', clock_timestamp()) FROM (SELECT 1) one LEFT JOIN policy_changes c ON c.name = @name AND {IsNewest}", new { name },
-        row => (row.IsDBNull(0) ? null : ChangeOf(row), row.Time(9)), cancellationToken))[0];
+        $"SELECT {Columns}, date_trunc('milliseconds', clock_timestamp()) AS now FROM (SELECT 1) one LEFT JOIN policy_changes c ON c.name = @name AND {IsNewest}", new { name },
+        row => (row.IsDBNull("name") ? null : ChangeOf(row), row.Time("now")), cancellationToken))[0];
 
     public Task<IReadOnlyList<PolicyChange>> HistoryAsync(string name, CancellationToken cancellationToken) =>
         database.Requests.QueryAsync($"SELECT {Columns} FROM policy_changes c WHERE c.name = @name ORDER BY c.version", new { name }, ChangeOf, cancellationToken);
@@ -41,5 +42,15 @@ internal sealed class NamedPolicyStore(SqlDatabase database, IOlderVersions olde
     }
 
     private static PolicyChange ChangeOf(DbDataReader row) => new(
-        row.GetString(0), row.GetInt32(1), new JournalRow(row.GetInt32(2), row.GetString(3), row.Time(4), row.GetString(5), row.GetString(6), row.GetString(7), row.GetString(8), null));
+        row.GetString("name"), row.GetInt32("policy_version"), new JournalRow
+        {
+            Version = row.GetInt32("version"),
+            Type = row.GetString("type"),
+            At = row.Time("at"),
+            Payload = row.GetString("payload"),
+            Record = row.GetString("record"),
+            PrevHash = row.GetString("prev_hash"),
+            Hash = row.GetString("hash"),
+            IdempotencyKey = null,
+        });
 }

@@ -1,3 +1,4 @@
+using System.Data;
 using System.Data.Common;
 using Approvals.Application.Notifications;
 using Approvals.Application.Reading;
@@ -13,8 +14,8 @@ internal sealed class NotificationStore(SqlDatabase database) : INotificationSto
 
     /// <summary>What asks for a vote is resolved from the decision on, even before the deliveries of the decision have written that.</summary>
     private const string Columns = """
-        n.id, n.approval_id, n.event, n.recipient, q.title, n.created_at, coalesce((SELECT min(r.read_at) FROM notification_reads r WHERE r.notification_id = n.id AND r.principal = @self), v.at),
-          coalesce(n.resolved_at, CASE WHEN n.event IN ('requested', 'stageOpened', 'reminder', 'escalated') THEN q.decided_at END)
+        n.id, n.approval_id, n.event, n.recipient, q.title, n.created_at, coalesce((SELECT min(r.read_at) FROM notification_reads r WHERE r.notification_id = n.id AND r.principal = @self), v.at) AS read_at,
+          coalesce(n.resolved_at, CASE WHEN n.event IN ('requested', 'stageOpened', 'reminder', 'escalated') THEN q.decided_at END) AS resolved_at
         """;
 
     /// <summary>
@@ -150,6 +151,15 @@ internal sealed class NotificationStore(SqlDatabase database) : INotificationSto
         UPDATE approval_notifications AS n SET status = 'read', read_at = clock_timestamp() WHERE {condition} AND n.status = 'sent'
         """;
 
-    private static InAppNotification Item(DbDataReader row) => new(
-        row.GetGuid(0), row.GetGuid(1), row.GetString(2), row.GetString(3), row.GetString(4), row.Time(5), row.TimeOrNull(6), row.TimeOrNull(7));
+    private static InAppNotification Item(DbDataReader row) => new()
+    {
+        Id = row.GetGuid("id"),
+        ApprovalId = row.GetGuid("approval_id"),
+        Event = row.GetString("event"),
+        Recipient = row.GetString("recipient"),
+        Title = row.GetString("title"),
+        CreatedAt = row.Time("created_at"),
+        ReadAt = row.TimeOrNull("read_at"),
+        ResolvedAt = row.TimeOrNull("resolved_at"),
+    };
 }

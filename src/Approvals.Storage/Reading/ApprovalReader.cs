@@ -61,7 +61,7 @@ internal sealed class ApprovalReader(SqlDatabase database, IJournal journal, Tim
 
     public Task<IReadOnlyList<JournalRow>> AuditAsync(Guid id, int afterVersion, CancellationToken cancellationToken) => database.Lists.QueryAsync(
         $"SELECT {JournalRows.Columns} FROM approval_audit_log WHERE approval_id = @id AND version > @afterVersion ORDER BY version",
-        new { id, afterVersion }, row => JournalRows.Read(row, 0), cancellationToken);
+        new { id, afterVersion }, JournalRows.Read, cancellationToken);
 
     public Task<StatisticsReport> StatisticsAsync(DateTimeOffset? from, DateTimeOffset? to, CancellationToken cancellationToken) =>
         ApprovalStatistics.ReadAsync(database, from, to, cancellationToken);

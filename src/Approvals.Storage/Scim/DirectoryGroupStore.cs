@@ -1,3 +1,4 @@
+using System.Data;
 using System.Data.Common;
 using Approvals.Application.Scim;
 using Approvals.Domain.Principals;
@@ -6,7 +7,16 @@ namespace Approvals.Storage.Scim;
 
 internal sealed class DirectoryGroupStore(SqlDatabase database) : DirectoryTable<DirectoryGroup>(
     database, "directory_groups", "id, name, external_id, display_name, created_at, changed_at, version", hasUniqueExternalIds: false,
-    row => new(row.GetGuid(0), Principal.Parse(row.GetString(1)), row.TextOrNull(2), row.GetString(3), row.Time(4), row.Time(5), row.GetInt64(6))),
+    row => new()
+    {
+        Id = row.GetGuid("id"),
+        Principal = Principal.Parse(row.GetString("name")),
+        ExternalId = row.TextOrNull("external_id"),
+        DisplayName = row.GetString("display_name"),
+        CreatedAt = row.Time("created_at"),
+        ChangedAt = row.Time("changed_at"),
+        Version = row.GetInt64("version"),
+    }),
     IDirectoryGroupStore
 {
     private const int MostNamed = 5;

@@ -5,7 +5,7 @@ using Approvals.Domain.Principals;
 namespace Approvals.Storage.Scim;
 
 /// <summary>The table of the directory's people, or that of its groups.</summary>
-/// <param name="columns">Of the type <typeparamref name="T"/>, in the order of <paramref name="read"/>.</param>
+/// <param name="columns">Those of which <paramref name="read"/> makes a <typeparamref name="T"/>.</param>
 /// <param name="hasUniqueExternalIds">True for people, because two with the same id would be taken for one.</param>
 internal abstract class DirectoryTable<T>(SqlDatabase database, string table, string columns, bool hasUniqueExternalIds, Func<DbDataReader, T> read) : IDirectoryStore<T>
     where T : class, IDirectoryEntry

@@ -1,3 +1,4 @@
+using System.Data;
 using Approvals.Application.Scim;
 using Approvals.Domain.Principals;
 
@@ -5,7 +6,18 @@ namespace Approvals.Storage.Scim;
 
 internal sealed class DirectoryUserStore(SqlDatabase database) : DirectoryTable<DirectoryUser>(
     database, "directory_users", "id, name, external_id, person_id, is_active, attributes, created_at, changed_at, version", hasUniqueExternalIds: true,
-    row => new(row.GetGuid(0), Principal.Parse(row.GetString(1)), row.TextOrNull(2), row.GetGuid(3), row.GetBoolean(4), row.GetString(5), row.Time(6), row.Time(7), row.GetInt64(8))),
+    row => new()
+    {
+        Id = row.GetGuid("id"),
+        Principal = Principal.Parse(row.GetString("name")),
+        ExternalId = row.TextOrNull("external_id"),
+        PersonId = row.GetGuid("person_id"),
+        IsActive = row.GetBoolean("is_active"),
+        Attributes = row.GetString("attributes"),
+        CreatedAt = row.Time("created_at"),
+        ChangedAt = row.Time("changed_at"),
+        Version = row.GetInt64("version"),
+    }),
     IDirectoryUserStore
 {
     public Task<DirectoryWrite<DirectoryUser>> PutAsync(DirectoryUser user, CancellationToken cancellationToken) => Database.Requests.TransactionAsync(

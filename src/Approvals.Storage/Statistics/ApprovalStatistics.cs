@@ -1,3 +1,4 @@
+using System.Data;
 using System.Data.Common;
 using System.Text.Json;
 using Approvals.Application.Statistics;
@@ -27,9 +28,18 @@ internal sealed class ApprovalStatistics(SqlDatabase database) : IDecisionCounts
     public static async Task<StatisticsReport> ReadAsync(SqlDatabase database, DateTimeOffset? from, DateTimeOffset? to, CancellationToken cancellationToken) =>
         (await database.Reports.QueryAsync(
             database.Dialect.Either(PostgresSql, SqliteSql), new { from, to },
-            row => new StatisticsReport(
-                row.GetInt64(0), Read<Dictionary<string, long>>(row, 1), Read<Dictionary<string, long>>(row, 2), Read<DurationStatistics>(row, 3),
-                row.GetDouble(4), row.GetDouble(5), row.GetInt64(6), Read<List<WorkflowStatistics>>(row, 7), Read<List<ApproverStatistics>>(row, 8)),
+            row => new StatisticsReport
+            {
+                Total = row.GetInt64("total"),
+                ByOutcome = Read<Dictionary<string, long>>(row, "by_outcome"),
+                ByCause = Read<Dictionary<string, long>>(row, "by_cause"),
+                TimeToDecisionMs = Read<DurationStatistics>(row, "time_to_decision_ms"),
+                TimeoutRate = row.GetDouble("timeout_rate"),
+                EscalationRate = row.GetDouble("escalation_rate"),
+                ActiveApprovers = row.GetInt64("active_approvers"),
+                PerWorkflow = Read<List<WorkflowStatistics>>(row, "per_workflow"),
+                PerApprover = Read<List<ApproverStatistics>>(row, "per_approver"),
+            },
             cancellationToken))[0];
 
     public Task<IReadOnlyList<DecisionCount>> PerDayAsync(DateTimeOffset from, DateTimeOffset to, CancellationToken cancellationToken) => database.Reports.QueryAsync(
@@ -45,5 +55,5 @@ internal sealed class ApprovalStatistics(SqlDatabase database) : IDecisionCounts
         new { from, to },
         row => new DecisionCount(DateOnly.FromDateTime(DateTime.UnixEpoch.AddDays(row.GetInt64(0))), row.GetInt64(1), row.GetInt64(2), row.GetInt64(3)), cancellationToken);
 
-    private static T Read<T>(DbDataReader row, int column) => JsonSerializer.Deserialize<T>(row.GetString(column), JsonSerializerOptions.Web)!;
+    private static T Read<T>(DbDataReader row, string column) => JsonSerializer.Deserialize<T>(row.GetString(column), JsonSerializerOptions.Web)!;
 }

@@ -27,18 +27,18 @@ approvers AS (
     SELECT principal, verdict, ms, row_number() OVER (PARTITION BY principal ORDER BY ms) - 1 AS i, count(*) OVER (PARTITION BY principal) AS n
     FROM said)
   GROUP BY principal)
-SELECT count(*),
-  (SELECT json_group_object(status, n) FROM (SELECT status, count(*) AS n FROM asked GROUP BY status)),
-  (SELECT json_group_object(cause, n) FROM (SELECT cause, count(*) AS n FROM asked WHERE cause IS NOT NULL GROUP BY cause)),
-  (SELECT /*durations*/ FROM (SELECT ms, row_number() OVER (ORDER BY ms) - 1 AS i, count(*) OVER () AS n FROM asked WHERE ms IS NOT NULL)),
-  coalesce(1.0 * sum(cause = 'timeout') / nullif(count(ms), 0), 0.0),
-  coalesce(1.0 * sum(escalation_level > 0) / nullif(count(*), 0), 0.0),
-  (SELECT count(*) FROM approvers),
+SELECT count(*) AS total,
+  (SELECT json_group_object(status, n) FROM (SELECT status, count(*) AS n FROM asked GROUP BY status)) AS by_outcome,
+  (SELECT json_group_object(cause, n) FROM (SELECT cause, count(*) AS n FROM asked WHERE cause IS NOT NULL GROUP BY cause)) AS by_cause,
+  (SELECT /*durations*/ FROM (SELECT ms, row_number() OVER (ORDER BY ms) - 1 AS i, count(*) OVER () AS n FROM asked WHERE ms IS NOT NULL)) AS time_to_decision_ms,
+  coalesce(1.0 * sum(cause = 'timeout') / nullif(count(ms), 0), 0.0) AS timeout_rate,
+  coalesce(1.0 * sum(escalation_level > 0) / nullif(count(*), 0), 0.0) AS escalation_rate,
+  (SELECT count(*) FROM approvers) AS active_approvers,
   (SELECT json_group_array(json_object(
       'workflowId', workflow_id, 'total', total, 'approved', approved, 'rejected', rejected, 'cancelled', cancelled,
-      'pending', pending, 'timeToDecisionMs', json(durations)) ORDER BY total DESC, workflow_id NULLS LAST) FROM workflows),
+      'pending', pending, 'timeToDecisionMs', json(durations)) ORDER BY total DESC, workflow_id NULLS LAST) FROM workflows) AS per_workflow,
   (SELECT json_group_array(json_object(
       'approver', principal, 'approved', approved, 'rejected', rejected, 'responseMs', json(durations))
       ORDER BY approved + rejected DESC, principal)
-    FROM (SELECT * FROM approvers ORDER BY approved + rejected DESC, principal LIMIT 1000))
+    FROM (SELECT * FROM approvers ORDER BY approved + rejected DESC, principal LIMIT 1000)) AS per_approver
 FROM asked

@@ -276,7 +276,17 @@ public sealed class ClusterRouteTests : RouteTestKit
     public async Task Command_is_not_sent_before_the_time_of_the_database_is_known()
     {
         var unknown = new DatabaseClock(Time);
-        using var early = new ClusterRoute(new RouteServices(Region, Here, standIns, Members, new StateReads(Journal, unknown, Time), unknown, Services.Options, Time));
+        using var early = new ClusterRoute(new RouteServices
+        {
+            Region = Region,
+            Active = Here,
+            StandIns = standIns,
+            Members = Members,
+            Reads = new StateReads(Journal, unknown, Time),
+            Clock = unknown,
+            Options = Services.Options,
+            Time = Time,
+        });
         Journal.Down = true;
         (await AskAsync(early, id)).ShouldBeOfType<CommandFailed>().Failure.ShouldBe(CommandFailure.NotDone);
         await Region.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(50));

@@ -60,8 +60,17 @@ public sealed class SlowRegionTests : IAsyncLifetime
         members.Set(Self, new Dictionary<UniqueAddress, MemberStatus> { [Self] = MemberStatus.Up, [Lost] = MemberStatus.Up }, new HashSet<UniqueAddress> { Lost });
         region = node.System.ActorOf(Props.Create(() => new SlowRegion(node.System.ActorSelection("/user/approvals"))));
         // This node has no active entities, because those of the shard are on the other node in these tests.
-        return new ClusterRoute(new RouteServices(
-            region, new ActiveEntities(services.Time), LocalEntities.StartStandIns(node.System, services), members, services.Reads, services.Clock, services.Options, services.Time));
+        return new ClusterRoute(new RouteServices
+        {
+            Region = region,
+            Active = new ActiveEntities(services.Time),
+            StandIns = LocalEntities.StartStandIns(node.System, services),
+            Members = members,
+            Reads = services.Reads,
+            Clock = services.Clock,
+            Options = services.Options,
+            Time = services.Time,
+        });
     }
 
     private sealed class SlowRegion : ReceiveActor

@@ -46,7 +46,17 @@ public abstract class RouteTestKit : EntityTestKit
 
     private protected ClusterRoute RouteTo(IActorRef standIns)
     {
-        var route = new ClusterRoute(new RouteServices(Region, Here, standIns, Members, Services.Reads, Clock, Services.Options, Time));
+        var route = new ClusterRoute(new RouteServices
+        {
+            Region = Region,
+            Active = Here,
+            StandIns = standIns,
+            Members = Members,
+            Reads = Services.Reads,
+            Clock = Clock,
+            Options = Services.Options,
+            Time = Time,
+        });
         routes.Add(route);
         return route;
     }

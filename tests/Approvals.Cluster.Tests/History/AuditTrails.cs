@@ -67,8 +67,15 @@ internal sealed record AuditTrails(int Count, int Events, IReadOnlyList<string> 
             yield return $"{id} is {state.GetProperty("status")} with {decided} decisions in its journal";
     }
 
-    private static JournalRow RowOf(JsonElement item) => new(
-        item.GetProperty("version").GetInt32(), item.GetProperty("type").GetString()!, item.GetProperty("at").GetDateTimeOffset(),
-        item.GetProperty("payload").GetString(), item.GetProperty("record").GetString()!,
-        item.GetProperty("prevHash").GetString()!, item.GetProperty("hash").GetString()!, null);
+    private static JournalRow RowOf(JsonElement item) => new()
+    {
+        Version = item.GetProperty("version").GetInt32(),
+        Type = item.GetProperty("type").GetString()!,
+        At = item.GetProperty("at").GetDateTimeOffset(),
+        Payload = item.GetProperty("payload").GetString(),
+        Record = item.GetProperty("record").GetString()!,
+        PrevHash = item.GetProperty("prevHash").GetString()!,
+        Hash = item.GetProperty("hash").GetString()!,
+        IdempotencyKey = null,
+    };
 }

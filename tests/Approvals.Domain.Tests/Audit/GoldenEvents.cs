@@ -78,8 +78,27 @@ internal static class GoldenEvents
         ("erased", By(Operator, new ApprovalEvent.Erased([1, 2, 3], "Asked to be forgotten"))),
     ];
 
-    private static RecordedEvent By(Caller caller, ApprovalEvent happened) =>
-        new(Id, 3, Start.AddMilliseconds(120), caller.Self, Channel.Web, "192.0.2.1", new IdempotencyRecord("scope", "digest"), happened);
+    private static RecordedEvent By(Caller caller, ApprovalEvent happened) => new()
+    {
+        ApprovalId = Id,
+        Version = 3,
+        At = Start.AddMilliseconds(120),
+        Actor = caller.Self,
+        Channel = Channel.Web,
+        Address = "192.0.2.1",
+        Key = new IdempotencyRecord("scope", "digest"),
+        Event = happened,
+    };
 
-    private static RecordedEvent WithoutActor(ApprovalEvent happened) => new(Id, 3, Start.AddMilliseconds(120), null, null, null, null, happened);
+    private static RecordedEvent WithoutActor(ApprovalEvent happened) => new()
+    {
+        ApprovalId = Id,
+        Version = 3,
+        At = Start.AddMilliseconds(120),
+        Actor = null,
+        Channel = null,
+        Address = null,
+        Key = null,
+        Event = happened,
+    };
 }

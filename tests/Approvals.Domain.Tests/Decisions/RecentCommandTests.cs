@@ -80,8 +80,16 @@ public sealed class RecentCommandTests
         var ids = Enumerable.Range(1, 1_000).Select(i => new Guid(i, 0, 0, new byte[8])).ToList();
         foreach (var id in ids)
         {
-            approval = Evolver.Evolve(approval, new RecordedEvent(Id, approval.Version + 1, Start, Ann.Self, Channel.Api, null, null, new ApprovalEvent.Commented(Ann.Self, "-"))
+            approval = Evolver.Evolve(approval, new RecordedEvent
             {
+                ApprovalId = Id,
+                Version = approval.Version + 1,
+                At = Start,
+                Actor = Ann.Self,
+                Channel = Channel.Api,
+                Address = null,
+                Key = null,
+                Event = new ApprovalEvent.Commented(Ann.Self, "-"),
                 CommandId = id,
             });
         }

@@ -42,7 +42,17 @@ internal sealed record RandomScenario(ReferencePolicy Plan, IReadOnlyList<ModelA
                 new ApprovalEvent.Delegated(xaver, yara, null, [], false), new ApprovalEvent.DelegationRevoked(xaver, yara),
             }),
         ];
-        return events.Select((happened, i) => new RecordedEvent(approval.Id, approval.Version + i + 1, approval.CreatedAt, xaver, Channel.Api, null, null, happened));
+        return events.Select((happened, i) => new RecordedEvent
+        {
+            ApprovalId = approval.Id,
+            Version = approval.Version + i + 1,
+            At = approval.CreatedAt,
+            Actor = xaver,
+            Channel = Channel.Api,
+            Address = null,
+            Key = null,
+            Event = happened,
+        });
     }
 
     public IReadOnlyList<string> GroupsOf(ModelAction move) => move.LeftGroups

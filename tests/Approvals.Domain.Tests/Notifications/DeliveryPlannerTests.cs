@@ -257,8 +257,18 @@ public sealed class DeliveryPlannerTests
     [InlineData(NotificationKind.Undelivered, false, "approval-undelivered")]
     public void Message_has_the_template_of_its_event(NotificationKind kind, bool asks, string template) => MessageTemplates.For(kind, asks).ShouldBe(template);
 
-    private static OutboxMessage MessageOf(Approval approval, NotificationKind kind, string[] channels, params string[] recipients) =>
-        new(approval.Id, approval.Version, kind, Priority.Normal, channels, recipients, approval, Start, Start);
+    private static OutboxMessage MessageOf(Approval approval, NotificationKind kind, string[] channels, params string[] recipients) => new()
+    {
+        ApprovalId = approval.Id,
+        Version = approval.Version,
+        Event = kind,
+        Priority = Priority.Normal,
+        Channels = channels,
+        Recipients = recipients,
+        Approval = approval,
+        CreatedAt = Start,
+        Now = Start,
+    };
 
     private static OutboxMessage WithPreferences(OutboxMessage message, PersonalPreferences ofAnn) =>
         message with { Preferences = new Dictionary<string, PersonalPreferences> { ["user:ann"] = ofAnn } };

@@ -148,7 +148,17 @@ public sealed class AnswerTests : IDisposable
         await host.As("ci").CreateAsync(Deploy);
         foreach (var i in new[] { 1, 2 })
         {
-            host.Deliveries.Items[Id(10 + i)] = new InAppNotification(Id(10 + i), Id(1), "requested", "user:ann", "Deploy <b>", host.World.Now.AddMinutes(i), null, i == 1 ? host.World.Now : null);
+            host.Deliveries.Items[Id(10 + i)] = new InAppNotification
+            {
+                Id = Id(10 + i),
+                ApprovalId = Id(1),
+                Event = "requested",
+                Recipient = "user:ann",
+                Title = "Deploy <b>",
+                CreatedAt = host.World.Now.AddMinutes(i),
+                ReadAt = null,
+                ResolvedAt = i == 1 ? host.World.Now : null,
+            };
             host.Deliveries.Records[Id(20 + i)] = new DeliveryRecord
             {
                 Id = Id(20 + i),

@@ -297,10 +297,17 @@ public sealed class QueryTests : IDisposable
         using var bare = await host.As("ann").GetAsync($"/api/approvals/{id}/audit");
 
         var items = (await full.JsonAsync()).GetProperty("items").EnumerateArray().ToList();
-        var rows = items.ConvertAll(item => new JournalRow(
-            item.GetProperty("version").GetInt32(), item.GetProperty("type").GetString()!, item.GetProperty("at").GetDateTimeOffset(),
-            item.GetProperty("payload").GetString(), item.GetProperty("record").GetString()!, item.GetProperty("prevHash").GetString()!,
-            item.GetProperty("hash").GetString()!, null));
+        var rows = items.ConvertAll(item => new JournalRow
+        {
+            Version = item.GetProperty("version").GetInt32(),
+            Type = item.GetProperty("type").GetString()!,
+            At = item.GetProperty("at").GetDateTimeOffset(),
+            Payload = item.GetProperty("payload").GetString(),
+            Record = item.GetProperty("record").GetString()!,
+            PrevHash = item.GetProperty("prevHash").GetString()!,
+            Hash = item.GetProperty("hash").GetString()!,
+            IdempotencyKey = null,
+        });
         ChainVerifier.Fault(rows).ShouldBeNull();
         items[1].GetProperty("data").GetProperty("address").GetString().ShouldBe("203.0.113.7");
         items[1].GetProperty("channel").GetString().ShouldBe("api");

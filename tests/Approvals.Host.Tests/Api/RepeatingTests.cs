@@ -103,7 +103,17 @@ public sealed class RepeatingTests : IDisposable
         void Add(int minute)
         {
             var id = Guid.CreateVersion7();
-            host.Deliveries.Items[id] = new InAppNotification(id, Guid.NewGuid(), "requested", "user:ann", "Deploy", host.World.Now.AddMinutes(minute), null, null);
+            host.Deliveries.Items[id] = new InAppNotification
+            {
+                Id = id,
+                ApprovalId = Guid.NewGuid(),
+                Event = "requested",
+                Recipient = "user:ann",
+                Title = "Deploy",
+                CreatedAt = host.World.Now.AddMinutes(minute),
+                ReadAt = null,
+                ResolvedAt = null,
+            };
         }
     }
 

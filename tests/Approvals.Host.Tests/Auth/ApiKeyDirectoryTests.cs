@@ -176,7 +176,17 @@ public sealed class ApiKeyDirectoryTests : IDisposable
     {
         var (secret, id) = (ApiKeySecret.New(), Guid.CreateVersion7());
         store.Keys[Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(secret)))] =
-            new ApiKey(id, name, ApiKeySecret.PrefixOf(secret), roles ?? ["requester"], groups ?? [], DateTimeOffset.UnixEpoch, expiresAt, null);
+            new ApiKey
+            {
+                Id = id,
+                Name = name,
+                Prefix = ApiKeySecret.PrefixOf(secret),
+                Roles = roles ?? ["requester"],
+                Groups = groups ?? [],
+                CreatedAt = DateTimeOffset.UnixEpoch,
+                ExpiresAt = expiresAt,
+                LastUsedAt = null,
+            };
         return (secret, id);
     }
 }

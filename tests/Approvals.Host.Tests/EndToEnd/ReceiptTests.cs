@@ -119,9 +119,17 @@ public abstract class ReceiptTests(SharedServices services, Jose jose) : IClassF
         (await approval.Get(Ci)).String("title").ShouldBe("Deploy zebra");
     }
 
-    private static Domain.Audit.JournalRow RowOf(JsonElement item) => new(
-        item.GetProperty("version").GetInt32(), item.GetProperty("type").GetString()!, item.GetProperty("at").GetDateTimeOffset(), item.GetProperty("payload").GetString(),
-        item.GetProperty("record").GetString()!, item.GetProperty("prevHash").GetString()!, item.GetProperty("hash").GetString()!, null);
+    private static Domain.Audit.JournalRow RowOf(JsonElement item) => new()
+    {
+        Version = item.GetProperty("version").GetInt32(),
+        Type = item.GetProperty("type").GetString()!,
+        At = item.GetProperty("at").GetDateTimeOffset(),
+        Payload = item.GetProperty("payload").GetString(),
+        Record = item.GetProperty("record").GetString()!,
+        PrevHash = item.GetProperty("prevHash").GetString()!,
+        Hash = item.GetProperty("hash").GetString()!,
+        IdempotencyKey = null,
+    };
 
     /// <summary>
     /// The policy hash as the documentation defines it: the SHA-256 hash of nine members of the request in the first event, in the canonical form

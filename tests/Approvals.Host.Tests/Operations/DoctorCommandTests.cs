@@ -211,7 +211,18 @@ public sealed class DoctorCommandTests : IAsyncLifetime
             await services.GetRequiredService<ISchema>().PrepareAsync(default);
             var keys = services.GetRequiredService<IApiKeyStore>();
             foreach (var (name, end) in new[] { ("deployer", (DateTimeOffset?)null), ("bound", null), ("ended", TimeProvider.System.GetUtcNow().AddDays(-1)) })
-                await keys.AddAsync(new NewApiKey(Guid.NewGuid(), name, name, "ak_0", ["requester"], [], end, Some.Operator.Self, null), default);
+                await keys.AddAsync(new NewApiKey
+                {
+                    Id = Guid.NewGuid(),
+                    Digest = name,
+                    Name = name,
+                    Prefix = "ak_0",
+                    Roles = ["requester"],
+                    Groups = [],
+                    ExpiresAt = end,
+                    CreatedBy = Some.Operator.Self,
+                    Guard = null,
+                }, default);
             var policy = new PolicyDocument { Requesters = ["service:bound"] };
             (await new NamedPolicyService(services.GetRequiredService<INamedPolicyStore>(), new RequestDefaults()).PutAsync("deploy", policy, Some.Operator, null, false, default)).Policy.ShouldNotBeNull();
         }

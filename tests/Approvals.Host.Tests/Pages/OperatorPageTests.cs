@@ -87,5 +87,15 @@ public sealed class OperatorPageTests(SharedBrowserTestHost shared)
     }
 
     private static ClusterModel ModelOf(NodeView node, long overdue = 0, params ChannelStatus[] channels) =>
-        new(new ClusterView([node], 11, overdue, 0, 0, IsExact: true, node.Id, channels), MayDrain: true, Leaving: null) { Now = Now };
+        new(new ClusterView
+        {
+            Nodes = [node],
+            Pending = 11,
+            Overdue = overdue,
+            Backlog = 0,
+            JournalLagMs = 0,
+            IsExact = true,
+            Self = node.Id,
+            Channels = channels,
+        }, MayDrain: true, Leaving: null) { Now = Now };
 }

@@ -20,7 +20,18 @@ internal sealed class FakeApiKeyStore : IApiKeyStore
 
     public Task<AddedApiKey> AddAsync(NewApiKey key, CancellationToken cancellationToken)
     {
-        var kept = Keys[key.Digest] = new ApiKey(key.Id, key.Name, key.Prefix, key.Roles, key.Groups, DateTimeOffset.UnixEpoch, key.ExpiresAt, null) { Agent = key.Agent };
+        var kept = Keys[key.Digest] = new ApiKey
+        {
+            Id = key.Id,
+            Name = key.Name,
+            Prefix = key.Prefix,
+            Roles = key.Roles,
+            Groups = key.Groups,
+            CreatedAt = DateTimeOffset.UnixEpoch,
+            ExpiresAt = key.ExpiresAt,
+            LastUsedAt = null,
+            Agent = key.Agent,
+        };
         return Task.FromResult(new AddedApiKey(kept, IsNew: true, key.Guard?.BodyHash));
     }
 

@@ -274,7 +274,7 @@ public abstract class DeliveryContract : JournalContract
         {
             // To a failing destination the decision is leased alone.
             var decision = (await LeaseAsync("left", decisionsOnly: "user:ann")).Single(delivery => delivery.Destination == "user:ann");
-            await Queue.WriteOutcomesAsync("left", [new DeliveryOutcome(decision, DeliveryStatus.Pending, Held: true)], default);
+            await Queue.WriteOutcomesAsync("left", [new DeliveryOutcome { Delivery = decision, Status = DeliveryStatus.Pending, Held = true }], default);
         }
 
         var invitation = (await Queue.LeaseAsync(WorkQuery.Of([first.Id], 10), Terms("left", null, 10), default)).Single(delivery => delivery.Destination == "user:ann");
@@ -299,7 +299,8 @@ public abstract class DeliveryContract : JournalContract
                 Template = "approval-requested",
                 Status = DeliveryStatus.Sent,
             };
-            await Queue.WriteOutcomesAsync("left", [new DeliveryOutcome(delivery, DeliveryStatus.Failed, Error: "gone", Disables: true, IfAllFailed: [instead])], default);
+            var gone = new DeliveryOutcome { Delivery = delivery, Status = DeliveryStatus.Failed, Error = "gone", Disables = true, IfAllFailed = [instead] };
+            await Queue.WriteOutcomesAsync("left", [gone], default);
             (await LogAsync(delivery)).Count(record => record.Channel == "in-app").ShouldBe(1);
         }
     }
@@ -321,7 +322,8 @@ public abstract class DeliveryContract : JournalContract
             Status = DeliveryStatus.Sent,
             IsVoteRequest = asks,
         };
-        await Queue.WriteOutcomesAsync("left", [new DeliveryOutcome(leased, DeliveryStatus.Failed, Error: "gone", IfAllFailed: [Instead(asks: true), Instead(asks: false)])], default);
+        var gone = new DeliveryOutcome { Delivery = leased, Status = DeliveryStatus.Failed, Error = "gone", IfAllFailed = [Instead(asks: true), Instead(asks: false)] };
+        await Queue.WriteOutcomesAsync("left", [gone], default);
         (await LogAsync(leased)).Where(record => record.Channel == "in-app").ShouldHaveSingleItem();
     }
 
@@ -331,7 +333,7 @@ public abstract class DeliveryContract : JournalContract
         await CreatedAsync();
         var claimed = (await PlanAsync("left")).Leased;
         var attempt = new DeliveryAttempt(claimed[0].DatabaseTime, DeliveryStatus.Failed, 550, "no such zebra", 12);
-        await Queue.WriteOutcomesAsync("left", [new DeliveryOutcome(claimed[0], DeliveryStatus.Failed, attempt, Error: "no such zebra")], default);
+        await Queue.WriteOutcomesAsync("left", [new DeliveryOutcome { Delivery = claimed[0], Status = DeliveryStatus.Failed, Attempt = attempt, Error = "no such zebra" }], default);
         var before = (await LogAsync(claimed[0])).Single(record => record.Id == claimed[0].Id);
         before.LastError.ShouldNotBeNull();
         for (var i = 0; i < 2; i++)
@@ -343,11 +345,22 @@ public abstract class DeliveryContract : JournalContract
         (await Database.AllValuesAsync()).ShouldNotContain("zebra");
     }
 
-    private static DeliveryOutcome Sent(LeasedDelivery delivery) => new(
-        delivery, DeliveryStatus.Sent, new DeliveryAttempt(delivery.DatabaseTime, DeliveryStatus.Sent, 250, null, 12), Reference: "reference");
+    private static DeliveryOutcome Sent(LeasedDelivery delivery) => new()
+    {
+        Delivery = delivery,
+        Status = DeliveryStatus.Sent,
+        Attempt = new DeliveryAttempt(delivery.DatabaseTime, DeliveryStatus.Sent, 250, null, 12),
+        Reference = "reference",
+    };
 
-    private static DeliveryOutcome Failed(LeasedDelivery delivery) => new(
-        delivery, DeliveryStatus.Pending, new DeliveryAttempt(delivery.DatabaseTime, DeliveryStatus.Failed, 500, "no", 12), "no", After: TimeSpan.FromHours(1));
+    private static DeliveryOutcome Failed(LeasedDelivery delivery) => new()
+    {
+        Delivery = delivery,
+        Status = DeliveryStatus.Pending,
+        Attempt = new DeliveryAttempt(delivery.DatabaseTime, DeliveryStatus.Failed, 500, "no", 12),
+        Error = "no",
+        After = TimeSpan.FromHours(1),
+    };
 
     private static NewDelivery MailTo(string recipient, NotificationKind kind) => new()
     {

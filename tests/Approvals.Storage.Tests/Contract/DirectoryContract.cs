@@ -139,9 +139,27 @@ public abstract class DirectoryContract : JournalContract
 
     private async Task<IEnumerable<string>> MembersAsync(DirectoryGroup group) => (await Groups.MembersAsync([group.Id], 100, default)).Select(member => member.UserName);
 
-    private static DirectoryUser User(string name, string? externalId) =>
-        new(Guid.CreateVersion7(), Principal.User(name), externalId, Guid.NewGuid(), IsActive: true, $$"""{"userName":"{{name}}"}""", Noon, Noon, null);
+    private static DirectoryUser User(string name, string? externalId) => new()
+    {
+        Id = Guid.CreateVersion7(),
+        Principal = Principal.User(name),
+        ExternalId = externalId,
+        PersonId = Guid.NewGuid(),
+        IsActive = true,
+        Attributes = $$"""{"userName":"{{name}}"}""",
+        CreatedAt = Noon,
+        ChangedAt = Noon,
+        Version = null,
+    };
 
-    private static DirectoryGroup Group(string name, string? externalId) =>
-        new(Guid.CreateVersion7(), Principal.Group(name), externalId, char.ToUpperInvariant(name[0]) + name[1..], Noon, Noon, null);
+    private static DirectoryGroup Group(string name, string? externalId) => new()
+    {
+        Id = Guid.CreateVersion7(),
+        Principal = Principal.Group(name),
+        ExternalId = externalId,
+        DisplayName = char.ToUpperInvariant(name[0]) + name[1..],
+        CreatedAt = Noon,
+        ChangedAt = Noon,
+        Version = null,
+    };
 }

@@ -15,8 +15,18 @@ public abstract class KeyContract : JournalContract
 
     private ISigningKeyStore SigningKeys => Services.GetRequiredService<ISigningKeyStore>();
 
-    private static NewApiKey New(string digest, IdempotencyKey? guard = null, DateTimeOffset? expiresAt = null) => new(
-        Guid.CreateVersion7(), digest, "ci", "ak_abcde", ["requester", "approver"], ["builders", "two words"], expiresAt, Principal.User("root"), guard);
+    private static NewApiKey New(string digest, IdempotencyKey? guard = null, DateTimeOffset? expiresAt = null) => new()
+    {
+        Id = Guid.CreateVersion7(),
+        Digest = digest,
+        Name = "ci",
+        Prefix = "ak_abcde",
+        Roles = ["requester", "approver"],
+        Groups = ["builders", "two words"],
+        ExpiresAt = expiresAt,
+        CreatedBy = Principal.User("root"),
+        Guard = guard,
+    };
 
     [Fact]
     public async Task ApiKey_is_found_by_its_digest_with_all_values()

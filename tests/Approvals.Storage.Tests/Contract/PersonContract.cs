@@ -114,7 +114,7 @@ public abstract class PersonContract : JournalContract
     public async Task Inbox_follows_the_person_and_not_the_name()
     {
         var reader = Services.GetRequiredService<IApprovalReader>();
-        var mine = new PendingFilter(true, [], null, null, null, null, PendingSort.Created, 50, null);
+        var mine = new PendingFilter { Mine = true, Sort = PendingSort.Created, Limit = 50 };
         var old = (await People.RecordAsync(Shown("1", Some.Ann.Self, AnnMail), null, default))[0];
         var asked = await CreatedAsync();
         (await MineAsync(old, AnnMail)).ShouldBe([asked.Id], "asked by one name, signed in with another");
@@ -138,8 +138,9 @@ public abstract class PersonContract : JournalContract
         var person = (await People.RecordAsync(Shown("1", Some.Requester.Self, AnnMail), null, default))[0];
         var asked = await CreatedAsync();
         var caller = new Caller(AnnMail, [], Roles.Requester) { Person = person };
-        (await reader.PendingAsync(caller, new PendingFilter(false, [], null, null, AnnMail, null, PendingSort.Deadline, 50, null), default)).Items.ShouldHaveSingleItem().Id.ShouldBe(asked.Id);
-        (await reader.PendingAsync(caller with { Roles = Roles.Approver }, new PendingFilter(true, [], null, null, null, null, PendingSort.Deadline, 50, null), default)).Items.ShouldBeEmpty();
+        var own = new PendingFilter { Requester = AnnMail, Sort = PendingSort.Deadline, Limit = 50 };
+        (await reader.PendingAsync(caller, own, default)).Items.ShouldHaveSingleItem().Id.ShouldBe(asked.Id);
+        (await reader.PendingAsync(caller with { Roles = Roles.Approver }, new PendingFilter { Mine = true, Sort = PendingSort.Deadline, Limit = 50 }, default)).Items.ShouldBeEmpty();
     }
 
     [Fact]

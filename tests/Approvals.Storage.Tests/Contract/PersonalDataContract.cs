@@ -143,7 +143,19 @@ public abstract class PersonalDataContract : JournalContract
         await preferences.PutAsync(Pat.Self, new PersonalPreferences(TimeZone: "Europe/Berlin"), default);
         await preferences.PutAsync(Some.Bob.Self, new PersonalPreferences(TimeZone: "Europe/Berlin", OutOfOffice: new OutOfOfficePeriod(now, now.AddDays(1), Pat.Self.Text)), default);
         await Services.GetRequiredService<IKnownPeopleStore>().RecordAsync([new SeenPerson(Pat.Self, new KnownRights(new HashSet<Principal>(), Roles.Approver, now, IsDated: true))], default);
-        await Services.GetRequiredService<IApiKeyStore>().AddAsync(new NewApiKey(Guid.CreateVersion7(), "hash", "ci", "ak_", [], [], null, Pat.Self, null) { Agent = new AgentProfile(Pat.Self.Text) }, default);
+        await Services.GetRequiredService<IApiKeyStore>().AddAsync(new NewApiKey
+        {
+            Id = Guid.CreateVersion7(),
+            Digest = "hash",
+            Name = "ci",
+            Prefix = "ak_",
+            Roles = [],
+            Groups = [],
+            ExpiresAt = null,
+            CreatedBy = Pat.Self,
+            Guard = null,
+            Agent = new AgentProfile(Pat.Self.Text),
+        }, default);
         await Database.QueryAsync($"INSERT INTO disabled_destinations (channel, destination, reason, since) VALUES ('email', '{Address}', 'gone', {Old}), ('slack', 'dm:{Address}', 'gone', {Old})");
     }
 

@@ -289,9 +289,17 @@ public abstract class RowsContract : JournalContract
     {
         var rows = await Database.QueryAsync(
             $"SELECT version, type, at, payload, record, prev_hash, hash, idempotency_key FROM approval_audit_log WHERE approval_id = {Database.Literal(id)} ORDER BY version");
-        return [.. rows.Select(row => new JournalRow(
-            Convert.ToInt32(row[0], CultureInfo.InvariantCulture), (string)row[1]!, TimeOf(row[2]!), (string?)row[3], (string)row[4]!, (string)row[5]!,
-            (string)row[6]!, (string?)row[7]))];
+        return [.. rows.Select(row => new JournalRow
+        {
+            Version = Convert.ToInt32(row[0], CultureInfo.InvariantCulture),
+            Type = (string)row[1]!,
+            At = TimeOf(row[2]!),
+            Payload = (string?)row[3],
+            Record = (string)row[4]!,
+            PrevHash = (string)row[5]!,
+            Hash = (string)row[6]!,
+            IdempotencyKey = (string?)row[7],
+        })];
     }
 
     private static DateTimeOffset TimeOf(object value) => value is long milliseconds

@@ -58,8 +58,18 @@ public sealed class PostgresStandbyTests(PostgresFixture fixture) : IClassFixtur
     {
         await LoseStandbyAsync();
         var session = Guid.NewGuid();
-        var key = new NewApiKey(
-            Guid.CreateVersion7(), "digest", "ci", "ak_abcde", ["requester"], [], null, Principal.User("root"), new IdempotencyKey("k", "scope", "body"));
+        var key = new NewApiKey
+        {
+            Id = Guid.CreateVersion7(),
+            Digest = "digest",
+            Name = "ci",
+            Prefix = "ak_abcde",
+            Roles = ["requester"],
+            Groups = [],
+            ExpiresAt = null,
+            CreatedBy = Principal.User("root"),
+            Guard = new IdempotencyKey("k", "scope", "body"),
+        };
         for (var attempt = 0; attempt < 2; attempt++)
         {
             await ShouldBeUnavailableAsync(node => node.GetRequiredService<IEndedSessionStore>().AddAsync(session, TimeSpan.FromDays(1), default));

@@ -8,5 +8,5 @@ internal static class LargeGroup
 {
     public static Caller Caller { get; } = new(Principal.User("u7"), [Principal.Group("all")], Roles.Approver);
 
-    public static PendingFilter Filter(PendingSort sort) => new(true, [], null, null, null, null, sort, 50, null);
+    public static PendingFilter Filter(PendingSort sort) => new() { Mine = true, Sort = sort, Limit = 50 };
 }

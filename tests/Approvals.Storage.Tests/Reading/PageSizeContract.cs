@@ -32,7 +32,7 @@ public abstract class PageSizeContract : JournalContract
             created.Add(await CreatedAsync(CommandSteps.Create(Guid.CreateVersion7(), await NowAsync(), Some.Create(Large))));
         foreach (var sort in Enum.GetValues<PendingSort>())
         {
-            var filter = new PendingFilter(false, [], null, null, null, null, sort, 200, null);
+            var filter = new PendingFilter { Sort = sort, Limit = 200 };
             await ShouldHavePagesAsync(
                 created.OrderBy(approval => approval.CreatedAt).ThenBy(approval => approval.Id), after => reader.PendingAsync(Auditor, filter with { After = after }, default));
             var named = await reader.PendingAsync(Auditor, filter with { Only = [.. created.Select(approval => approval.Id)] }, default);
@@ -49,7 +49,7 @@ public abstract class PageSizeContract : JournalContract
 
         await ShouldHavePagesAsync(
             decided.OrderByDescending(approval => approval.Decision.At).ThenByDescending(approval => approval.Id),
-            after => reader.HistoryAsync(Auditor, new HistoryFilter(null, null, null, null, null, null, null, null, [], 200, after), default));
+            after => reader.HistoryAsync(Auditor, new HistoryFilter { Limit = 200, After = after }, default));
     }
 
     private static async Task ShouldHavePagesAsync(IEnumerable<Approval> expected, Func<PageKey?, Task<ApprovalList>> read)

@@ -19,7 +19,7 @@ public sealed class PostgresFunctionTests(SeededPostgres seeded)
         var name = user.Contains(':', StringComparison.Ordinal) ? Principal.Parse(user) : Principal.User(user);
         Principal[] groups = group is null ? [] : [group.Contains(':', StringComparison.Ordinal) ? Principal.Parse(group) : Principal.Group(group)];
         var inbox = await seeded.Services.GetRequiredService<IApprovalReader>().PendingAsync(
-            new Caller(name, groups, Roles.Approver), new PendingFilter(true, [], null, null, null, null, PendingSort.Deadline, 1000, null), default);
+            new Caller(name, groups, Roles.Approver), new PendingFilter { Mine = true, Sort = PendingSort.Deadline, Limit = 1000 }, default);
         var listed = await seeded.Database.QueryAsync(
             $"SELECT id FROM get_user_pending_approvals('{user}'{(group is null ? "" : $", ARRAY['{group}']")})");
         listed.Select(row => (Guid)row[0]!).ShouldBe(inbox.Items.Select(approval => approval.Id));

@@ -156,9 +156,9 @@ public abstract class ReaderContract(SeededDatabase seeded)
     [Fact]
     public async Task Ping_succeeds_while_the_database_answers() => await Should.NotThrowAsync(() => Reader.PingAsync(default));
 
-    private static PendingFilter AnyPending(bool mine, PendingSort sort = PendingSort.Deadline) => new(mine, [], null, null, null, null, sort, 7, null);
+    private static PendingFilter AnyPending(bool mine, PendingSort sort = PendingSort.Deadline) => new() { Mine = mine, Sort = sort, Limit = 7 };
 
-    private static HistoryFilter AnyDecided() => new(null, null, null, null, null, null, null, null, [], 7, null);
+    private static HistoryFilter AnyDecided() => new() { Limit = 7 };
 
     private static IEnumerable<Caller> Callers() =>
     [

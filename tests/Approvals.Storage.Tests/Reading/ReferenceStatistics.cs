@@ -12,21 +12,23 @@ internal static class ReferenceStatistics
     {
         var decided = all.OfType<Approval.Decided>().ToList();
         var votes = all.SelectMany(approval => approval.Votes, (approval, vote) => (Vote: vote, Ms: (vote.At - approval.CreatedAt).TotalMilliseconds)).ToList();
-        return new StatisticsReport(
-            all.Count,
-            all.GroupBy(approval => Name(ApprovalView.StatusOf(approval))).ToDictionary(group => group.Key, group => group.LongCount()),
-            decided.GroupBy(approval => Name(approval.Decision.Cause)).ToDictionary(group => group.Key, group => group.LongCount()),
-            Durations(decided.Select(MillisecondsToDecision)),
-            Share(decided.Count(approval => approval.Decision.Cause == Cause.Timeout), decided.Count),
-            Share(all.Count(approval => approval.EscalationLevel > 0), all.Count),
-            votes.Select(entry => entry.Vote.By).Distinct().LongCount(),
-            [.. all.GroupBy(approval => approval.Request.WorkflowId).Select(group => new WorkflowStatistics(
+        return new StatisticsReport
+        {
+            Total = all.Count,
+            ByOutcome = all.GroupBy(approval => Name(ApprovalView.StatusOf(approval))).ToDictionary(group => group.Key, group => group.LongCount()),
+            ByCause = decided.GroupBy(approval => Name(approval.Decision.Cause)).ToDictionary(group => group.Key, group => group.LongCount()),
+            TimeToDecisionMs = Durations(decided.Select(MillisecondsToDecision)),
+            TimeoutRate = Share(decided.Count(approval => approval.Decision.Cause == Cause.Timeout), decided.Count),
+            EscalationRate = Share(all.Count(approval => approval.EscalationLevel > 0), all.Count),
+            ActiveApprovers = votes.Select(entry => entry.Vote.By).Distinct().LongCount(),
+            PerWorkflow = [.. all.GroupBy(approval => approval.Request.WorkflowId).Select(group => new WorkflowStatistics(
                 group.Key, group.LongCount(), Count(group, ApprovalStatus.Approved), Count(group, ApprovalStatus.Rejected),
                 Count(group, ApprovalStatus.Cancelled), Count(group, ApprovalStatus.Pending),
                 Durations(group.OfType<Approval.Decided>().Select(MillisecondsToDecision))))],
-            [.. votes.GroupBy(entry => entry.Vote.By).Select(group => new ApproverStatistics(
+            PerApprover = [.. votes.GroupBy(entry => entry.Vote.By).Select(group => new ApproverStatistics(
                 group.Key, group.LongCount(entry => entry.Vote.Verdict == Verdict.Approve),
-                group.LongCount(entry => entry.Vote.Verdict == Verdict.Reject), Durations(group.Select(entry => entry.Ms))))]);
+                group.LongCount(entry => entry.Vote.Verdict == Verdict.Reject), Durations(group.Select(entry => entry.Ms))))],
+        };
     }
 
     /// <summary>All values in a fixed order, with durations rounded to a thousandth of a millisecond.</summary>

@@ -175,7 +175,7 @@ public abstract class SearchContract : JournalContract
         var reader = Services.GetRequiredService<IApprovalReader>();
         foreach (var (tag, found) in ((string, string[])[])[("a:b:c", ["key", "value"]), ("a:b", ["shorter"]), (":a:b", ["start"]), ("b:c", []), ($"{key}:{value}", ["longest"])])
         {
-            var page = await reader.PendingAsync(Some.Ann, new PendingFilter(false, [], null, null, null, tag, PendingSort.Created, 200, null), default);
+            var page = await reader.PendingAsync(Some.Ann, new PendingFilter { Tag = tag, Sort = PendingSort.Created, Limit = 200 }, default);
             page.Items.Select(approval => approval.Request.Title).Order(StringComparer.Ordinal).ShouldBe(found, ignoreOrder: false, $"looking for {tag}");
         }
     }
@@ -236,7 +236,7 @@ public abstract class SearchContract : JournalContract
         // Both callers are tried, because the reader has another query for a caller who may read everything.
         foreach (var caller in new[] { Some.Person("aud", Roles.Auditor), Some.Ann })
         {
-            var found = await reader.PendingAsync(caller, new PendingFilter(false, words, null, null, null, null, PendingSort.Created, 200, null), default);
+            var found = await reader.PendingAsync(caller, new PendingFilter { Words = words, Sort = PendingSort.Created, Limit = 200 }, default);
             seen.Add([.. found.Items.Select(approval => approval.Request.Title)]);
         }
 

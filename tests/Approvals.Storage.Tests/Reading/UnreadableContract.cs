@@ -31,7 +31,7 @@ public abstract class UnreadableContract : JournalContract
             await MakeUnreadableAsync(approval.Id);
         foreach (var caller in new[] { Auditor, Some.Ann })
         {
-            var (items, named) = await PagesAsync(after => Reader.PendingAsync(caller, new PendingFilter(false, [], null, null, null, null, sort, 2, after), default));
+            var (items, named) = await PagesAsync(after => Reader.PendingAsync(caller, new PendingFilter { Sort = sort, Limit = 2, After = after }, default));
             items.ShouldBe(created.Except(unreadable).Select(approval => approval.Id));
             named.ShouldBe(unreadable.Select(approval => new UnreadableApproval(
                 approval.Id, 1, "pending", approval.Request.Title, approval.Request.Requester.Text, approval.CreatedAt)));
@@ -54,7 +54,7 @@ public abstract class UnreadableContract : JournalContract
         foreach (var approval in unreadable)
             await MakeUnreadableAsync(approval.Id);
         var (items, named) = await PagesAsync(after => Reader.HistoryAsync(
-            Auditor, new HistoryFilter(null, null, null, null, null, null, null, null, [], 2, after), default));
+            Auditor, new HistoryFilter { Limit = 2, After = after }, default));
         items.ShouldBe(decided.Except(unreadable).Select(approval => approval.Id));
         named.Select(approval => (approval.Id, approval.Status)).ShouldBe(unreadable.Select(approval => (approval.Id, "cancelled")));
     }

@@ -16,12 +16,17 @@ public sealed class ApiKeyService(IApiKeyStore store, ApiKeyDirectory keys, ApiK
     public async Task<CreatedKeyView?> CreateAsync(KeyBody body, Caller caller, IdempotencyKey? idempotencyKey, CancellationToken cancellationToken)
     {
         var secret = ApiKeySecret.New();
-        var key = new NewApiKey(
-            Guid.CreateVersion7(), TokenDigest.Of(secret).ToHex(), Principal.Service(body.Name!).Name, ApiKeySecret.PrefixOf(secret),
-            [.. (body.Roles ?? []).Select(role => role!).Distinct(StringComparer.Ordinal)],
-            [.. (body.Groups ?? []).Select(group => Principal.Group(KeyBody.NameOf(group!)).Name).Distinct(StringComparer.Ordinal)],
-            body.ExpiresAt, caller.Name, idempotencyKey)
+        var key = new NewApiKey
         {
+            Id = Guid.CreateVersion7(),
+            Digest = TokenDigest.Of(secret).ToHex(),
+            Name = Principal.Service(body.Name!).Name,
+            Prefix = ApiKeySecret.PrefixOf(secret),
+            Roles = [.. (body.Roles ?? []).Select(role => role!).Distinct(StringComparer.Ordinal)],
+            Groups = [.. (body.Groups ?? []).Select(group => Principal.Group(KeyBody.NameOf(group!)).Name).Distinct(StringComparer.Ordinal)],
+            ExpiresAt = body.ExpiresAt,
+            CreatedBy = caller.Name,
+            Guard = idempotencyKey,
             Agent = body.StoredAgent,
         };
         var added = await store.AddAsync(key, cancellationToken);

@@ -36,8 +36,18 @@ public sealed class BootstrapKey(
         if (await store.WasAnyMadeAsync(cancellationToken))
             return;
         var (secret, ends) = (ApiKeySecret.New(), time.GetUtcNow() + Lifetime);
-        var key = new NewApiKey(
-            Guid.CreateVersion7(), TokenDigest.Of(secret).ToHex(), Name, ApiKeySecret.PrefixOf(secret), ["operator"], [], ends, Principal.Service(Name), Once);
+        var key = new NewApiKey
+        {
+            Id = Guid.CreateVersion7(),
+            Digest = TokenDigest.Of(secret).ToHex(),
+            Name = Name,
+            Prefix = ApiKeySecret.PrefixOf(secret),
+            Roles = ["operator"],
+            Groups = [],
+            ExpiresAt = ends,
+            CreatedBy = Principal.Service(Name),
+            Guard = Once,
+        };
         if (!(await store.AddAsync(key, cancellationToken)).IsNew)
             return;
         await output.WriteLineAsync(string.Create(

@@ -18,8 +18,8 @@ internal static class People
     /// <summary>People in the oldest pending and the newest decided requests, 50 of each. The most frequent people come first.</summary>
     public static async Task<IReadOnlyList<Principal>> SuggestAsync(Caller person, IApprovalReader reader, CancellationToken aborted)
     {
-        var pending = await reader.PendingAsync(person, new PendingFilter(false, [], null, null, null, null, PendingSort.Created, Most, null), aborted);
-        var decided = await reader.HistoryAsync(person, new HistoryFilter(null, null, null, null, null, null, null, null, [], Most, null), aborted);
+        var pending = await reader.PendingAsync(person, new PendingFilter { Sort = PendingSort.Created, Limit = Most }, aborted);
+        var decided = await reader.HistoryAsync(person, new HistoryFilter { Limit = Most }, aborted);
         return Of(person, pending.Items.Concat(decided.Items));
     }
 

@@ -46,7 +46,7 @@ internal static class EmbeddedPages
 
     private static async Task<IResult> Inbox(HttpContext context, IApprovalReader reader)
     {
-        var filter = new PendingFilter(Mine: true, [], null, null, null, null, PendingSort.Deadline, Shown, null);
+        var filter = new PendingFilter { Mine = true, Sort = PendingSort.Deadline, Limit = Shown };
         var found = await reader.PendingAsync(context.GetRequiredCaller(), filter, context.RequestAborted);
         context.Response.Headers.CacheControl = "no-store";
         return Page.Of<EmbeddedInbox>(new EmbeddedInboxModel(found));

@@ -82,9 +82,20 @@ public sealed record HistoryView
         };
         return view with
         {
-            Filter = new HistoryFilter(
-                view.Status, StartOf(from, zone), to < DateOnly.MaxValue ? StartOf(to.Value.AddDays(1), zone) : null, view.Requester, view.Approver, view.WorkflowId, view.Tag, view.Priority, Readable("q", words) ?? [], limit, null,
-                view.Sort),
+            Filter = new HistoryFilter
+            {
+                Status = view.Status,
+                From = StartOf(from, zone),
+                To = to < DateOnly.MaxValue ? StartOf(to.Value.AddDays(1), zone) : null,
+                Requester = view.Requester,
+                Approver = view.Approver,
+                WorkflowId = view.WorkflowId,
+                Tag = view.Tag,
+                Priority = view.Priority,
+                Words = Readable("q", words) ?? [],
+                Limit = limit,
+                Sort = view.Sort,
+            },
         };
 
         T? Readable<T>(string name, T? value) => query.InvalidValues.Any(unread => unread.Name == name) ? default : value;

@@ -49,14 +49,32 @@ internal static class InboxPages
         return new NamedCardsModel(rows, query);
     }
 
-    private static PendingFilter PendingOf(InboxQuery query, Caller caller, PageKey? after) => new(
-        query.Tab == InboxTab.Mine, query.Words, query.Priority, query.WorkflowId, query.Tab == InboxTab.Asked ? caller.Name : query.Requester,
-        query.Tag, query.Sort, PageSize, after);
+    private static PendingFilter PendingOf(InboxQuery query, Caller caller, PageKey? after) => new()
+    {
+        Mine = query.Tab == InboxTab.Mine,
+        Words = query.Words,
+        Priority = query.Priority,
+        WorkflowId = query.WorkflowId,
+        Requester = query.Tab == InboxTab.Asked ? caller.Name : query.Requester,
+        Tag = query.Tag,
+        Sort = query.Sort,
+        Limit = PageSize,
+        After = after,
+    };
 
     /// <summary>For decided approvals, the tab "For me" contains those on which the person voted.</summary>
-    private static HistoryFilter DecidedOf(InboxQuery query, Caller caller, PageKey? after) => new(
-        query.Status, null, null, query.Tab == InboxTab.Asked ? caller.Name : query.Requester, query.Tab == InboxTab.Mine ? caller.Name : null,
-        query.WorkflowId, query.Tag, query.Priority, query.Words, PageSize, after);
+    private static HistoryFilter DecidedOf(InboxQuery query, Caller caller, PageKey? after) => new()
+    {
+        Status = query.Status,
+        Requester = query.Tab == InboxTab.Asked ? caller.Name : query.Requester,
+        Approver = query.Tab == InboxTab.Mine ? caller.Name : null,
+        WorkflowId = query.WorkflowId,
+        Tag = query.Tag,
+        Priority = query.Priority,
+        Words = query.Words,
+        Limit = PageSize,
+        After = after,
+    };
 
     /// <summary>
     /// The position in the cursor; null without a cursor. In the order of deadlines a position may have no time, because an approval may have no

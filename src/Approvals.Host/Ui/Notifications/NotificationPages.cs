@@ -59,7 +59,7 @@ internal static class NotificationPages
         var ids = items.Where(notification => notification.Event == "decided").Select(notification => notification.ApprovalId).Distinct().ToList();
         if (ids.Count == 0)
             return new Dictionary<Guid, Decision>();
-        var decided = await reader.HistoryAsync(person, new HistoryFilter(null, null, null, null, null, null, null, null, [], ids.Count, null) { Only = ids }, aborted);
+        var decided = await reader.HistoryAsync(person, new HistoryFilter { Limit = ids.Count, Only = ids }, aborted);
         return decided.Items.OfType<Approval.Decided>().ToDictionary(approval => approval.Id, approval => approval.Decision);
     }
 

@@ -26,8 +26,8 @@ public sealed record NamedRows(ApprovalList Matching, ApprovalList Others, DateT
         if (rest.Count == 0)
             return new NamedRows(belonging, ApprovalList.Empty, now);
         // Pending approvals are read first, so that the second read finds an approval that is decided between the two reads.
-        var pending = await reader.PendingAsync(person, new PendingFilter(false, [], null, null, null, null, PendingSort.Deadline, Most, null) { Only = rest }, aborted);
-        var decided = await reader.HistoryAsync(person, new HistoryFilter(null, null, null, null, null, null, null, null, [], Most, null) { Only = rest }, aborted);
+        var pending = await reader.PendingAsync(person, new PendingFilter { Sort = PendingSort.Deadline, Limit = Most, Only = rest }, aborted);
+        var decided = await reader.HistoryAsync(person, new HistoryFilter { Limit = Most, Only = rest }, aborted);
         var others = new ApprovalList(
             [.. pending.Items.Concat(decided.Items).GroupBy(approval => approval.Id).Select(same => same.Last())],
             [.. pending.Unreadable.Concat(decided.Unreadable).GroupBy(approval => approval.Id).Select(same => same.Last())], null);

@@ -6,11 +6,25 @@ using Approvals.Host.Ui.Rendering;
 namespace Approvals.Host.Ui.Review;
 
 /// <summary>One page of all facts of a context.</summary>
-/// <param name="Found">The facts whose name or value contains the searched word; all facts when there is no such word.</param>
-/// <param name="Number">The number of the page, from 1.</param>
-public sealed record ContextModel(Approval Approval, Part<Approval?> Before, ContextFacts Facts, IReadOnlyList<Fact> Found, string? Word, int Number, DateTimeOffset Now)
+public sealed record ContextModel
 {
     public const int PageSize = 100;
+
+    public required Approval Approval { get; init; }
+
+    public required Part<Approval?> Before { get; init; }
+
+    public required ContextFacts Facts { get; init; }
+
+    /// <summary>The facts whose name or value contains the searched word; all facts when there is no such word.</summary>
+    public required IReadOnlyList<Fact> Found { get; init; }
+
+    public required string? Word { get; init; }
+
+    /// <summary>The number of the page, from 1.</summary>
+    public required int Number { get; init; }
+
+    public required DateTimeOffset Now { get; init; }
 
     public string Address => $"/approvals/{Approval.Id}";
 
@@ -22,7 +36,16 @@ public sealed record ContextModel(Approval Approval, Part<Approval?> Before, Con
     {
         var facts = ContextFacts.Of(approval, before.Value);
         var found = word is null ? facts.All : [.. facts.All.Where(fact => Has(fact, word))];
-        var model = new ContextModel(approval, before, facts, found, word, number, now);
+        var model = new ContextModel
+        {
+            Approval = approval,
+            Before = before,
+            Facts = facts,
+            Found = found,
+            Word = word,
+            Number = number,
+            Now = now,
+        };
         return model with { Number = Math.Clamp(number, 1, model.Pages) };
     }
 

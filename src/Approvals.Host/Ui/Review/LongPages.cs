@@ -60,7 +60,16 @@ internal static class LongPages
             start--;
         var rest = text[start..];
         var difference = now is { } present && then is { } former && CanonicalJson.Write(present) != CanonicalJson.Write(former) ? TextDifference.Between(present, former) : null;
-        return Page.Of<ContextValuePage>(new ContextValueModel(approval, pointer, label, rest[..HtmlSize.Fit(rest, ContextValueModel.BytesOfPart)], start, text.Length, difference));
+        return Page.Of<ContextValuePage>(new ContextValueModel
+        {
+            Approval = approval,
+            Pointer = pointer,
+            Label = label,
+            Text = rest[..HtmlSize.Fit(rest, ContextValueModel.BytesOfPart)],
+            From = start,
+            Length = text.Length,
+            Difference = difference,
+        });
     }
 
     /// <summary>The context as JSON, because other programs can search a long context better than a page can.</summary>

@@ -12,30 +12,54 @@ using Approvals.Host.Ui.Components;
 namespace Approvals.Host.Ui.Review;
 
 /// <summary>One row of the journal as a sentence.</summary>
-/// <param name="Actor">Who acted; null when nobody did, for example at a timeout.</param>
-/// <param name="Quote">The person's comment or reason; null when there is none.</param>
-public sealed record TimelineText(string Icon, string Kind, Principal? Actor, string What, string? Quote, DateTimeOffset At, Channel? Channel, int Version)
+public sealed record TimelineText
 {
+    public required string Icon { get; init; }
+
+    public required string Kind { get; init; }
+
+    /// <summary>Who acted; null when nobody did, for example at a timeout.</summary>
+    public Principal? Actor { get; init; }
+
+    public required string What { get; init; }
+
+    /// <summary>The person's comment or reason; null when there is none.</summary>
+    public string? Quote { get; init; }
+
+    public required DateTimeOffset At { get; init; }
+
+    public Channel? Channel { get; init; }
+
+    public required int Version { get; init; }
+
     /// <summary>What the person filled in with a vote; null when that is nothing.</summary>
     public string? Inputs { get; init; }
 
     public static TimelineText Of(Approval approval, JournalRow row, ShownNames names)
     {
         if (row.Payload is null)
-            return new TimelineText("lock", "plain", null, "This text was erased.", null, row.At, null, row.Version);
+            return new TimelineText { Icon = "lock", Kind = "plain", What = "This text was erased.", At = row.At, Version = row.Version };
         try
         {
             var recorded = EventCodec.Read(approval.Id, row.Version, row.At, row.Payload);
             var (icon, kind, what, said) = Describe(recorded, names);
-            return new TimelineText(icon, kind, recorded.Actor, what, said, row.At, recorded.Channel, row.Version)
+            return new TimelineText
             {
+                Icon = icon,
+                Kind = kind,
+                Actor = recorded.Actor,
+                What = what,
+                Quote = said,
+                At = row.At,
+                Channel = recorded.Channel,
+                Version = row.Version,
                 Inputs = recorded.Event is ApprovalEvent.VoteCast vote ? VoteInputs.Of(approval.Request.Inputs, vote.Inputs) : null,
             };
         }
         catch (Exception unreadable) when (unreadable is System.Text.Json.JsonException or FormatException)
         {
             // Somebody changed the row in the database. The page also shows that the check of the journal failed.
-            return new TimelineText("cross", "bad", null, "This entry cannot be read.", null, row.At, null, row.Version);
+            return new TimelineText { Icon = "cross", Kind = "bad", What = "This entry cannot be read.", At = row.At, Version = row.Version };
         }
     }
 

@@ -24,7 +24,7 @@ public sealed record WaitingRequests(IReadOnlyList<ApprovalView> Oldest, int Cou
 
     public static async Task<WaitingRequests> ReadAsync(IApprovalReader reader, Caller person, CancellationToken aborted)
     {
-        var pending = await reader.PendingAsync(person, new PendingFilter(false, [], null, null, null, null, PendingSort.Created, MaxRead, null), aborted);
+        var pending = await reader.PendingAsync(person, new PendingFilter { Sort = PendingSort.Created, Limit = MaxRead }, aborted);
         return new WaitingRequests([.. pending.Items.Select(ApprovalView.Of)], pending.Items.Count + pending.Unreadable.Count, pending.Next is null);
     }
 }

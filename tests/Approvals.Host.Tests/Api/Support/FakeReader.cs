@@ -69,10 +69,18 @@ internal sealed class FakeReader(InMemoryGateway world) : IApprovalReader, IRece
     {
         Check();
         var none = new DurationStatistics(null, null, null);
-        return Task.FromResult(new StatisticsReport(
-            world.Approvals.Count, new Dictionary<string, long>(StringComparer.Ordinal) { ["pending"] = 1 }, new Dictionary<string, long>(StringComparer.Ordinal),
-            new DurationStatistics(1.5, 1, 2), 0.25, 0, 1, [new WorkflowStatistics(null, 1, 0, 0, 0, 1, none)],
-            [new ApproverStatistics(Principal.User("ann"), 1, 0, none)]));
+        return Task.FromResult(new StatisticsReport
+        {
+            Total = world.Approvals.Count,
+            ByOutcome = new Dictionary<string, long>(StringComparer.Ordinal) { ["pending"] = 1 },
+            ByCause = new Dictionary<string, long>(StringComparer.Ordinal),
+            TimeToDecisionMs = new DurationStatistics(1.5, 1, 2),
+            TimeoutRate = 0.25,
+            EscalationRate = 0,
+            ActiveApprovers = 1,
+            PerWorkflow = [new WorkflowStatistics(null, 1, 0, 0, 0, 1, none)],
+            PerApprover = [new ApproverStatistics(Principal.User("ann"), 1, 0, none)],
+        });
     }
 
     public Task<IReadOnlyDictionary<Guid, int>> VersionsAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken) =>
