@@ -82,7 +82,7 @@ public sealed class NeighbourTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Row_lock_of_another_program_for_ten_seconds_delays_only_its_approval()
+    public Task Row_lock_of_another_program_for_ten_seconds_delays_only_its_approval() => Measurement.ShouldBeBelowAsync(TimeSpan.FromSeconds(3), async () =>
     {
         var ids = await node.CreateAsync(50);
         var (locked, others) = (ids[0], ids[1..]);
@@ -103,9 +103,9 @@ public sealed class NeighbourTests : IAsyncLifetime
             }
         }
 
-        slowest.ShouldBeLessThan(TimeSpan.FromSeconds(3));
         var free = await node.AskAsync(locked, Some.Comment(Some.Ann, "free again"));
         free.Changed.ShouldBeTrue();
         free.Approval!.Comments.ShouldHaveSingleItem();
-    }
+        return slowest;
+    });
 }

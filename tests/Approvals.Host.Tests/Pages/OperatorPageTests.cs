@@ -97,5 +97,6 @@ public sealed class OperatorPageTests(SharedBrowserTestHost shared)
             IsExact = true,
             Self = node.Id,
             Channels = channels,
-        }, MayDrain: true, Leaving: null) { Now = Now };
+        }, MayDrain: true, Leaving: null)
+        { Now = Now };
 }
