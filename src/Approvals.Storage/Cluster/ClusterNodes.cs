@@ -37,7 +37,7 @@ internal sealed class ClusterNodes(SqlDatabase database) : IClusterDirectory, IN
         UPDATE cluster_nodes
         SET address = @Address, state = @state, version = @Version, heartbeat_at = clock_timestamp(), clock_offset_ms = @ClockOffsetMs, armed = @Armed,
           cluster_id = coalesce(@clusterId, cluster_id), active = @Active, shards = @shards
-        WHERE id = @Id
+        WHERE id = @Id AND state <> 'gone'
         """,
         new
         {

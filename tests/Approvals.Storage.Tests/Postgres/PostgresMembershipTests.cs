@@ -177,6 +177,14 @@ public sealed class PostgresMembershipTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Heartbeat_that_arrives_after_the_last_one_does_not_bring_the_node_back()
+    {
+        await EnterAsync("a");
+        await Directory.HeartbeatAsync(Beat("a") with { State = NodeState.Gone }, null, Forget, default);
+        (await Directory.HeartbeatAsync(Beat("a") with { State = NodeState.Leaving }, null, Forget, default)).Self!.State.ShouldBe(NodeState.Gone);
+    }
+
+    [Fact]
     public async Task Node_that_is_unknown_or_gone_cannot_be_asked_to_drain()
     {
         (await Nodes.AskToDrainAsync("nobody", NodeTimeout, default)).ShouldBeFalse();
