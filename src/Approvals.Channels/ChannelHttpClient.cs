@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Channels;
@@ -34,7 +35,7 @@ public static class ChannelHttpClient
     /// <summary>Gives up a connection after <see cref="ConnectTimeout"/>, with an exception for which <see cref="HttpRetry.IsOutage"/> is true.</summary>
     internal static IHttpClientBuilder AddConnectTimeout(this IHttpClientBuilder client) => client
         .UseSocketsHttpHandler((handler, _) => handler.ConnectTimeout = ConnectTimeout)
-        .AddHttpMessageHandler(() => new ConnectTimeoutHandler());
+        .AddHttpMessageHandler(() => new ConnectionErrorHandler());
 
     /// <summary>
     /// Makes clients that singletons may keep. The handler lives as long as the service and renews its connections every 2 minutes, because a connection
@@ -56,8 +57,11 @@ public static class ChannelHttpClient
         }
     }
 
-    /// <summary>Because .NET reports a connection that took too long like a cancelled call, we report it as a connection error.</summary>
-    private sealed class ConnectTimeoutHandler : DelegatingHandler
+    /// <summary>
+    /// .NET reports a connection that took too long like a cancelled call, and one that was reset just after it opened with a bare socket error. Because
+    /// nothing was sent in either case, we report both as a connection error.
+    /// </summary>
+    private sealed class ConnectionErrorHandler : DelegatingHandler
     {
         protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
         {
@@ -68,6 +72,10 @@ public static class ChannelHttpClient
             catch (OperationCanceledException failure) when (!cancellationToken.IsCancellationRequested)
             {
                 throw new HttpRequestException(HttpRequestError.ConnectionError, $"No connection within {ConnectTimeout.TotalSeconds} s.", failure);
+            }
+            catch (SocketException reset)
+            {
+                throw new HttpRequestException(HttpRequestError.ConnectionError, reset.Message, reset);
             }
         }
     }

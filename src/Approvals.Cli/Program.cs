@@ -11,7 +11,8 @@ using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
 using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
 using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, Stop);
 
-var code = await new CommandLine(Console.Out, Console.Error, Environment.GetEnvironmentVariable, Connections.NewHandler, Console.In).RunAsync(args, stop.Token);
+var commandLine = new CommandLine(Console.Out, Console.Error, Environment.GetEnvironmentVariable, () => new ConnectionResetHandler(Connections.NewHandler()), Console.In);
+var code = await commandLine.RunAsync(args, stop.Token);
 return code == ExitCodes.Interrupted ? stopCode : code;
 
 void Stop(PosixSignalContext signal)

@@ -1,10 +1,12 @@
 using System.Collections.Concurrent;
 using System.Net;
+using System.Net.Sockets;
 using Approvals.Channels.Discord;
 using Approvals.Channels.Slack;
 using Approvals.Channels.Teams;
 using Approvals.Channels.Tests.Support;
 using Approvals.Channels.Webhook;
+using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -48,6 +50,19 @@ public sealed class HttpClientTests
         var other = HttpClients.Factory().CreateChannelClient().GetAsync(url).WaitAsync(limit);
         HttpRetry.IsOutage(await Should.ThrowAsync<HttpRequestException>(other)).ShouldBeTrue();
         (await webhook).ShouldBeOfType<SendResult.TryLater>().IsOutage.ShouldBeTrue();
+    }
+
+    [Fact]
+    public async Task Connection_that_is_reset_as_it_opens_is_an_outage()
+    {
+        await using var services = new ServiceCollection()
+            .ConfigureHttpClientDefaults(client => client.UseSocketsHttpHandler((handler, _) => handler.ConnectCallback = ResetConnection.OpenAsync))
+            .AddChannelHttpClient()
+            .BuildServiceProvider();
+        var call = services.GetRequiredService<IHttpClientFactory>().CreateChannelClient().GetAsync(new Uri("http://127.0.0.1:1/"));
+        var failure = await Should.ThrowAsync<HttpRequestException>(call);
+        HttpRetry.IsOutage(failure).ShouldBeTrue();
+        failure.InnerException.ShouldBeOfType<SocketException>().SocketErrorCode.ShouldBe(SocketError.NotConnected);
     }
 
     [Theory]

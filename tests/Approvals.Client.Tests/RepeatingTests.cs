@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using Approvals.Client.Contracts;
 using Approvals.Client.Tests.Support;
+using Approvals.Client.Transport;
 using Approvals.Testing;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Time.Testing;
@@ -181,6 +182,29 @@ public sealed class RepeatingTests : IAsyncLifetime
         var lost = await Should.ThrowAsync<ApprovalsException>(() => client.GetAsync(Guid.NewGuid()));
         lost.Status.ShouldBeNull();
         lost.Code.ShouldBe("unavailable");
+    }
+
+    [Fact]
+    public async Task Connection_that_is_reset_as_it_opens_is_tried_again()
+    {
+        var opened = 0;
+        using var http = new HttpClient(new SocketsHttpHandler { ConnectCallback = OpenAsync }) { BaseAddress = service.Address };
+        var client = new ApprovalsClient(http, new ApprovalsClientOptions { MaxAttempts = 2, BaseDelay = TimeSpan.FromMilliseconds(1) });
+        (await Should.ThrowAsync<ApprovalsException>(() => client.GetAsync(Guid.NewGuid()))).Code.ShouldBe("unavailable");
+        opened.ShouldBe(2);
+
+        ValueTask<Stream> OpenAsync(SocketsHttpConnectionContext context, CancellationToken cancellationToken)
+        {
+            Interlocked.Increment(ref opened);
+            return ResetConnection.OpenAsync(context, cancellationToken);
+        }
+    }
+
+    [Fact]
+    public async Task Connection_that_is_reset_as_it_opens_is_a_connection_error_for_the_command_line()
+    {
+        using var http = new HttpClient(new ConnectionResetHandler(new SocketsHttpHandler { ConnectCallback = ResetConnection.OpenAsync }));
+        (await Should.ThrowAsync<HttpRequestException>(() => http.GetAsync(service.Address))).HttpRequestError.ShouldBe(HttpRequestError.ConnectionError);
     }
 
     [Fact]

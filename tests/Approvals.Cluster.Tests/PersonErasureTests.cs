@@ -1,5 +1,6 @@
 using System.Data.Common;
 using System.Globalization;
+using Approvals.Client.Transport;
 using Approvals.Cluster.Tests.History;
 using Approvals.Cluster.Tests.Load;
 using Approvals.Cluster.Tests.Support;
@@ -34,7 +35,7 @@ public sealed class PersonErasureTests(ITestOutputHelper output)
             ("Channels__Groups__ops__Users__0", "user:" + Eve.Name),
             // A node that starts after a kill waits this long for the one that was killed, and for the deliveries that this one had begun.
             ("Cluster__HeartbeatInterval", "500ms"), ("Cluster__NodeTimeout", "2s"), ("Channels__Delivery__SendTimeout", "1s"), ("Channels__Delivery__Lease", "2s"));
-        var load = new SteadyLoad(() => new HttpClient { BaseAddress = node.Client.BaseAddress }, perSecond: 10, repeats: 20);
+        var load = new SteadyLoad(() => new HttpClient(new ConnectionResetHandler(new SocketsHttpHandler())) { BaseAddress = node.Client.BaseAddress }, perSecond: 10, repeats: 20);
         var loading = load.RunAsync();
         // The erasure goes by the time of creation, so it begins with the one that is created before all others.
         var first = await DecideAsync(node.Client, (Eve, Ann));

@@ -1,4 +1,5 @@
 using System.CommandLine.Parsing;
+using Approvals.Client.Transport;
 using ModelContextProtocol.Client;
 using ModelContextProtocol.Protocol;
 
@@ -37,7 +38,8 @@ internal static class OtherServer
     private static async Task<ITransport> ConnectAsync(Uri address, string? token, TextWriter error, CancellationToken cancellationToken)
     {
         // A call may take long, and an approved one goes to this address and to no other.
-        var http = new HttpClient(new SocketsHttpHandler { ConnectTimeout = ConnectTimeout, AllowAutoRedirect = false }) { Timeout = Timeout.InfiniteTimeSpan };
+        var connections = new SocketsHttpHandler { ConnectTimeout = ConnectTimeout, AllowAutoRedirect = false };
+        var http = new HttpClient(new ConnectionResetHandler(connections)) { Timeout = Timeout.InfiniteTimeSpan };
         var options = new HttpClientTransportOptions
         {
             Endpoint = address,

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Headers;
+using System.Net.Sockets;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Approvals.Client.Contracts;
@@ -79,8 +80,11 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
     public async ValueTask<string?> TokenAsync(CancellationToken cancellationToken) =>
         options.Token is { } token ? await token(cancellationToken).ConfigureAwait(false) : options.ApiKey;
 
-    /// <summary>Whether no answer came. A cancellation is included, because HttpClient reports its own timeout as one.</summary>
-    private static bool IsConnectionLoss(Exception exception) => exception is HttpRequestException or IOException or OperationCanceledException;
+    /// <summary>
+    /// Whether no answer came. A cancellation is included, because HttpClient reports its own timeout as one; and a socket's error, because the caller's
+    /// HttpClient has no <see cref="ConnectionResetHandler"/>.
+    /// </summary>
+    private static bool IsConnectionLoss(Exception exception) => exception is HttpRequestException or IOException or SocketException or OperationCanceledException;
 
     /// <summary>Whether a redirect leads from http to https, and changes nothing else but the port.</summary>
     /// <param name="asked">The address of the call.</param>

@@ -4,6 +4,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Reflection;
 using System.Text;
+using Approvals.Client.Transport;
 using Approvals.Testing;
 
 namespace Approvals.Cluster.Tests.Support;
@@ -45,7 +46,7 @@ internal sealed class Balancer : IAsyncDisposable
         return balancer;
     }
 
-    public HttpClient NewClient() => new(new SocketsHttpHandler()) { BaseAddress = Address, Timeout = TimeSpan.FromSeconds(70) };
+    public HttpClient NewClient() => new(new ConnectionResetHandler(new SocketsHttpHandler())) { BaseAddress = Address, Timeout = TimeSpan.FromSeconds(70) };
 
     /// <summary>The number of open requests at each node, by the number of the node.</summary>
     public async Task<IReadOnlyDictionary<int, int>> SessionsAsync() => (await StatisticsAsync("nodes", 4))

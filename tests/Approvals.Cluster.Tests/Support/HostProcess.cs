@@ -4,6 +4,7 @@ using System.Net;
 using System.Reflection;
 using System.Text;
 using System.Text.Json;
+using Approvals.Client.Transport;
 using Approvals.Testing;
 
 namespace Approvals.Cluster.Tests.Support;
@@ -51,7 +52,8 @@ internal sealed class HostProcess : IAsyncDisposable
         this.network = network;
         this.settings = new(settings, StringComparer.Ordinal);
         Port = Ports.Free();
-        Client = new HttpClient(new SocketsHttpHandler { PooledConnectionLifetime = TimeSpan.FromMinutes(1), ConnectTimeout = TimeSpan.FromSeconds(2) })
+        var connections = new SocketsHttpHandler { PooledConnectionLifetime = TimeSpan.FromMinutes(1), ConnectTimeout = TimeSpan.FromSeconds(2) };
+        Client = new HttpClient(new ConnectionResetHandler(connections))
         {
             BaseAddress = new Uri($"http://{network?.Address ?? "127.0.0.1"}:{Port}"),
             Timeout = TimeSpan.FromSeconds(70),
