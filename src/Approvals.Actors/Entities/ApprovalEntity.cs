@@ -146,7 +146,7 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
     protected override void OnRecoveryFailure(Exception reason, object? message = null)
     {
         // The storage logs that the database does not answer. DeadLetterResponder answers the waiting senders, because the entity stops now.
-        if (reason is JournalUnavailableException or JournalOverloadedException)
+        if (reason is JournalException)
             return;
         if (reason is RecoveryTimedOutException)
             services.Log.LogWarning("Approval {ApprovalId} was not read in time; the next command reads it again", id);

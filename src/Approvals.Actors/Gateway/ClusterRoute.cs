@@ -145,7 +145,7 @@ internal sealed class ClusterRoute : IDisposable
             await read;
             return true;
         }
-        catch (Exception failure) when (failure is JournalUnavailableException or JournalOverloadedException)
+        catch (JournalException)
         {
             return false;
         }

@@ -92,7 +92,7 @@ public sealed class ApprovalCommandService(
             {
                 return new BatchedVote(entry.Id, await SendAsync(entry.Id, entry.Vote, cancellationToken), null);
             }
-            catch (Exception failure) when (failure is JournalUnavailableException or JournalOverloadedException)
+            catch (JournalException failure)
             {
                 return new BatchedVote(entry.Id, null, failure);
             }

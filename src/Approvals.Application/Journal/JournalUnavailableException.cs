@@ -1,4 +1,4 @@
 namespace Approvals.Application.Journal;
 
 /// <summary>The database did not answer. If something was to be written, it is unknown whether that happened.</summary>
-public class JournalUnavailableException(string message, Exception? inner = null) : Exception(message, inner);
+public class JournalUnavailableException(string message, Exception? inner = null) : JournalException(message, inner);

@@ -84,7 +84,7 @@ internal sealed class DeliverySender : ReceiveActor
         {
             return LocalTime.Zone((await services.Preferences.FindAsync(person, CancellationToken.None)).TimeZone) ?? TimeZoneInfo.Utc;
         }
-        catch (Exception unavailable) when (unavailable is JournalUnavailableException or JournalOverloadedException)
+        catch (JournalException)
         {
             return TimeZoneInfo.Utc;
         }

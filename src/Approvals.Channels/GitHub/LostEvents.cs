@@ -133,7 +133,7 @@ public sealed class LostEvents(
             log.LogWarning("The event {Event} of GitHub cannot be read: {Reason}", delivery.Guid, malformed.Message);
             return true;
         }
-        catch (Exception failure) when (failure is HttpRequestException or TimeoutException or JournalUnavailableException or JournalOverloadedException or GitHubException)
+        catch (Exception failure) when (failure is HttpRequestException or TimeoutException or JournalException or GitHubException)
         {
             // The limit is that of one organisation, so the events of others do not wait.
             if (failure is GitHubException { RetryAfter: { } asked })

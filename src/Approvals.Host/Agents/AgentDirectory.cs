@@ -22,7 +22,7 @@ public sealed class AgentDirectory(IApiKeyStore store, IMemoryCache cache)
             var agents = (await store.OfAgentsAsync(CancellationToken.None)).DistinctBy(key => key.Name).ToDictionary(key => Principal.Service(key.Name), key => key.Agent!);
             return cache.Set<IReadOnlyDictionary<Principal, AgentProfile>>(nameof(AgentDirectory), agents, ForAMoment);
         }
-        catch (Exception unavailable) when (unavailable is JournalUnavailableException or JournalOverloadedException)
+        catch (JournalException)
         {
             return Nobody;
         }

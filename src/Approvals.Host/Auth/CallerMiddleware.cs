@@ -29,7 +29,7 @@ public sealed class CallerMiddleware(RequestDelegate next, ICurrentRights newest
     private static Problem? RefusalOf(Exception failure, HttpRequest request) => failure switch
     {
         ProblemException refused => refused.Problem,
-        JournalUnavailableException or JournalOverloadedException when !request.IsProbe() => Problems.CredentialUnknown,
+        JournalException when !request.IsProbe() => Problems.CredentialUnknown,
         _ => null,
     };
 
@@ -58,7 +58,7 @@ public sealed class CallerMiddleware(RequestDelegate next, ICurrentRights newest
         {
             person = identity.Self.IsUser ? await newest.IdentifyAsync(identity, context.RequestAborted) : null;
         }
-        catch (Exception unknown) when (unknown is JournalUnavailableException or JournalOverloadedException)
+        catch (JournalException unknown)
         {
             return RefusalOf(unknown, context.Request);
         }

@@ -94,7 +94,7 @@ public sealed class ApprovalRetention(
                 return true;
             log.LogWarning("Retention could not erase approval {Id}: {Reason}", id, result.Refusal.Detail);
         }
-        catch (Exception fault) when (fault is JournalUnavailableException or JournalOverloadedException)
+        catch (JournalException fault)
         {
             log.LogWarning("Retention could not erase approval {Id} yet: {Reason}", id, fault.Message);
         }

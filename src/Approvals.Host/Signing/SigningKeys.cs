@@ -100,7 +100,7 @@ public abstract class SigningKeys(SigningKeyUse use, ISigningKeyStore store, Tim
         {
             return await ReadAsync(cancellationToken);
         }
-        catch (JournalUnavailableException) when (current is { Keys.Count: > 0 } before)
+        catch (JournalException) when (current is { Keys.Count: > 0 } before)
         {
             // Keys are never deleted, so those that were read before are still right.
             return before.Keys;

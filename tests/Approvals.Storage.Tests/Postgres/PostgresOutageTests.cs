@@ -164,7 +164,7 @@ public sealed class PostgresOutageTests(PostgresFixture fixture) : IClassFixture
             {
                 return (await CheckAsync()).Accepted && await Reader.FindAsync(approval.Id, default) is not null;
             }
-            catch (Exception unavailable) when (unavailable is JournalUnavailableException or JournalOverloadedException)
+            catch (JournalException)
             {
                 return false;
             }
@@ -174,7 +174,7 @@ public sealed class PostgresOutageTests(PostgresFixture fixture) : IClassFixture
     private static async Task FailsAsync(Task call)
     {
         var failure = await Should.ThrowAsync<Exception>(call);
-        (failure is JournalUnavailableException or JournalOverloadedException).ShouldBeTrue(failure.ToString());
+        failure.ShouldBeAssignableTo<JournalException>(failure.ToString());
     }
 
     private async Task<IReadOnlyList<int>> BackendsAsync() =>

@@ -56,7 +56,7 @@ internal static class SlackEndpoints
         {
             return (await approvals.FindAsync(submission.Question.Approval, timeout.Token))?.Request;
         }
-        catch (Exception late) when (late is OperationCanceledException or JournalUnavailableException)
+        catch (Exception late) when (late is OperationCanceledException or JournalException)
         {
             return null;
         }

@@ -80,7 +80,7 @@ public sealed class ApiKeyDirectory(ConfiguredApiKeys configured, IApiKeyStore s
         {
             return await store.LiveAsync(ids, cancellationToken);
         }
-        catch (Exception unavailable) when (unavailable is JournalUnavailableException or JournalOverloadedException)
+        catch (JournalException)
         {
             return null;
         }

@@ -21,7 +21,7 @@ public sealed class ApiKeyHandler(ApiKeyDirectory keys, IOptionsMonitor<Authenti
                 Context.Features.Set(new RefusedApiKey(keys.RecentStatusOf(BearerToken.Of(Request))));
             return IdentityPrincipal.ResultOf(identity, Scheme);
         }
-        catch (Exception unknown) when (unknown is ProblemException or JournalUnavailableException or JournalOverloadedException)
+        catch (Exception unknown) when (unknown is ProblemException or JournalException)
         {
             // Returned as a result and not thrown, because only some routes need a caller.
             return AuthenticateResult.Fail(unknown);

@@ -59,7 +59,7 @@ public sealed class EndedSessions(IEndedSessionStore store, Readiness readiness,
             // Not cancelled with the request, because a person who signs out may close the page at once.
             await WriteAsync(session, CancellationToken.None).WaitAsync(LongestWait, time);
         }
-        catch (Exception failure) when (IsUnavailable(failure) || failure is TimeoutException)
+        catch (Exception failure) when (failure is JournalException or TimeoutException)
         {
             log.LogWarning("Could not store the end of a session; trying again: {Reason}", failure.Message);
         }
@@ -96,7 +96,7 @@ public sealed class EndedSessions(IEndedSessionStore store, Readiness readiness,
             if (readiness.SchemaPrepared)
                 await ReadAsync(cancellationToken);
         }
-        catch (Exception failure) when (IsUnavailable(failure))
+        catch (JournalException failure)
         {
             log.LogWarning("Could not read which sessions have ended: {Reason}", failure.Message);
         }
@@ -145,6 +145,4 @@ public sealed class EndedSessions(IEndedSessionStore store, Readiness readiness,
         ImmutableInterlocked.AddOrUpdate(ref people, person, until, (_, other) => other > until ? other : until);
         subscriptions.End(Contains);
     }
-
-    private static bool IsUnavailable(Exception failure) => failure is JournalUnavailableException or JournalOverloadedException;
 }

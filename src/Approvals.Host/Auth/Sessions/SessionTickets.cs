@@ -67,7 +67,7 @@ public sealed class SessionTickets(
             // A copy, because the check at the provider changes it.
             return found.Ticket.Clone();
         }
-        catch (Exception failure) when (IsUnavailable(failure))
+        catch (JournalException failure)
         {
             httpContext.Features.Set(new UnreadSession(failure));
             return null;
@@ -93,8 +93,6 @@ public sealed class SessionTickets(
     private static string DigestOf(string person) => TokenDigest.Of(person).ToHex();
 
     private static object KeyOf(Guid session) => (nameof(SessionTickets), session);
-
-    private static bool IsUnavailable(Exception failure) => failure is JournalUnavailableException or JournalOverloadedException;
 
     /// <summary>The cookie of the release before has all that is known of the person. It counts until it expires.</summary>
     private static AuthenticationTicket? CookieOfEarlierVersion(HttpContext context)
@@ -127,7 +125,7 @@ public sealed class SessionTickets(
 
             return Keep(session, new Found(ticket, stored.Idle, time.GetUtcNow()));
         }
-        catch (Exception failure) when (known is not null && IsUnavailable(failure))
+        catch (JournalException) when (known is not null)
         {
             return known;
         }
@@ -143,7 +141,7 @@ public sealed class SessionTickets(
             await store.MarkUsedAsync(session, cancellationToken);
             Keep(session, found with { Idle = TimeSpan.Zero, ReadAt = time.GetUtcNow() });
         }
-        catch (Exception failure) when (IsUnavailable(failure))
+        catch (JournalException failure)
         {
             log.LogDebug("Could not note the use of a session: {Reason}", failure.Message);
         }

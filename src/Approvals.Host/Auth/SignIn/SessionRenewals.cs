@@ -37,7 +37,7 @@ public sealed class SessionRenewals(ISessionRenewalStore store, IDataProtectionP
 
             log.LogWarning("The OpenID provider was not asked whether a session is still valid, because other nodes were asking for too long");
         }
-        catch (Exception failure) when (IsUnavailable(failure))
+        catch (JournalException failure)
         {
             log.LogWarning("The OpenID provider was not asked whether a session is still valid: {Reason}", failure.Message);
         }
@@ -52,14 +52,12 @@ public sealed class SessionRenewals(ISessionRenewalStore store, IDataProtectionP
         {
             await store.ReleaseAsync(reserved.Session, reserved.Holder, answer is null ? null : tickets.Protect(answer), CancellationToken.None);
         }
-        catch (Exception failure) when (IsUnavailable(failure))
+        catch (JournalException failure)
         {
             // The browser gets the new refresh token in its cookie. Only a node that gets an older cookie does not know it.
             log.LogWarning("Could not store the OpenID provider's answer about a session: {Reason}", failure.Message);
         }
     }
-
-    private static bool IsUnavailable(Exception failure) => failure is JournalUnavailableException or JournalOverloadedException;
 }
 
 /// <param name="Last">What the provider last answered to any node; null if no node has stored an answer.</param>

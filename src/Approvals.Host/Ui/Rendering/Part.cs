@@ -14,7 +14,7 @@ internal static class Part
         {
             return new Part<T>(await read, IsThere: true);
         }
-        catch (Exception fault) when (fault is JournalUnavailableException or JournalOverloadedException or TimeoutException)
+        catch (Exception fault) when (fault is JournalException or TimeoutException)
         {
             return new Part<T>(default, IsThere: false);
         }

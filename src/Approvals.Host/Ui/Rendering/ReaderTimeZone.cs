@@ -38,7 +38,7 @@ internal static class ReaderTimeZone
         {
             context.Items[Key] = LocalTime.Zone((await context.RequestServices.GetRequiredService<IPreferenceStore>().FindAsync(self, context.RequestAborted)).TimeZone);
         }
-        catch (Exception unavailable) when (unavailable is JournalUnavailableException or JournalOverloadedException)
+        catch (JournalException)
         {
         }
 
