@@ -1,6 +1,8 @@
 using System.Data.Common;
 using System.Net.Sockets;
 using Approvals.Application.Journal;
+using Polly;
+using Polly.Retry;
 
 namespace Approvals.Host.Operations;
 
@@ -15,6 +17,7 @@ public sealed class SchemaPreparation(
     /// <summary>How long the start waits for a slow database before it continues without it.</summary>
     private static readonly TimeSpan FirstAttempt = TimeSpan.FromSeconds(10);
 
+    private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(10);
@@ -42,7 +45,7 @@ public sealed class SchemaPreparation(
         }
         catch (Exception fault) when (!cancellationToken.IsCancellationRequested && IsTransient(fault))
         {
-            Report(fault, TimeSpan.Zero);
+            // ExecuteAsync logs it and tries again.
         }
         catch (Exception fault) when (!cancellationToken.IsCancellationRequested)
         {
@@ -52,32 +55,15 @@ public sealed class SchemaPreparation(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        var pause = TimeSpan.FromMilliseconds(250);
-        var attempt = first.IsCompleted ? null : first;
-        while (!readiness.SchemaPrepared)
+        var attempts = 0;
+        try
         {
-            if (attempt is null)
-            {
-                await Task.Delay(pause, time, stoppingToken);
-                pause = pause * 2 < LongestPause ? pause * 2 : LongestPause;
-            }
-
-            try
-            {
-                await (attempt ?? PrepareAsync(stoppingToken));
-            }
-            catch (Exception fault) when (!stoppingToken.IsCancellationRequested)
-            {
-                if (!IsTransient(fault))
-                {
-                    Stop(fault);
-                    return;
-                }
-
-                Report(fault, pause);
-            }
-
-            attempt = null;
+            await Retrying().ExecuteAsync(async token => await (attempts++ == 0 ? first : PrepareAsync(token)), stoppingToken);
+        }
+        catch (Exception fault) when (!stoppingToken.IsCancellationRequested)
+        {
+            Refusal = new StartRefusedException(fault.Message, fault);
+            lifetime.StopApplication();
         }
     }
 
@@ -102,18 +88,25 @@ public sealed class SchemaPreparation(
         log.LogInformation("The data is migrated to the format of this version: {Count} {What}", count, what);
     }
 
-    private void Stop(Exception fault)
-    {
-        Refusal = new StartRefusedException(fault.Message, fault);
-        lifetime.StopApplication();
-    }
-
-    private void Report(Exception fault, TimeSpan pause) =>
-        log.LogWarning("The database does not answer yet: {Reason}; trying again in {PauseMs} ms", fault.Message, pause.TotalMilliseconds);
+    private ResiliencePipeline Retrying() => new ResiliencePipelineBuilder { TimeProvider = time }
+        .AddRetry(new RetryStrategyOptions
+        {
+            ShouldHandle = new PredicateBuilder().Handle<Exception>(IsTransient),
+            MaxRetryAttempts = int.MaxValue,
+            BackoffType = DelayBackoffType.Exponential,
+            Delay = FirstPause,
+            MaxDelay = LongestPause,
+            OnRetry = failed =>
+            {
+                log.LogWarning("The database does not answer yet: {Reason}; trying again in {PauseMs} ms", failed.Outcome.Exception?.Message, failed.RetryDelay.TotalMilliseconds);
+                return default;
+            },
+        })
+        .Build();
 
     private static bool IsTransient(Exception fault) => fault switch
     {
-        JournalUnavailableException or SocketException or TimeoutException => true,
+        JournalException or SocketException or TimeoutException => true,
         DbException { IsTransient: true } or DbException { SqlState: ReadOnlyTransaction } => true,
         { InnerException: { } inner } => IsTransient(inner),
         _ => false,
