@@ -64,6 +64,7 @@ public static class StorageServices
             .AddSingleton<IRecentCreates, ApprovalReader>()
             .AddSingleton<IDecisionCounts, ApprovalStatistics>()
             .AddSingleton<INotificationStore, NotificationStore>()
+            .AddSingleton<IOutbox, Outbox>()
             .AddSingleton<IDeliveryLog, DeliveryLog>()
             .AddSingleton<IRetentionStore, RetentionStore>()
             .AddSingleton<IPreferenceStore, PreferenceStore>()

@@ -1,4 +1,3 @@
-using Approvals.Domain.Notifications;
 using Approvals.Domain.Requests;
 
 namespace Approvals.Application.Deliveries;
@@ -14,22 +13,6 @@ public interface IDeliveryQueue
     /// The priority in the queue of updates that show the state before the decision. It is below that of every message, because nobody is notified of them.
     /// </summary>
     const Priority UpdatePriority = Priority.Low - 1;
-
-    /// <summary>
-    /// Reads outbox messages with everything that is needed to plan their deliveries: all messages of the approvals with the highest priority, in
-    /// order within each approval. The limit counts approvals. Nothing is locked, so several nodes may plan the same deliveries.
-    /// </summary>
-    /// <param name="peopleOf">Returns the people whose preferences are needed for these recipients.</param>
-    Task<IReadOnlyList<OutboxMessage>> ReadOutboxAsync(
-        WorkQuery which, Func<IEnumerable<string>, IEnumerable<string>> peopleOf, CancellationToken cancellationToken);
-
-    /// <summary>
-    /// Replaces outbox messages by their deliveries, in one transaction. If several nodes have planned for the same approval, only the first one
-    /// writes.
-    /// </summary>
-    /// <param name="plans">In order within each approval.</param>
-    /// <returns>The approvals for which the plans were written.</returns>
-    Task<IReadOnlySet<Guid>> WriteAsync(IReadOnlyList<DeliveryPlan> plans, CancellationToken cancellationToken);
 
     /// <summary>Finds the channels among <paramref name="channels"/> that have due deliveries in these shards, and whether any outbox message waits.</summary>
     Task<DueWork> FindDueAsync(IReadOnlyList<short> shards, IReadOnlyCollection<string> channels, CancellationToken cancellationToken);

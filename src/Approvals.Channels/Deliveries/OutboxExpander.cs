@@ -11,7 +11,7 @@ namespace Approvals.Channels.Deliveries;
 /// <summary>Turns outbox messages into deliveries, and carries out the commands that they ask for. The <see cref="Dispatcher"/> says when.</summary>
 /// <param name="logger">That of the dispatcher, because operators filter the log by its category.</param>
 internal sealed class OutboxExpander(
-    IDeliveryQueue queue, DeliveryPlanner planner, PendingDelegations delegations, PendingSupersessions supersessions, NotificationSubscriptions notifications,
+    IOutbox outbox, DeliveryPlanner planner, PendingDelegations delegations, PendingSupersessions supersessions, NotificationSubscriptions notifications,
     ILogger<Dispatcher> logger)
 {
     /// <summary>Plans and writes the deliveries of one batch.</summary>
@@ -19,7 +19,7 @@ internal sealed class OutboxExpander(
     /// <returns>The number of approvals, and those that a command has changed since they were read, so that they must be planned again.</returns>
     public async Task<(int Approvals, IReadOnlyCollection<Guid> Changed)> PlanAsync(WorkQuery query, IActorRef supervisor, CancellationToken cancellationToken)
     {
-        var messages = (await queue.ReadOutboxAsync(query, planner.PeopleOf, cancellationToken)).ToLookup(message => message.ApprovalId);
+        var messages = (await outbox.ReadAsync(query, planner.PeopleOf, cancellationToken)).ToLookup(message => message.ApprovalId);
         var commanding = messages.Where(approval => approval.Any(message => PendingDelegations.IsNeededFor(message) || PendingSupersessions.AreNeededFor(message))).ToList();
         await WriteAsync(messages.Except(commanding).SelectMany(approval => approval), supervisor, cancellationToken);
         var results = await Task.WhenAll(commanding.Select(async approval => (Approval: approval, HasChanged: await CommandAsync(approval, cancellationToken))));
@@ -56,7 +56,7 @@ internal sealed class OutboxExpander(
         List<DeliveryPlan> plans = [.. messages.Select(planner.Plan)];
         if (plans.Count == 0)
             return;
-        var written = await queue.WriteAsync(plans, cancellationToken);
+        var written = await outbox.WriteAsync(plans, cancellationToken);
         var deliveries = plans.Where(plan => written.Contains(plan.Message.ApprovalId)).SelectMany(plan => plan.Deliveries.Select(delivery => (plan.Message, Delivery: delivery))).ToList();
         foreach (var (_, delivery) in deliveries.Where(made => made.Delivery.Channel == ChannelNames.InApp && made.Delivery.Status != DeliveryStatus.Dropped))
             notifications.Publish(delivery.Recipient);

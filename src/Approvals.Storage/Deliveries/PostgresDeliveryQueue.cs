@@ -13,7 +13,7 @@ internal sealed class PostgresDeliveryQueue(SqlDatabase database, QueueStarts st
         connection => ReadLeasedAsync(
             connection,
             $"""
-            {DueSql.Replace("/*which*/", which.Approvals is null ? $"{IsDue} AND {IsIn("n", which)}" : IsIn("n", which), StringComparison.Ordinal)}
+            {DueSql.Replace("/*which*/", which.Approvals is null ? $"{IsDue} AND {Statements.IsIn("n", which)}" : Statements.IsIn("n", which), StringComparison.Ordinal)}
             UPDATE approval_notifications n
             SET lease_owner = @Owner, lease_until = clock_timestamp() + @lease, next_attempt_at = clock_timestamp() + @lease
             FROM taken, approval_requests r
@@ -25,7 +25,7 @@ internal sealed class PostgresDeliveryQueue(SqlDatabase database, QueueStarts st
                 ids = which.Approvals?.ToArray(),
                 shards = which.Shards.ToArray(),
                 // The deliveries of a few approvals are found by the approval, in one go.
-                priorities = which.Approvals is null ? Priorities : [0],
+                priorities = which.Approvals is null ? DeliveryStatements.Priorities : [0],
                 Starts.Current.Deliveries,
                 limit = which.Limit,
                 channels = terms.Capacities.Select(capacity => capacity.Channel).ToArray(),

@@ -36,12 +36,12 @@ internal sealed class SqliteDeliveryQueue(SqlDatabase database, QueueStarts star
             foreach (var capacity in terms.Capacities.Where(capacity => capacity.Places > 0))
             {
                 var near = await connection.QueryAsync(
-                    $"SELECT n.id, n.destination FROM approval_notifications n WHERE {IsIn("n", which)} AND {IsDue} ORDER BY n.priority DESC, n.next_attempt_at LIMIT @limit",
+                    $"SELECT n.id, n.destination FROM approval_notifications n WHERE {Statements.IsIn("n", which)} AND {IsDue} ORDER BY n.priority DESC, n.next_attempt_at LIMIT @limit",
                     new
                     {
                         ids = which.Approvals?.ToArray(),
                         capacity.Channel,
-                        Priorities,
+                        DeliveryStatements.Priorities,
                         least = (int)capacity.Least,
                         busy = TextsOf(terms.Busy),
                         decisionsOnly = TextsOf(terms.DecisionsOnly),

@@ -157,8 +157,11 @@ public abstract class RobustnessTests(string provider) : IAsyncLifetime
         };
         var node = await StartAsync(options, services =>
         {
-            var real = services.Last(service => service.ServiceType == typeof(IDeliveryQueue)).ImplementationType!;
-            services.AddSingleton<IDeliveryQueue>(provider => queue = new FaultyQueue((IDeliveryQueue)ActivatorUtilities.CreateInstance(provider, real)));
+            var real = new[] { typeof(IDeliveryQueue), typeof(IOutbox) }.Select(port => services.Last(service => service.ServiceType == port).ImplementationType!).ToList();
+            services.AddSingleton(provider => queue = new FaultyQueue(
+                (IDeliveryQueue)ActivatorUtilities.CreateInstance(provider, real[0]), (IOutbox)ActivatorUtilities.CreateInstance(provider, real[1])));
+            services.AddSingleton<IDeliveryQueue>(provider => provider.GetRequiredService<FaultyQueue>());
+            services.AddSingleton<IOutbox>(provider => provider.GetRequiredService<FaultyQueue>());
         });
         // Every fifth call fails and opens the breaker, so that the waiting deliveries have to be rescheduled.
         var calls = 0;

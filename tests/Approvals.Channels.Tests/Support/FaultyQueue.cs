@@ -6,20 +6,20 @@ using Approvals.Domain.Notifications;
 namespace Approvals.Channels.Tests.Support;
 
 /// <summary>
-/// Every method except <see cref="BacklogAsync"/> throws twice: once before it calls the real queue, and once after the real queue has done its work,
+/// Every method except <see cref="BacklogAsync"/> throws twice: once before it calls the real queue or outbox, and once after that has done its work,
 /// so that only the answer is lost.
 /// </summary>
-internal sealed class FaultyQueue(IDeliveryQueue inner) : IDeliveryQueue
+internal sealed class FaultyQueue(IDeliveryQueue inner, IOutbox outbox) : IDeliveryQueue, IOutbox
 {
     private readonly ConcurrentDictionary<string, bool> thrown = new(StringComparer.Ordinal);
 
     public IReadOnlyCollection<string> Thrown => [.. thrown.Keys];
 
-    public Task<IReadOnlyList<OutboxMessage>> ReadOutboxAsync(WorkQuery which, Func<IEnumerable<string>, IEnumerable<string>> peopleOf, CancellationToken cancellationToken) =>
-        RunAsync(() => inner.ReadOutboxAsync(which, peopleOf, cancellationToken));
+    public Task<IReadOnlyList<OutboxMessage>> ReadAsync(WorkQuery which, Func<IEnumerable<string>, IEnumerable<string>> peopleOf, CancellationToken cancellationToken) =>
+        RunAsync(() => outbox.ReadAsync(which, peopleOf, cancellationToken));
 
     public Task<IReadOnlySet<Guid>> WriteAsync(IReadOnlyList<DeliveryPlan> plans, CancellationToken cancellationToken) =>
-        RunAsync(() => inner.WriteAsync(plans, cancellationToken));
+        RunAsync(() => outbox.WriteAsync(plans, cancellationToken));
 
     public Task<DueWork> FindDueAsync(IReadOnlyList<short> shards, IReadOnlyCollection<string> channels, CancellationToken cancellationToken) =>
         RunAsync(() => inner.FindDueAsync(shards, channels, cancellationToken));

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Approvals.Application.Deliveries;
-using Approvals.Domain.Notifications;
 
 namespace Approvals.Channels.Tests.Support;
 
@@ -59,11 +58,6 @@ internal sealed class ScriptedQueue : IDeliveryQueue
     }
 
     public Task RescheduleNowAsync(string channel, string destination, CancellationToken cancellationToken) => Task.CompletedTask;
-
-    public Task<IReadOnlyList<OutboxMessage>> ReadOutboxAsync(WorkQuery which, Func<IEnumerable<string>, IEnumerable<string>> peopleOf, CancellationToken cancellationToken) =>
-        throw new NotSupportedException();
-
-    public Task<IReadOnlySet<Guid>> WriteAsync(IReadOnlyList<DeliveryPlan> plans, CancellationToken cancellationToken) => throw new NotSupportedException();
 
     public Task<DueWork> FindDueAsync(IReadOnlyList<short> shards, IReadOnlyCollection<string> channels, CancellationToken cancellationToken) =>
         throw new NotSupportedException();

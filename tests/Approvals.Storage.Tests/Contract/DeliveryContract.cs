@@ -15,6 +15,8 @@ public abstract class DeliveryContract : JournalContract
 {
     private static readonly IReadOnlyList<short> Everywhere = new AllShards().Hosted;
 
+    private IOutbox Outbox => Services.GetRequiredService<IOutbox>();
+
     private IDeliveryQueue Queue => Services.GetRequiredService<IDeliveryQueue>();
 
     [Fact]
@@ -46,8 +48,8 @@ public abstract class DeliveryContract : JournalContract
         (await AppendAsync(CommandSteps.Next(created, await NowAsync(), Some.Cancel()))).ShouldBeTrue();
         var late = await PlansAsync();
         (early.Count, late.Count).ShouldBe((1, 2));
-        (await Queue.WriteAsync(early, default)).ShouldBe([created.Id]);
-        (await Queue.WriteAsync(late, default)).ShouldBeEmpty("what came later is planned with what was written meanwhile");
+        (await Outbox.WriteAsync(early, default)).ShouldBe([created.Id]);
+        (await Outbox.WriteAsync(late, default)).ShouldBeEmpty("what came later is planned with what was written meanwhile");
         (await PlanAsync("left")).Planned.ShouldBe(1);
         (await PlansAsync()).ShouldBeEmpty();
     }
@@ -72,7 +74,7 @@ public abstract class DeliveryContract : JournalContract
         await CreatedAsync();
         (await Queue.FindDueAsync(Everywhere, [], default)).HasMessages.ShouldBeTrue();
         await PlanAsync("left", places: 0);
-        (await Queue.ReadOutboxAsync(WorkQuery.Of(Everywhere, 10), _ => [], default)).ShouldBeEmpty();
+        (await Outbox.ReadAsync(WorkQuery.Of(Everywhere, 10), _ => [], default)).ShouldBeEmpty();
     }
 
     [Fact]
@@ -388,8 +390,8 @@ public abstract class DeliveryContract : JournalContract
     {
         var entry = CommandSteps.Next(approval, await NowAsync(), Some.Comment(Some.Ann, "Why?"));
         (await AppendAsync(entry)).ShouldBeTrue();
-        var message = (await Queue.ReadOutboxAsync(WorkQuery.Of([approval.Id], 1), people => people, default)).ShouldHaveSingleItem();
-        (await Queue.WriteAsync([new DeliveryPlan(message, [delivery], [], []) { Replaced = replaced }], default)).ShouldBe([approval.Id]);
+        var message = (await Outbox.ReadAsync(WorkQuery.Of([approval.Id], 1), people => people, default)).ShouldHaveSingleItem();
+        (await Outbox.WriteAsync([new DeliveryPlan(message, [delivery], [], []) { Replaced = replaced }], default)).ShouldBe([approval.Id]);
         return entry.After;
     }
 
@@ -397,13 +399,13 @@ public abstract class DeliveryContract : JournalContract
     private async Task<(int Planned, IReadOnlyList<LeasedDelivery> Leased)> PlanAsync(string owner, TimeSpan? lease = null, int places = 10, bool corrects = false)
     {
         var plans = await PlansAsync();
-        IEnumerable<Guid> written = plans.Count == 0 ? [] : await Queue.WriteAsync(plans, default);
+        IEnumerable<Guid> written = plans.Count == 0 ? [] : await Outbox.WriteAsync(plans, default);
         var leased = await Queue.LeaseAsync(WorkQuery.Of([.. written], 100), Terms(owner, lease, places, corrects: corrects), default);
         return (plans.Count, leased);
     }
 
     private async Task<IReadOnlyList<DeliveryPlan>> PlansAsync() =>
-        [.. (await Queue.ReadOutboxAsync(WorkQuery.Of(Everywhere, 100), people => people, default)).Select(message => new DeliveryPlan(message, [.. message.Recipients.Select(recipient =>
+        [.. (await Outbox.ReadAsync(WorkQuery.Of(Everywhere, 100), people => people, default)).Select(message => new DeliveryPlan(message, [.. message.Recipients.Select(recipient =>
             MailTo(recipient, message.Event))], [], []))];
 
     private Task<IReadOnlyList<LeasedDelivery>> LeaseAsync(string owner, int places = 10, string? busy = null, bool corrects = false, string? decisionsOnly = null) =>

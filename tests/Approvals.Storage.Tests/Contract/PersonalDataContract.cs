@@ -177,8 +177,8 @@ public abstract class PersonalDataContract : JournalContract
     /// <summary>Replaces the outbox messages of the approval by one delivery, which has failed.</summary>
     private async Task DeliverAsync(Guid id, string recipient, string? error, string? destination = null)
     {
-        var queue = Services.GetRequiredService<IDeliveryQueue>();
-        var messages = await queue.ReadOutboxAsync(WorkQuery.Of([id], 10), people => people, default);
+        var outbox = Services.GetRequiredService<IOutbox>();
+        var messages = await outbox.ReadAsync(WorkQuery.Of([id], 10), people => people, default);
         var delivery = new NewDelivery
         {
             Id = Guid.NewGuid(),
@@ -191,6 +191,6 @@ public abstract class PersonalDataContract : JournalContract
             Error = error,
             Note = error,
         };
-        (await queue.WriteAsync([.. messages.Select((message, i) => new DeliveryPlan(message, i == messages.Count - 1 ? [delivery] : [], [], []))], default)).ShouldBe([id]);
+        (await outbox.WriteAsync([.. messages.Select((message, i) => new DeliveryPlan(message, i == messages.Count - 1 ? [delivery] : [], [], []))], default)).ShouldBe([id]);
     }
 }

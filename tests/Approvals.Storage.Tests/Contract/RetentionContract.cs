@@ -129,8 +129,8 @@ public abstract class RetentionContract : JournalContract
     /// <summary>Writes in-app notifications for the outbox message of the approval.</summary>
     private async Task NotifyAsync(Guid id, int copies = 1)
     {
-        var queue = Services.GetRequiredService<IDeliveryQueue>();
-        var message = (await queue.ReadOutboxAsync(WorkQuery.Of([id], 10), people => people, default)).ShouldHaveSingleItem();
+        var outbox = Services.GetRequiredService<IOutbox>();
+        var message = (await outbox.ReadAsync(WorkQuery.Of([id], 10), people => people, default)).ShouldHaveSingleItem();
         var deliveries = Enumerable.Range(0, copies).Select(i => i == 0 ? "user:ann" : "user:ann-" + i).Select(recipient =>
             new NewDelivery
             {
@@ -143,7 +143,7 @@ public abstract class RetentionContract : JournalContract
                 Status = DeliveryStatus.Sent,
                 IsVoteRequest = message.Event == NotificationKind.Requested,
             });
-        (await queue.WriteAsync([new DeliveryPlan(message, [.. deliveries], [], [])], default)).ShouldBe([id]);
+        (await outbox.WriteAsync([new DeliveryPlan(message, [.. deliveries], [], [])], default)).ShouldBe([id]);
     }
 
     private async Task<int> SweepAsync(RetainedKind kind = RetainedKind.Notifications)

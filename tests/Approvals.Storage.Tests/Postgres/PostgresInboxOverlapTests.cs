@@ -99,9 +99,9 @@ public sealed class PostgresInboxOverlapTests
     /// <summary>Writes an in-app notification for every request and resolves it after the decision, in no particular order.</summary>
     private static async Task NotifyAsync(ServiceProvider services)
     {
-        var queue = services.GetRequiredService<IDeliveryQueue>();
-        var messages = await queue.ReadOutboxAsync(WorkQuery.Of(new AllShards().Hosted, 2 * ApprovalCount), people => people, default);
-        await queue.WriteAsync([.. messages.Select(Plan)], default);
+        var outbox = services.GetRequiredService<IOutbox>();
+        var messages = await outbox.ReadAsync(WorkQuery.Of(new AllShards().Hosted, 2 * ApprovalCount), people => people, default);
+        await outbox.WriteAsync([.. messages.Select(Plan)], default);
     }
 
     private static DeliveryPlan Plan(OutboxMessage message) => message.Event == NotificationKind.Decided

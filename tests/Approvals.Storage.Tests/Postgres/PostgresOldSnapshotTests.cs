@@ -50,7 +50,7 @@ public sealed class PostgresOldSnapshotTests
         {
             (await timers.DueAsync(DueTimers.Everywhere(TimeSpan.FromSeconds(3)) with { From = now }, default)).Timers.ShouldBeEmpty();
             (await deliveries.FindDueAsync(Shard.All, ["webhook"], default)).Channels.ShouldBeEmpty();
-            (await deliveries.ReadOutboxAsync(WorkQuery.Of(Shard.All, 200), _ => [], default)).ShouldBeEmpty();
+            (await services.GetRequiredService<IOutbox>().ReadAsync(WorkQuery.Of(Shard.All, 200), _ => [], default)).ShouldBeEmpty();
             (await deliveries.LeaseAsync(WorkQuery.Of(Shard.All, 64), terms, default)).ShouldBeEmpty();
             (await deliveries.BacklogAsync(100_000, default)).ShouldBe(0);
             (await backlog.WaitingAsync(default)).Backlog.ShouldBe(0);

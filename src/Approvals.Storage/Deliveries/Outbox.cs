@@ -1,0 +1,182 @@
+using System.Data;
+using System.Data.Common;
+using Approvals.Application.Deliveries;
+using Approvals.Domain.Audit;
+using Approvals.Domain.Notifications;
+using Approvals.Domain.Requests;
+using Approvals.Storage.Preferences;
+
+namespace Approvals.Storage.Deliveries;
+
+/// <summary>The table <c>approval_intents</c>.</summary>
+internal sealed class Outbox(SqlDatabase database, QueueStarts starts) : IOutbox
+{
+    /// <summary>Events of a newer version must not take the places of the others in a batch.</summary>
+    private static readonly string[] KnownEvents = [.. Enum.GetValues<NotificationKind>().Select(kind => EnumNames.Of(kind))];
+
+    private readonly SqlDialect dialect = database.Dialect;
+    private readonly DeliveryStatements statements = new(database.Dialect);
+
+    /// <summary>The condition that selects the outbox messages of <see cref="KeysOf"/>.</summary>
+    private readonly string isGiven = $"approval_id {database.Dialect.In("@ids")} AND approval_id || ' ' || version {database.Dialect.In("@messages")}";
+
+    private ISqlPool Pool => database.Deliveries;
+
+    public Task<IReadOnlyList<OutboxMessage>> ReadAsync(
+        WorkQuery which, Func<IEnumerable<string>, IEnumerable<string>> peopleOf, CancellationToken cancellationToken) => Pool.ReadAsync(
+        async connection =>
+        {
+            // The approvals with the most urgent events, and all events of each. Events of later commits come after these.
+            var first = $"""
+                SELECT f.approval_id, f.priority, f.created_at FROM approval_intents f
+                WHERE {statements.IsIn("f", which)} AND f.event {dialect.In("@known")} AND NOT EXISTS (
+                  SELECT 1 FROM approval_intents e WHERE e.approval_id = f.approval_id AND e.version < f.version AND e.event {dialect.In("@known")})
+                """;
+            var approvals = which.Approvals is null
+                ? dialect.Either(
+                    postgres: $"""
+                    SELECT f.approval_id FROM unnest(@Priorities) AS urgency (priority) CROSS JOIN LATERAL (
+                      {first} AND f.priority = urgency.priority AND f.created_at >= @Outbox ORDER BY f.created_at LIMIT @Limit) f
+                    ORDER BY f.priority DESC, f.created_at LIMIT @Limit
+                    """,
+                    sqlite: $"SELECT approval_id FROM ({first} ORDER BY f.priority DESC, f.created_at LIMIT @Limit)")
+                : $"SELECT f.approval_id FROM ({first} ORDER BY f.priority DESC, f.created_at LIMIT @Limit) f";
+            var restored = new RestoredApprovals();
+            var messages = await connection.QueryAsync(
+                $"""
+                SELECT i.approval_id, i.version, i.event, i.priority, i.channels, i.recipients, i.created_at, now() AS now, r.request, r.state, NULL AS comments, NULL AS remarks,
+                  CASE WHEN i.event = 'commented' THEN (
+                    SELECT l.payload FROM approval_audit_log l WHERE l.approval_id = i.approval_id AND l.version = i.version) END AS payload
+                FROM approval_intents i JOIN approval_requests r ON r.id = i.approval_id
+                WHERE i.approval_id {dialect.InQuery(approvals)}
+                ORDER BY i.approval_id, i.version
+                """,
+                new { ids = which.Approvals?.ToArray(), shards = which.Shards.ToArray(), which.Limit, known = KnownEvents, DeliveryStatements.Priorities, starts.Current.Outbox },
+                row => EnumNames.Find<NotificationKind>(row.GetString("event")) is not { } kind || restored.Of(row) is not { } approval ? null : new OutboxMessage
+                {
+                    ApprovalId = approval.Id,
+                    Version = row.GetInt32("version"),
+                    Event = kind,
+                    Priority = (Priority)row.GetInt32("priority"),
+                    Channels = row.Texts("channels"),
+                    Recipients = row.Texts("recipients"),
+                    Approval = approval,
+                    CreatedAt = row.Time("created_at"),
+                    Now = row.Time("now"),
+                    CommentBy = row.TextOrNull("payload") is { } payload
+                        ? EventCodec.Read(approval.Id, row.GetInt32("version"), row.Time("created_at"), payload).Actor?.Text : null,
+                },
+                cancellationToken);
+            return await WithFactsAsync(connection, [.. messages.OfType<OutboxMessage>()], peopleOf, cancellationToken);
+        },
+        cancellationToken);
+
+    public Task<IReadOnlySet<Guid>> WriteAsync(IReadOnlyList<DeliveryPlan> plans, CancellationToken cancellationToken) => Pool.TransactionAsync<IReadOnlySet<Guid>>(
+        async connection =>
+        {
+            // The oldest event stands for all events of its approval. If it is gone, another node has already written the deliveries.
+            var (ids, messages) = KeysOf(plans.Select(plan => plan.Message).DistinctBy(message => message.ApprovalId));
+            var locked = (await connection.QueryAsync(
+                $"SELECT approval_id FROM approval_intents WHERE {isGiven} {dialect.Lock("FOR UPDATE SKIP LOCKED")}",
+                new { ids, messages }, row => row.GetGuid(0), cancellationToken)).ToHashSet();
+            if (locked.Count > 0)
+                await WriteAsync(connection, [.. plans.Where(plan => locked.Contains(plan.Message.ApprovalId))], cancellationToken);
+            return locked;
+        },
+        cancellationToken);
+
+    private async Task<IReadOnlyList<OutboxMessage>> WithFactsAsync(
+        DbConnection connection, List<OutboxMessage> messages, Func<IEnumerable<string>, IEnumerable<string>> peopleOf, CancellationToken cancellationToken)
+    {
+        if (messages.Count == 0)
+            return messages;
+        var recipients = messages.SelectMany(message => message.Recipients).Distinct(StringComparer.Ordinal).ToList();
+        var facts = await connection.QueryAsync(
+            $"""
+            SELECT principal, preferences FROM user_preferences WHERE principal {dialect.In("@people")}
+            UNION ALL
+            SELECT item.value, NULL FROM {dialect.Items("@groups")} WHERE EXISTS (SELECT 1 FROM known_people p WHERE {dialect.Contains("p.groups", "item.value")})
+              OR EXISTS (
+                SELECT 1 FROM directory_groups g JOIN directory_members m ON m.group_id = g.id AND m.removed_at IS NULL
+                WHERE g.name = item.value OR g.external_id = substr(item.value, 7))
+            """,
+            new { people = peopleOf(recipients).ToArray(), groups = recipients.Where(recipient => recipient.StartsWith("group:", StringComparison.Ordinal)).ToArray() },
+            row => (Name: row.GetString(0), Preferences: row.TextOrNull(1)), cancellationToken);
+        var named = await connection.QueryAsync(
+            $"""
+            SELECT n.name, n.since, n.until, (
+              SELECT a.name FROM person_names a WHERE a.person_id = n.person_id AND a.until IS NULL AND a.name LIKE '%@%' ORDER BY a.since DESC, a.name LIMIT 1)
+            FROM person_names n WHERE n.name {dialect.In("@people")}
+            """,
+            new { people = peopleOf(recipients).ToArray() },
+            // Nobody has a name that has ended, so no approval is new enough.
+            row => (Name: row.GetString(0), Owner: new RecipientName(row.IsDBNull(2) ? row.Time(1) : DateTimeOffset.MaxValue, row.TextOrNull(3))), cancellationToken);
+        var names = named.GroupBy(row => row.Name, StringComparer.Ordinal).ToDictionary(rows => rows.Key, rows => rows.MinBy(row => row.Owner.Since == DateTimeOffset.MaxValue).Owner, StringComparer.Ordinal);
+        var changes = messages.Where(message => NotificationRelevance.ChangesEarlierMessages(message.Event))
+            .GroupBy(message => message.ApprovalId).ToDictionary(approval => approval.Key, approval => approval.Max(message => message.Version));
+        // A message that was sent is still there if an operator asked to send it again and that has failed or was not necessary.
+        var earlier = changes.Count == 0 ? [] : await connection.QueryAsync(
+            $"""
+            SELECT approval_id, id, event, recipient, channel, destination,
+              CASE WHEN status IN ('failed', 'dropped') AND remote_reference IS NOT NULL THEN 'sent' ELSE status END
+                AS status, asks, lease_owner IS NOT NULL AND lease_until > now() AS is_leased, update_only
+            FROM approval_notifications WHERE approval_id {dialect.In("@changed")} ORDER BY approval_id, version, id
+            """,
+            new { changed = changes.Keys.ToArray() },
+            row => (Approval: row.GetGuid("approval_id"), Delivery: EnumNames.Find<NotificationKind>(row.GetString("event")) is not { } kind ? null : new EarlierDelivery
+            {
+                Id = row.GetGuid("id"),
+                Event = kind,
+                Recipient = row.GetString("recipient"),
+                Channel = row.GetString("channel"),
+                Destination = row.GetString("destination"),
+                Status = Enum.Parse<DeliveryStatus>(row.GetString("status"), ignoreCase: true),
+                IsVoteRequest = row.GetBoolean("asks"),
+                IsLeased = row.GetBoolean("is_leased"),
+                IsUpdate = row.GetBoolean("update_only"),
+            }),
+            cancellationToken);
+        var preferences = facts.Where(fact => fact.Preferences is not null)
+            .ToDictionary(fact => fact.Name, fact => PreferencesText.Read(fact.Preferences!), StringComparer.Ordinal);
+        var groups = facts.Where(fact => fact.Preferences is null).Select(fact => fact.Name).ToHashSet(StringComparer.Ordinal);
+        var byApproval = earlier.ToLookup(found => found.Approval, found => found.Delivery);
+        return [.. messages.Select(message => message with
+        {
+            Preferences = preferences,
+            Names = names,
+            KnownGroups = groups,
+            Earlier = changes.GetValueOrDefault(message.ApprovalId) == message.Version ? [.. byApproval[message.ApprovalId].OfType<EarlierDelivery>()] : [],
+        })];
+    }
+
+    private Task<int> WriteAsync(DbConnection connection, IReadOnlyList<DeliveryPlan> plans, CancellationToken cancellationToken)
+    {
+        var rows = plans.SelectMany(plan => plan.Deliveries.Select(
+            made => new NewDeliveryRow(made, plan.Message.ApprovalId, plan.Message.Version, plan.Message.Priority, plan.Message.CreatedAt))).ToList();
+        var (obsolete, resolved) = (plans.SelectMany(plan => plan.Obsolete).ToArray(), plans.SelectMany(plan => plan.Resolved).ToArray());
+        var replaced = plans.SelectMany(plan => plan.Replaced).ToArray();
+        // An empty list gets no statement, because it contradicts every condition. A contradiction implies the predicate of every partial index, so
+        // PostgreSQL would read a whole partial index to find nothing.
+        var changes = new[]
+        {
+            rows.Count == 0 ? null : statements.Insert,
+            obsolete.Length == 0 ? null : statements.Change(
+                "status = 'dropped', last_error = 'The approval is decided.', next_attempt_at = NULL",
+                $"id {dialect.In("@obsolete")} AND status = 'pending' AND (lease_until IS NULL OR lease_until <= now())"),
+            resolved.Length == 0 ? null : statements.Change("resolved_at = now()", $"id {dialect.In("@resolved")} AND resolved_at IS NULL"),
+            replaced.Length == 0 ? null : "DELETE FROM approval_notifications WHERE id " + dialect.InQuery(
+                $"""
+                SELECT id FROM approval_notifications WHERE id {dialect.In("@replaced")} AND (lease_until IS NULL OR lease_until <= now())
+                ORDER BY id {dialect.Lock("FOR UPDATE")}
+                """),
+            $"DELETE FROM approval_intents WHERE {isGiven}",
+        };
+        var (ids, messages) = KeysOf(plans.Select(plan => plan.Message));
+        return connection.ExecuteAsync(
+            string.Join(";\n", changes.OfType<string>()),
+            new { rows = RowsParameter.Of(rows), sentAtOnce = DeliveryJson.SentAtOnce(plans[0].Message.Now), obsolete, resolved, replaced, ids, messages }, cancellationToken);
+    }
+
+    private static (Guid[] Ids, string[] Messages) KeysOf(IEnumerable<OutboxMessage> messages) =>
+        ([.. messages.Select(message => message.ApprovalId)], [.. messages.Select(message => $"{message.ApprovalId} {message.Version}")]);
+}
