@@ -12,7 +12,7 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
     /// <summary>What <see cref="ReadLeasedAsync"/> reads of a delivery <c>n</c> and its approval <c>r</c>.</summary>
     protected const string LeasedColumns = """
         n.id, n.approval_id, n.version, n.event, n.recipient, n.channel, n.destination, n.template, n.priority, n.attempts - n.schedule_from AS attempts,
-          n.asks, n.update_only, n.held, n.digest_id, n.note,
+          n.asks, n.update_only, n.held, n.digest_id, n.note, n.lease_until,
           (SELECT e.remote_reference FROM approval_notifications e
            WHERE e.approval_id = n.approval_id AND e.channel = n.channel AND e.destination = n.destination AND e.remote_reference IS NOT NULL AND NOT e.update_only
            ORDER BY e.sent_at DESC, e.version DESC LIMIT 1) AS remote_reference,
@@ -136,6 +136,7 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
                 Fallbacks = row.Texts("fallbacks"),
                 CreatedAt = row.Time("created_at"),
                 DatabaseTime = row.Time("now"),
+                LeasedUntil = row.Time("lease_until"),
                 Approval = approval,
                 AttemptsBefore = row.GetInt32("schedule_from"),
                 DisabledAddress = row.TextOrNull("disabled_address"),

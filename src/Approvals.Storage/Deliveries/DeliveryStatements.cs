@@ -26,7 +26,7 @@ internal sealed class DeliveryStatements(SqlDialect dialect)
     /// <summary>Changes the deliveries <c>n</c>, which it locks in order of id. <paramref name="join"/> can add a table to those that were <c>locked</c>.</summary>
     public string Change(string changes, string condition, string join = "") => $"""
         UPDATE approval_notifications AS n SET {changes}
-        FROM (SELECT id FROM approval_notifications WHERE {condition} ORDER BY id {dialect.Lock("FOR NO KEY UPDATE")}) locked {join}
+        FROM (SELECT id, lease_until FROM approval_notifications WHERE {condition} ORDER BY id {dialect.Lock("FOR NO KEY UPDATE")}) locked {join}
         WHERE n.id = locked.id
         """;
 

@@ -23,7 +23,10 @@ internal sealed class OutcomeStore(SqlDatabase database)
             await Pool.TransactionAsync(connection => FailAsync(connection, owner, [.. part], cancellationToken), cancellationToken);
     }
 
-    /// <summary>Changes nothing for a delivery whose lease was lost.</summary>
+    /// <summary>
+    /// Changes nothing for a delivery whose lease was lost. "Try again" needs the very lease that it came from, because a repeat of it would end the next
+    /// lease of this node, whose message would then be sent once more.
+    /// </summary>
     private Task<int> SettleAsync(
         DbConnection connection, string owner, IEnumerable<DeliveryOutcome> outcomes, CancellationToken cancellationToken) => connection.ExecuteAsync(
         statements.Change(
@@ -38,7 +41,10 @@ internal sealed class OutcomeStore(SqlDatabase database)
               held = result.held, lease_owner = NULL, lease_until = NULL
             """,
             $"id {dialect.In("@ids")} AND lease_owner = @owner",
-            $"JOIN {dialect.Rows("@results", "result", "id uuid, status text, attempt jsonb, error text, reference text, after_ms bigint, held boolean")} ON result.id = locked.id"),
+            $"""
+            JOIN {dialect.Rows("@results", "result", "id uuid, leased_until timestamptz, status text, attempt jsonb, error text, reference text, after_ms bigint, held boolean")}
+              ON result.id = locked.id AND (result.status <> 'pending' OR result.leased_until = locked.lease_until)
+            """),
         new
         {
             owner,
@@ -46,6 +52,7 @@ internal sealed class OutcomeStore(SqlDatabase database)
             results = RowsParameter.Of(outcomes.Select(outcome => new
             {
                 outcome.Delivery.Id,
+                outcome.Delivery.LeasedUntil,
                 Status = EnumNames.Of(outcome.Status),
                 Attempt = outcome.Attempt is { } attempt ? DeliveryJson.Element(attempt) : (JsonElement?)null,
                 outcome.Error,

@@ -91,6 +91,20 @@ public abstract class DeliveryContract : JournalContract
     }
 
     [Fact]
+    public async Task Repeated_failure_does_not_end_the_next_lease_of_the_same_node()
+    {
+        await CreatedAsync();
+        var first = (await PlanAsync("left", TimeSpan.FromSeconds(30))).Leased[0];
+        var failure = Failed(first) with { Status = DeliveryStatus.Pending, After = TimeSpan.Zero };
+        await Queue.WriteOutcomesAsync("left", [failure], default);
+        IReadOnlyList<LeasedDelivery> again = [];
+        await Eventually.Async(async () => (again = await LeaseAsync("left")).Count > 0);
+        await Queue.WriteOutcomesAsync("left", [failure], default);
+        await Queue.WriteOutcomesAsync("left", [Sent(again.ShouldHaveSingleItem())], default);
+        (await StatusAsync(first)).ShouldBe(DeliveryStatus.Sent);
+    }
+
+    [Fact]
     public async Task Deliveries_to_one_destination_are_in_order_and_have_the_reference_of_the_earlier_one()
     {
         var created = await CreatedAsync();
