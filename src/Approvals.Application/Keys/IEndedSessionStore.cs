@@ -14,7 +14,7 @@ public interface IEndedSessionStore
 
     /// <summary>Stores that everything has ended that was issued to a person until now. This is kept for ever, because a token may be valid for any time.</summary>
     /// <param name="personDigest">Lower-case hex SHA-256 of the principal, such as <c>user:ann</c>.</param>
-    /// <param name="key">The scope of the idempotency key. With the same key as the last time nothing more ends. Null: without a key.</param>
+    /// <param name="key">The scope of the idempotency key. With a key that was used before, nothing more ends. Null: without a key.</param>
     /// <returns>Until when, by the database's clock. A repeat never returns an earlier time.</returns>
     Task<DateTimeOffset> SignOutAsync(string personDigest, string? key, CancellationToken cancellationToken);
 

@@ -1,3 +1,4 @@
+using System.Data;
 using System.Data.Common;
 using Approvals.Application.Deliveries;
 using Approvals.Domain.Notifications;
@@ -6,14 +7,9 @@ namespace Approvals.Storage.Deliveries;
 
 internal sealed class DeliveryLog(SqlDatabase database) : IDeliveryLog
 {
-    /// <summary>True unless one of the last 200 retries had the key. The column lists their scopes, which have one length, so that none is part of another.</summary>
-    private readonly string isFirst = $"(CAST(@key AS text) IS NULL OR {database.Dialect.Either("strpos", "instr")}(coalesce(retry_key, ''), @key) = 0)";
-
-    private readonly string keys = $"{database.Dialect.Either("right(", "substr(")}coalesce(retry_key || ' ' || @key, @key, retry_key), {database.Dialect.Either("", "-")}{200 * (ScopeLength + 1) - 1})";
-
-    private const int ScopeLength = 32;
-
     private const string Columns = "id, approval_id, channel, recipient, event, template, status, attempts, last_error, history, created_at, sent_at, read_at";
+
+    private readonly UsedKeys keys = new(database.Dialect, "retry_key");
 
     public Task<IReadOnlyList<DeliveryRecord>> OfApprovalAsync(Guid approvalId, CancellationToken cancellationToken) => database.Requests.QueryAsync(
         $"""
@@ -27,11 +23,11 @@ internal sealed class DeliveryLog(SqlDatabase database) : IDeliveryLog
         $"""
         DELETE FROM disabled_destinations WHERE EXISTS (
           SELECT 1 FROM approval_notifications n
-          WHERE n.id = @id AND n.channel = disabled_destinations.channel AND n.destination = disabled_destinations.destination AND {isFirst}
+          WHERE n.id = @id AND n.channel = disabled_destinations.channel AND n.destination = disabled_destinations.destination AND {keys.IsNew}
             AND (n.lease_until IS NULL OR n.lease_until <= clock_timestamp()));
         UPDATE approval_notifications SET status = 'pending', next_attempt_at = clock_timestamp(), schedule_from = attempts, held = false, digest_id = NULL,
-          lease_owner = NULL, lease_until = NULL, retry_key = {keys}
-        WHERE id = @id AND {isFirst} AND (lease_until IS NULL OR lease_until <= clock_timestamp());
+          lease_owner = NULL, lease_until = NULL, retry_key = {keys.WithKey}
+        WHERE id = @id AND {keys.IsNew} AND (lease_until IS NULL OR lease_until <= clock_timestamp());
         SELECT {Columns} FROM approval_notifications WHERE id = @id {database.Dialect.Lock("FOR UPDATE")}
         """,
         new { id, key }, Record, cancellationToken)).SingleOrDefault();
@@ -51,18 +47,18 @@ internal sealed class DeliveryLog(SqlDatabase database) : IDeliveryLog
 
     private static DeliveryRecord Record(DbDataReader row) => new()
     {
-        Id = row.GetGuid(0),
-        ApprovalId = row.GetGuid(1),
-        Channel = row.GetString(2),
-        Recipient = row.GetString(3),
-        Event = row.GetString(4),
-        Template = row.GetString(5),
-        Status = Enum.Parse<DeliveryStatus>(row.GetString(6), ignoreCase: true),
-        Attempts = row.GetInt32(7),
-        LastError = row.TextOrNull(8),
-        History = DeliveryJson.Read(row.TextOrNull(9)),
-        CreatedAt = row.Time(10),
-        SentAt = row.TimeOrNull(11),
-        ReadAt = row.TimeOrNull(12),
+        Id = row.GetGuid("id"),
+        ApprovalId = row.GetGuid("approval_id"),
+        Channel = row.GetString("channel"),
+        Recipient = row.GetString("recipient"),
+        Event = row.GetString("event"),
+        Template = row.GetString("template"),
+        Status = Enum.Parse<DeliveryStatus>(row.GetString("status"), ignoreCase: true),
+        Attempts = row.GetInt32("attempts"),
+        LastError = row.TextOrNull("last_error"),
+        History = DeliveryJson.Read(row.TextOrNull("history")),
+        CreatedAt = row.Time("created_at"),
+        SentAt = row.TimeOrNull("sent_at"),
+        ReadAt = row.TimeOrNull("read_at"),
     };
 }

@@ -5,6 +5,8 @@ namespace Approvals.Storage.Keys;
 
 internal sealed class EndedSessionStore(SqlDatabase database) : IEndedSessionStore
 {
+    private readonly UsedKeys keys = new(database.Dialect, "signed_out_people.idempotency_scope");
+
     /// <summary>The session is removed with its tokens of the provider.</summary>
     public Task AddAsync(Guid session, TimeSpan keepFor, CancellationToken cancellationToken) => database.Requests.ExecuteAsync(
         $"""
@@ -18,12 +20,12 @@ internal sealed class EndedSessionStore(SqlDatabase database) : IEndedSessionSto
     public async Task<DateTimeOffset> SignOutAsync(string personDigest, string? key, CancellationToken cancellationToken) => (await database.Requests.WriteAsync(
         $"""
         DELETE FROM sessions WHERE person_digest = @personDigest
-          AND NOT EXISTS (SELECT 1 FROM signed_out_people WHERE person_digest = @personDigest AND idempotency_scope = @key);
+          AND NOT EXISTS (SELECT 1 FROM signed_out_people WHERE person_digest = @personDigest AND NOT {keys.IsNew});
         INSERT INTO signed_out_people (person_digest, signed_out_at, idempotency_scope) VALUES (@personDigest, date_trunc('milliseconds', clock_timestamp()), @key)
         ON CONFLICT (person_digest) DO UPDATE SET
-          signed_out_at = CASE WHEN signed_out_people.idempotency_scope = excluded.idempotency_scope THEN signed_out_people.signed_out_at
-            ELSE {database.Dialect.Either("greatest", "max")}(signed_out_people.signed_out_at, excluded.signed_out_at) END,
-          idempotency_scope = excluded.idempotency_scope
+          signed_out_at = CASE WHEN {keys.IsNew} THEN {database.Dialect.Either("greatest", "max")}(signed_out_people.signed_out_at, excluded.signed_out_at)
+            ELSE signed_out_people.signed_out_at END,
+          idempotency_scope = CASE WHEN {keys.IsNew} THEN {keys.WithKey} ELSE signed_out_people.idempotency_scope END
         RETURNING signed_out_at
         """,
         new { personDigest, key }, row => row.Time(0), cancellationToken))[0];

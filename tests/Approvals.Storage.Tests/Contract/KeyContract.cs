@@ -2,6 +2,7 @@ using Approvals.Application.Keys;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Storage.Tests.Support;
+using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Contract;
@@ -136,6 +137,18 @@ public abstract class KeyContract : JournalContract
         second.ShouldBe(TimeProvider.System.GetUtcNow(), TimeSpan.FromMinutes(1));
         (await store.ReadAsync(before.Position, default)).People.ShouldBe([new SignedOutPerson("a1", second)]);
         (await store.ReadAsync(before.Position.AddDays(1), default)).People.ShouldBeEmpty();
+    }
+
+    [Theory]
+    [InlineData("other")]
+    [InlineData(null)]
+    public async Task Sign_out_that_is_repeated_after_another_one_ends_nothing_more(string? between)
+    {
+        var store = Services.GetRequiredService<IEndedSessionStore>();
+        await store.SignOutAsync("a1", "first", default);
+        var last = await store.SignOutAsync("a1", between, default);
+        await Eventually.Async(async () => await store.SignOutAsync("b2", null, default) > last);
+        (await store.SignOutAsync("a1", "first", default)).ShouldBe(last);
     }
 
     [Fact]
