@@ -89,11 +89,12 @@ public sealed class NamedPolicyService
     public async Task<Refusal?> DeleteAsync(string name, Caller caller, IReadOnlyList<int>? versions, IdempotencyKey? key, CancellationToken cancellationToken)
     {
         var record = key is null ? null : new IdempotencyRecord(key.Scope, key.BodyHash);
-        if (record is not null && await KeyUsedAsync(name, record.Scope, cancellationToken).ConfigureAwait(false) is { } used)
-            return used == record ? null : Refusal.KeyReused;
         while (true)
         {
             var (last, now) = await store.LastAsync(name, cancellationToken).ConfigureAwait(false);
+            // After the read of the last change, so that the compare-and-set fails if the first attempt commits after this check.
+            if (record is not null && await KeyUsedAsync(name, record.Scope, cancellationToken).ConfigureAwait(false) is { } used)
+                return used == record ? null : Refusal.KeyReused;
             if (last is null)
                 return new Refusal(RefusalCode.NotFound, "There is no such policy.");
             if (last.Row.Type == PolicyChange.Delete)
