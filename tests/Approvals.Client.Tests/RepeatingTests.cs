@@ -208,6 +208,14 @@ public sealed class RepeatingTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Answer_without_a_length_that_is_cut_off_is_asked_for_again()
+    {
+        service.PlannedMisbehaviours.Enqueue(Misbehaviour.Cut());
+        await service.Client().CreateAsync(new CreateApproval { Title = "Deploy" });
+        (service.Requests.Count, service.Created).ShouldBe((2, 1));
+    }
+
+    [Fact]
     public async Task Token_is_requested_for_each_attempt()
     {
         service.PlannedMisbehaviours.Enqueue(Misbehaviour.Answer(503));

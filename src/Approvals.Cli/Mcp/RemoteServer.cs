@@ -110,7 +110,7 @@ internal sealed class RemoteServer(ITransport http, IAsyncDisposable owned, Text
         {
             await http.SendMessageAsync(message, cancellationToken);
         }
-        catch (Exception fault) when (fault is HttpRequestException or McpException)
+        catch (Exception fault) when (fault is HttpRequestException or IOException or McpException)
         {
             await error.WriteLineAsync($"The other server did not take a message: {fault.Message}");
         }

@@ -25,6 +25,12 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
                 response.Dispose();
                 response = await SendAsync(call, newer, cancellationToken).ConfigureAwait(false);
             }
+
+            if (await IsCutAsync(response, cancellationToken).ConfigureAwait(false))
+            {
+                response.Dispose();
+                throw new IOException("The connection was closed in the middle of the answer.");
+            }
         }
         catch (Exception ex) when (IsConnectionLoss(ex) && !cancellationToken.IsCancellationRequested)
         {
@@ -86,6 +92,27 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
     /// </summary>
     private static bool IsConnectionLoss(Exception exception) => exception is HttpRequestException or IOException or SocketException or OperationCanceledException;
 
+    /// <summary>Some proxies send neither a length nor chunks. Then only the JSON itself shows that the connection ended too early.</summary>
+    private static async Task<bool> IsCutAsync(HttpResponseMessage response, CancellationToken cancellationToken)
+    {
+        if (response is not { StatusCode: not HttpStatusCode.NoContent, Version.Major: 1, Headers.TransferEncodingChunked: not true }
+            || response.Content.Headers.NonValidated.Contains("Content-Length") || !IsJson(response))
+        {
+            return false;
+        }
+
+        var json = new Utf8JsonReader(await response.Content.ReadAsByteArrayAsync(cancellationToken).ConfigureAwait(false), isFinalBlock: false, default);
+        try
+        {
+            return !json.Read() || !json.TrySkip();
+        }
+        catch (JsonException)
+        {
+            // Not cut but wrong, which Read reports.
+            return false;
+        }
+    }
+
     /// <summary>Whether a redirect leads from http to https, and changes nothing else but the port.</summary>
     /// <param name="asked">The address of the call.</param>
     /// <param name="location">Where the answer leads; null when it leads nowhere.</param>
@@ -120,7 +147,7 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
 
     private static async Task<Problem?> ProblemAsync(HttpResponseMessage response, CancellationToken cancellationToken)
     {
-        if (response.Content.Headers.ContentType?.MediaType is not ("application/problem+json" or "application/json"))
+        if (!IsJson(response))
             return null;
         try
         {
@@ -133,6 +160,8 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
             return null;
         }
     }
+
+    private static bool IsJson(HttpResponseMessage response) => response.Content.Headers.ContentType?.MediaType is "application/problem+json" or "application/json";
 
     private TimeSpan? RetryAfter(HttpResponseMessage response) => response.Headers.RetryAfter switch
     {

@@ -14,6 +14,16 @@ internal sealed record Misbehaviour(bool Before, Func<HttpContext, Task> DoAsync
         return Task.CompletedTask;
     });
 
+    /// <summary>The beginning of an answer that has neither a length nor chunks, as from a proxy that loses the service.</summary>
+    public static Misbehaviour Cut() => new(false, context =>
+    {
+        context.Response.StatusCode = StatusCodes.Status200OK;
+        context.Response.ContentType = "application/json";
+        // With an encoding other than chunks, Kestrel ends the body by closing the connection.
+        context.Response.Headers.TransferEncoding = "identity";
+        return context.Response.WriteAsync("""{"id":"0198""");
+    });
+
     /// <summary>200 with a page, as a proxy answers that wants its user to sign in.</summary>
     public static Misbehaviour Page() => new(true, context =>
     {
