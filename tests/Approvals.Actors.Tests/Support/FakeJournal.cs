@@ -4,20 +4,24 @@ using Approvals.Application.Journal;
 using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
+using Approvals.Testing;
 
 namespace Approvals.Actors.Tests.Support;
 
 /// <summary>
-/// A journal in memory with the same version check as the real ones. A test can hold writes back, take the journal down, and write as another node.
+/// A journal over a <see cref="MemoryApprovalStore"/>. A test can hold writes back, take the journal down, and write as another node.
 /// </summary>
-internal sealed class FakeJournal(TimeProvider time) : IJournal, IDueTimerSource
+internal sealed class FakeJournal : IJournal, IDueTimerSource
 {
-    private readonly Lock gate = new();
-    private readonly Dictionary<Guid, Approval> approvals = [];
-    private readonly Dictionary<Guid, IReadOnlyList<Approvals.Domain.Timers.ScheduledTimer>> timers = [];
-    private readonly Dictionary<(string, string), KeyedApproval> keys = [];
-    private readonly Dictionary<Guid, List<JournalRow>> rows = [];
+    private readonly TimeProvider time;
+    private readonly MemoryApprovalStore store;
     private volatile TaskCompletionSource? held;
+
+    public FakeJournal(TimeProvider time)
+    {
+        this.time = time;
+        store = new MemoryApprovalStore(() => Now);
+    }
 
     public ConcurrentQueue<JournalEntry> Appended { get; } = new();
 
@@ -56,27 +60,12 @@ internal sealed class FakeJournal(TimeProvider time) : IJournal, IDueTimerSource
         holding?.SetResult();
     }
 
-    public Approval? Stored(Guid id)
-    {
-        lock (gate)
-            return approvals.GetValueOrDefault(id);
-    }
+    public Approval? Stored(Guid id) => store.Find(id);
 
     /// <summary>The events of the approval that were accepted, in order.</summary>
-    public IReadOnlyList<JournalRow> Rows(Guid id)
-    {
-        lock (gate)
-            return [.. rows.GetValueOrDefault(id) ?? []];
-    }
+    public IReadOnlyList<JournalRow> Rows(Guid id) => store.Rows(id);
 
-    public void Store(Approval approval)
-    {
-        lock (gate)
-        {
-            approvals[approval.Id] = approval;
-            timers[approval.Id] = Approvals.Domain.Timers.ScheduledTimer.Of(approval);
-        }
-    }
+    public void Store(Approval approval) => store.Put(approval);
 
     /// <summary>Commits wait for a synchronous standby, which may lack what is read.</summary>
     public bool HasStandby { get; set; }
@@ -95,11 +84,7 @@ internal sealed class FakeJournal(TimeProvider time) : IJournal, IDueTimerSource
         Loads.Enqueue(ids.Count);
         if (Unreadable is { } unreadable && ids.Contains(unreadable))
             throw new UnreadableApprovalException(unreadable, new FormatException());
-        lock (gate)
-        {
-            var found = ids.Where(approvals.ContainsKey).ToDictionary(id => id, id => approvals[id]);
-            return new LoadResult(found, Now, HasStandby);
-        }
+        return store.Load(ids) with { HasStandby = HasStandby };
     }
 
     public async Task<LoadResult> LoadSettledAsync(Guid id, CancellationToken cancellationToken)
@@ -123,48 +108,30 @@ internal sealed class FakeJournal(TimeProvider time) : IJournal, IDueTimerSource
         BeforeNextAppend = null;
         before?.Invoke();
         BeforeEachAppend?.Invoke();
-        lock (gate)
-        {
-            var known = approvals.GetValueOrDefault(entry.Id);
-            var fits = known is null ? entry.IsCreate : known.Version == entry.ExpectedVersion && known.HeadHash == entry.ExpectedHeadHash;
-            var taken = entry.CreateKey is { } key && !keys.TryAdd((entry.After.Request.Requester.Text, key.Text), new KeyedApproval(entry.Id, key.BodyHash));
-            if (taken || !fits || entry.NotBefore > Now || entry.NotAfter <= Now)
-                return new AppendResult(Now, entry.RejectionAt(Now));
-            accepted++;
-            approvals[entry.Id] = entry.After;
-            if (!rows.TryGetValue(entry.Id, out var written))
-                rows[entry.Id] = written = [];
-            written.AddRange(entry.Rows);
-            if (entry.Timers is { } due)
-                timers[entry.Id] = due;
-        }
-
+        var result = store.Append(entry);
+        if (!result.Accepted)
+            return result;
+        Interlocked.Increment(ref accepted);
         if (LoseNextAnswer)
         {
             LoseNextAnswer = false;
             throw new JournalUnavailableException("The answer got lost.");
         }
 
-        return new AppendResult(Now);
+        return result;
     }
 
-    public Task<KeyedApproval?> FindByKeyAsync(string requester, string idempotencyKey, CancellationToken cancellationToken)
-    {
-        lock (gate)
-            return Task.FromResult(keys.GetValueOrDefault((requester, idempotencyKey)));
-    }
+    public Task<KeyedApproval?> FindByKeyAsync(string requester, string idempotencyKey, CancellationToken cancellationToken) =>
+        Task.FromResult(store.FindByKey(requester, idempotencyKey));
 
     public Task<DueTimerBatch> DueAsync(DueTimerQuery query, CancellationToken cancellationToken)
     {
         if (Down)
             throw new JournalUnavailableException("down");
-        lock (gate)
-        {
-            var due = timers.SelectMany(entry => entry.Value.Select(timer => new DueTimer(entry.Key, timer.DueAt)))
-                .Where(timer => timer.DueAt >= (query.From ?? DateTimeOffset.MinValue)
-                    && (query.Shards.Contains(Shard.Of(timer.Id)) && timer.DueAt < Now + query.Horizon || query.Others.Contains(Shard.Of(timer.Id)) && timer.DueAt < Now - query.Overdue))
-                .OrderBy(timer => timer.DueAt).Take(query.Limit).ToList();
-            return Task.FromResult(new DueTimerBatch(due, Now, due.Count == query.Limit ? due[^1].DueAt : null));
-        }
+        var due = store.Timers()
+            .Where(timer => timer.DueAt >= (query.From ?? DateTimeOffset.MinValue)
+                && (query.Shards.Contains(Shard.Of(timer.Id)) && timer.DueAt < Now + query.Horizon || query.Others.Contains(Shard.Of(timer.Id)) && timer.DueAt < Now - query.Overdue))
+            .OrderBy(timer => timer.DueAt).Take(query.Limit).ToList();
+        return Task.FromResult(new DueTimerBatch(due, Now, due.Count == query.Limit ? due[^1].DueAt : null));
     }
 }

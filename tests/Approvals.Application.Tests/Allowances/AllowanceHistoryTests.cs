@@ -177,7 +177,7 @@ public sealed class AllowanceHistoryTests
 
         private void Approve()
         {
-            if (database.Approvals.Values.OfType<Approval.Pending>().ToList() is not { Count: > 0 } pending)
+            if (database.Store.All().OfType<Approval.Pending>().ToList() is not { Count: > 0 } pending)
                 return;
             var (id, by) = (Any(pending).Id, Any(Approvers));
             var allowance = random.Next(5) == 0 ? null : new AllowanceGrant(random.Next(1, 4), random.Next(50, 1_500));

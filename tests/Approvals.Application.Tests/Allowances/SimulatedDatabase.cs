@@ -3,20 +3,20 @@ using Approvals.Domain;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
+using Approvals.Testing;
 
 namespace Approvals.Application.Tests.Allowances;
 
-/// <summary>What both nodes share. It accepts and rejects entries as <c>create.sql</c> and <c>append.sql</c> do, which the contract tests of the storage check.</summary>
+/// <summary>What both nodes share: the approvals, and the policies and allowances by which a create is judged, as in <c>create.sql</c>, which the contract tests of the storage check.</summary>
 internal sealed class SimulatedDatabase
 {
     private readonly Dictionary<Guid, AllowanceRow> rows = [];
-    private readonly HashSet<(Guid Id, string Key)> journalKeys = [];
+
+    public SimulatedDatabase() => Store = new MemoryApprovalStore(() => Now);
 
     public DateTimeOffset Now { get; set; } = new(2026, 1, 31, 9, 30, 0, TimeSpan.Zero);
 
-    public Dictionary<Guid, Approval> Approvals { get; } = [];
-
-    public Dictionary<(string Requester, string Key), KeyedApproval> Keys { get; } = [];
+    public MemoryApprovalStore Store { get; }
 
     /// <summary>Every version of the only policy.</summary>
     public List<NamedPolicy> Policies { get; } = [];
@@ -31,21 +31,12 @@ internal sealed class SimulatedDatabase
 
     public Rejection? Append(JournalEntry entry)
     {
-        var requester = entry.After.Request.Requester.Text;
-        if (entry.IsCreate && (entry.PolicyChanges != Policies.Count || IsJudgedBefore(entry, requester)) && !Approvals.ContainsKey(entry.Id))
+        if (entry.IsCreate && (entry.PolicyChanges != Policies.Count || IsJudgedBefore(entry)) && Store.Find(entry.Id) is null)
             return Rejection.Judgement;
-        var isAccepted = !(Now < entry.NotBefore) && !(Now >= entry.NotAfter) && (entry.IsCreate
-            ? !Approvals.ContainsKey(entry.Id) && !(entry.CreateKey is { } key && Keys.ContainsKey((requester, key.Text)))
-            : Approvals[entry.Id].Version == entry.ExpectedVersion && Approvals[entry.Id].HeadHash == entry.ExpectedHeadHash);
-        if (!isAccepted)
-            return entry.RejectionAt(Now);
+        if (Store.Append(entry).Rejection is { } rejection)
+            return rejection;
         if (entry.IsCheck)
             return null;
-        Approvals[entry.Id] = entry.After;
-        if (entry.CreateKey is { } used)
-            Keys[(requester, used.Text)] = new KeyedApproval(entry.Id, used.BodyHash);
-        foreach (var row in entry.Rows.Where(row => row.IdempotencyKey is not null))
-            journalKeys.Add((entry.Id, row.IdempotencyKey!));
         if (entry.Allowances is { } allowances)
         {
             rows.Remove(entry.Id);
@@ -59,11 +50,12 @@ internal sealed class SimulatedDatabase
 
     public IReadOnlyList<Approval.Decided> Covering(string call, string? key) =>
         [.. rows.Where(row => Covers(row, call, key)).OrderByDescending(row => IsUsed(row.Key, key)).ThenBy(row => row.Value.Until).ThenBy(row => row.Key)
-            .Select(row => (Approval.Decided)Approvals[row.Key])];
+            .Select(row => (Approval.Decided)Store.Find(row.Key)!)];
 
-    private bool IsJudgedBefore(JournalEntry entry, string requester) => entry switch
+    private bool IsJudgedBefore(JournalEntry entry) => entry switch
     {
-        { UncoveredCall: { } call } => !(entry.CreateKey is { } key && Keys.ContainsKey((requester, key.Text))) && rows.Any(row => Covers(row, call, entry.CreateKey?.Scope)),
+        { UncoveredCall: { } call } => (entry.CreateKey is not { } key || Store.FindByKey(entry.After.Request.Requester.Text, key.Text) is null)
+            && rows.Any(row => Covers(row, call, entry.CreateKey?.Scope)),
         { AllowedBy: { } approval } => !rows.TryGetValue(approval, out var row) || row.Until <= Now,
         _ => false,
     };
@@ -71,5 +63,5 @@ internal sealed class SimulatedDatabase
     private bool Covers(KeyValuePair<Guid, AllowanceRow> row, string call, string? key) =>
         row.Value.Call == call && row.Value.Until > Now && (row.Value.UsesLeft > 0 || IsUsed(row.Key, key));
 
-    private bool IsUsed(Guid id, string? key) => key is not null && journalKeys.Contains((id, key));
+    private bool IsUsed(Guid id, string? key) => key is not null && Store.Rows(id).Any(row => row.IdempotencyKey == key);
 }

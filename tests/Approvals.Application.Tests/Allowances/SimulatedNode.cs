@@ -71,7 +71,7 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
         if (!memory.TryGetValue(id, out var state))
         {
             await turns.NextAsync(this);
-            state = database.Approvals.GetValueOrDefault(id);
+            state = database.Store.Find(id);
         }
 
         while (true)
@@ -89,17 +89,15 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
                     return new CommandResult(entry.After, result.Refusal, result.Refusal is null && result.Changed);
                 case Rejection.Judgement:
                     return new CommandResult(null, Refusal.JudgedBefore, Changed: false);
-                case Rejection.Key when database.Keys.GetValueOrDefault((create!.Caller.Self.Text, create.Key!.Text)) is { } holder && holder.Id != id:
-                    return holder.BodyHash == create.Key.BodyHash
-                        ? new CommandResult(database.Approvals[holder.Id], null, Changed: false)
-                        : new CommandResult(null, Refusal.KeyReused, Changed: false);
+                case Rejection.Key when database.Store.AnswerFromHolder(id, command) is { } answer:
+                    return answer;
                 case Rejection.Time:
                     offset = TimeSpan.Zero;
                     break;
             }
 
             await turns.NextAsync(this);
-            state = database.Approvals.GetValueOrDefault(id);
+            state = database.Store.Find(id);
         }
     }
 
@@ -115,10 +113,10 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
         return new KnownRights(new HashSet<Principal>(), database.WithoutRights.Contains(person) ? Roles.None : Roles.Approver, database.Now, IsDated: true);
     }
 
-    public Task<Approval?> FindAsync(Guid id, CancellationToken cancellationToken) => Task.FromResult(database.Approvals.GetValueOrDefault(id));
+    public Task<Approval?> FindAsync(Guid id, CancellationToken cancellationToken) => Task.FromResult(database.Store.Find(id));
 
     public Task<KeyedApproval?> FindByKeyAsync(string requester, string idempotencyKey, CancellationToken cancellationToken) =>
-        Task.FromResult(database.Keys.GetValueOrDefault((requester, idempotencyKey)));
+        Task.FromResult(database.Store.FindByKey(requester, idempotencyKey));
 
     public Task<IReadOnlyList<Approval.Decided>> OutdatedAsync(string policy, int version, CancellationToken cancellationToken) => throw new NotSupportedException();
 

@@ -48,12 +48,12 @@ public sealed class MalformedTests(ApiHost host) : IClassFixture<ApiHost>
     [MemberData(nameof(BadCreates))]
     public async Task Create_with_a_malformed_body_is_refused_and_stores_nothing(string body)
     {
-        var before = host.World.Approvals.Count;
+        var before = host.World.Store.All().Count;
 
         using var response = await host.As("ci").PostAsync("/api/approvals", body);
 
         await response.ShouldBeProblemAsync(400, "invalid-request");
-        host.World.Approvals.Count.ShouldBe(before);
+        host.World.Store.All().Count.ShouldBe(before);
         host.Log.Errors.ShouldBeEmpty();
     }
 

@@ -25,7 +25,7 @@ public sealed class RepeatingTests : IDisposable
         (await again.JsonAsync()).GetProperty("id").GetGuid().ShouldBe((await first.JsonAsync()).GetProperty("id").GetGuid());
         await other.ShouldBeProblemAsync(422, "idempotency-key-reused");
         someoneElse.StatusCode.ShouldBe(HttpStatusCode.Created);
-        host.World.Approvals.Count.ShouldBe(2);
+        host.World.Store.All().Count.ShouldBe(2);
     }
 
     [Fact]

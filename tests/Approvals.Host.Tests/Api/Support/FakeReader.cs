@@ -8,7 +8,7 @@ using Approvals.Domain.Principals;
 namespace Approvals.Host.Tests.Api.Support;
 
 /// <summary>
-/// Reads from the dictionaries of <see cref="InMemoryGateway"/>. It supports only the filters that these tests use.
+/// Reads from the store of <see cref="InMemoryGateway"/>. It supports only the filters that these tests use.
 /// The real reader has its own tests.
 /// </summary>
 internal sealed class FakeReader(InMemoryGateway world) : IApprovalReader, IRecentCreates
@@ -25,16 +25,16 @@ internal sealed class FakeReader(InMemoryGateway world) : IApprovalReader, IRece
     {
         Check();
         // Because tests change the approval as soon as they see the count, we count after the read.
-        var approval = world.Approvals.GetValueOrDefault(id);
+        var approval = world.Store.Find(id);
         Finds++;
-        return Task.FromResult<Approval?>(approval);
+        return Task.FromResult(approval);
     }
 
     public Task<ApprovalList> PendingAsync(Caller reader, PendingFilter filter, CancellationToken cancellationToken)
     {
         Check();
         LastPending = filter;
-        var found = world.Approvals.Values.OfType<Approval.Pending>()
+        var found = world.Store.All().OfType<Approval.Pending>()
             .Where(approval => Visibility.MayRead(approval, reader))
             .Where(approval => filter.Priority is null || approval.Request.Priority == filter.Priority)
             .Where(approval => filter.WorkflowId is null || approval.Request.WorkflowId == filter.WorkflowId)
@@ -52,7 +52,7 @@ internal sealed class FakeReader(InMemoryGateway world) : IApprovalReader, IRece
     {
         Check();
         LastHistory = filter;
-        var found = world.Approvals.Values.OfType<Approval.Decided>()
+        var found = world.Store.All().OfType<Approval.Decided>()
             .Where(approval => Visibility.MayRead(approval, reader))
             .Where(approval => filter.Status is null || ApprovalView.StatusOf(approval) == filter.Status)
             .OrderByDescending(approval => approval.Decision.At).ThenBy(approval => approval.Id);
@@ -62,7 +62,7 @@ internal sealed class FakeReader(InMemoryGateway world) : IApprovalReader, IRece
     public Task<IReadOnlyList<JournalRow>> AuditAsync(Guid id, int afterVersion, CancellationToken cancellationToken)
     {
         Check();
-        return Task.FromResult<IReadOnlyList<JournalRow>>([.. world.Rows[id].Where(row => row.Version > afterVersion)]);
+        return Task.FromResult<IReadOnlyList<JournalRow>>([.. world.Store.Rows(id).Where(row => row.Version > afterVersion)]);
     }
 
     public Task<StatisticsReport> StatisticsAsync(DateTimeOffset? from, DateTimeOffset? to, CancellationToken cancellationToken)
@@ -71,7 +71,7 @@ internal sealed class FakeReader(InMemoryGateway world) : IApprovalReader, IRece
         var none = new DurationStatistics(null, null, null);
         return Task.FromResult(new StatisticsReport
         {
-            Total = world.Approvals.Count,
+            Total = world.Store.All().Count,
             ByOutcome = new Dictionary<string, long>(StringComparer.Ordinal) { ["pending"] = 1 },
             ByCause = new Dictionary<string, long>(StringComparer.Ordinal),
             TimeToDecisionMs = new DurationStatistics(1.5, 1, 2),
@@ -84,7 +84,7 @@ internal sealed class FakeReader(InMemoryGateway world) : IApprovalReader, IRece
     }
 
     public Task<IReadOnlyDictionary<Guid, int>> VersionsAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyDictionary<Guid, int>>(world.Approvals.Where(entry => ids.Contains(entry.Key)).ToDictionary(entry => entry.Key, entry => entry.Value.Version));
+        Task.FromResult<IReadOnlyDictionary<Guid, int>>(world.Store.All().Where(approval => ids.Contains(approval.Id)).ToDictionary(approval => approval.Id, approval => approval.Version));
 
     public Task PingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 

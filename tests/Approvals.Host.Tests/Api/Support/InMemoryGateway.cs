@@ -1,23 +1,20 @@
-using System.Collections.Concurrent;
 using Approvals.Application.Changes;
 using Approvals.Application.Gateway;
 using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
-using Approvals.Domain.Principals;
+using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Api.Support;
 
-/// <summary>A gateway without actors and without a database: it applies the decisions of the domain to a dictionary.</summary>
+/// <summary>A gateway without actors: it decides one command at a time, so nothing conflicts, and commits to a <see cref="MemoryApprovalStore"/>.</summary>
 internal sealed class InMemoryGateway : IApprovalGateway, IJournal
 {
     private readonly Lock sync = new();
-    private readonly Dictionary<(Principal Requester, string Scope), (Guid Id, string BodyHash)> created = [];
-    private readonly ConcurrentDictionary<(string Requester, string Key), KeyedApproval> keyed = new();
 
-    public ConcurrentDictionary<Guid, Approval> Approvals { get; } = new();
+    public InMemoryGateway() => Store = new MemoryApprovalStore(() => Now);
 
-    public ConcurrentDictionary<Guid, List<JournalRow>> Rows { get; } = new();
+    public MemoryApprovalStore Store { get; }
 
     public FakeFeed Feed { get; } = new();
 
@@ -29,7 +26,7 @@ internal sealed class InMemoryGateway : IApprovalGateway, IJournal
     /// <summary>Runs before a command is decided.</summary>
     public Func<Task> Before { get; set; } = () => Task.CompletedTask;
 
-    public int Version(Guid id) => Approvals[id].Version;
+    public int Version(Guid id) => Store.Find(id)!.Version;
 
     public Func<Guid> MakeId { get; set; } = Guid.CreateVersion7;
 
@@ -42,14 +39,14 @@ internal sealed class InMemoryGateway : IApprovalGateway, IJournal
             throw Failure;
         CommandResult result;
         lock (sync)
-            result = Decide(id, command);
+            result = Store.AnswerFromHolder(id, command) ?? Decide(id, command);
         if (result.Approval is { } approval)
             Feed.Publish(new Change(approval.Id, approval.Version, approval as Approval.Decided));
         return result;
     }
 
     public Task<KeyedApproval?> FindByKeyAsync(string requester, string idempotencyKey, CancellationToken cancellationToken) =>
-        Task.FromResult(keyed.GetValueOrDefault((requester, idempotencyKey)));
+        Task.FromResult(Store.FindByKey(requester, idempotencyKey));
 
     Task<LoadResult> IJournal.LoadAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken) => throw new NotSupportedException();
 
@@ -59,32 +56,18 @@ internal sealed class InMemoryGateway : IApprovalGateway, IJournal
 
     private CommandResult Decide(Guid id, ApprovalCommand command)
     {
-        if (command is ApprovalCommand.Create { Key: { } key } create)
-        {
-            if (created.TryGetValue((create.Caller.Self, key.Scope), out var first))
-            {
-                return first.BodyHash == key.BodyHash
-                    ? new CommandResult(Approvals[first.Id], null, Changed: false)
-                    : new CommandResult(null, new Refusal(RefusalCode.IdempotencyKeyReused, "Used with another body."), Changed: false);
-            }
-
-            created[(create.Caller.Self, key.Scope)] = (id, key.BodyHash);
-            keyed[(create.Caller.Self.Text, key.Text)] = new KeyedApproval(id, key.BodyHash);
-        }
-
-        var result = Decider.Decide(id, Approvals.GetValueOrDefault(id), command, Now);
-        var after = result.Events.Count > 0 ? Store(result) : result.After;
-        return new CommandResult(after, result.Refusal, result.Refusal is null && result.Changed);
+        var before = Store.Find(id);
+        var result = Decider.Decide(id, before, command, Now);
+        if (result.Events.Count > 0)
+            Store.Append(EntryOf(id, before, result, (command as ApprovalCommand.Create)?.Key)).Rejection.ShouldBeNull();
+        return new CommandResult(Store.Find(id), result.Refusal, result.Refusal is null && result.Changed);
     }
 
-    private Approval Store(DecisionResult result)
+    /// <summary>The entry of an entity, but always with the same salt, because the golden files have the hashes.</summary>
+    private static JournalEntry EntryOf(Guid id, Approval? before, DecisionResult result, IdempotencyKey? createKey)
     {
-        var id = result.After!.Id;
-        var rows = Rows.GetOrAdd(id, _ => []);
-        var sealedRows = HashChain.Seal(rows.Count == 0 ? "" : rows[^1].Hash, result.Events, () => "salt");
-        Rows[id] = [.. rows, .. sealedRows];
-        if (result.Events.Select(recorded => recorded.Event).OfType<ApprovalEvent.Erased>().FirstOrDefault() is { } erased)
-            Rows[id] = [.. Rows[id].Select(row => erased.Versions.Contains(row.Version) ? row with { Payload = null } : row)];
-        return Approvals[id] = result.After with { HeadHash = sealedRows[^1].Hash };
+        var entry = JournalEntryFactory.Create(id, before, [result], createKey);
+        var rows = HashChain.Seal(before?.HeadHash ?? "", result.Events, () => "salt");
+        return entry with { Rows = rows, After = entry.After with { HeadHash = rows[^1].Hash } };
     }
 }
