@@ -1,9 +1,6 @@
 using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
-using Approvals.Domain.Inbox;
-using Approvals.Domain.Timers;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Storage.Tests.Reading;
 
@@ -21,26 +18,16 @@ internal sealed class ApprovalSteps(Guid id)
 
     public IReadOnlyList<JournalRow> Rows => rows;
 
-    /// <summary>Adds an entry if the command has an effect. The entry has no time bounds, because its time is in the past.</summary>
+    /// <summary>Adds an entry if the command has an effect. The entry has no time bounds, because its time is in the past, and notifies nobody.</summary>
     public ApprovalSteps Then(ApprovalCommand command, DateTimeOffset at)
     {
         var result = Decider.Decide(id, Now, command, at);
         if (result.Events.Count == 0)
             return this;
-        var sealedRows = HashChain.Seal(Now?.HeadHash ?? "", result.Events, () => "salt");
-        var after = result.After! with { HeadHash = sealedRows[^1].Hash };
-        entries.Add(new JournalEntry
-        {
-            Id = id,
-            ExpectedVersion = Now?.Version ?? 0,
-            After = after,
-            Rows = sealedRows,
-            Inbox = InboxRow.Changes(Now, after),
-            Votes = VoteRow.Of(result.Events),
-            Timers = ScheduledTimer.Of(after),
-        });
-        rows.AddRange(sealedRows);
-        Now = after;
+        var entry = JournalEntryFactory.Create(id, Now, [result], null) with { NotBefore = null, NotAfter = null, Notifications = [] };
+        entries.Add(entry);
+        rows.AddRange(entry.Rows);
+        Now = entry.After;
         return this;
     }
 }
