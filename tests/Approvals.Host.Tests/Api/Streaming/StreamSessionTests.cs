@@ -201,13 +201,6 @@ public sealed class StreamSessionTests : IAsyncLifetime
         }
     }
 
-    private sealed class EmptyEventLog : IEventLog
-    {
-        public Task<long> NewestAsync(CancellationToken cancellationToken) => Task.FromResult(0L);
-
-        public Task<EventPage> ReadAsync(long after, IReadOnlyCollection<long> missing, int limit, CancellationToken cancellationToken) => Task.FromResult(new EventPage([], 1, 1));
-    }
-
     /// <summary>Is not asked, because auditors see every approval.</summary>
     private sealed class NoAudiences : IAudienceReader
     {

@@ -20,7 +20,7 @@ internal sealed class InMemoryGateway : IApprovalGateway, IJournal
 
     public DateTimeOffset Now { get; set; } = new(2026, 1, 31, 9, 30, 0, TimeSpan.Zero);
 
-    /// <summary>While this is set, the gateway and the queries of <see cref="FakeReader"/> throw it.</summary>
+    /// <summary>While this is set, the gateway, its loads and the queries of <see cref="FakeReader"/> throw it.</summary>
     public Exception? Failure { get; set; }
 
     /// <summary>Runs before a command is decided.</summary>
@@ -48,7 +48,8 @@ internal sealed class InMemoryGateway : IApprovalGateway, IJournal
     public Task<KeyedApproval?> FindByKeyAsync(string requester, string idempotencyKey, CancellationToken cancellationToken) =>
         Task.FromResult(Store.FindByKey(requester, idempotencyKey));
 
-    Task<LoadResult> IJournal.LoadAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken) => throw new NotSupportedException();
+    public Task<LoadResult> LoadAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken) =>
+        Failure is { } failure ? Task.FromException<LoadResult>(failure) : Task.FromResult(Store.Load(ids));
 
     Task<LoadResult> IJournal.LoadSettledAsync(Guid id, CancellationToken cancellationToken) => throw new NotSupportedException();
 
