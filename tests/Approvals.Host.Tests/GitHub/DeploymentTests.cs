@@ -193,6 +193,30 @@ public sealed class DeploymentTests(GitHubSite site) : IClassFixture<GitHubSite>
         await AnsweredAsync(run, "approved");
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Run_that_one_account_approved_asks_anew_when_the_other_starts_it_again(bool isDated)
+    {
+        var suffix = Guid.NewGuid().ToString("N")[..8];
+        var (address, now) = ($"dora-{suffix}@company.com", TimeProvider.System.GetUtcNow());
+        // A newer token takes the address from the account that has it, and one without a date only shows it.
+        var (starter, approver) = (Account("first-" + suffix, address, now.AddSeconds(-10)), Account("second-" + suffix, address, isDated ? now.AddSeconds(20) : null));
+        (await Service.GetAsync(starter, "/api/approvals/pending")).Expect(200);
+        var run = GitHub.Run(repository, commit, starter: "ann");
+        await GitHub.RequestAsync(Service, run);
+        (await (await OnlyAsync()).Approve(approver)).Expect(200);
+        await AnsweredAsync(run, "approved");
+
+        (run.Starter, run.StartedAt) = ("first-" + suffix, TimeProvider.System.GetUtcNow().AddSeconds(1));
+        (await GitHub.RequestAsync(Service, run))!.Expect(202);
+        run.Answers.ShouldBe(["approved"]);
+        var second = await OnlyAsync();
+        (await second.Get(Root)).String("initiator").ShouldBe("user:" + starter.Name);
+        (await second.Approve(Bob)).Expect(200);
+        await AnsweredAsync(run, "approved", "approved");
+    }
+
     [Fact]
     public async Task Event_that_did_not_arrive_is_fetched_and_one_that_comes_twice_asks_once()
     {
@@ -377,6 +401,24 @@ public sealed class DeploymentTests(GitHubSite site) : IClassFixture<GitHubSite>
     {
         var reply = await Service.SendAsync(Root, HttpMethod.Put, "/api/policies/" + name, JsonElement.Parse(document));
         reply.Status.ShouldBeInRange(200, 201, reply.Text);
+    }
+
+    /// <summary>An approver at an identity provider who has this login at GitHub, and a verified address.</summary>
+    private static User Account(string login, string address, DateTimeOffset? issued)
+    {
+        var name = login + "@company.com";
+        var claims = new Dictionary<string, object>(StringComparer.Ordinal)
+        {
+            ["iss"] = "https://id.example.com",
+            ["sub"] = name,
+            ["email"] = address,
+            ["email_verified"] = true,
+            ["roles"] = new[] { "approver" },
+            ["exp"] = TimeProvider.System.GetUtcNow().AddHours(1).ToUnixTimeSeconds(),
+        };
+        if (issued is { } at)
+            claims["iat"] = at.ToUnixTimeSeconds();
+        return new User(name, Tokens.Of(claims));
     }
 
     private static Task AnsweredAsync(FakeRun run, params string[] answers) => Eventually.Async(() => run.Answers.SequenceEqual(answers), because: $"GitHub was told {string.Join(", ", run.Answers)}");
