@@ -1,5 +1,6 @@
 using Approvals.Application.Journal;
 using Approvals.Domain;
+using Approvals.Domain.Audit;
 
 namespace Approvals.Testing;
 
@@ -17,6 +18,14 @@ public static class CommandSteps
 
     /// <summary>An entry without events, which only confirms that the state is still the stored one.</summary>
     public static JournalEntry Check(Approval believed) => new() { Id = believed.Id, ExpectedVersion = believed.Version, After = believed };
+
+    /// <summary>The entry of a result with events, with the same hashes in each run, because golden files and seeded tests depend on them.</summary>
+    public static JournalEntry WithFixedSalt(Guid id, Approval? before, DecisionResult result, IdempotencyKey? createKey)
+    {
+        var entry = JournalEntryFactory.Create(id, before, [result], createKey);
+        var rows = HashChain.Seal(before?.HeadHash ?? "", result.Events, () => "salt");
+        return entry with { Rows = rows, After = entry.After with { HeadHash = rows[^1].Hash } };
+    }
 
     private static JournalEntry Entry(Guid id, Approval? before, DateTimeOffset now, params ApprovalCommand[] commands)
     {

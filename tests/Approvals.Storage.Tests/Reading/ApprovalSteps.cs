@@ -1,6 +1,7 @@
 using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
+using Approvals.Testing;
 
 namespace Approvals.Storage.Tests.Reading;
 
@@ -24,7 +25,7 @@ internal sealed class ApprovalSteps(Guid id)
         var result = Decider.Decide(id, Now, command, at);
         if (result.Events.Count == 0)
             return this;
-        var entry = JournalEntryFactory.Create(id, Now, [result], null) with { NotBefore = null, NotAfter = null, Notifications = [] };
+        var entry = CommandSteps.WithFixedSalt(id, Now, result, null) with { NotBefore = null, NotAfter = null, Notifications = [] };
         entries.Add(entry);
         rows.AddRange(entry.Rows);
         Now = entry.After;

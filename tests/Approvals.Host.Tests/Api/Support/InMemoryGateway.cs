@@ -2,7 +2,6 @@ using Approvals.Application.Changes;
 using Approvals.Application.Gateway;
 using Approvals.Application.Journal;
 using Approvals.Domain;
-using Approvals.Domain.Audit;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Api.Support;
@@ -60,15 +59,7 @@ internal sealed class InMemoryGateway : IApprovalGateway, IJournal
         var before = Store.Find(id);
         var result = Decider.Decide(id, before, command, Now);
         if (result.Events.Count > 0)
-            Store.Append(EntryOf(id, before, result, (command as ApprovalCommand.Create)?.Key)).Rejection.ShouldBeNull();
+            Store.Append(CommandSteps.WithFixedSalt(id, before, result, (command as ApprovalCommand.Create)?.Key)).Rejection.ShouldBeNull();
         return new CommandResult(Store.Find(id), result.Refusal, result.Refusal is null && result.Changed);
-    }
-
-    /// <summary>The entry of an entity, but always with the same salt, because the golden files have the hashes.</summary>
-    private static JournalEntry EntryOf(Guid id, Approval? before, DecisionResult result, IdempotencyKey? createKey)
-    {
-        var entry = JournalEntryFactory.Create(id, before, [result], createKey);
-        var rows = HashChain.Seal(before?.HeadHash ?? "", result.Events, () => "salt");
-        return entry with { Rows = rows, After = entry.After with { HeadHash = rows[^1].Hash } };
     }
 }
