@@ -51,9 +51,15 @@ public abstract record ApprovalCommand
     }
 
     /// <summary>Votes in the open stage.</summary>
-    /// <param name="Inputs">A JSON object with a value for each input, by name. Only an approval needs the required inputs.</param>
-    public sealed record CastVote(Caller Caller, Verdict Verdict, string? Reason, string? Comment, RawJson? Inputs) : ApprovalCommand
+    public sealed record CastVote(Caller Caller, Verdict Verdict) : ApprovalCommand
     {
+        public string? Reason { get; init; }
+
+        public string? Comment { get; init; }
+
+        /// <summary>A JSON object with a value for each input, by name. Only an approval needs the required inputs.</summary>
+        public RawJson? Inputs { get; init; }
+
         /// <summary>What the voter allows for later requests like this one; null: nothing.</summary>
         public AllowanceGrant? Allowance { get; init; }
     }

@@ -26,23 +26,28 @@ public abstract record ApprovalEvent
 
     /// <summary>A person voted.</summary>
     /// <param name="OnBehalfOf">A delegator, if only delegated voting rights count in the stage; otherwise null.</param>
-    /// <param name="Inputs">A JSON object as it was sent.</param>
-    /// <param name="Stage">Zero-based index of the stage.</param>
-    /// <param name="Principals">
-    /// The principals as which the vote counts: the voter's own ones that the approval names, and those of each delegator. One that several of them have is repeated.
-    /// </param>
-    /// <param name="Delegators">The people whose delegated voting right the vote counts with.</param>
-    public sealed record VoteCast(
-        Principal By,
-        Principal? OnBehalfOf,
-        Verdict Verdict,
-        string? Reason,
-        string? Comment,
-        RawJson? Inputs,
-        int Stage,
-        [property: JsonPropertyName("holds")] IReadOnlyList<Principal> Principals,
-        [property: JsonPropertyName("says")] IReadOnlyList<Principal> Delegators) : ApprovalEvent
+    public sealed record VoteCast(Principal By, Principal? OnBehalfOf, Verdict Verdict) : ApprovalEvent
     {
+        public string? Reason { get; init; }
+
+        public string? Comment { get; init; }
+
+        /// <summary>A JSON object as it was sent.</summary>
+        public RawJson? Inputs { get; init; }
+
+        /// <summary>Zero-based index of the stage.</summary>
+        public int Stage { get; init; }
+
+        /// <summary>
+        /// The principals as which the vote counts: the voter's own ones that the approval names, and those of each delegator. One that several of them have is repeated.
+        /// </summary>
+        [JsonPropertyName("holds")]
+        public IReadOnlyList<Principal> Principals { get; init; } = [];
+
+        /// <summary>The people whose delegated voting right the vote counts with.</summary>
+        [JsonPropertyName("says")]
+        public IReadOnlyList<Principal> Delegators { get; init; } = [];
+
         /// <summary>What the voter allows for later requests like this one; null: nothing.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public AllowanceGrant? Allowance { get; init; }
@@ -54,14 +59,11 @@ public abstract record ApprovalEvent
 
     /// <summary>A person delegated a voting right.</summary>
     /// <param name="Principals">The delegator's own principals that the approval names. The delegate's vote counts as these principals too.</param>
-    /// <param name="Automatic">True if an out-of-office setting made the delegation.</param>
-    public sealed record Delegated(
-        Principal From,
-        Principal To,
-        string? Reason,
-        [property: JsonPropertyName("holds")] IReadOnlyList<Principal> Principals,
-        bool Automatic) : ApprovalEvent
+    public sealed record Delegated(Principal From, Principal To, string? Reason, [property: JsonPropertyName("holds")] IReadOnlyList<Principal> Principals) : ApprovalEvent
     {
+        /// <summary>True if an out-of-office setting made the delegation.</summary>
+        public bool Automatic { get; init; }
+
         /// <summary>That of the <see cref="Delegations.Delegation"/>.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Guid? FromPerson { get; init; }
@@ -96,9 +98,13 @@ public abstract record ApprovalEvent
 
     /// <summary>The approval ended.</summary>
     /// <param name="By">The people who decided; empty if nobody did, as at a timeout.</param>
-    /// <param name="Inputs">The inputs of the last vote that counted; null if no vote decided.</param>
-    public sealed record Decided(Outcome Outcome, Cause Cause, IReadOnlyList<Principal> By, string? Reason, RawJson? Inputs) : ApprovalEvent
+    public sealed record Decided(Outcome Outcome, Cause Cause, IReadOnlyList<Principal> By) : ApprovalEvent
     {
+        public string? Reason { get; init; }
+
+        /// <summary>The inputs of the last vote that counted; null if no vote decided.</summary>
+        public RawJson? Inputs { get; init; }
+
         /// <summary>The newer approval that took the place of this one; null if none did.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Guid? SupersededBy { get; init; }

@@ -26,10 +26,10 @@ public sealed class AvailableActions
     }
 
     /// <summary>Voting to approve.</summary>
-    public AvailableAction Approve => field ??= Try(new ApprovalCommand.CastVote(caller, Verdict.Approve, null, null, null));
+    public AvailableAction Approve => field ??= Try(new ApprovalCommand.CastVote(caller, Verdict.Approve));
 
     /// <summary>Voting to reject.</summary>
-    public AvailableAction Reject => field ??= Try(new ApprovalCommand.CastVote(caller, Verdict.Reject, "-", null, null));
+    public AvailableAction Reject => field ??= Try(new ApprovalCommand.CastVote(caller, Verdict.Reject) { Reason = "-" });
 
     /// <summary>Retracting the caller's own vote.</summary>
     public AvailableAction Retract => field ??= Try(new ApprovalCommand.RetractVote(caller));

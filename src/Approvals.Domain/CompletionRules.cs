@@ -15,7 +15,7 @@ internal static class CompletionRules
         ?? DoneBefore(context, Outcome.Cancelled, Cause.Cancel, command.Caller)
         ?? Guard.MustMatchVersion(context, command)
         ?? Guard.MustBePending(context)
-        ?? context.Accept(command, command.Caller, new ApprovalEvent.Decided(Outcome.Cancelled, Cause.Cancel, [context.Approval!.NameOf(command.Caller)], command.Reason, null));
+        ?? context.Accept(command, command.Caller, new ApprovalEvent.Decided(Outcome.Cancelled, Cause.Cancel, [context.Approval!.NameOf(command.Caller)]) { Reason = command.Reason });
 
     public static GuardResult Override(DecisionContext context, ApprovalCommand.Override command) =>
         Guard.MustBeVisible(context, command.Caller)
@@ -26,12 +26,12 @@ internal static class CompletionRules
         ?? DoneBefore(context, command.Outcome, Cause.Override, command.Caller)
         ?? Guard.MustMatchVersion(context, command)
         ?? Guard.MustBePending(context)
-        ?? context.Accept(command, command.Caller, new ApprovalEvent.Decided(command.Outcome, Cause.Override, [context.Approval!.NameOf(command.Caller)], command.Reason, null));
+        ?? context.Accept(command, command.Caller, new ApprovalEvent.Decided(command.Outcome, Cause.Override, [context.Approval!.NameOf(command.Caller)]) { Reason = command.Reason });
 
     public static GuardResult Supersede(DecisionContext context, ApprovalCommand.Supersede command)
     {
         if (context.Approval is Approval.Pending)
-            context.Raise(new ApprovalEvent.Decided(Outcome.Cancelled, Cause.Superseded, [], null, null) { SupersededBy = command.By });
+            context.Raise(new ApprovalEvent.Decided(Outcome.Cancelled, Cause.Superseded, []) { SupersededBy = command.By });
         return GuardResult.Done;
     }
 

@@ -6,16 +6,16 @@ namespace Approvals.Domain;
 
 /// <summary>How an approval ended.</summary>
 /// <param name="By">The people who decided; empty if nobody did, as at a timeout.</param>
-/// <param name="Reason">The reason that was given with the last vote, the cancellation or the override; null if there was none.</param>
-/// <param name="Inputs">The inputs of the last vote that counted; null if no vote decided.</param>
-public sealed record Decision(
-    Outcome Outcome,
-    Cause Cause,
-    IReadOnlyList<Principal> By,
-    string? Reason,
-    RawJson? Inputs,
-    DateTimeOffset At)
+public sealed record Decision(Outcome Outcome, Cause Cause, IReadOnlyList<Principal> By)
 {
+    /// <summary>The reason that was given with the last vote, the cancellation or the override; null if there was none.</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>The inputs of the last vote that counted; null if no vote decided.</summary>
+    public RawJson? Inputs { get; init; }
+
+    public DateTimeOffset At { get; init; }
+
     /// <summary>The newer approval that took the place of this one; null if none did.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Guid? SupersededBy { get; init; }

@@ -46,7 +46,7 @@ internal sealed class DecisionContext(Guid id, Approval? approval, DateTimeOffse
     }
 
     public DecisionResult Conclude(Refusal? refusal) =>
-        new(Approval, events, refusal, NotBefore, NotAfter, events.Exists(recorded => recorded.Actor is not null));
+        new(Approval, events, refusal) { NotBefore = NotBefore, NotAfter = NotAfter, Changed = events.Exists(recorded => recorded.Actor is not null) };
 
     private void Add(ApprovalEvent raised, Principal? actor, Channel? channel, string? address, IdempotencyRecord? key, Guid source, Person? person = null)
     {

@@ -3,15 +3,16 @@ namespace Approvals.Domain;
 /// <summary>The result of one command: its events and the state after them. A repeat or a refusal has no events, unless timers were due.</summary>
 /// <param name="After">The state that follows; null if there is no such approval.</param>
 /// <param name="Refusal">Null if the command was carried out, now or before.</param>
-/// <param name="NotBefore">The database rejects the events before this time: the latest due time of the timers that were applied.</param>
-/// <param name="NotAfter">The database rejects the result from this time on: the deadline that was ahead when the command was decided.</param>
-/// <param name="Changed">
-/// True if the command itself had an effect. False if only timers had one, so that the caller learns that the command was a repeat.
-/// </param>
-public sealed record DecisionResult(
-    Approval? After,
-    IReadOnlyList<RecordedEvent> Events,
-    Refusal? Refusal,
-    DateTimeOffset? NotBefore,
-    DateTimeOffset? NotAfter,
-    bool Changed);
+public sealed record DecisionResult(Approval? After, IReadOnlyList<RecordedEvent> Events, Refusal? Refusal)
+{
+    /// <summary>The database rejects the events before this time: the latest due time of the timers that were applied.</summary>
+    public required DateTimeOffset? NotBefore { get; init; }
+
+    /// <summary>The database rejects the result from this time on: the deadline that was ahead when the command was decided.</summary>
+    public required DateTimeOffset? NotAfter { get; init; }
+
+    /// <summary>
+    /// True if the command itself had an effect. False if only timers had one, so that the caller learns that the command was a repeat.
+    /// </summary>
+    public required bool Changed { get; init; }
+}

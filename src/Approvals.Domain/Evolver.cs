@@ -33,7 +33,7 @@ public static class Evolver
             },
             ApprovalEvent.Delegated delegated => Known(approval) with
             {
-                Delegations = [.. approval!.Delegations, new Delegation(delegated.From, delegated.To, delegated.Reason, delegated.Principals, recorded.At) { FromPerson = delegated.FromPerson, ToPerson = delegated.ToPerson }],
+                Delegations = [.. approval!.Delegations, DelegationOf(delegated, recorded)],
             },
             ApprovalEvent.DelegationRevoked revoked => EndDelegation(Known(approval), revoked.From, recorded.At),
             ApprovalEvent.Commented commented => Known(approval) with
@@ -89,10 +89,19 @@ public static class Evolver
         HeadHash = "",
     };
 
-    private static Vote VoteOf(ApprovalEvent.VoteCast vote, RecordedEvent recorded) => new(
-        vote.By, vote.OnBehalfOf, vote.Verdict, vote.Reason, vote.Comment, vote.Inputs, vote.Stage, vote.Principals, vote.Delegators,
-        recorded.Channel ?? default, recorded.At)
+    private static Delegation DelegationOf(ApprovalEvent.Delegated delegated, RecordedEvent recorded) =>
+        new(delegated.From, delegated.To, delegated.Reason, delegated.Principals) { At = recorded.At, FromPerson = delegated.FromPerson, ToPerson = delegated.ToPerson };
+
+    private static Vote VoteOf(ApprovalEvent.VoteCast vote, RecordedEvent recorded) => new(vote.By, vote.OnBehalfOf, vote.Verdict)
     {
+        Reason = vote.Reason,
+        Comment = vote.Comment,
+        Inputs = vote.Inputs,
+        Stage = vote.Stage,
+        Principals = vote.Principals,
+        Delegators = vote.Delegators,
+        Channel = recorded.Channel ?? default,
+        At = recorded.At,
         Person = recorded.Person,
         Allowance = vote.Allowance,
     };
@@ -142,7 +151,14 @@ public static class Evolver
         CreatedAt = approval.CreatedAt,
         UpdatedAt = recorded.At,
         HeadHash = approval.HeadHash,
-        Decision = new Decision(decided.Outcome, decided.Cause, decided.By, decided.Reason, decided.Inputs, recorded.At) { SupersededBy = decided.SupersededBy, Allowance = decided.Allowance },
+        Decision = new Decision(decided.Outcome, decided.Cause, decided.By)
+        {
+            Reason = decided.Reason,
+            Inputs = decided.Inputs,
+            At = recorded.At,
+            SupersededBy = decided.SupersededBy,
+            Allowance = decided.Allowance,
+        },
         Allowance = decided.Grants is { } granted ? new Allowance(CoveredCall.Of(approval.Request), granted.Uses, granted.ForMs, recorded.At.AddMilliseconds(granted.ForMs)) : null,
     };
 

@@ -43,9 +43,9 @@ public static class Some
     public static IdempotencyKey Key(string text) => new(text, "scope-of-" + text, "hash-of-" + text);
 
     public static ApprovalCommand Approve(Caller caller, string? comment = null) =>
-        new ApprovalCommand.CastVote(caller, Verdict.Approve, null, comment, null);
+        new ApprovalCommand.CastVote(caller, Verdict.Approve) { Comment = comment };
 
-    public static ApprovalCommand Reject(Caller caller) => new ApprovalCommand.CastVote(caller, Verdict.Reject, "no", null, null);
+    public static ApprovalCommand Reject(Caller caller) => new ApprovalCommand.CastVote(caller, Verdict.Reject) { Reason = "no" };
 
     public static ApprovalCommand Retract(Caller caller) => new ApprovalCommand.RetractVote(caller);
 

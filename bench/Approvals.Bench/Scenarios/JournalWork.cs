@@ -37,7 +37,7 @@ internal static class JournalWork
     }
 
     public static JournalEntry Vote(Approval state, Principal by, DateTimeOffset now) => Entry(
-        state.Id, state, new ApprovalCommand.CastVote(new Caller(by, [], Roles.Approver), Verdict.Approve, null, null, null), now);
+        state.Id, state, new ApprovalCommand.CastVote(new Caller(by, [], Roles.Approver), Verdict.Approve), now);
 
     /// <summary>A create and its two votes. The second vote decides.</summary>
     public static JournalEntry[] Approval(int number, DateTimeOffset now)

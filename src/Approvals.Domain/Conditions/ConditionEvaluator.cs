@@ -43,7 +43,7 @@ public static class ConditionEvaluator
             ? actual is not null
             : actual is { } value && condition.Value is { } operand ? Compare(condition.Op!, value, Canonical(operand), patterns) : null;
         var recorded = actual is { } seen && JsonMarshal.GetRawUtf8Value(seen).Length <= MostRecorded ? new RawJson(seen.GetRawText()) : null;
-        findings.Add(new ConditionResult(condition.Path!, condition.Op!, condition.Value, recorded, held is true, held is null));
+        findings.Add(new ConditionResult(condition.Path!, condition.Op!, condition.Value, recorded) { Held = held is true, Unknown = held is null });
         return held;
     }
 

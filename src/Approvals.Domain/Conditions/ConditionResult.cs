@@ -6,8 +6,13 @@ namespace Approvals.Domain.Conditions;
 /// <summary>The result of one leaf of the expression.</summary>
 /// <param name="Value">The operand.</param>
 /// <param name="Actual">The value at the path; null if there is none, and if it is longer than 1 KiB: the context has it too.</param>
-/// <param name="Unknown">
-/// True if the leaf cannot be judged. It is a member of its own, because nodes of the version before read <paramref name="Held"/> as true or false.
-/// </param>
-public sealed record ConditionResult(
-    string Path, string Op, RawJson? Value, RawJson? Actual, bool Held, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Unknown = false);
+public sealed record ConditionResult(string Path, string Op, RawJson? Value, RawJson? Actual)
+{
+    public bool Held { get; init; }
+
+    /// <summary>
+    /// True if the leaf cannot be judged. It is a member of its own, because nodes of the version before read <see cref="Held"/> as true or false.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Unknown { get; init; }
+}

@@ -97,7 +97,7 @@ public sealed record ContextFacts
         {
             // An empty context has no facts, but an empty object inside a context is a value.
             if (place.Depth > 0)
-                facts.Add(new Fact(place.Pointer, place.Name, value, null, FactChange.None));
+                facts.Add(new Fact(place.Pointer, place.Name, FactChange.None) { Now = value });
             return;
         }
 
@@ -143,7 +143,7 @@ public sealed record ContextFacts
             else if (AreEqual(now, before))
                 Add(same, place, now);
             else
-                changed.Add(new Fact(place.Pointer, place.Name, now, before, FactChange.Changed));
+                changed.Add(new Fact(place.Pointer, place.Name, FactChange.Changed) { Now = now, Before = before });
         }
 
         private void CompareMembers(ContextPlace place, JsonElement now, JsonElement before)
@@ -186,7 +186,7 @@ public sealed record ContextFacts
         }
 
         private static void Append(List<Fact> facts, ContextPlace place, JsonElement? now, JsonElement? before) =>
-            facts.Add(new Fact(place.Pointer, place.Name, now, before, now is null ? FactChange.Removed : FactChange.Added));
+            facts.Add(new Fact(place.Pointer, place.Name, now is null ? FactChange.Removed : FactChange.Added) { Now = now, Before = before });
 
         private static bool AreEqual(JsonElement left, JsonElement right) =>
             left.ValueKind == right.ValueKind && left.ValueKind switch

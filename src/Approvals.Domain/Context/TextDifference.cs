@@ -4,13 +4,23 @@ using System.Text.Json;
 namespace Approvals.Domain.Context;
 
 /// <summary>The part in which two long texts differ, from the first difference to the last one, with some text around it.</summary>
-/// <param name="Start">How many characters (UTF-16) both texts have in common at the beginning.</param>
-/// <param name="Lead">The end of the common text before the difference.</param>
-/// <param name="Tail">The beginning of the common text after the difference; empty if the difference was shortened.</param>
-public sealed record TextDifference(int Start, string Lead, string Now, string Before, string Tail)
+public sealed record TextDifference
 {
     private const int Around = 60;
     private const int MaxDiffering = 240;
+
+    /// <summary>How many characters (UTF-16) both texts have in common at the beginning.</summary>
+    public required int Start { get; init; }
+
+    /// <summary>The end of the common text before the difference.</summary>
+    public required string Lead { get; init; }
+
+    public required string Now { get; init; }
+
+    public required string Before { get; init; }
+
+    /// <summary>The beginning of the common text after the difference; empty if the difference was shortened.</summary>
+    public required string Tail { get; init; }
 
     /// <summary>True if there is more text before <see cref="Lead"/>.</summary>
     public bool IsLater => Start > Lead.Length;
@@ -49,8 +59,13 @@ public sealed record TextDifference(int Start, string Lead, string Now, string B
         var (nowPart, beforePart) = (now[start..(now.Length - end)], before[start..(before.Length - end)]);
         var isCut = nowPart.Length > MaxDiffering || beforePart.Length > MaxDiffering;
         var (nowShown, beforeShown, tail) = (First(nowPart, MaxDiffering), First(beforePart, MaxDiffering), isCut ? "" : First(now[(now.Length - end)..], Around));
-        return new TextDifference(start, Last(now[..start], Around), nowShown, beforeShown, tail)
+        return new TextDifference
         {
+            Start = start,
+            Lead = Last(now[..start], Around),
+            Now = nowShown,
+            Before = beforeShown,
+            Tail = tail,
             IsCut = isCut,
             HasMoreNow = start + nowShown.Length + tail.Length < now.Length,
             HadMoreBefore = start + beforeShown.Length + tail.Length < before.Length,

@@ -9,15 +9,13 @@ namespace Approvals.Domain.Delegations;
 /// <param name="Principals">
 /// The delegator's principals that the approval names. The delegate's vote counts as these principals too. Empty after a revocation.
 /// </param>
-/// <param name="RevokedAt">Null while the delegation is active.</param>
-public sealed record Delegation(
-    Principal From,
-    Principal To,
-    string? Reason,
-    [property: JsonPropertyName("holds")] IReadOnlyList<Principal> Principals,
-    DateTimeOffset At,
-    DateTimeOffset? RevokedAt = null)
+public sealed record Delegation(Principal From, Principal To, string? Reason, [property: JsonPropertyName("holds")] IReadOnlyList<Principal> Principals)
 {
+    public DateTimeOffset At { get; init; }
+
+    /// <summary>Null while the delegation is active.</summary>
+    public DateTimeOffset? RevokedAt { get; init; }
+
     /// <summary>Who the delegator is, whatever name they have. Null if only the name was known.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Guid? FromPerson { get; init; }

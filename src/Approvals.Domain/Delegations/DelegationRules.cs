@@ -37,8 +37,9 @@ internal static class DelegationRules
 
     /// <summary>Both are named as the approval names them already, if it does, because otherwise a circle could not be seen.</summary>
     internal static ApprovalEvent.Delegated Delegated(Approval approval, ApprovalCommand.Delegate command, VotingRight right) =>
-        new(approval.NameOf(command.Caller), approval.NameOf(command.ToCaller()), command.Reason, right.Own, command.Automatic)
+        new(approval.NameOf(command.Caller), approval.NameOf(command.ToCaller()), command.Reason, right.Own)
         {
+            Automatic = command.Automatic,
             FromPerson = command.Caller.Person?.Id,
             ToPerson = command.ToPerson?.Id,
         };
@@ -85,7 +86,7 @@ internal static class DelegationRules
         var approval = context.Approval!;
         var standIn = command.ToCaller();
         var (self, to) = (approval.NameOf(command.Caller), approval.NameOf(standIn));
-        var delegation = new Delegation(self, to, null, right.Own, context.Now);
+        var delegation = new Delegation(self, to, null, right.Own) { At = context.Now };
         var why = command switch
         {
             { To.IsUser: false } => "A vote is delegated to a person: user:NAME.",

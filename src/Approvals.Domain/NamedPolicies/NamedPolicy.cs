@@ -7,10 +7,14 @@ namespace Approvals.Domain.NamedPolicies;
 /// <summary>One version of a named policy.</summary>
 /// <param name="Version">Counts the versions of this policy from 1. A deleted policy keeps its last one.</param>
 /// <param name="Document">As <see cref="PolicyValidator"/> has accepted it.</param>
-public sealed record NamedPolicy(string Name, int Version, PolicyDocument Document, DateTimeOffset UpdatedAt, Principal UpdatedBy)
+public sealed record NamedPolicy(string Name, int Version, PolicyDocument Document)
 {
     private readonly PrincipalPattern[] requesters =
         [.. (Document.Requesters ?? []).Select(text => PrincipalPattern.TryParse(text, out var pattern) ? pattern : null).OfType<PrincipalPattern>()];
+
+    public required DateTimeOffset UpdatedAt { get; init; }
+
+    public required Principal UpdatedBy { get; init; }
 
     /// <summary>True after a delete. Its requesters stay bound, because otherwise a delete would let them choose their own rules.</summary>
     public bool IsDeleted { get; init; }

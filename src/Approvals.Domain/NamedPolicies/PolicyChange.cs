@@ -29,7 +29,8 @@ public sealed record PolicyChange(string Name, int PolicyVersion, JournalRow Row
         var version = (last?.PolicyVersion ?? 0) + (document is null ? 0 : 1);
         var number = (last?.Row.Version ?? 0) + 1;
         var payload = JsonSerializer.Serialize(new AuditPayload(type, by.Name, by.Channel, by.Address, key, salt, new RawJson(body)), DomainJson.Compact.AuditPayload);
-        var record = JsonSerializer.Serialize(new PolicyRecord(name, version, number, type, now, HashChain.Sha256(payload)), DomainJson.Compact.PolicyRecord);
+        var record = JsonSerializer.Serialize(
+            new PolicyRecord { Policy = name, PolicyVersion = version, Version = number, Type = type, At = now, PayloadHash = HashChain.Sha256(payload) }, DomainJson.Compact.PolicyRecord);
         var previous = last?.Row.Hash ?? HashChain.Genesis;
         return new PolicyChange(name, version, new JournalRow
         {
@@ -48,7 +49,12 @@ public sealed record PolicyChange(string Name, int PolicyVersion, JournalRow Row
     public NamedPolicy ToPolicy()
     {
         var payload = Payload();
-        return new NamedPolicy(Name, PolicyVersion, JsonSerializer.Deserialize(payload.Event.Text, DomainJson.Compact.PolicyDocument)!, Row.At, payload.Actor!) { IsDeleted = Row.Type == Delete };
+        return new NamedPolicy(Name, PolicyVersion, JsonSerializer.Deserialize(payload.Event.Text, DomainJson.Compact.PolicyDocument)!)
+        {
+            UpdatedAt = Row.At,
+            UpdatedBy = payload.Actor!,
+            IsDeleted = Row.Type == Delete,
+        };
     }
 
     /// <summary>The idempotency key of the request that made this change; null if it had none.</summary>

@@ -7,8 +7,7 @@ namespace Approvals.Domain.Notifications;
 /// <param name="Recipient">
 /// A principal's text, <c>role:approver</c>, <c>webhook:</c> for the default webhook, <c>callback:NAME</c> for a configured webhook, or <see cref="Nobody"/>.
 /// </param>
-/// <param name="Channels">The channels that the request names.</param>
-public sealed record Notification(int Version, NotificationKind Kind, string Recipient, IReadOnlyList<string> Channels, Priority Priority)
+public sealed record Notification(int Version, NotificationKind Kind, string Recipient)
 {
     /// <summary>Stands before the name of a configured webhook.</summary>
     public const string CallbackPrefix = "callback:";
@@ -18,6 +17,11 @@ public sealed record Notification(int Version, NotificationKind Kind, string Rec
 
     /// <summary>Nobody is notified, but there is something else to do: to correct earlier messages, or to end the requests that a new one replaces.</summary>
     public const string Nobody = "";
+
+    /// <summary>The channels that the request names.</summary>
+    public required IReadOnlyList<string> Channels { get; init; }
+
+    public required Priority Priority { get; init; }
 
     /// <summary>True for a webhook. It is a program that keeps records, and not a principal.</summary>
     public static bool IsEndpoint(string recipient) => recipient == DefaultWebhook || recipient.StartsWith(CallbackPrefix, StringComparison.Ordinal);

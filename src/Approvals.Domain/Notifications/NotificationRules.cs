@@ -43,7 +43,7 @@ public static class NotificationRules
             .Distinct(StringComparer.Ordinal)];
         if (recipients.Count == 0 && (NotificationRelevance.ChangesEarlierMessages(kind) || recorded.Event is ApprovalEvent.Requested { Request.Concurrency: not null }))
             recipients.Add(Notification.Nobody);
-        return [.. recipients.Select(recipient => new Notification(recorded.Version, kind, recipient, after.Request.NotifyChannels, after.Request.Priority))];
+        return [.. recipients.Select(recipient => new Notification(recorded.Version, kind, recipient) { Channels = after.Request.NotifyChannels, Priority = after.Request.Priority })];
     }
 
     private static NotificationKind? KindOf(ApprovalEvent recorded) => recorded switch

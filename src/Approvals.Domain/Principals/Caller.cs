@@ -6,14 +6,11 @@ namespace Approvals.Domain.Principals;
 /// <summary>
 /// Who sends a command or reads, with the groups and roles at this moment. Every command checks these rights anew, and none are stored.
 /// </summary>
-/// <param name="Address">The IP address of the caller, if it is known.</param>
-public sealed record Caller(
-    Principal Self,
-    IReadOnlyCollection<Principal> Groups,
-    Roles Roles,
-    Channel Channel = Channel.Api,
-    string? Address = null)
+public sealed record Caller(Principal Self, IReadOnlyCollection<Principal> Groups, Roles Roles, Channel Channel = Channel.Api)
 {
+    /// <summary>The IP address of the caller, if it is known.</summary>
+    public string? Address { get; init; }
+
     /// <summary>What the credential says about the groups. Where it leaves some out, what binds a group may bind the caller.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public ShownGroups ShownGroups { get; init; }

@@ -27,7 +27,7 @@ public static class NamedCaller
         bool everybodyApproves = false,
         Person? identity = null)
     {
-        var caller = new Caller(person, groups, Roles.None, channel, address) { Person = identity };
+        var caller = new Caller(person, groups, Roles.None, channel) { Address = address, Person = identity };
         // Whoever has left gets no role, because they could vote wherever anybody with the role can.
         if (identity is { IsActive: false })
             return caller;

@@ -56,7 +56,15 @@ public sealed record ReceiptView
         Cause = approval.Decision.Cause,
         DecidedAt = approval.Decision.At,
         ValidUntil = approval.ValidUntil,
-        Votes = [.. approval.Votes.Select(vote => new ReceiptVote(vote.By, vote.OnBehalfOf, vote.Verdict, vote.At, vote.Channel, vote.Stage))],
+        Votes = [.. approval.Votes.Select(vote => new ReceiptVote
+        {
+            By = vote.By,
+            OnBehalfOf = vote.OnBehalfOf,
+            Verdict = vote.Verdict,
+            At = vote.At,
+            Channel = vote.Channel,
+            Stage = vote.Stage,
+        })],
         ContextHash = approval.Request.ContextHash,
         PolicyHash = PolicyView.Of(approval.Request).Hash(),
         Audit = new ReceiptHead(approval.Version, approval.HeadHash),

@@ -4,6 +4,19 @@ using Approvals.Domain.Voting;
 namespace Approvals.Domain.Receipts;
 
 /// <summary>A vote that stood when the receipt was made.</summary>
-/// <param name="OnBehalfOf">A delegator, if the vote counts only because of delegations; otherwise null.</param>
-/// <param name="Stage">Zero-based index of the stage.</param>
-public sealed record ReceiptVote(Principal By, Principal? OnBehalfOf, Verdict Verdict, DateTimeOffset At, Channel Channel, int Stage);
+public sealed record ReceiptVote
+{
+    public required Principal By { get; init; }
+
+    /// <summary>A delegator, if the vote counts only because of delegations; otherwise null.</summary>
+    public required Principal? OnBehalfOf { get; init; }
+
+    public required Verdict Verdict { get; init; }
+
+    public required DateTimeOffset At { get; init; }
+
+    public required Channel Channel { get; init; }
+
+    /// <summary>Zero-based index of the stage.</summary>
+    public required int Stage { get; init; }
+}

@@ -27,9 +27,9 @@ internal static class CreateRules
         DateTimeOffset? deadline = request.FirstDeadlineMs is { } timeout ? context.Now.AddMilliseconds(timeout) : null;
         var result = context.Accept(command, command.Caller, new ApprovalEvent.Requested(context.Id, request, deadline, evaluation));
         if (evaluation is { Held: true })
-            context.Raise(new ApprovalEvent.Decided(Outcome.Approved, Cause.Auto, [], null, null));
+            context.Raise(new ApprovalEvent.Decided(Outcome.Approved, Cause.Auto, []));
         else if (command.Allowance is { } allowance)
-            context.Raise(new ApprovalEvent.Decided(Outcome.Approved, Cause.Allowance, allowance.By, null, null) { Allowance = allowance.Approval });
+            context.Raise(new ApprovalEvent.Decided(Outcome.Approved, Cause.Allowance, allowance.By) { Allowance = allowance.Approval });
         return result;
     }
 }

@@ -15,7 +15,7 @@ internal static class HighlightSpecReader
     public static IReadOnlyList<Highlight> Read(ValidationErrors errors, IReadOnlyList<HighlightSpec?> drafts)
     {
         errors.Add("highlights", $"At most {MaxHighlights} highlights.", when: drafts.Count > MaxHighlights);
-        return [.. drafts.Take(MaxHighlights).Select((spec, i) => Read(errors, FieldOf(i), spec ?? new HighlightSpec(null, null, null, null, null, null)))];
+        return [.. drafts.Take(MaxHighlights).Select((spec, i) => Read(errors, FieldOf(i), spec ?? new HighlightSpec()))];
     }
 
     /// <summary>

@@ -3,8 +3,18 @@ using System.ComponentModel.DataAnnotations;
 namespace Approvals.Domain.Requests;
 
 /// <summary>An <see cref="Inputs.InputDefinition"/> as it was sent.</summary>
-public sealed record InputSpec([property: Required] string? Name, string? Label, string? Type, string? Pattern, IReadOnlyList<string?>? Choices, bool? Required)
+public sealed record InputSpec([property: Required] string? Name)
 {
+    public string? Label { get; init; }
+
+    public string? Type { get; init; }
+
+    public string? Pattern { get; init; }
+
+    public IReadOnlyList<string?>? Choices { get; init; }
+
+    public bool? Required { get; init; }
+
     /// <summary>As people would type it, whatever the type of the value is.</summary>
     public string? Default { get; init; }
 }

@@ -15,7 +15,7 @@ internal static class InputSpecReader
     {
         errors.Add("inputs", $"At most {MaxInputs} inputs.", when: drafts.Count > MaxInputs);
         var names = new HashSet<string>(StringComparer.Ordinal);
-        return [.. drafts.Take(MaxInputs).Select((spec, i) => Read(errors, $"inputs[{i}]", spec ?? new InputSpec(null, null, null, null, null, null), names))];
+        return [.. drafts.Take(MaxInputs).Select((spec, i) => Read(errors, $"inputs[{i}]", spec ?? new InputSpec(null), names))];
     }
 
     private static InputDefinition Read(ValidationErrors errors, string field, InputSpec spec, HashSet<string> names)

@@ -70,7 +70,7 @@ internal static class TimerRules
         }
 
         var outcome = pending.TimeoutAction == TimeoutAction.Approve ? Outcome.Approved : Outcome.Rejected;
-        context.Raise(new ApprovalEvent.Decided(outcome, Cause.Timeout, [], null, null), due);
+        context.Raise(new ApprovalEvent.Decided(outcome, Cause.Timeout, []), due);
     }
 
     /// <summary>After an outage several reminders may be due at once. People get one for all of them.</summary>

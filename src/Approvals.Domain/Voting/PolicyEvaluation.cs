@@ -13,7 +13,7 @@ internal static class PolicyEvaluation
         if (rejections.Count >= approval.Request.RequireMinRejections)
         {
             var last = rejections[^1];
-            context.Raise(new ApprovalEvent.Decided(Outcome.Rejected, Cause.Votes, [.. rejections.Select(vote => vote.By)], last.Reason, last.Inputs));
+            context.Raise(new ApprovalEvent.Decided(Outcome.Rejected, Cause.Votes, [.. rejections.Select(vote => vote.By)]) { Reason = last.Reason, Inputs = last.Inputs });
             return;
         }
 
@@ -32,7 +32,7 @@ internal static class PolicyEvaluation
             else if (pending.EscalationLevel < pending.Request.Escalation.Count)
                 TimerRules.TakeLevel(context, EscalationTrigger.Unreachable);
             else
-                context.Raise(new ApprovalEvent.Decided(Outcome.Rejected, Cause.Unreachable, [], null, null));
+                context.Raise(new ApprovalEvent.Decided(Outcome.Rejected, Cause.Unreachable, []));
         }
     }
 
@@ -46,8 +46,10 @@ internal static class PolicyEvaluation
         }
 
         var approvals = approval.Votes.Where(vote => vote.Verdict == Verdict.Approve).ToList();
-        context.Raise(new ApprovalEvent.Decided(Outcome.Approved, Cause.Votes, [.. approvals.Select(vote => vote.By)], approvals[^1].Reason, approvals[^1].Inputs)
+        context.Raise(new ApprovalEvent.Decided(Outcome.Approved, Cause.Votes, [.. approvals.Select(vote => vote.By)])
         {
+            Reason = approvals[^1].Reason,
+            Inputs = approvals[^1].Inputs,
             // Nothing is allowed where no later request could be like this one, so that nobody is told that something is.
             Grants = AllowanceGrant.SmallestOf(approvals) is { } granted && CoveredCall.Of(approval.Request) is not null ? granted : null,
         });

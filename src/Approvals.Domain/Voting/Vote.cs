@@ -7,26 +7,33 @@ namespace Approvals.Domain.Voting;
 
 /// <summary>The standing vote of one person.</summary>
 /// <param name="OnBehalfOf">A delegator, if only delegated voting rights counted in the stage; otherwise null.</param>
-/// <param name="Inputs">A JSON object as it was sent.</param>
-/// <param name="Stage">Zero-based index of the stage.</param>
-/// <param name="Principals">
-/// The principals as which the vote counts: the voter's own ones that the approval names, and those of each delegator, as they were at the vote. One that several
-/// of them have is repeated, so that the others keep it when a delegator revokes.
-/// </param>
-/// <param name="Delegators">The people whose delegated voting right the vote counts with.</param>
-public sealed record Vote(
-    Principal By,
-    Principal? OnBehalfOf,
-    Verdict Verdict,
-    string? Reason,
-    string? Comment,
-    RawJson? Inputs,
-    int Stage,
-    [property: JsonPropertyName("holds")] IReadOnlyList<Principal> Principals,
-    [property: JsonPropertyName("says")] IReadOnlyList<Principal> Delegators,
-    Channel Channel,
-    DateTimeOffset At)
+public sealed record Vote(Principal By, Principal? OnBehalfOf, Verdict Verdict)
 {
+    public string? Reason { get; init; }
+
+    public string? Comment { get; init; }
+
+    /// <summary>A JSON object as it was sent.</summary>
+    public RawJson? Inputs { get; init; }
+
+    /// <summary>Zero-based index of the stage.</summary>
+    public int Stage { get; init; }
+
+    /// <summary>
+    /// The principals as which the vote counts: the voter's own ones that the approval names, and those of each delegator, as they were at the vote. One that several
+    /// of them have is repeated, so that the others keep it when a delegator revokes.
+    /// </summary>
+    [JsonPropertyName("holds")]
+    public IReadOnlyList<Principal> Principals { get; init; } = [];
+
+    /// <summary>The people whose delegated voting right the vote counts with.</summary>
+    [JsonPropertyName("says")]
+    public IReadOnlyList<Principal> Delegators { get; init; } = [];
+
+    public Channel Channel { get; init; }
+
+    public DateTimeOffset At { get; init; }
+
     /// <summary>Who voted, whatever name they have: the <see cref="People.Person.Id"/>. Null if only the name was known.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Guid? Person { get; init; }

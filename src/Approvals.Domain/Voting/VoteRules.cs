@@ -106,10 +106,14 @@ internal static class VoteRules
         var approval = context.Approval!;
         List<Delegation> received = [.. right.Received.Where(delegation => Eligibility.CountsInStage(approval, approval.Stage, delegation.Principals))];
         var onBehalfOf = Eligibility.CountsInStage(approval, approval.Stage, right.Own, right.CountsForOpenRules) ? null : received[0].From;
-        context.Accept(command, command.Caller, new ApprovalEvent.VoteCast(
-            approval.NameOf(command.Caller), onBehalfOf, command.Verdict, command.Reason, command.Comment, command.Inputs,
-            approval.Stage, [.. right.Own, .. received.SelectMany(delegation => delegation.Principals)], [.. received.Select(delegation => delegation.From)])
+        context.Accept(command, command.Caller, new ApprovalEvent.VoteCast(approval.NameOf(command.Caller), onBehalfOf, command.Verdict)
         {
+            Reason = command.Reason,
+            Comment = command.Comment,
+            Inputs = command.Inputs,
+            Stage = approval.Stage,
+            Principals = [.. right.Own, .. received.SelectMany(delegation => delegation.Principals)],
+            Delegators = [.. received.Select(delegation => delegation.From)],
             Allowance = command.Allowance,
         });
         // Whoever rejects wants the request to end, so only a vote to approve gives rights back.

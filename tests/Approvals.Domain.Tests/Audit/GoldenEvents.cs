@@ -62,16 +62,23 @@ internal static class GoldenEvents
     public static IReadOnlyList<(string Name, RecordedEvent Recorded)> All { get; } =
     [
         ("requested", By(Rita, new ApprovalEvent.Requested(Id, FullRequest, Start.AddMinutes(30), ConditionEvaluator.Evaluate(FullRequest.AutoApprove!, FullRequest.Context)))),
-        ("vote-cast", By(Ann, new ApprovalEvent.VoteCast(
-            Ann.Self, Bob.Self, Verdict.Approve, "Tested", "Looks <fine>", new RawJson("""{"ticket":"CHG-1"}"""), 0, [Security, Bob.Self], [Bob.Self]))),
+        ("vote-cast", By(Ann, new ApprovalEvent.VoteCast(Ann.Self, Bob.Self, Verdict.Approve)
+        {
+            Reason = "Tested",
+            Comment = "Looks <fine>",
+            Inputs = new RawJson("""{"ticket":"CHG-1"}"""),
+            Stage = 0,
+            Principals = [Security, Bob.Self],
+            Delegators = [Bob.Self],
+        })),
         ("vote-retracted", By(Ann, new ApprovalEvent.VoteRetracted(Ann.Self, 1))),
-        ("delegated", By(Ann, new ApprovalEvent.Delegated(Ann.Self, Bob.Self, "On holiday", [Ann.Self, Security], true))),
+        ("delegated", By(Ann, new ApprovalEvent.Delegated(Ann.Self, Bob.Self, "On holiday", [Ann.Self, Security]) { Automatic = true })),
         ("delegation-revoked", By(Ann, new ApprovalEvent.DelegationRevoked(Ann.Self, Bob.Self))),
         ("commented", By(Ann, new ApprovalEvent.Commented(Ann.Self, "Which build?\nThe \"last\" one?"))),
         ("reminded", WithoutActor(new ApprovalEvent.Reminded([Ann.Self, Security], 1, true))),
         ("stage-opened", WithoutActor(new ApprovalEvent.StageOpened(1))),
         ("escalated", WithoutActor(new ApprovalEvent.Escalated(1, [Carl.Self], EscalationTrigger.Unreachable, Start.AddHours(1)))),
-        ("decided", WithoutActor(new ApprovalEvent.Decided(Outcome.Rejected, Cause.Timeout, [Ann.Self], "Too risky", new RawJson("{}")))),
+        ("decided", WithoutActor(new ApprovalEvent.Decided(Outcome.Rejected, Cause.Timeout, [Ann.Self]) { Reason = "Too risky", Inputs = new RawJson("{}") })),
         ("redeemed", By(Rita, new ApprovalEvent.Redeemed(new Redemption("vault", Id, "key-1", Start, Start.AddMinutes(5))))),
         ("allowance-used", By(Rita, new ApprovalEvent.AllowanceUsed(Id))),
         ("allowance-ended", By(Ann, new ApprovalEvent.AllowanceEnded(AllowanceEnd.Person))),

@@ -130,7 +130,7 @@ public sealed class GoldenFileTests
     [Fact]
     public void Decision_that_a_newer_request_made_is_stored_and_read_as_in_its_golden_file()
     {
-        var decided = Specimen("decided") with { Event = new ApprovalEvent.Decided(Outcome.Cancelled, Cause.Superseded, [], null, null) { SupersededBy = Id } };
+        var decided = Specimen("decided") with { Event = new ApprovalEvent.Decided(Outcome.Cancelled, Cause.Superseded, []) { SupersededBy = Id } };
         var payload = EventCodec.WritePayload(decided, GoldenEvents.Salt);
         payload.ShouldMatchGoldenFile("decided-superseded");
         ((ApprovalEvent.Decided)EventCodec.Read(Id, 3, decided.At, payload).Event).SupersededBy.ShouldBe(Id);
@@ -140,8 +140,8 @@ public sealed class GoldenFileTests
     public void What_a_vote_and_its_decision_allow_is_stored_and_read_as_in_its_golden_files()
     {
         var vote = (ApprovalEvent.VoteCast)Specimen("vote-cast").Event with { Allowance = new AllowanceGrant(10, 3_600_000) };
-        var granted = new ApprovalEvent.Decided(Outcome.Approved, Cause.Votes, [Ann.Self], null, null) { Grants = vote.Allowance };
-        var covered = new ApprovalEvent.Decided(Outcome.Approved, Cause.Allowance, [Ann.Self], null, null) { Allowance = Id };
+        var granted = new ApprovalEvent.Decided(Outcome.Approved, Cause.Votes, [Ann.Self]) { Grants = vote.Allowance };
+        var covered = new ApprovalEvent.Decided(Outcome.Approved, Cause.Allowance, [Ann.Self]) { Allowance = Id };
         ReadAgain("vote-cast", vote, "vote-cast-allowance").ShouldBeOfType<ApprovalEvent.VoteCast>().Allowance.ShouldBe(vote.Allowance);
         ReadAgain("decided", granted, "decided-grants").ShouldBeOfType<ApprovalEvent.Decided>().Grants.ShouldBe(vote.Allowance);
         ReadAgain("decided", covered, "decided-allowance").ShouldBeOfType<ApprovalEvent.Decided>().Allowance.ShouldBe(Id);

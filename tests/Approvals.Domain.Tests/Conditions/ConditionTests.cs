@@ -227,8 +227,8 @@ public sealed class ConditionTests
         evaluation.Held.ShouldBeTrue();
         evaluation.Findings.ShouldBe(
         [
-            new ConditionResult("/flag", "eq", new RawJson("true"), new RawJson("true"), true),
-            new ConditionResult("/missing", "lt", new RawJson("3"), null, Held: false, Unknown: true),
+            new ConditionResult("/flag", "eq", new RawJson("true"), new RawJson("true")) { Held = true },
+            new ConditionResult("/missing", "lt", new RawJson("3"), null) { Held = false, Unknown = true },
         ]);
     }
 

@@ -280,7 +280,7 @@ public sealed class ContextFactsTests
             CreatedAt = one.CreatedAt,
             UpdatedAt = one.UpdatedAt,
             HeadHash = "",
-            Decision = new Decision(Outcome.Approved, Cause.Votes, [], null, null, one.CreatedAt),
+            Decision = new Decision(Outcome.Approved, Cause.Votes, []) { At = one.CreatedAt },
             Erased = true,
         };
         ContextFacts.Of(erased, same).Since.ShouldBe(ContextChange.Unchanged);

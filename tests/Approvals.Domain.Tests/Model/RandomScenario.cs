@@ -35,11 +35,11 @@ internal sealed record RandomScenario(ReferencePolicy Plan, IReadOnlyList<ModelA
             .. Enumerable.Range(0, Limits.Comments - 1).Select(_ => new ApprovalEvent.Commented(xaver, "-")),
             .. Enumerable.Range(0, Limits.Retractions - 1).SelectMany(_ => new ApprovalEvent[]
             {
-                new ApprovalEvent.VoteCast(xaver, null, Verdict.Approve, null, null, null, 0, [], []), new ApprovalEvent.VoteRetracted(xaver, 0),
+                new ApprovalEvent.VoteCast(xaver, null, Verdict.Approve) { Stage = 0 }, new ApprovalEvent.VoteRetracted(xaver, 0),
             }),
             .. Enumerable.Range(0, Limits.Delegations - 1).SelectMany(_ => new ApprovalEvent[]
             {
-                new ApprovalEvent.Delegated(xaver, yara, null, [], false), new ApprovalEvent.DelegationRevoked(xaver, yara),
+                new ApprovalEvent.Delegated(xaver, yara, null, []), new ApprovalEvent.DelegationRevoked(xaver, yara),
             }),
         ];
         return events.Select((happened, i) => new RecordedEvent

@@ -32,7 +32,7 @@ public sealed class AdmissionTests
         { "allowSelfApproval", draft => draft with { AllowSelfApproval = true } },
         { "requireComment", draft => draft with { RequireComment = true } },
         { "requireMinRejections", draft => draft with { RequireMinRejections = 5 } },
-        { "inputs", draft => draft with { Inputs = [new InputSpec("ticket", null, null, null, null, null)] } },
+        { "inputs", draft => draft with { Inputs = [new InputSpec("ticket")] } },
         { "validForMs", draft => draft with { ValidForMs = 1000 } },
         { "allowance", draft => draft with { Allowance = new AllowanceSpec(["/tool"], 100, 1000) } },
         { "policy", draft => draft with { Policy = "another" } },
@@ -104,14 +104,14 @@ public sealed class AdmissionTests
     [Fact]
     public void Highlights_of_a_policy_hold_for_every_context_and_are_not_exchanged()
     {
-        IReadOnlyList<HighlightSpec> amount = [new("/amount", null, null, "Amount", "money", "EUR")];
+        IReadOnlyList<HighlightSpec> amount = [new() { Path = "/amount", Label = "Amount", Kind = "money", Currency = "EUR" }];
         OnlyDeploy.Ask(Draft with { Highlights = amount }).Errors.Keys.ShouldBe(["highlights[0].path"], "who asks knows the context");
         OnlyDeploy.Ask(Draft with { Highlights = amount, Context = new RawJson("""{"amount":null}""") }).Request!.Highlights.ShouldHaveSingleItem().Label.ShouldBe("Amount");
 
         var policies = new PolicySet([(Policies.Deploy with { Highlights = amount }).Named("deploy")]);
         policies.Ask(Draft).Request!.Highlights.ShouldHaveSingleItem().Kind.ShouldBe(HighlightKind.Money);
         policies.Ask(Draft with { Highlights = amount }).Request.ShouldNotBeNull("the same may be repeated");
-        policies.Ask(Draft with { Highlights = [new("/amount", null, null, "Discount", "money", "EUR")] }).Refusal!.Errors!.Keys.ShouldBe(["highlights"]);
+        policies.Ask(Draft with { Highlights = [new() { Path = "/amount", Label = "Discount", Kind = "money", Currency = "EUR" }] }).Refusal!.Errors!.Keys.ShouldBe(["highlights"]);
     }
 
     [Fact]

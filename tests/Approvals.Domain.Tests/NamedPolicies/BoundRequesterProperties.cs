@@ -100,7 +100,7 @@ public sealed class BoundRequesterProperties
         foreach (var voter in Voters.Concat(Voters).OrderBy(_ => random.Next()).Take(random.Next(1, 2 * Voters.Length)))
         {
             var verdict = random.Next(6) == 0 ? Verdict.Reject : Verdict.Approve;
-            var vote = new ApprovalCommand.CastVote(voter, verdict, verdict == Verdict.Reject ? "No" : null, random.Next(3) == 0 ? null : "Seen", null);
+            var vote = new ApprovalCommand.CastVote(voter, verdict) { Reason = verdict == Verdict.Reject ? "No" : null, Comment = random.Next(3) == 0 ? null : "Seen" };
             approval = Decider.Decide(Id, approval, vote, Start.AddSeconds(30 * random.Next(1, 4))).After!;
         }
 
@@ -127,7 +127,7 @@ public sealed class BoundRequesterProperties
             ValidForMs = random.Next(3) == 0 ? 60_000 : null,
         };
         return PolicyValidator.Validate(document, new RequestDefaults()).Document is { } stored
-            ? new NamedPolicy($"policy-{number}", 1, stored, Start, Operator.Self) { IsDeleted = random.Next(6) == 0 }
+            ? new NamedPolicy($"policy-{number}", 1, stored) { UpdatedAt = Start, UpdatedBy = Operator.Self, IsDeleted = random.Next(6) == 0 }
             : null;
     }
 

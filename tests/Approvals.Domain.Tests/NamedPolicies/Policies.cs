@@ -23,7 +23,7 @@ internal static class Policies
     {
         var (stored, errors) = PolicyValidator.Validate(document, new RequestDefaults());
         errors.ShouldBeEmpty();
-        return new NamedPolicy(name, version, stored!, Start, Some.Operator.Self);
+        return new NamedPolicy(name, version, stored!) { UpdatedAt = Start, UpdatedBy = Some.Operator.Self };
     }
 
     public static Admission Ask(this PolicySet policies, CreateApprovalRequest draft, Caller? by = null, bool isPolicyRequired = false) =>

@@ -12,7 +12,7 @@ public sealed class PolicyValidatorTests
         { "requesters[0]", new PolicyDocument { Requesters = ["service:*ci"] } },
         { "audiences[0]", new PolicyDocument { Audiences = ["a\nb"] } },
         { "approvers", new PolicyDocument { Approvers = ["user:ann"], RequireMinApprovers = 2 } },
-        { "highlights[0].path", new PolicyDocument { Highlights = [new HighlightSpec("amount", null, null, null, null, null)] } },
+        { "highlights[0].path", new PolicyDocument { Highlights = [new HighlightSpec { Path = "amount" }] } },
         { "validForMs", new PolicyDocument { ValidForMs = 0 } },
         { "timeoutAction", new PolicyDocument { TimeoutAction = "escalate" } },
         { "remindBeforeMs[0]", new PolicyDocument { TimeoutMs = TimeoutSpec.After(1000), RemindBeforeMs = [1000] } },

@@ -60,7 +60,7 @@ public sealed class AcceptedRequestTests
             Escalation = [new EscalationSpec(1_000, ["user:cto"]), new EscalationSpec(null, ["user:ceo"])],
             RemindBeforeMs = [300],
             AutoApprove = condition,
-            Inputs = [new InputSpec("ticket", "Ticket", "string", "^CHG", null, true), new InputSpec("size", null, "choice", null, ["s", "m"], null)],
+            Inputs = [new InputSpec("ticket") { Label = "Ticket", Type = "string", Pattern = "^CHG", Required = true }, new InputSpec("size") { Type = "choice", Choices = ["s", "m"] }],
             Priority = "critical",
             NotifyUsers = ["lead@example.com"],
             NotifyChannels = ["email", "slack", "email"],
@@ -119,7 +119,7 @@ public sealed class AcceptedRequestTests
             TimeoutAction = "escalate",
             Escalation = [.. Many(20, level => new EscalationSpec(315_359_999_981 + level, [.. Many(25, i => $"user:cto{level}-{i}")]))],
             RemindBeforeMs = [.. Many(20, _ => 315_359_999_999)],
-            Inputs = [.. Many(49, i => new InputSpec("i" + i, null, null, null, null, null)), new InputSpec("c", null, "choice", null, [.. Many(100, i => "c" + i)], null)],
+            Inputs = [.. Many(49, i => new InputSpec("i" + i)), new InputSpec("c") { Type = "choice", Choices = [.. Many(100, i => "c" + i)] }],
             NotifyUsers = [.. Many(100, i => $"u{i}@example.com")],
             NotifyChannels = [.. Many(100, _ => "email")],
         });
@@ -144,7 +144,7 @@ public sealed class AcceptedRequestTests
         TimeoutMs = TimeoutSpec.After(2),
         Escalation = [new EscalationSpec(0, ["user:cto"]), new EscalationSpec(1, ["user:ceo"])],
         RemindBeforeMs = [1],
-        Inputs = [new InputSpec("c", null, "choice", null, ["only"], null), new InputSpec("t", null, "string", null, [], null)],
+        Inputs = [new InputSpec("c") { Type = "choice", Choices = ["only"] }, new InputSpec("t") { Type = "string", Choices = [] }],
     }).TimeoutMs.ShouldBe(2);
 
     [Fact]
@@ -193,7 +193,7 @@ public sealed class AcceptedRequestTests
     [InlineData("number", InputType.Number)]
     [InlineData("boolean", InputType.Boolean)]
     public void Input_type_is_read_by_its_name(string word, InputType type) =>
-        Accepted(Least with { Inputs = [new InputSpec("a", null, word, null, null, null)] }).Inputs[0].Type.ShouldBe(type);
+        Accepted(Least with { Inputs = [new InputSpec("a") { Type = word }] }).Inputs[0].Type.ShouldBe(type);
 
     [Fact]
     public void Timeout_of_zero_is_the_default_and_null_is_no_timeout()

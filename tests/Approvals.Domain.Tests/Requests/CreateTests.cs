@@ -39,7 +39,7 @@ public sealed class CreateTests
         var scenario = Given().When(Create(Request() with { AutoApprove = Staging, Context = new RawJson("""{"environment":"staging"}""") }))
             .Then(Opened(), Decided(Outcome.Approved, Cause.Auto));
         var result = ((ApprovalEvent.Requested)scenario.Journal[0].Event).AutoApproval.ShouldNotBeNull().Findings.Single();
-        result.ShouldBe(new ConditionResult("/environment", "eq", new RawJson("\"staging\""), new RawJson("\"staging\""), true));
+        result.ShouldBe(new ConditionResult("/environment", "eq", new RawJson("\"staging\""), new RawJson("\"staging\"")) { Held = true });
         scenario.Decision().Decision.By.ShouldBeEmpty();
         scenario.Journal[1].Actor.ShouldBeNull();
     }

@@ -42,10 +42,10 @@ public sealed class RefusedRequestTests
         { "highlights[0].path", "JSON Pointer", request => request with { Context = Amount, Highlights = [At("amount")] } },
         { "highlights[1].path", "no value", request => request with { Context = Amount, Highlights = [At("/amount"), At("/amout")] } },
         { "highlights[0].path", "either path", request => request with { Context = Amount, Highlights = [At("/amount") with { Before = "/amount", After = "/amount", Kind = "diff" }] } },
-        { "highlights[0].after", "beside before", request => request with { Context = Amount, Highlights = [new HighlightSpec(null, "/amount", null, null, "diff", null)] } },
-        { "highlights[0].before", "no value", request => request with { Context = Amount, Highlights = [new HighlightSpec(null, "/old", "/amount", null, "diff", null)] } },
+        { "highlights[0].after", "beside before", request => request with { Context = Amount, Highlights = [new HighlightSpec { Before = "/amount", Kind = "diff" }] } },
+        { "highlights[0].before", "no value", request => request with { Context = Amount, Highlights = [new HighlightSpec { Before = "/old", After = "/amount", Kind = "diff" }] } },
         { "highlights[0].kind", "text, number, money", request => request with { Context = Amount, Highlights = [At("/amount") with { Kind = "Money" }] } },
-        { "highlights[0].kind", "Only a diff", request => request with { Context = Amount, Highlights = [new HighlightSpec(null, "/amount", "/amount", null, "text", null)] } },
+        { "highlights[0].kind", "Only a diff", request => request with { Context = Amount, Highlights = [new HighlightSpec { Before = "/amount", After = "/amount", Kind = "text" }] } },
         { "highlights[0].currency", "Only money", request => request with { Context = Amount, Highlights = [At("/amount") with { Currency = "EUR" }] } },
         { "highlights[0].label", "cannot see", request => request with { Context = Amount, Highlights = [At("/amount") with { Label = "a\u200bb" }] } },
         { "context", "JSON object", request => request with { Context = new RawJson("[]") } },
@@ -152,11 +152,11 @@ public sealed class RefusedRequestTests
 
     private static StageSpec StageWith(params RuleSpec?[] rules) => new(null, rules);
 
-    private static InputSpec Input(string name) => new(name, null, null, null, null, null);
+    private static InputSpec Input(string name) => new(name);
 
-    private static InputSpec Choice(params string?[] choices) => new("a", null, "choice", null, choices, null);
+    private static InputSpec Choice(params string?[] choices) => new("a") { Type = "choice", Choices = choices };
 
     private static Dictionary<string, string?> Tag(string key, string? value) => new(StringComparer.Ordinal) { [key] = value };
 
-    private static HighlightSpec At(string path) => new(path, null, null, null, null, null);
+    private static HighlightSpec At(string path) => new() { Path = path };
 }

@@ -13,10 +13,10 @@ internal static class Commands
         new(by ?? Some.Rita, request, minimum ?? MinimumPolicy.None);
 
     public static ApprovalCommand.CastVote Approve(Caller by, string? comment = null, string? inputs = null) =>
-        new(by, Verdict.Approve, null, comment, inputs is null ? null : new RawJson(inputs));
+        new(by, Verdict.Approve) { Comment = comment, Inputs = inputs is null ? null : new RawJson(inputs) };
 
     public static ApprovalCommand.CastVote Reject(Caller by, string reason = "Not today", string? inputs = null) =>
-        new(by, Verdict.Reject, reason, null, inputs is null ? null : new RawJson(inputs));
+        new(by, Verdict.Reject) { Reason = reason, Inputs = inputs is null ? null : new RawJson(inputs) };
 
     public static ApprovalCommand.RetractVote Retract(Caller by) => new(by);
 
