@@ -1,8 +1,21 @@
 namespace Approvals.Application.Cluster;
 
 /// <summary>What a node reports about itself.</summary>
-/// <param name="Id">Identifies this start of the node.</param>
-/// <param name="Address">How people and load balancers reach the node; null while it does not listen.</param>
-/// <param name="Version">The version of the program.</param>
-/// <param name="ClockOffsetMs">The node's clock minus the database's clock, in milliseconds; null if it was not measured yet.</param>
-public sealed record Heartbeat(string Id, string? Address, NodeState State, string Version, double? ClockOffsetMs, NodeLoad Load);
+public sealed record Heartbeat
+{
+    /// <summary>Identifies this start of the node.</summary>
+    public required string Id { get; init; }
+
+    /// <summary>How people and load balancers reach the node; null while it does not listen.</summary>
+    public required string? Address { get; init; }
+
+    public required NodeState State { get; init; }
+
+    /// <summary>The version of the program.</summary>
+    public required string Version { get; init; }
+
+    /// <summary>The node's clock minus the database's clock, in milliseconds; null if it was not measured yet.</summary>
+    public required double? ClockOffsetMs { get; init; }
+
+    public required NodeLoad Load { get; init; }
+}

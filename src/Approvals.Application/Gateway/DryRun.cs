@@ -24,7 +24,7 @@ public sealed class DryRun(IJournal journal, TimeProvider time)
         var requester = new Caller(request.Requester, [], Roles.Requester);
         var created = Decider.Decide(id, null, new ApprovalCommand.Create(requester, request, MinimumPolicy.None), now);
         await RefuseAsync(JournalEntryFactory.Create(id, null, [created], null), cancellationToken);
-        var decided = Decider.Decide(id, created.After, new ApprovalCommand.CastVote(voter, Verdict.Approve, null, null, null), now);
+        var decided = Decider.Decide(id, created.After, new ApprovalCommand.CastVote(voter, Verdict.Approve), now);
         await RefuseAsync(JournalEntryFactory.Create(id, created.After, [decided], null), cancellationToken);
         return decided.After!;
     }

@@ -1,5 +1,16 @@
 namespace Approvals.Application.Keys;
 
-/// <param name="Ticket">Encrypted.</param>
-/// <param name="Idle">How long ago the session was last used.</param>
-public sealed record StoredSession(Guid Id, string Ticket, DateTimeOffset StartedAt, DateTimeOffset UsedAt, TimeSpan Idle);
+public sealed record StoredSession
+{
+    public required Guid Id { get; init; }
+
+    /// <summary>Encrypted.</summary>
+    public required string Ticket { get; init; }
+
+    public required DateTimeOffset StartedAt { get; init; }
+
+    public required DateTimeOffset UsedAt { get; init; }
+
+    /// <summary>How long ago the session was last used.</summary>
+    public required TimeSpan Idle { get; init; }
+}

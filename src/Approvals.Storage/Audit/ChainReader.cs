@@ -28,7 +28,7 @@ internal sealed class ChainReader(SqlDatabase database) : IChainReader
     {
         var stray = await database.Unlimited.QueryAsync(strayRowsSql, new { Guid.Empty, PageSize }, JournalRows.Read, cancellationToken);
         if (stray.Count > 0)
-            yield return new StoredChain(Guid.Empty, null, null, null, stray);
+            yield return new StoredChain(Guid.Empty, stray);
         for (Guid? after = Guid.Empty; after is { } start;)
         {
             (var chains, after) = await database.SnapshotAsync(connection => PageAsync(connection, start, cancellationToken), cancellationToken);
@@ -61,13 +61,13 @@ internal sealed class ChainReader(SqlDatabase database) : IChainReader
     {
         var stored = await connection.QueryAsync(
             $"SELECT id, version, head_hash, state, status, outcome, cause FROM approval_requests WHERE {isWanted("id")}", values,
-            row => new StoredChain(
-                row.GetGuid(0), (row.GetInt32(1), row.GetString(2)), row.GetString(3), (row.GetString(4), row.TextOrNull(5), row.TextOrNull(6)), []), cancellationToken);
+            row => new StoredChain(row.GetGuid(0), []) { Head = (row.GetInt32(1), row.GetString(2)), State = row.GetString(3), Listed = (row.GetString(4), row.TextOrNull(5), row.TextOrNull(6)) },
+            cancellationToken);
         var written = await connection.QueryAsync(
             $"SELECT approval_id, {JournalRows.Columns} FROM approval_audit_log WHERE {isWanted("approval_id")} ORDER BY approval_id, version", values,
             row => (Id: row.GetGuid(0), Row: JournalRows.Read(row)), cancellationToken);
         var (states, rows) = (stored.ToDictionary(chain => chain.ApprovalId), written.ToLookup(row => row.Id, row => row.Row));
         return [.. states.Keys.Union(rows.Select(chain => chain.Key)).Order()
-            .Select(id => (states.GetValueOrDefault(id) ?? new StoredChain(id, null, null, null, [])) with { Rows = [.. rows[id]] })];
+            .Select(id => (states.GetValueOrDefault(id) ?? new StoredChain(id, [])) with { Rows = [.. rows[id]] })];
     }
 }

@@ -13,7 +13,7 @@ internal sealed partial class DeliveryJson : JsonSerializerContext
 
     /// <summary>The history of a delivery whose first attempt took no time.</summary>
     public static string SentAtOnce(DateTimeOffset at) =>
-        JsonSerializer.Serialize([new DeliveryAttempt(at, Domain.Notifications.DeliveryStatus.Sent, null, null, 0)], Default.IReadOnlyListDeliveryAttempt);
+        JsonSerializer.Serialize([new DeliveryAttempt(at, Domain.Notifications.DeliveryStatus.Sent)], Default.IReadOnlyListDeliveryAttempt);
 
     public static IReadOnlyList<DeliveryAttempt> Read(string? history) =>
         history is null ? [] : JsonSerializer.Deserialize(history, Default.IReadOnlyListDeliveryAttempt) ?? [];

@@ -85,7 +85,13 @@ internal sealed class ApiKeyStore(SqlDatabase database) : IApiKeyStore
         ExpiresAt = row.TimeOrNull("expires_at"),
         LastUsedAt = row.TimeOrNull("last_used_at"),
         Agent = row.TextOrNull("owner") is { } owner
-            ? new AgentProfile(owner, row.TextOrNull("run"), row.TextOrNull("host"), NumberOf(row, "questions_per_hour"), NumberOf(row, "calls_per_hour"))
+            ? new AgentProfile(owner)
+            {
+                Run = row.TextOrNull("run"),
+                Host = row.TextOrNull("host"),
+                QuestionsPerHour = NumberOf(row, "questions_per_hour"),
+                CallsPerHour = NumberOf(row, "calls_per_hour"),
+            }
             : null,
     };
 

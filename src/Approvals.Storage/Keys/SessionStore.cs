@@ -26,5 +26,12 @@ internal sealed class SessionStore(SqlDatabase database) : ISessionStore
     public Task MarkUsedAsync(Guid session, CancellationToken cancellationToken) =>
         database.Requests.ExecuteAsync("UPDATE sessions SET used_at = clock_timestamp() WHERE id = @session", new { session }, cancellationToken);
 
-    private static StoredSession Read(DbDataReader row) => new(row.GetGuid(0), row.GetString(1), row.Time(2), row.Time(3), row.Time(4) - row.Time(3));
+    private static StoredSession Read(DbDataReader row) => new()
+    {
+        Id = row.GetGuid(0),
+        Ticket = row.GetString(1),
+        StartedAt = row.Time(2),
+        UsedAt = row.Time(3),
+        Idle = row.Time(4) - row.Time(3),
+    };
 }

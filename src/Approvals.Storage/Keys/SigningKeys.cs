@@ -6,7 +6,8 @@ internal sealed class SigningKeys(SqlDatabase database) : ISigningKeyStore
 {
     public Task<IReadOnlyList<SigningKeyRow>> AllAsync(SigningKeyUse use, CancellationToken cancellationToken) => database.Requests.QueryAsync(
         $"SELECT generation, key_id, public_key, private_key, created_at FROM {TableOf(use)} ORDER BY generation", null,
-        row => new SigningKeyRow(row.GetInt32(0), row.GetString(1), row.GetString(2), row.GetString(3), row.Time(4)), cancellationToken);
+        row => new SigningKeyRow { Generation = row.GetInt32(0), KeyId = row.GetString(1), PublicKey = row.GetString(2), PrivateKey = row.GetString(3), CreatedAt = row.Time(4) },
+        cancellationToken);
 
     public Task AddAsync(SigningKeyUse use, SigningKeyRow key, CancellationToken cancellationToken) => database.Requests.ExecuteAsync(
         $"""

@@ -19,7 +19,9 @@ internal sealed record ListQuery(string Sql, DynamicParameters Parameters, SortO
         return new ListedApproval(
             new PageKey(row.TimeOrNull(9), Order.Before is null ? null : (Priority)row.GetInt32(8), id),
             approval,
-            approval is null ? new UnreadableApproval(id, row.GetInt32(3), row.GetString(4), row.GetString(5), row.GetString(6), row.Time(7)) : null,
+            approval is null
+                ? new UnreadableApproval { Id = id, Version = row.GetInt32(3), Status = row.GetString(4), Title = row.GetString(5), Requester = row.GetString(6), CreatedAt = row.Time(7) }
+                : null,
             Encoding.UTF8.GetByteCount(request) + Encoding.UTF8.GetByteCount(state) + RepeatedNames(approval));
     }
 

@@ -181,7 +181,7 @@ public sealed class AllowanceHistoryTests
                 return;
             var (id, by) = (Any(pending).Id, Any(Approvers));
             var allowance = random.Next(5) == 0 ? null : new AllowanceGrant(random.Next(1, 4), random.Next(50, 1_500));
-            Begin(node => node.SendAsync(id, new ApprovalCommand.CastVote(by, Verdict.Approve, null, null, null) { Allowance = allowance }));
+            Begin(node => node.SendAsync(id, new ApprovalCommand.CastVote(by, Verdict.Approve) { Allowance = allowance }));
         }
 
         private void WritePolicy()
@@ -196,7 +196,7 @@ public sealed class AllowanceHistoryTests
                 TimeoutAction = "reject",
                 Allowance = new AllowanceSpec(["/tool", "/path"], 3, 1_500),
             };
-            database.Policies.Add(new NamedPolicy("tools", database.Policies.Count + 1, document, database.Now, Principal.User("op")));
+            database.Policies.Add(new NamedPolicy("tools", database.Policies.Count + 1, document) { UpdatedAt = database.Now, UpdatedBy = Principal.User("op") });
         }
 
         private void AskAlone()

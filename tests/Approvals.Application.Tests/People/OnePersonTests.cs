@@ -184,7 +184,7 @@ public sealed class OnePersonTests
         private void Vote(Move move)
         {
             var (caller, actor) = (CallerAt(move.Who, move.Door), ActorAt(move.Who, move.Door));
-            var result = Decide(new ApprovalCommand.CastVote(caller, Verdict.Approve, null, null, null));
+            var result = Decide(new ApprovalCommand.CastVote(caller, Verdict.Approve));
             Log(caller, actor, "votes", result);
             var hasVoted = votes.Exists(vote => Is(actor, vote.Actor, vote.At));
             var hasDelegated = delegations.Exists(delegation => Is(actor, delegation.Actor, delegation.At));

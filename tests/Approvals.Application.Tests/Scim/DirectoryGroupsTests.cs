@@ -128,8 +128,13 @@ public sealed class DirectoryGroupsTests : IDirectoryChanges, IReconcileSignals
 
     private void Next(
         (Guid, Guid)[]? users = null, (Guid Id, string Name, string? ExternalId)[]? named = null, (Guid, Guid, bool)[]? members = null, Guid[]? deleted = null) =>
-        changes.Enqueue(new DirectoryChanges(
-            asked.Count + 1, users ?? [], [.. (named ?? []).Select(group => (group.Id, Principal.Group(group.Name), group.ExternalId))], members ?? [], deleted ?? []));
+        changes.Enqueue(new DirectoryChanges(asked.Count + 1)
+        {
+            Users = users ?? [],
+            Groups = [.. (named ?? []).Select(group => (group.Id, Principal.Group(group.Name), group.ExternalId))],
+            Members = members ?? [],
+            Deleted = deleted ?? [],
+        });
 
     private sealed class FakeTime : TimeProvider
     {

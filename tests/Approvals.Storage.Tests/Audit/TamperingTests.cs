@@ -73,7 +73,7 @@ public sealed class TamperingTests
     {
         var position = database.Rows.Count;
         var (approvals, root) = (await database.ComputeAsync([position], _ => { }, default))[position];
-        return new AuditRoot(1, DateTimeOffset.UnixEpoch, position, approvals, root, null);
+        return new AuditRoot { Number = 1, At = DateTimeOffset.UnixEpoch, Position = position, Approvals = approvals, Root = root, Previous = null };
     }
 
     /// <summary>Changes one approval.</summary>
@@ -115,7 +115,7 @@ public sealed class TamperingTests
                 var state = JsonSerializer.Deserialize(database.States[id], DomainJson.Compact.ApprovalSnapshot)!;
                 var outcome = state.Decision?.Outcome == Outcome.Approved ? Outcome.Rejected : Outcome.Approved;
                 database.States[id] = JsonSerializer.Serialize(
-                    state with { Decision = new Decision(outcome, Cause.Votes, [], null, null, state.UpdatedAt) }, DomainJson.Compact.ApprovalSnapshot);
+                    state with { Decision = new Decision(outcome, Cause.Votes, []) { At = state.UpdatedAt } }, DomainJson.Compact.ApprovalSnapshot);
                 break;
             default:
                 // Another event with a right record, as the service would have written it.
@@ -172,8 +172,11 @@ public sealed class TamperingTests
         }
 
         public IAsyncEnumerable<StoredChain> ReadAsync(CancellationToken cancellationToken) => Heads.Keys.Union(Rows.Select(row => row.ApprovalId)).Order()
-            .Select(id => new StoredChain(
-                id, heads.TryGetValue(id, out var head) ? head : null, states[id], null, [.. Rows.Where(row => row.ApprovalId == id).Select(row => row.Row)]))
+            .Select(id => new StoredChain(id, [.. Rows.Where(row => row.ApprovalId == id).Select(row => row.Row)])
+            {
+                Head = heads.TryGetValue(id, out var head) ? head : null,
+                State = states[id],
+            })
             .ToAsyncEnumerable();
 
         public Task<IReadOnlyDictionary<(Guid ApprovalId, int Version), string>> HashesAsync(IReadOnlyCollection<Guid> approvalIds, CancellationToken cancellationToken) =>

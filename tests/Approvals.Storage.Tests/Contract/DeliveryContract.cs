@@ -348,7 +348,7 @@ public abstract class DeliveryContract : JournalContract
     {
         await CreatedAsync();
         var claimed = (await PlanAsync("left")).Leased;
-        var attempt = new DeliveryAttempt(claimed[0].DatabaseTime, DeliveryStatus.Failed, 550, "no such zebra", 12);
+        var attempt = new DeliveryAttempt(claimed[0].DatabaseTime, DeliveryStatus.Failed) { Code = 550, Error = "no such zebra", DurationMs = 12 };
         await Queue.WriteOutcomesAsync("left", [new DeliveryOutcome { Delivery = claimed[0], Status = DeliveryStatus.Failed, Attempt = attempt, Error = "no such zebra" }], default);
         var before = (await LogAsync(claimed[0])).Single(record => record.Id == claimed[0].Id);
         before.LastError.ShouldNotBeNull();
@@ -365,7 +365,7 @@ public abstract class DeliveryContract : JournalContract
     {
         Delivery = delivery,
         Status = DeliveryStatus.Sent,
-        Attempt = new DeliveryAttempt(delivery.DatabaseTime, DeliveryStatus.Sent, 250, null, 12),
+        Attempt = new DeliveryAttempt(delivery.DatabaseTime, DeliveryStatus.Sent) { Code = 250, DurationMs = 12 },
         Reference = "reference",
     };
 
@@ -373,7 +373,7 @@ public abstract class DeliveryContract : JournalContract
     {
         Delivery = delivery,
         Status = DeliveryStatus.Pending,
-        Attempt = new DeliveryAttempt(delivery.DatabaseTime, DeliveryStatus.Failed, 500, "no", 12),
+        Attempt = new DeliveryAttempt(delivery.DatabaseTime, DeliveryStatus.Failed) { Code = 500, Error = "no", DurationMs = 12 },
         Error = "no",
         After = TimeSpan.FromHours(1),
     };
@@ -425,8 +425,8 @@ public abstract class DeliveryContract : JournalContract
     private Task<IReadOnlyList<LeasedDelivery>> LeaseAsync(string owner, int places = 10, string? busy = null, bool corrects = false, string? decisionsOnly = null) =>
         Queue.LeaseAsync(WorkQuery.Of(Everywhere, 100), Terms(owner, null, places, busy, corrects) with { DecisionsOnly = KeysOf(decisionsOnly) }, default);
 
-    private static LeaseTerms Terms(string owner, TimeSpan? lease, int places, string? busy = null, bool corrects = false) => new(
-        owner, lease ?? TimeSpan.FromMinutes(1), [new ChannelCapacity("email", places, IDeliveryQueue.UpdatePriority, corrects)], 10, KeysOf(busy));
+    private static LeaseTerms Terms(string owner, TimeSpan? lease, int places, string? busy = null, bool corrects = false) =>
+        new(owner, lease ?? TimeSpan.FromMinutes(1), [new ChannelCapacity("email", places, IDeliveryQueue.UpdatePriority, corrects)], 10) { Busy = KeysOf(busy) };
 
     private static DestinationKey[] KeysOf(string? destination) => destination is null ? [] : [new DestinationKey("email", destination)];
 

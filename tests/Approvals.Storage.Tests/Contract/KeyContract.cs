@@ -100,13 +100,14 @@ public abstract class KeyContract : JournalContract
     [InlineData(SigningKeyUse.Tokens)]
     public async Task Signing_key_is_the_first_one_of_its_generation_and_use(SigningKeyUse use)
     {
-        await SigningKeys.AddAsync(use == SigningKeyUse.Tokens ? SigningKeyUse.Receipts : SigningKeyUse.Tokens, new SigningKeyRow(1, "other", "{}", "-", FarAway), default);
-        await Task.WhenAll(Enumerable.Range(0, 5).Select(i => SigningKeys.AddAsync(use, new SigningKeyRow(1, "kid" + i, "public" + i, "private" + i, FarAway), default)));
-        await SigningKeys.AddAsync(use, new SigningKeyRow(2, "next", "{}", "-", FarAway.AddDays(90)), default);
+        var other = new SigningKeyRow { Generation = 1, KeyId = "other", PublicKey = "{}", PrivateKey = "-", CreatedAt = FarAway };
+        await SigningKeys.AddAsync(use == SigningKeyUse.Tokens ? SigningKeyUse.Receipts : SigningKeyUse.Tokens, other, default);
+        await Task.WhenAll(Enumerable.Range(0, 5).Select(i => SigningKeys.AddAsync(use, other with { KeyId = "kid" + i, PublicKey = "public" + i, PrivateKey = "private" + i }, default)));
+        await SigningKeys.AddAsync(use, new SigningKeyRow { Generation = 2, KeyId = "next", PublicKey = "{}", PrivateKey = "-", CreatedAt = FarAway.AddDays(90) }, default);
         var kept = await SigningKeys.AllAsync(use, default);
         kept.Select(key => key.Generation).ShouldBe([1, 2]);
         kept[0].PublicKey.ShouldBe(kept[0].KeyId.Replace("kid", "public", StringComparison.Ordinal));
-        kept[1].ShouldBe(new SigningKeyRow(2, "next", "{}", "-", FarAway.AddDays(90)));
+        kept[1].ShouldBe(new SigningKeyRow { Generation = 2, KeyId = "next", PublicKey = "{}", PrivateKey = "-", CreatedAt = FarAway.AddDays(90) });
     }
 
     [Fact]
@@ -252,7 +253,7 @@ public abstract class KeyContract : JournalContract
     [Fact]
     public async Task Keys_of_an_agent_are_found_by_its_name_with_what_is_known_of_it()
     {
-        var profile = new AgentProfile("user:ann", "nightly", "build-7", QuestionsPerHour: 20, CallsPerHour: 300);
+        var profile = new AgentProfile("user:ann") { Run = "nightly", Host = "build-7", QuestionsPerHour = 20, CallsPerHour = 300 };
         var (old, current) = (New("old") with { Agent = new AgentProfile("user:bob") }, New("current") with { Agent = profile });
         await Keys.AddAsync(old, default);
         await Keys.AddAsync(current, default);

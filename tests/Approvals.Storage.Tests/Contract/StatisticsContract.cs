@@ -19,6 +19,15 @@ public abstract class StatisticsContract : JournalContract
 
         report.Total.ShouldBe(1_006);
         report.PerWorkflow.Count.ShouldBe(1_000);
-        report.PerWorkflow[0].ShouldBe(new WorkflowStatistics("run-7", 2, 0, 0, 0, 2, new DurationStatistics(null, null, null)));
+        report.PerWorkflow[0].ShouldBe(new WorkflowStatistics
+        {
+            WorkflowId = "run-7",
+            Total = 2,
+            Approved = 0,
+            Rejected = 0,
+            Cancelled = 0,
+            Pending = 2,
+            TimeToDecisionMs = new DurationStatistics(null, null, null),
+        });
     }
 }

@@ -53,7 +53,7 @@ public sealed class PostgresDeliveryPlanTests
         await using var services = await database.OpenAsync();
         await database.QueryAsync(seed);
         var before = await ReadAsync(database);
-        var terms = new LeaseTerms("left", TimeSpan.FromMinutes(1), [new ChannelCapacity("webhook", 64, Priority.Low)], PerDestination: 16, Busy: []);
+        var terms = new LeaseTerms("left", TimeSpan.FromMinutes(1), [new ChannelCapacity("webhook", 64, Priority.Low)], PerDestination: 16);
         await services.GetRequiredService<IDeliveryQueue>().LeaseAsync(WorkQuery.Of(new AllShards().Hosted, 64), terms, default);
         (await database.QueryAsync("SELECT count(*) FROM approval_notifications WHERE lease_owner = 'left'"))[0][0].ShouldBe(leased);
         // A session reports its statistics when it ends. The test ends the sessions, because the pool would keep them for longer.

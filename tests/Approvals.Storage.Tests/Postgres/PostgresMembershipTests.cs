@@ -146,7 +146,8 @@ public sealed class PostgresMembershipTests : IAsyncLifetime
         first.Load.Shards.ShouldBeEmpty();
         first.HeartbeatAge.TotalSeconds.ShouldBeInRange(0, 5);
 
-        await Directory.HeartbeatAsync(new Heartbeat("a", "http://one:1", NodeState.Up, "1.1", -12.5, new NodeLoad([0, 7, 29], 5, 12)), null, Forget, default);
+        await Directory.HeartbeatAsync(
+            new Heartbeat { Id = "a", Address = "http://one:1", State = NodeState.Up, Version = "1.1", ClockOffsetMs = -12.5, Load = new NodeLoad([0, 7, 29], 5, 12) }, null, Forget, default);
         var second = (await Nodes.ReadAsync(default)).ShouldHaveSingleItem();
         (second.Address, second.State, second.Version, second.ClockOffsetMs, second.StartedAt).ShouldBe(("http://one:1", NodeState.Up, "1.1", -12.5, first.StartedAt));
         second.Load.Shards.ShouldBe([0, 7, 29]);
@@ -204,7 +205,7 @@ public sealed class PostgresMembershipTests : IAsyncLifetime
         shards.Select(row => (short)row[0]!).ShouldBe([.. ids.Select(Shard.Of)]);
     }
 
-    private static Heartbeat Beat(string id) => new(id, null, NodeState.Joining, "1.0", null, NodeLoad.None);
+    private static Heartbeat Beat(string id) => new() { Id = id, Address = null, State = NodeState.Joining, Version = "1.0", ClockOffsetMs = null, Load = NodeLoad.None };
 
     private Task<DirectoryView> EnterAsync(string id, long uid = 1) => Directory.RegisterAsync(Beat(id), new NodeAddress("akka.tcp://approvals@host:1", uid), default);
 

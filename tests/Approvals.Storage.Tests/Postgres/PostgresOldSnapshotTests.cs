@@ -43,7 +43,7 @@ public sealed class PostgresOldSnapshotTests
         await database.QueryAsync(Seed);
 
         var (timers, deliveries, backlog) = (services.GetRequiredService<IDueTimerSource>(), services.GetRequiredService<IDeliveryQueue>(), services.GetRequiredService<IBacklogReader>());
-        var terms = new LeaseTerms("left", TimeSpan.FromMinutes(1), [new ChannelCapacity("webhook", 64, IDeliveryQueue.UpdatePriority)], PerDestination: 16, Busy: []);
+        var terms = new LeaseTerms("left", TimeSpan.FromMinutes(1), [new ChannelCapacity("webhook", 64, IDeliveryQueue.UpdatePriority)], PerDestination: 16);
         var before = await ReadAsync(database);
         var now = (await timers.DueAsync(DueTimers.In([], TimeSpan.Zero), default)).DatabaseTime;
         for (var round = 0; round < Rounds; round++)

@@ -21,5 +21,6 @@ public sealed class ListPageTests
         list.Next.ShouldBe(hasNext ? rows[count - 1].Key : null);
     }
 
-    private static ListedApproval RowOf(Guid id, int size) => new(new PageKey(null, null, id), null, new UnreadableApproval(id, 1, "pending", "t", "user:ci", DateTimeOffset.UnixEpoch), size);
+    private static ListedApproval RowOf(Guid id, int size) => new(
+        new PageKey(null, null, id), null, new UnreadableApproval { Id = id, Version = 1, Status = "pending", Title = "t", Requester = "user:ci", CreatedAt = DateTimeOffset.UnixEpoch }, size);
 }

@@ -70,8 +70,8 @@ internal sealed class RandomApprovals(int seed)
         var who = AnyCaller() with { Roles = Roles.Approver | Roles.Requester };
         return random.Next(12) switch
         {
-            0 or 1 or 2 => new ApprovalCommand.CastVote(who, Verdict.Approve, null, null, null),
-            3 or 4 => new ApprovalCommand.CastVote(who, Verdict.Reject, "no", null, null),
+            0 or 1 or 2 => new ApprovalCommand.CastVote(who, Verdict.Approve),
+            3 or 4 => new ApprovalCommand.CastVote(who, Verdict.Reject) { Reason = "no" },
             5 => new ApprovalCommand.RetractVote(who),
             6 or 7 => new ApprovalCommand.Delegate(who, Person(), null),
             8 => new ApprovalCommand.RevokeDelegation(who),

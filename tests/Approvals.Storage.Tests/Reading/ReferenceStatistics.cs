@@ -21,10 +21,16 @@ internal static class ReferenceStatistics
             TimeoutRate = Share(decided.Count(approval => approval.Decision.Cause == Cause.Timeout), decided.Count),
             EscalationRate = Share(all.Count(approval => approval.EscalationLevel > 0), all.Count),
             ActiveApprovers = votes.Select(entry => entry.Vote.By).Distinct().LongCount(),
-            PerWorkflow = [.. all.GroupBy(approval => approval.Request.WorkflowId).Select(group => new WorkflowStatistics(
-                group.Key, group.LongCount(), Count(group, ApprovalStatus.Approved), Count(group, ApprovalStatus.Rejected),
-                Count(group, ApprovalStatus.Cancelled), Count(group, ApprovalStatus.Pending),
-                Durations(group.OfType<Approval.Decided>().Select(MillisecondsToDecision))))],
+            PerWorkflow = [.. all.GroupBy(approval => approval.Request.WorkflowId).Select(group => new WorkflowStatistics
+            {
+                WorkflowId = group.Key,
+                Total = group.LongCount(),
+                Approved = Count(group, ApprovalStatus.Approved),
+                Rejected = Count(group, ApprovalStatus.Rejected),
+                Cancelled = Count(group, ApprovalStatus.Cancelled),
+                Pending = Count(group, ApprovalStatus.Pending),
+                TimeToDecisionMs = Durations(group.OfType<Approval.Decided>().Select(MillisecondsToDecision)),
+            })],
             PerApprover = [.. votes.GroupBy(entry => entry.Vote.By).Select(group => new ApproverStatistics(
                 group.Key, group.LongCount(entry => entry.Vote.Verdict == Verdict.Approve),
                 group.LongCount(entry => entry.Vote.Verdict == Verdict.Reject), Durations(group.Select(entry => entry.Ms))))],

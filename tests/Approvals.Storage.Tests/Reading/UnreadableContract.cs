@@ -33,8 +33,15 @@ public abstract class UnreadableContract : JournalContract
         {
             var (items, named) = await PagesAsync(after => Reader.PendingAsync(caller, new PendingFilter { Sort = sort, Limit = 2, After = after }, default));
             items.ShouldBe(created.Except(unreadable).Select(approval => approval.Id));
-            named.ShouldBe(unreadable.Select(approval => new UnreadableApproval(
-                approval.Id, 1, "pending", approval.Request.Title, approval.Request.Requester.Text, approval.CreatedAt)));
+            named.ShouldBe(unreadable.Select(approval => new UnreadableApproval
+            {
+                Id = approval.Id,
+                Version = 1,
+                Status = "pending",
+                Title = approval.Request.Title,
+                Requester = approval.Request.Requester.Text,
+                CreatedAt = approval.CreatedAt,
+            }));
         }
     }
 

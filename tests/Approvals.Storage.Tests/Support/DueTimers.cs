@@ -8,5 +8,13 @@ internal static class DueTimers
 {
     public static DueTimerQuery Everywhere(TimeSpan horizon) => In(Shard.All, horizon);
 
-    public static DueTimerQuery In(IReadOnlyList<short> shards, TimeSpan horizon) => new(shards, horizon, [], TimeSpan.FromSeconds(5), null, 10 * Shard.Count);
+    public static DueTimerQuery In(IReadOnlyList<short> shards, TimeSpan horizon) => new()
+    {
+        Shards = shards,
+        Horizon = horizon,
+        Others = [],
+        Overdue = TimeSpan.FromSeconds(5),
+        From = null,
+        Limit = 10 * Shard.Count,
+    };
 }
