@@ -76,7 +76,7 @@ public static class ApprovalsServiceCollectionExtensions
         services.AddSingleton<NewApprovalIds>();
         services.AddSingleton<StateReads>();
         services.AddSingleton<JournalSetup>();
-        services.AddSingleton<EntityServices>();
+        services.AddSingleton<EntityServices>(EntityServices.From);
         services.AddSingleton(provider => new ApprovalGateway(
             provider.GetRequiredService<NewApprovalIds>(), provider.GetRequiredService<IShards>(), provider.GetRequiredService<ActorOptions>(), provider.GetRequiredService<TimeProvider>()));
         services.AddSingleton<IApprovalGateway>(provider => provider.GetRequiredService<ApprovalGateway>());

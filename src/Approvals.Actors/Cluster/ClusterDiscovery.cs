@@ -126,8 +126,15 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
 
     internal static NodeAddress AddressOf(UniqueAddress member) => new(member.Address.ToString(), member.Uid);
 
-    private Heartbeat HeartbeatOf(NodeState now) => new(
-        services.Self.Id, services.Self.Address, now, services.Self.Version, offset.Milliseconds, services.Load());
+    private Heartbeat HeartbeatOf(NodeState now) => new()
+    {
+        Id = services.Self.Id,
+        Address = services.Self.Address,
+        State = now,
+        Version = services.Self.Version,
+        ClockOffsetMs = offset.Milliseconds,
+        Load = services.Load(),
+    };
 
     private void OnTick()
     {

@@ -109,14 +109,15 @@ public sealed class ApprovalMessageSerializer(ExtendedActorSystem system) : Seri
             : JsonSerializer.SerializeToUtf8Bytes(OnWire(reply with { Approval = null, IsApprovalOmitted = true }), WireJson.Compact.ReplyOnWire);
     }
 
-    private static ReplyOnWire OnWire(CommandReply reply) => new(
-        reply.ApprovalId,
-        reply.Approval is { } approval ? ApprovalSnapshot.Of(approval) : null,
-        reply.Approval?.Request,
-        reply.Approval is { Comments.Count: > 0 } commented ? commented.Comments : null,
-        reply.Refusal,
-        reply.Changed,
-        reply.IsApprovalOmitted ? true : null);
+    private static ReplyOnWire OnWire(CommandReply reply) => new(reply.ApprovalId)
+    {
+        State = reply.Approval is { } approval ? ApprovalSnapshot.Of(approval) : null,
+        Request = reply.Approval?.Request,
+        Comments = reply.Approval is { Comments.Count: > 0 } commented ? commented.Comments : null,
+        Refusal = reply.Refusal,
+        Changed = reply.Changed,
+        Omitted = reply.IsApprovalOmitted ? true : null,
+    };
 
     private static CommandReply Reply(ReplyOnWire wire) => new(
         wire.Id,
@@ -145,7 +146,7 @@ public sealed class ApprovalMessageSerializer(ExtendedActorSystem system) : Seri
         where T : ApprovalCommand
     {
         public override byte[] Write(ExecuteCommand execute) => JsonSerializer.SerializeToUtf8Bytes(
-            new CommandOnWire<T>(execute.ApprovalId, (T)execute.Command, execute.CommandId, execute.ValidUntil, execute.TraceParent), form);
+            new CommandOnWire<T>(execute.ApprovalId, (T)execute.Command, execute.CommandId, execute.ValidUntil) { TraceParent = execute.TraceParent }, form);
 
         public override ExecuteCommand Read(byte[] bytes)
         {
@@ -156,14 +157,29 @@ public sealed class ApprovalMessageSerializer(ExtendedActorSystem system) : Seri
 }
 
 /// <summary>The format of an <see cref="ExecuteCommand"/> between nodes. The manifest names the type of the command.</summary>
-internal sealed record CommandOnWire<T>(Guid Id, T Command, Guid CommandId, DateTimeOffset ValidUntil, string? TraceParent = null)
-    where T : ApprovalCommand;
+internal sealed record CommandOnWire<T>(Guid Id, T Command, Guid CommandId, DateTimeOffset ValidUntil)
+    where T : ApprovalCommand
+{
+    public string? TraceParent { get; init; }
+}
 
 /// <summary>The format of a <see cref="CommandReply"/> between nodes: the state in the format of the state row, and the immutable request.</summary>
-/// <param name="Comments">Separate from the state, as in the database.</param>
-/// <param name="Omitted">True when the approval is left out because of its size; otherwise null.</param>
-internal sealed record ReplyOnWire(
-    Guid Id, ApprovalSnapshot? State, ApprovalRequest? Request, IReadOnlyList<Comment>? Comments, Refusal? Refusal, bool Changed, bool? Omitted = null);
+internal sealed record ReplyOnWire(Guid Id)
+{
+    public ApprovalSnapshot? State { get; init; }
+
+    public ApprovalRequest? Request { get; init; }
+
+    /// <summary>Separate from the state, as in the database.</summary>
+    public IReadOnlyList<Comment>? Comments { get; init; }
+
+    public Refusal? Refusal { get; init; }
+
+    public bool Changed { get; init; }
+
+    /// <summary>True when the approval is left out because of its size; otherwise null.</summary>
+    public bool? Omitted { get; init; }
+}
 
 /// <summary>
 /// The JSON formats of the messages between nodes. Nodes of different versions exchange messages, so golden files contain every format.

@@ -72,7 +72,16 @@ public sealed class DueScanner(
     private async Task<DueTimerBatch> ReadAsync(IReadOnlyList<short> hosted, IReadOnlyList<short> unhosted, DateTimeOffset from, CancellationToken cancellationToken)
     {
         var askedAt = time.GetTimestamp();
-        var batch = await source.DueAsync(new DueTimerQuery(hosted, options.ScanHorizon, unhosted, options.OverdueAfter, from, options.ScanLimit), cancellationToken);
+        var query = new DueTimerQuery
+        {
+            Shards = hosted,
+            Horizon = options.ScanHorizon,
+            Others = unhosted,
+            Overdue = options.OverdueAfter,
+            From = from,
+            Limit = options.ScanLimit,
+        };
+        var batch = await source.DueAsync(query, cancellationToken);
         clock.Observe(batch.DatabaseTime, askedAt);
         return batch;
     }

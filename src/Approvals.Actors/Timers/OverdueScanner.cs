@@ -63,7 +63,16 @@ public sealed class OverdueScanner(
     private async Task<DueTimerBatch> ReadAsync(IReadOnlyList<short> of, DateTimeOffset? from, CancellationToken cancellationToken)
     {
         var askedAt = time.GetTimestamp();
-        var batch = await source.DueAsync(new DueTimerQuery([], TimeSpan.Zero, of, options.OverdueAfter, from, options.ScanLimit), cancellationToken);
+        var query = new DueTimerQuery
+        {
+            Shards = [],
+            Horizon = TimeSpan.Zero,
+            Others = of,
+            Overdue = options.OverdueAfter,
+            From = from,
+            Limit = options.ScanLimit,
+        };
+        var batch = await source.DueAsync(query, cancellationToken);
         clock.Observe(batch.DatabaseTime, askedAt);
         return batch;
     }

@@ -184,8 +184,9 @@ internal sealed class ChannelPool : ReceiveActor, IWithTimers
     {
         var busy = destinations.Where(entry => entry.Value.IsBusyAt(now)).ToLookup(entry => entry.Value.AcceptsDecisionAt(now), entry => new DestinationKey(name, entry.Key));
         var mostUnderWay = destinations.Values.Where(state => !state.IsBusyAt(now)).Select(state => state.InFlight).DefaultIfEmpty().Max();
-        return new LeaseTerms(services.Owner, services.Options.Delivery.Lease, capacities, services.Options.Delivery.PerDestination - mostUnderWay, [.. busy[false]])
+        return new LeaseTerms(services.Owner, services.Options.Delivery.Lease, capacities, services.Options.Delivery.PerDestination - mostUnderWay)
         {
+            Busy = [.. busy[false]],
             DecisionsOnly = [.. busy[true]],
         };
     }

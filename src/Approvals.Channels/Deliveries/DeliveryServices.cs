@@ -47,6 +47,6 @@ public static class DeliveryServices
         var owner = $"{Environment.MachineName}:{Environment.ProcessId}:{Guid.NewGuid():N}";
         services.AddSingleton(provider => ActivatorUtilities.CreateInstance<OutcomeRules>(provider, Random.Shared));
         services.AddSingleton(provider => ActivatorUtilities.CreateInstance<OutcomeWriter>(provider, owner, provider.GetRequiredService<ILogger<Dispatcher>>()));
-        services.AddSingleton(provider => ActivatorUtilities.CreateInstance<PoolServices>(provider, owner));
+        services.AddSingleton(provider => PoolServices.From(provider, owner));
     }
 }

@@ -93,7 +93,7 @@ internal sealed class OutcomeRules(DeliveryPlanner planner, ChannelsOptions opti
     /// <summary>The outcome after one attempt.</summary>
     public DeliveryOutcome Of(LeasedDelivery delivery, SendResult result, DateTimeOffset at, TimeSpan took)
     {
-        DeliveryAttempt Attempt(DeliveryStatus status, int? code = null, string? error = null) => new(at, status, code, error, (long)took.TotalMilliseconds);
+        DeliveryAttempt Attempt(DeliveryStatus status, int? code = null, string? error = null) => new(at, status) { Code = code, Error = error, DurationMs = (long)took.TotalMilliseconds };
         switch (result)
         {
             case SendResult.Delivered delivered:

@@ -42,10 +42,11 @@ public sealed class EmailChannel(IMailTransport transport, TemplateStore templat
         string Render(TemplatePart part) => templates.Render(part, message.Template, model);
         // Because many mail servers drop a mail whose Message-Id they have seen, only automatic repeats keep it.
         var resend = message.Resend > 0 ? $".{message.Resend}" : "";
-        return new Mail(
-            $"<{message.Id:N}{resend}@{links.Domain}>", message.Destination,
-            Render(TemplatePart.EmailSubject), Render(TemplatePart.EmailText), Render(TemplatePart.EmailHtml), ThreadOf(message))
+        return new Mail($"<{message.Id:N}{resend}@{links.Domain}>", message.Destination, Render(TemplatePart.EmailSubject))
         {
+            Text = Render(TemplatePart.EmailText),
+            Html = Render(TemplatePart.EmailHtml),
+            References = ThreadOf(message),
             Preferences = links.Preferences,
         };
     }

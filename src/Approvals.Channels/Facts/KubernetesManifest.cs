@@ -51,7 +51,7 @@ public sealed partial record KubernetesManifest(IReadOnlyList<KubernetesObject> 
             AddImages(images, spec, 0);
         }
 
-        return new KubernetesObject(kind, name, TextOf(metadata, "namespace"), replicas, [.. images.Distinct(StringComparer.Ordinal)]);
+        return new KubernetesObject(kind, name) { Namespace = TextOf(metadata, "namespace"), Replicas = replicas, Images = [.. images.Distinct(StringComparer.Ordinal)] };
     }
 
     /// <summary>Containers stand at another place in each kind of object.</summary>
@@ -75,9 +75,12 @@ public sealed partial record KubernetesManifest(IReadOnlyList<KubernetesObject> 
         }
 
         var replicas = Replicas().Match(yaml) is { Success: true } found && int.TryParse(found.Groups["count"].Value, NumberStyles.None, CultureInfo.InvariantCulture, out var count) ? count : (int?)null;
-        return new KubernetesObject(
-            Unquote(kind.Groups["value"].Value), name, Field(metadata.Value, "namespace"), replicas,
-            [.. Images().Matches(yaml).Select(image => Unquote(image.Groups["value"].Value)).Distinct(StringComparer.Ordinal)]);
+        return new KubernetesObject(Unquote(kind.Groups["value"].Value), name)
+        {
+            Namespace = Field(metadata.Value, "namespace"),
+            Replicas = replicas,
+            Images = [.. Images().Matches(yaml).Select(image => Unquote(image.Groups["value"].Value)).Distinct(StringComparer.Ordinal)],
+        };
     }
 
     /// <summary>A member of the metadata itself, not of its labels, which are indented further.</summary>

@@ -3,11 +3,17 @@ using System.Globalization;
 namespace Approvals.Channels.Facts;
 
 /// <summary>One object of a manifest.</summary>
-/// <param name="Namespace">Null if the manifest names none.</param>
-/// <param name="Replicas">Null if the object has none.</param>
-/// <param name="Images">What its containers run.</param>
-public sealed record KubernetesObject(string Kind, string Name, string? Namespace, int? Replicas, IReadOnlyList<string> Images)
+public sealed record KubernetesObject(string Kind, string Name)
 {
+    /// <summary>Null if the manifest names none.</summary>
+    public required string? Namespace { get; init; }
+
+    /// <summary>Null if the object has none.</summary>
+    public required int? Replicas { get; init; }
+
+    /// <summary>What its containers run.</summary>
+    public required IReadOnlyList<string> Images { get; init; }
+
     /// <summary>Such as <c>Deployment checkout in payments: 3 replicas of registry.example.com/checkout:4.18.0</c>.</summary>
     public string Text
     {

@@ -6,10 +6,14 @@ namespace Approvals.Channels.Facts;
 /// <summary>What a plan does with one resource.</summary>
 /// <param name="Address">As Terraform writes it: <c>aws_db_instance.orders</c>.</param>
 /// <param name="Noun">What people call the type.</param>
-/// <param name="Attributes">The attributes that get another value; empty for a resource that is created or destroyed.</param>
-/// <param name="Because">The attributes that make it necessary to replace the resource; empty if the plan does not say.</param>
-public sealed record ResourceChange(string Address, string Noun, ResourceAction Action, IReadOnlyList<ResourceAttribute> Attributes, IReadOnlyList<string> Because)
+public sealed record ResourceChange(string Address, string Noun, ResourceAction Action)
 {
+    /// <summary>The attributes that get another value; empty for a resource that is created or destroyed.</summary>
+    public required IReadOnlyList<ResourceAttribute> Attributes { get; init; }
+
+    /// <summary>The attributes that make it necessary to replace the resource; empty if the plan does not say.</summary>
+    public required IReadOnlyList<string> Because { get; init; }
+
     /// <summary>True if everybody may come in afterwards, and might not before.</summary>
     public bool IsOpened { get; private init; }
 
@@ -37,8 +41,10 @@ public sealed record ResourceChange(string Address, string Noun, ResourceAction 
 
         var type = TextOf(item, "type") ?? address.Split('.') switch { [.., var kind, _] => kind, _ => address };
         var attributes = action is ResourceAction.Change or ResourceAction.Replace ? ResourceAttribute.Changed(change) : [];
-        return new ResourceChange(address, ResourceNoun.Of(type), action, attributes, Reasons(change))
+        return new ResourceChange(address, ResourceNoun.Of(type), action)
         {
+            Attributes = attributes,
+            Because = Reasons(change),
             IsOpened = PublicAccess.IsOpen(type, ObjectOf(change, "after")) && !PublicAccess.IsOpen(type, ObjectOf(change, "before")),
         };
     }

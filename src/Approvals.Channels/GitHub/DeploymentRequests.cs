@@ -205,7 +205,7 @@ public sealed class DeploymentRequests(
             ("/branch", "Branch", "text", deployment.Branch),
             ("/run", "Run", "link", deployment.Run),
             ("/startedBy", "Started by", "text", deployment.StartedBy),
-        }.Where(fact => fact.Value is not null).Select(fact => new HighlightSpec(fact.Path, null, null, fact.Label, fact.Kind, null)),
+        }.Where(fact => fact.Value is not null).Select(fact => new HighlightSpec { Path = fact.Path, Label = fact.Label, Kind = fact.Kind }),
     ];
 
     private static Caller CallerOf(Principal requester) => new(requester, [], Roles.Requester);

@@ -1,19 +1,21 @@
 namespace Approvals.Channels.GitHub;
 
 /// <summary>A run of a workflow, as GitHub describes it.</summary>
-/// <param name="RunStartedAt">When its newest attempt began.</param>
-public sealed record WorkflowRun(
-    long Id,
-    string HeadSha,
-    string? HeadBranch,
-    string? Status,
-    string HtmlUrl,
-    DateTimeOffset? RunStartedAt,
-    WorkflowRun.Account? TriggeringActor,
-    WorkflowRun.Commit? HeadCommit,
-    IReadOnlyList<WorkflowRun.PullRequest>? PullRequests,
-    WorkflowRun.Repo Repository)
+public sealed record WorkflowRun(long Id, string HeadSha, string HtmlUrl, WorkflowRun.Repo Repository)
 {
+    public string? HeadBranch { get; init; }
+
+    public string? Status { get; init; }
+
+    /// <summary>When its newest attempt began.</summary>
+    public DateTimeOffset? RunStartedAt { get; init; }
+
+    public Account? TriggeringActor { get; init; }
+
+    public Commit? HeadCommit { get; init; }
+
+    public IReadOnlyList<PullRequest>? PullRequests { get; init; }
+
     /// <summary>True when no job of the run waits any more.</summary>
     public bool HasEnded => Status == "completed";
 

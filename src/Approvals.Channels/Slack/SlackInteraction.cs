@@ -18,13 +18,18 @@ public abstract record SlackInteraction(string PayloadId, string User, Verdict V
     public Uri? ResponseUrl { get; private init; }
 
     /// <summary>A person pressed a button in a message of this app.</summary>
-    /// <param name="Trigger">Slack's trigger id, with which a dialog can be opened within 3 seconds.</param>
-    public sealed record BlockAction(string PayloadId, string User, string Trigger, Verdict Verdict, SlackQuestion Question) : SlackInteraction(PayloadId, User, Verdict, Question);
+    public sealed record BlockAction(string PayloadId, string User, Verdict Verdict, SlackQuestion Question) : SlackInteraction(PayloadId, User, Verdict, Question)
+    {
+        /// <summary>Slack's trigger id, with which a dialog can be opened within 3 seconds.</summary>
+        public required string Trigger { get; init; }
+    }
 
     /// <summary>A person submitted a dialog of this app.</summary>
-    /// <param name="Text">The reason of a rejection or the comment of an approval; empty if there is none.</param>
-    public sealed record ViewSubmission(string PayloadId, string User, Verdict Verdict, string Text, SlackQuestion Question) : SlackInteraction(PayloadId, User, Verdict, Question)
+    public sealed record ViewSubmission(string PayloadId, string User, Verdict Verdict, SlackQuestion Question) : SlackInteraction(PayloadId, User, Verdict, Question)
     {
+        /// <summary>The reason of a rejection or the comment of an approval; empty if there is none.</summary>
+        public required string Text { get; init; }
+
         /// <summary>What the person filled in for the request, by the ids of <see cref="SlackInputs"/>.</summary>
         public IReadOnlyDictionary<string, string> Typed { get; init; } = new Dictionary<string, string>();
 
@@ -80,8 +85,9 @@ public abstract record SlackInteraction(string PayloadId, string User, Verdict V
         if (channel is null || ts is null || TextAt(root["user"], "id") is not { } user || TextAt(root, "trigger_id") is not { } trigger)
             return null;
         return Guid.TryParseExact(id, "D", out var approval) && int.TryParse(revision, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-            ? new BlockAction(trigger, user, trigger, verdict, new SlackQuestion(approval, number, new SlackReference(channel, ts)))
+            ? new BlockAction(trigger, user, verdict, new SlackQuestion(approval, number, new SlackReference(channel, ts)))
             {
+                Trigger = trigger,
                 ResponseUrl = Uri.TryCreate(TextAt(root, "response_url"), UriKind.Absolute, out var url) && url.Scheme is "https" or "http" ? url : null,
             }
             : null;
@@ -96,7 +102,7 @@ public abstract record SlackInteraction(string PayloadId, string User, Verdict V
         var text = TextAt((values?[SlackDialog.Block] as JsonObject)?[SlackDialog.Field], "value") ?? "";
         if (TextAt(root["user"], "id") is not { } user || TextAt(view, "id") is not { } dialog)
             return null;
-        return new ViewSubmission(TextAt(root, "trigger_id") ?? dialog, user, verdict, text, question) { Typed = SlackInputs.Typed(values) };
+        return new ViewSubmission(TextAt(root, "trigger_id") ?? dialog, user, verdict, question) { Text = text, Typed = SlackInputs.Typed(values) };
     }
 
     private static Verdict? VerdictOf(string name) => name switch

@@ -85,8 +85,11 @@ public sealed class SlackInteractionHandler(
         var (dialog, isRejection) = (interaction as SlackInteraction.ViewSubmission, interaction.Verdict == Verdict.Reject);
         var text = string.IsNullOrWhiteSpace(dialog?.Text) ? null : dialog.Text;
         var inputs = dialog is null || isRejection ? null : SlackInputs.Read(approval.Request.Inputs, dialog.Typed);
-        return new ApprovalCommand.CastVote(caller, interaction.Verdict, isRejection ? text : null, isRejection ? null : text, inputs)
+        return new ApprovalCommand.CastVote(caller, interaction.Verdict)
         {
+            Reason = isRejection ? text : null,
+            Comment = isRejection ? null : text,
+            Inputs = inputs,
             Revision = interaction.Question.Revision,
             // The key is stored with the vote, so a payload that is sent again, to any node, has no second effect.
             Key = KeyOf(interaction),

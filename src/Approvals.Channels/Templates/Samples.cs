@@ -99,7 +99,7 @@ public static class Samples
     private static Approval Pending(ApprovalRequest request) => CommandReplay.Play(Id, Now, Opening(request));
 
     private static Approval Decided(ApprovalRequest request) => CommandReplay.Play(
-        Id, Now, [.. Opening(request), new ApprovalCommand.CastVote(Approver, Verdict.Reject, "Not on a \"Friday\", <please>.", null, null)]);
+        Id, Now, [.. Opening(request), new ApprovalCommand.CastVote(Approver, Verdict.Reject) { Reason = "Not on a \"Friday\", <please>." }]);
 
     private static ApprovalCommand[] Opening(ApprovalRequest request) =>
         [new ApprovalCommand.Create(Requester, request, MinimumPolicy.None), new ApprovalCommand.AddComment(Requester, "See the <notes>.\nThanks.")];

@@ -32,7 +32,7 @@ public sealed class SerializerTests : IAsyncLifetime
     private static readonly DateTimeOffset At = new(2026, 1, 31, 9, 30, 0, 250, TimeSpan.Zero);
 
     private static readonly Caller Ann =
-        new(Principal.User("ann@example.com"), [Principal.Group("security")], Roles.Approver | Roles.Requester, Channel.Slack, "192.0.2.1");
+        new(Principal.User("ann@example.com"), [Principal.Group("security")], Roles.Approver | Roles.Requester, Channel.Slack) { Address = "192.0.2.1" };
 
     private static readonly Dictionary<string, object> Messages = new(StringComparer.Ordinal)
     {
@@ -43,15 +43,18 @@ public sealed class SerializerTests : IAsyncLifetime
         ["create.1-policy"] = Execute(new ApprovalCommand.Create(Ann, UnderPolicy, new MinimumPolicy([new MinimumPolicyRule { Policy = "prod-*" }]))),
         ["create.1-judged"] = Execute(new ApprovalCommand.Create(Ann, UnderPolicy, MinimumPolicy.None) { PolicyChanges = 7 }),
         ["create.1-highlights"] = Execute(new ApprovalCommand.Create(Ann, WithHighlights, new MinimumPolicy([]))),
-        ["vote.1"] = Execute(new ApprovalCommand.CastVote(Ann, Verdict.Approve, "looks good", "Seen \"it\" <b>", new RawJson("""{ "ticket": "CHG-1" }"""))
+        ["vote.1"] = Execute(new ApprovalCommand.CastVote(Ann, Verdict.Approve)
         {
+            Reason = "looks good",
+            Comment = "Seen \"it\" <b>",
+            Inputs = new RawJson("""{ "ticket": "CHG-1" }"""),
             IfMatch = [3, 4],
             Revision = 1,
             Key = new IdempotencyKey("k", "scope", "hash"),
         }),
-        ["vote.1-traced"] = Execute(new ApprovalCommand.CastVote(Ann, Verdict.Approve, null, null, null)) with { TraceParent = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01" },
+        ["vote.1-traced"] = Execute(new ApprovalCommand.CastVote(Ann, Verdict.Approve)) with { TraceParent = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01" },
         ["vote.1-person"] = Execute(new ApprovalCommand.CastVote(
-            Ann with { Person = new Person(CommandId, [new HeldName(Principal.User("ann"), HeldName.Always, At), new HeldName(Ann.Self, HeldName.Always)]) }, Verdict.Approve, null, null, null)),
+            Ann with { Person = new Person(CommandId, [new HeldName(Principal.User("ann"), HeldName.Always, At), new HeldName(Ann.Self, HeldName.Always)]) }, Verdict.Approve)),
         ["retract.1"] = Execute(new ApprovalCommand.RetractVote(Ann)),
         ["delegate.1"] = Execute(new ApprovalCommand.Delegate(Ann, Principal.User("bob"), "On holiday", Automatic: true)),
         ["replace.1"] = Execute(new ApprovalCommand.Replace(Ann, Ann.Self, Principal.User("bob"), "Has left.")),

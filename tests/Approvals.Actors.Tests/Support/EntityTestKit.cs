@@ -31,8 +31,21 @@ public abstract class EntityTestKit : TestKit
     {
         meters = new EntityMeters(services.Active, services.Reads);
         (Journal, Time, Active, GeneratedIds, Clock) = (services.Journal, services.Time, services.Active, services.GeneratedIds, services.Clock);
-        Services = new EntityServices(
-            services.Journal, services.Reads, services.GeneratedIds, services.Clock, new ChangeFeed(), new DeliveryTrigger(), new OutOfOfficeCache(), services.Active, meters, services.Options, services.Time, Log);
+        Services = new EntityServices
+        {
+            Journal = services.Journal,
+            Reads = services.Reads,
+            NewIds = services.GeneratedIds,
+            Clock = services.Clock,
+            Feed = new ChangeFeed(),
+            DeliveryTrigger = new DeliveryTrigger(),
+            OutOfOffice = new OutOfOfficeCache(),
+            Active = services.Active,
+            Meters = meters,
+            Options = services.Options,
+            Time = services.Time,
+            Log = Log,
+        };
         Entities = LocalEntities.Start(Sys, Services);
     }
 

@@ -35,7 +35,21 @@ internal sealed class Node : IAsyncDisposable
         var (reads, newIds) = (new StateReads(journal, Clock, time), new NewApprovalIds());
         meters = new EntityMeters(Active, reads);
         Gateway = new ApprovalGateway(newIds, new AllShards(), Options, time);
-        var entity = new EntityServices(journal, reads, newIds, Clock, Feed, new DeliveryTrigger(), OutOfOffice, Active, meters, Options, time, NullLogger<ApprovalEntity>.Instance);
+        var entity = new EntityServices
+        {
+            Journal = journal,
+            Reads = reads,
+            NewIds = newIds,
+            Clock = Clock,
+            Feed = Feed,
+            DeliveryTrigger = new DeliveryTrigger(),
+            OutOfOffice = OutOfOffice,
+            Active = Active,
+            Meters = meters,
+            Options = Options,
+            Time = time,
+            Log = NullLogger<ApprovalEntity>.Instance,
+        };
         var config = VirtualScheduler.On(time).WithFallback(AkkaSettings.System).WithFallback(AkkaSettings.Journal);
         system = ActorSystem.Create("approvals", BootstrapSetup.Create().WithConfig(config).And(new JournalSetup(journal, reads, newIds, Clock, Options)));
         Gateway.Attach(LocalEntities.Start(system, entity));

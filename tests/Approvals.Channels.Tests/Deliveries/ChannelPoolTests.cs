@@ -39,7 +39,19 @@ public sealed class ChannelPoolTests : TestKit
         var planner = new DeliveryPlanner(new ChannelDirectory([email, slack], options));
         var outcomes = new OutcomeWriter(queue, "test", metrics, time, NullLogger.Instance);
         outcomes.Start(Sys);
-        services = new PoolServices("test", options, queue, new OutcomeRules(planner, options, new Random(1)), outcomes, new AllShards(), new DatabaseClock(time), time, metrics, new NoPreferences());
+        services = new PoolServices
+        {
+            Owner = "test",
+            Options = options,
+            Queue = queue,
+            Rules = new OutcomeRules(planner, options, new Random(1)),
+            Outcomes = outcomes,
+            Shards = new AllShards(),
+            Clock = new DatabaseClock(time),
+            Time = time,
+            Metrics = metrics,
+            Preferences = new NoPreferences(),
+        };
         supervisor = Sys.ActorOf(Props.CreateBy(new ActorProducer<ChannelSupervisor>(() => new ChannelSupervisor(["email", "slack"], name =>
         {
             CountStart(name);

@@ -362,7 +362,7 @@ public sealed class SmtpTransportTests(MailServers servers) : IClassFixture<Mail
     private static MailRefusedException Refusal(string reason) => new(null, reason, new AuthenticationException(reason)) { IsOutage = true };
 
     private static Mail NewMail(string to = "ann@example.com") =>
-        new($"<{Guid.NewGuid():N}@example.com>", to, "Größe", "Grüße\n-- \nzwei\n", "<p>Grüße</p>\n", ["<root@example.com>"]);
+        new($"<{Guid.NewGuid():N}@example.com>", to, "Größe") { Text = "Grüße\n-- \nzwei\n", Html = "<p>Grüße</p>\n", References = ["<root@example.com>"] };
 
     /// <summary>Sends a mail. Returns the refusal, or null when the server accepted the mail.</summary>
     private static async Task<MailRefusedException?> RefusalOfAsync(EmailOptions options)

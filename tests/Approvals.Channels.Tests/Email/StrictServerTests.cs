@@ -31,7 +31,7 @@ public sealed class StrictServerTests : IAsyncLifetime
     {
         await using var transport = new SmtpTransport(postfix.Options(), HttpClients.Factory(), TimeProvider.System);
         await transport.CheckAsync(default);
-        await transport.SendAsync(new Mail("<1@example.com>", "ann@example.com", "Größe", "Grüße\n", "<p>Grüße</p>\n", []), default);
+        await transport.SendAsync(new Mail("<1@example.com>", "ann@example.com", "Größe") { Text = "Grüße\n", Html = "<p>Grüße</p>\n" }, default);
         (await postfix.MailsAsync(1)).ShouldHaveSingleItem().ShouldContain("Message-Id: <1@example.com>", Case.Insensitive);
     }
 

@@ -30,7 +30,10 @@ public sealed class SlackInteractionProcessorTests
         var handler = new SlackInteractionHandler(
             options, api, directory, null!, null!, null!, null!, Messages.Links, NullLogger<SlackInteractionHandler>.Instance);
         using var worker = new SlackInteractionProcessor(queue, handler, time, NullLogger<SlackInteractionProcessor>.Instance);
-        queue.TryEnqueue(new SlackInteraction.BlockAction("payload", "U0ANN", "trigger", Verdict.Approve, new SlackQuestion(Guid.NewGuid(), 1, new SlackReference("D0ANN", "1")))).ShouldBeTrue();
+        queue.TryEnqueue(new SlackInteraction.BlockAction("payload", "U0ANN", Verdict.Approve, new SlackQuestion(Guid.NewGuid(), 1, new SlackReference("D0ANN", "1")))
+        {
+            Trigger = "trigger",
+        }).ShouldBeTrue();
         await worker.StartAsync(CancellationToken.None);
         await Eventually.Async(() => slack.Calls.Count == 1);
 

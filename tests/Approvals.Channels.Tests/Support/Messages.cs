@@ -40,14 +40,14 @@ internal static class Messages
     };
 
     /// <summary>Ann has approved, and Bob has not voted.</summary>
-    public static Approval ApprovedByAnn() => Pending(RequestOfBoth, new ApprovalCommand.CastVote(Ann, Verdict.Approve, null, null, null));
+    public static Approval ApprovedByAnn() => Pending(RequestOfBoth, new ApprovalCommand.CastVote(Ann, Verdict.Approve));
 
     public static Approval Pending(ApprovalRequest? request = null, params ApprovalCommand[] then) => CommandReplay.Play(
         Guid.CreateVersion7(), new DateTimeOffset(2026, 1, 31, 9, 30, 0, TimeSpan.Zero),
         [new ApprovalCommand.Create(Requester, request ?? Request, MinimumPolicy.None), .. then]);
 
     public static Approval Rejected(ApprovalRequest? request = null, string reason = "Not on a Friday.") =>
-        Pending(request, new ApprovalCommand.CastVote(Ann, Verdict.Reject, reason, null, null));
+        Pending(request, new ApprovalCommand.CastVote(Ann, Verdict.Reject) { Reason = reason });
 
     public static OutgoingMessage About(
         Approval approval, string template = MessageTemplates.Requested, string? reference = null, string destination = "ann@example.com", string recipient = "user:ann@example.com") =>

@@ -134,7 +134,11 @@ public sealed class TemplateRenderingTests
         var (bob, eve, at) = (Principal.User("bob@example.com"), Principal.User("eve@example.com"), new DateTimeOffset(2026, 1, 31, 10, 0, 0, TimeSpan.Zero));
         var approval = Messages.Pending() with
         {
-            Delegations = [new Delegation(Messages.Ann.Self, eve, null, [], at, at.AddMinutes(1)), new Delegation(bob, eve, null, [], at, at.AddMinutes(1))],
+            Delegations =
+            [
+                new Delegation(Messages.Ann.Self, eve, null, []) { At = at, RevokedAt = at.AddMinutes(1) },
+                new Delegation(bob, eve, null, []) { At = at, RevokedAt = at.AddMinutes(1) },
+            ],
         };
         var message = Messages.About(approval, MessageTemplates.Progress, recipient: bob.Text) with { Event = NotificationKind.DelegationRevoked };
         Store.Render(TemplatePart.EmailText, MessageTemplates.Progress, Messages.ModelOf(message))
@@ -151,8 +155,8 @@ public sealed class TemplateRenderingTests
         {
             Delegations =
             [
-                new Delegation(Messages.Ann.Self, Principal.User("eve@example.com"), null, [], at, at.AddMinutes(1)),
-                new Delegation(Messages.Ann.Self, Principal.User("carl@example.com"), null, [], at.AddMinutes(2), at.AddMinutes(3)),
+                new Delegation(Messages.Ann.Self, Principal.User("eve@example.com"), null, []) { At = at, RevokedAt = at.AddMinutes(1) },
+                new Delegation(Messages.Ann.Self, Principal.User("carl@example.com"), null, []) { At = at.AddMinutes(2), RevokedAt = at.AddMinutes(3) },
             ],
         };
         var message = Messages.About(approval, MessageTemplates.Progress, recipient: Messages.Requester.Self.Text) with { Event = kind };
