@@ -26,12 +26,20 @@ internal static class KeyCommands
         var command = new Command("create", "Make a key. It is shown this once.") { name, roles, groups, expires, owner, run, host, questions, calls };
         command.SetAction(async (parsed, cancellationToken) =>
         {
-            var agent = new AgentProfile(parsed.GetValue(owner) ?? "", parsed.GetValue(run), parsed.GetValue(host), parsed.GetValue(questions), parsed.GetValue(calls));
-            if (parsed.GetValue(owner) is null && agent != new AgentProfile("", null, null, null, null))
+            var agent = new AgentProfile(parsed.GetValue(owner) ?? "")
+            {
+                Run = parsed.GetValue(run),
+                Host = parsed.GetValue(host),
+                QuestionsPerHour = parsed.GetValue(questions),
+                CallsPerHour = parsed.GetValue(calls),
+            };
+            if (parsed.GetValue(owner) is null && agent != new AgentProfile(""))
                 throw new UsageException("--run, --host, --questions-per-hour and --calls-per-hour need --owner.");
-            var body = new KeyBody(
-                parsed.GetValue(name)!, parsed.GetValue(roles) ?? [], parsed.GetValue(groups) ?? [], parsed.GetValue(expires),
-                agent.Owner.Length == 0 ? null : agent with { Owner = agent.Owner.Contains(':', StringComparison.Ordinal) ? agent.Owner : "user:" + agent.Owner });
+            var body = new KeyBody(parsed.GetValue(name)!, parsed.GetValue(roles) ?? [], parsed.GetValue(groups) ?? [])
+            {
+                ExpiresAt = parsed.GetValue(expires),
+                Agent = agent.Owner.Length == 0 ? null : agent with { Owner = agent.Owner.Contains(':', StringComparison.Ordinal) ? agent.Owner : "user:" + agent.Owner },
+            };
             var key = await session.Api(parsed).PostAsync("api/keys", body, AnswerJson.Default.KeyBody, AnswerJson.Default.ApiKey, cancellationToken);
             // The service shows a key only in its first answer, and when that was lost the request was repeated.
             if (key.Key is null)

@@ -26,7 +26,7 @@ internal static class TemplateCommand
                 : ApprovalId.TryParse(text, out var id) ? id
                 : throw new UsageException($"'{text}' is neither the id of an approval nor the address of its page.");
             var template = parsed.GetValue(source) is { } file ? await session.Terminal.ReadAsync(file, cancellationToken) : null;
-            var body = new TemplateBody(parsed.GetValue(name)!, parsed.GetValue(channel)!, parsed.GetValue(part), template, about);
+            var body = new TemplateBody(parsed.GetValue(name)!, parsed.GetValue(channel)!) { Part = parsed.GetValue(part), Source = template, ApprovalId = about };
             var preview = await session.Api(parsed).PostAsync("api/templates/preview", body, AnswerJson.Default.TemplateBody, AnswerJson.Default.TemplatePreview, cancellationToken);
             session.Print(parsed, View(preview));
             return ExitCodes.Ok;

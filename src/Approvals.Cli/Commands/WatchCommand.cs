@@ -72,7 +72,7 @@ internal static class WatchCommand
     }
 
     private static string JsonOf(long position, IReadOnlyList<string> events, Guid id, int version) =>
-        JsonSerializer.Serialize(new ChangeLine(position, events[^1], id, version, events.Count > 1 ? events : null), AnswerJson.Default.ChangeLine);
+        JsonSerializer.Serialize(new ChangeLine(position, events[^1], id, version) { Types = events.Count > 1 ? events : null }, AnswerJson.Default.ChangeLine);
 
     private static string Line(IReadOnlyList<string> events, Guid id, Approval? approval)
     {

@@ -1,5 +1,14 @@
 namespace Approvals.Cli.Service;
 
-/// <param name="Overdue">Timers that are due and have not run yet.</param>
-/// <param name="Backlog">Messages that are due and were not sent.</param>
-internal sealed record ClusterState(IReadOnlyList<ClusterNode> Nodes, long Pending, long Overdue, long Backlog, long JournalLagMs);
+internal sealed record ClusterState(IReadOnlyList<ClusterNode> Nodes)
+{
+    public long Pending { get; init; }
+
+    /// <summary>Timers that are due and have not run yet.</summary>
+    public long Overdue { get; init; }
+
+    /// <summary>Messages that are due and were not sent.</summary>
+    public long Backlog { get; init; }
+
+    public long JournalLagMs { get; init; }
+}

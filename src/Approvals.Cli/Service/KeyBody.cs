@@ -1,3 +1,8 @@
 namespace Approvals.Cli.Service;
 
-internal sealed record KeyBody(string Name, IReadOnlyList<string> Roles, IReadOnlyList<string> Groups, DateTimeOffset? ExpiresAt, AgentProfile? Agent);
+internal sealed record KeyBody(string Name, IReadOnlyList<string> Roles, IReadOnlyList<string> Groups)
+{
+    public DateTimeOffset? ExpiresAt { get; init; }
+
+    public AgentProfile? Agent { get; init; }
+}

@@ -1,4 +1,13 @@
 namespace Approvals.Cli.Service;
 
-/// <param name="HasConfiguredKey">Whether a key in the configuration of the service still works.</param>
-internal sealed record StoppedAgent(string Name, int Keys, int Questions, int Allowances, bool HasConfiguredKey);
+internal sealed record StoppedAgent(string Name)
+{
+    public int Keys { get; init; }
+
+    public int Questions { get; init; }
+
+    public int Allowances { get; init; }
+
+    /// <summary>Whether a key in the configuration of the service still works.</summary>
+    public bool HasConfiguredKey { get; init; }
+}

@@ -1,3 +1,10 @@
 namespace Approvals.Cli.Service;
 
-internal sealed record TemplateBody(string Template, string Channel, string? Part, string? Source, Guid? ApprovalId);
+internal sealed record TemplateBody(string Template, string Channel)
+{
+    public string? Part { get; init; }
+
+    public string? Source { get; init; }
+
+    public Guid? ApprovalId { get; init; }
+}

@@ -1,5 +1,12 @@
 namespace Approvals.Cli.Service;
 
 /// <param name="Status"><c>sent</c> or <c>failed</c>.</param>
-/// <param name="Code">The HTTP status of the receiver; null when it did not answer.</param>
-internal sealed record WebhookTest(Guid Id, string Status, int? Code, string? Error, long DurationMs);
+internal sealed record WebhookTest(Guid Id, string Status)
+{
+    /// <summary>The HTTP status of the receiver; null when it did not answer.</summary>
+    public int? Code { get; init; }
+
+    public string? Error { get; init; }
+
+    public long DurationMs { get; init; }
+}

@@ -36,8 +36,14 @@ public sealed class AgentStop(
         var live = known.Where(key => key.Status == ApiKeyStatus.Valid).ToList();
         foreach (var key in live)
             await keys.RevokeAsync(key.Key.Id, caller, cancellationToken);
-        var stopped = new StoppedAgentView(
-            agent.Name, live.Count, await WithdrawAsync(agent, stopping, cancellationToken), await allowances.EndAllOfAsync(agent, stopping, cancellationToken), hasConfiguredKey);
+        var stopped = new StoppedAgentView
+        {
+            Name = agent.Name,
+            Keys = live.Count,
+            Questions = await WithdrawAsync(agent, stopping, cancellationToken),
+            Allowances = await allowances.EndAllOfAsync(agent, stopping, cancellationToken),
+            HasConfiguredKey = hasConfiguredKey,
+        };
         log.LogInformation("{Person} stopped {Agent}: {Keys} keys, {Questions} questions, {Allowances} allowances", caller.Name.Text, agent.Text, stopped.Keys, stopped.Questions, stopped.Allowances);
         return stopped;
     }

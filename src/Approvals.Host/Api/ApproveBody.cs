@@ -15,5 +15,5 @@ public sealed record ApproveBody(string? Comment, RawJson? Inputs, int? Revision
         Allowance?.Check(errors);
     }
 
-    public ApprovalCommand CommandOf(Caller caller) => new ApprovalCommand.CastVote(caller, Verdict.Approve, null, Comment, Inputs) { Allowance = Allowance?.ToGrant() };
+    public ApprovalCommand CommandOf(Caller caller) => new ApprovalCommand.CastVote(caller, Verdict.Approve) { Comment = Comment, Inputs = Inputs, Allowance = Allowance?.ToGrant() };
 }

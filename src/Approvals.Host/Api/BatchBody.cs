@@ -28,5 +28,11 @@ public sealed record BatchBody([property: Required] IReadOnlyList<BatchEntry?>? 
 
     public IEnumerable<(Guid Id, ApprovalCommand.CastVote Vote)> VotesOf(Caller caller, IdempotencyKey? key) => Decisions!.Select(entry => (
         Guid.Parse(entry!.Id!),
-        new ApprovalCommand.CastVote(caller, entry.Verdict == "approve" ? Verdict.Approve : Verdict.Reject, entry.Reason, entry.Comment, null) { Key = key, Revision = entry.Revision }));
+        new ApprovalCommand.CastVote(caller, entry.Verdict == "approve" ? Verdict.Approve : Verdict.Reject)
+        {
+            Reason = entry.Reason,
+            Comment = entry.Comment,
+            Key = key,
+            Revision = entry.Revision,
+        }));
 }

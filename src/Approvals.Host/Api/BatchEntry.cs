@@ -3,8 +3,14 @@ using Approvals.Domain.Requests;
 
 namespace Approvals.Host.Api;
 
-public sealed record BatchEntry([property: Required] string? Id, [property: Required] string? Verdict, string? Reason, string? Comment, int? Revision)
+public sealed record BatchEntry([property: Required] string? Id, [property: Required] string? Verdict)
 {
+    public string? Reason { get; init; }
+
+    public string? Comment { get; init; }
+
+    public int? Revision { get; init; }
+
     /// <summary>Adds the errors of this entry. Returns the id; null when it is not valid.</summary>
     public Guid? Check(ValidationErrors errors, string prefix)
     {

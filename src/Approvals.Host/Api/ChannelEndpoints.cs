@@ -84,7 +84,7 @@ internal static class ChannelEndpoints
             SendResult.Delivered sent => (sent.Code, null),
             _ => ((int?)null, (string?)null),
         };
-        return JsonAnswer.Of(new WebhookTestView(id, result is SendResult.Delivered ? "sent" : "failed", code, error, watch.ElapsedMilliseconds));
+        return JsonAnswer.Of(new WebhookTestView { Id = id, Status = result is SendResult.Delivered ? "sent" : "failed", Code = code, Error = error, DurationMs = watch.ElapsedMilliseconds });
     }
 
     /// <summary>Uses the time limit of deliveries, so that the test has the same result as a delivery.</summary>

@@ -103,9 +103,13 @@ public sealed record PolicyRequest(HttpContext Context, string Name, int? Versio
         : throw ProblemException.Invalid("name", $"The name of a policy has 1 to {PolicyValidator.MaxName} of a-z 0-9 . _ -");
 }
 
-/// <param name="Versions">The versions of which the policy must have one, 0 for no such policy; null: any.</param>
-public sealed record PutPolicyRequest(HttpContext Context, string Name, PolicyDocument Document, IReadOnlyList<int>? Versions, bool IsDryRun)
+public sealed record PutPolicyRequest(HttpContext Context, string Name, PolicyDocument Document)
 {
+    /// <summary>The versions of which the policy must have one, 0 for no such policy; null: any.</summary>
+    public required IReadOnlyList<int>? Versions { get; init; }
+
+    public required bool IsDryRun { get; init; }
+
     public Caller Caller => Context.GetRequiredCaller();
 
     public static async ValueTask<PutPolicyRequest> BindAsync(HttpContext context)
@@ -115,7 +119,7 @@ public sealed record PutPolicyRequest(HttpContext Context, string Name, PolicyDo
         var query = new QueryReader(context.Request);
         var isDryRun = query.Flag("dryRun");
         query.ThrowIfInvalid();
-        return new PutPolicyRequest(context, name, body.Value, EntityTags.IfNoneMatch(context.Request, 0) ? [0] : EntityTags.IfMatch(context.Request), isDryRun);
+        return new PutPolicyRequest(context, name, body.Value) { Versions = EntityTags.IfNoneMatch(context.Request, 0) ? [0] : EntityTags.IfMatch(context.Request), IsDryRun = isDryRun };
     }
 }
 

@@ -27,10 +27,15 @@ internal static class PeopleEndpoints
     {
         var request = PersonRequest.Read(name, context.Request);
         var export = await data.ExportAsync(request.Person, request.After, context.RequestAborted);
-        return JsonAnswer.Of(new PersonExportView(
-            request.Person, export.Profile.Preferences, [.. export.Profile.Known?.Rights.Groups.OrderBy(group => group.Text, StringComparer.Ordinal) ?? Enumerable.Empty<Principal>()],
-            [.. export.Approvals.Select(approval => PersonApprovalView.Of(approval, request.Person))],
-            export.Profile.Directory is { } user ? new RawJson(user.Attributes) : null, request.CursorAfter(export.Next)));
+        return JsonAnswer.Of(new PersonExportView
+        {
+            Person = request.Person,
+            Preferences = export.Profile.Preferences,
+            Groups = [.. export.Profile.Known?.Rights.Groups.OrderBy(group => group.Text, StringComparer.Ordinal) ?? Enumerable.Empty<Principal>()],
+            Approvals = [.. export.Approvals.Select(approval => PersonApprovalView.Of(approval, request.Person))],
+            Directory = export.Profile.Directory is { } user ? new RawJson(user.Attributes) : null,
+            NextCursor = request.CursorAfter(export.Next),
+        });
     }
 
     private static async Task<JsonAnswer<PersonErasureView>> Erase(string name, JsonBody<ErasePersonBody> body, PersonalDataService data) =>

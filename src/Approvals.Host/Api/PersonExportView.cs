@@ -4,9 +4,21 @@ using Approvals.Domain.Principals;
 
 namespace Approvals.Host.Api;
 
-/// <param name="Groups">Those that the newest credential of the person showed.</param>
-/// <param name="Approvals">Those in which the person occurs, the oldest first.</param>
-/// <param name="Directory">What the company's directory wrote; null if it does not know the name.</param>
-/// <param name="NextCursor">Null in the last portion.</param>
-public sealed record PersonExportView(
-    Principal Person, PersonalPreferences Preferences, IReadOnlyList<Principal> Groups, IReadOnlyList<PersonApprovalView> Approvals, RawJson? Directory, string? NextCursor);
+public sealed record PersonExportView
+{
+    public required Principal Person { get; init; }
+
+    public required PersonalPreferences Preferences { get; init; }
+
+    /// <summary>Those that the newest credential of the person showed.</summary>
+    public required IReadOnlyList<Principal> Groups { get; init; }
+
+    /// <summary>Those in which the person occurs, the oldest first.</summary>
+    public required IReadOnlyList<PersonApprovalView> Approvals { get; init; }
+
+    /// <summary>What the company's directory wrote; null if it does not know the name.</summary>
+    public required RawJson? Directory { get; init; }
+
+    /// <summary>Null in the last portion.</summary>
+    public required string? NextCursor { get; init; }
+}

@@ -16,5 +16,5 @@ public sealed record RejectBody([property: Required] string? Reason, string? Com
         VoteBodyValidator.Check(errors, "", Reason, Comment, Inputs);
     }
 
-    public ApprovalCommand CommandOf(Caller caller) => new ApprovalCommand.CastVote(caller, Verdict.Reject, Reason, Comment, Inputs);
+    public ApprovalCommand CommandOf(Caller caller) => new ApprovalCommand.CastVote(caller, Verdict.Reject) { Reason = Reason, Comment = Comment, Inputs = Inputs };
 }

@@ -37,7 +37,7 @@ internal static class StreamEndpoints
         if (!origins.MayConnect(request.Context.Request, byCookie: request.Context.GetRequiredCaller().Channel == Channel.Web))
             return new Problem(ErrorKind.Forbidden, "Pages of this origin may not listen; the operator lists those that may under Cors:Origins.");
         if (drain.IsEnding)
-            return new Problem(ErrorKind.Unavailable, "This node is leaving; connect again.", RetryAfter: 1);
+            return new Problem(ErrorKind.Unavailable, "This node is leaving; connect again.") { RetryAfter = 1 };
         using var socket = await sockets.AcceptWebSocketAsync(new WebSocketAcceptContext { KeepAliveInterval = KeepAlive, KeepAliveTimeout = KeepAliveTimeout });
         using var lifetime = lifetimes.Begin(request.Context);
         await session.RunAsync(socket, new StreamClient(lifetime.Caller), request.Since, lifetime, request.Context.RequestAborted);

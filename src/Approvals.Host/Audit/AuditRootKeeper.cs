@@ -76,7 +76,15 @@ public sealed class AuditRootKeeper(
         if (newest is not null && (before is null || roots[before.Position] != (before.Approvals, before.Root)))
             log.LogError("The journal does not match audit root {Number}: run the command 'audit verify' with the exported roots", newest.Number);
         var (approvals, root) = roots[position];
-        var next = new AuditRoot((newest?.Number ?? 0) + 1, now, position, approvals, root, newest is null ? null : SignedRoots.DigestOf(newest.Text));
+        var next = new AuditRoot
+        {
+            Number = (newest?.Number ?? 0) + 1,
+            At = now,
+            Position = position,
+            Approvals = approvals,
+            Root = root,
+            Previous = newest is null ? null : SignedRoots.DigestOf(newest.Text),
+        };
         await store.AddAsync(SignedRoots.Sign(next, signer), cancellationToken);
     }
 

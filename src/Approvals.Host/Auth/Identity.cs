@@ -58,5 +58,5 @@ public sealed record Identity(Principal Self, FrozenSet<Principal> Groups, Roles
     /// <summary>Whether the operator trusts the holder to say which person uses its pages.</summary>
     public bool MayEmbed { get; init; }
 
-    public Caller ToCaller(Channel channel, string? address) => new(Self, Groups, Roles, channel, address) { ShownGroups = ShownGroups };
+    public Caller ToCaller(Channel channel, string? address) => new(Self, Groups, Roles, channel) { Address = address, ShownGroups = ShownGroups };
 }

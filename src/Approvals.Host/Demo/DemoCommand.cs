@@ -174,10 +174,14 @@ public sealed record DemoPolicy(string Name, IReadOnlyList<JsonElement> Versions
 public sealed record DemoAgent(string Name, JsonElement Profile, JsonElement Policy, IReadOnlyList<DemoCalls> Calls);
 
 /// <summary>Calls that are alike. In their arguments <c>{n}</c> stands for the number of each.</summary>
-/// <param name="AtOnce">Whether the agent makes them together, and not one after the other.</param>
-/// <param name="Open">How many of them wait in the demonstration.</param>
-public sealed record DemoCalls(string Tool, string Folder, JsonElement Arguments, int Times, bool AtOnce = false, int Open = 0)
+public sealed record DemoCalls(string Tool, string Folder, JsonElement Arguments, int Times)
 {
+    /// <summary>Whether the agent makes them together, and not one after the other.</summary>
+    public bool AtOnce { get; init; }
+
+    /// <summary>How many of them wait in the demonstration.</summary>
+    public int Open { get; init; }
+
     /// <summary>The arguments of each call.</summary>
     public IEnumerable<JsonElement> All =>
         Enumerable.Range(1, Times).Select(number => JsonElement.Parse(Arguments.GetRawText().Replace("{n}", number.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal)));

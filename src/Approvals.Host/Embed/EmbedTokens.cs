@@ -19,9 +19,13 @@ public sealed class EmbedTokens(IDataProtectionProvider protection, TimeProvider
     private readonly IDataProtector protector = protection.CreateProtector("embed-token.v1");
 
     public string Write(Identity identity, DateTimeOffset expires) => Prefix + protector.Protect(JsonSerializer.Serialize(
-        new Claims(
-            identity.Self.Text, [.. identity.Groups.Select(group => group.Text)], (int)identity.Roles, identity.Scope?.ApprovalId, expires.ToUnixTimeMilliseconds(),
-            identity.AsOf?.ToUnixTimeSeconds(), identity.SessionId, identity.Shown),
+        new Claims(identity.Self.Text, [.. identity.Groups.Select(group => group.Text)], (int)identity.Roles, identity.Scope?.ApprovalId)
+        {
+            Expires = expires.ToUnixTimeMilliseconds(),
+            AsOf = identity.AsOf?.ToUnixTimeSeconds(),
+            Session = identity.SessionId,
+            Shown = identity.Shown,
+        },
         EmbedJson.Default.Claims));
 
     /// <summary>Returns null for a token that this service did not issue, or that has expired.</summary>
@@ -47,7 +51,16 @@ public sealed class EmbedTokens(IDataProtectionProvider protection, TimeProvider
         }
     }
 
-    internal sealed record Claims(string Self, string[] Groups, int Roles, Guid? ApprovalId, long Expires, long? AsOf, Guid? Session = null, ShownPerson? Shown = null);
+    internal sealed record Claims(string Self, string[] Groups, int Roles, Guid? ApprovalId)
+    {
+        public long Expires { get; init; }
+
+        public long? AsOf { get; init; }
+
+        public Guid? Session { get; init; }
+
+        public ShownPerson? Shown { get; init; }
+    }
 }
 
 [JsonSerializable(typeof(EmbedTokens.Claims))]

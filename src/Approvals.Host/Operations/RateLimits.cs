@@ -37,7 +37,8 @@ public static class RateLimits
         if (!context.Request.IsApiCall() && context.Request.WantsPage())
             return AnswerPersonAsync(context, policy, seconds);
         var whose = context.GetCaller() is null ? "each address without a credential" : "each caller";
-        return new Problem(ErrorKind.RateLimited, $"There are {policy.Permits} calls a minute for {whose}. Try again in {seconds} s.", RetryAfter: seconds) { Limit = policy }.ExecuteAsync(context);
+        var problem = new Problem(ErrorKind.RateLimited, $"There are {policy.Permits} calls a minute for {whose}. Try again in {seconds} s.") { RetryAfter = seconds, Limit = policy };
+        return problem.ExecuteAsync(context);
     }
 
     /// <summary>

@@ -69,7 +69,14 @@ public abstract class SigningKeys(SigningKeyUse use, ISigningKeyStore store, Tim
         using var made = SigningKey.Create((newest?.Generation ?? 0) + 1, time.GetUtcNow(), CreateKeyPair());
         await store.AddAsync(
             use,
-            new SigningKeyRow(made.Generation, made.Public.Kid, JsonSerializer.Serialize(made.Public, SigningJson.Default.PublicJsonWebKey), Encrypt(made.ExportPrivate()), made.CreatedAt),
+            new SigningKeyRow
+            {
+                Generation = made.Generation,
+                KeyId = made.Public.Kid,
+                PublicKey = JsonSerializer.Serialize(made.Public, SigningJson.Default.PublicJsonWebKey),
+                PrivateKey = Encrypt(made.ExportPrivate()),
+                CreatedAt = made.CreatedAt,
+            },
             cancellationToken);
         // Another node may have added its key first. Then that key is used.
         await ReadAsync(cancellationToken);

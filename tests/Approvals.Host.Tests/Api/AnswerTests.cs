@@ -170,7 +170,9 @@ public sealed class AnswerTests : IDisposable
                 Status = i == 1 ? DeliveryStatus.Failed : DeliveryStatus.Pending,
                 Attempts = 2,
                 LastError = i == 1 ? "No <such> channel" : null,
-                History = i == 1 ? [new DeliveryAttempt(host.World.Now, DeliveryStatus.Failed, 404, "No", 12), new DeliveryAttempt(host.World.Now, DeliveryStatus.Sent, null, null, 0)] : [],
+                History = i == 1
+                    ? [new DeliveryAttempt(host.World.Now, DeliveryStatus.Failed) { Code = 404, Error = "No", DurationMs = 12 }, new DeliveryAttempt(host.World.Now, DeliveryStatus.Sent)]
+                    : [],
                 CreatedAt = host.World.Now,
                 SentAt = i == 1 ? host.World.Now : null,
                 ReadAt = null,

@@ -280,7 +280,8 @@ public abstract class AuditCommandTests : IAsyncLifetime
         var store = services.GetRequiredService<IAuditRootStore>();
         var position = await store.SettledPositionAsync(default);
         var (count, root) = (await store.ComputeAsync([position], _ => { }, default))[position];
-        await store.AddAsync(SignedRoots.Sign(new AuditRoot(1, TimeProvider.System.GetUtcNow(), position, count, root, null), await keys.SignerAsync(default)), default);
+        var unsigned = new AuditRoot { Number = 1, At = TimeProvider.System.GetUtcNow(), Position = position, Approvals = count, Root = root, Previous = null };
+        await store.AddAsync(SignedRoots.Sign(unsigned, await keys.SignerAsync(default)), default);
     }
 
     private async Task<(int Code, string Text)> RunAsync(params string[] words)

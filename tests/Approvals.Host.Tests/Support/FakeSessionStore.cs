@@ -11,7 +11,7 @@ internal sealed class FakeSessionStore(TimeProvider time) : ISessionStore
     public Task PutAsync(Guid session, string personDigest, string ticket, DateTimeOffset expires, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        sessions[session] = (personDigest, new StoredSession(session, ticket, now, now, TimeSpan.Zero));
+        sessions[session] = (personDigest, new StoredSession { Id = session, Ticket = ticket, StartedAt = now, UsedAt = now, Idle = TimeSpan.Zero });
         return Task.CompletedTask;
     }
 

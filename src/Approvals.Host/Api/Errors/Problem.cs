@@ -13,15 +13,12 @@ namespace Approvals.Host.Api.Errors;
 /// have no schema.
 /// </summary>
 /// <param name="Approval">The approval with its decision, with <c>already-decided</c>; what the key did before, with <c>idempotency-key-reused</c>, if the service knows it.</param>
-/// <param name="RetryAfter">Seconds.</param>
-public sealed record Problem(
-    ErrorKind Kind,
-    string Detail,
-    IReadOnlyDictionary<string, string[]>? Errors = null,
-    Approval? Approval = null,
-    int? RetryAfter = null) : IResult
+public sealed record Problem(ErrorKind Kind, string Detail, IReadOnlyDictionary<string, string[]>? Errors = null, Approval? Approval = null) : IResult
 {
     public const string ContentType = "application/problem+json";
+
+    /// <summary>Seconds.</summary>
+    public int? RetryAfter { get; init; }
 
     /// <summary>Replaces the status of the error kind. A gate answers 410 instead of 404 for an unknown approval.</summary>
     public int? OtherStatus { get; init; }
@@ -49,9 +46,17 @@ public sealed record Problem(
     }
 
     /// <summary>The body of the answer to this request.</summary>
-    public ProblemDocument Document(HttpContext httpContext) => new(
-        httpContext.Links().To(Kind.Type), Kind.Title, Status, DetailFor(httpContext), Kind.Code, TraceIdOf(httpContext),
-        Errors is { Count: > 0 } ? Errors : null, Approval is null ? null : ApprovalView.Of(Approval));
+    public ProblemDocument Document(HttpContext httpContext) => new()
+    {
+        Type = httpContext.Links().To(Kind.Type),
+        Title = Kind.Title,
+        Status = Status,
+        Detail = DetailFor(httpContext),
+        Code = Kind.Code,
+        TraceId = TraceIdOf(httpContext),
+        Errors = Errors is { Count: > 0 } ? Errors : null,
+        Approval = Approval is null ? null : ApprovalView.Of(Approval),
+    };
 
     private string DetailFor(HttpContext context) => ReferenceEquals(this, Problems.Unauthenticated) && context.Features.Get<RefusedApiKey>() is { } key ? key.Detail : Detail;
 

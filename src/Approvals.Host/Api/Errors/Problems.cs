@@ -19,12 +19,11 @@ public static class Problems
     public static Problem Of(Exception failure) => failure switch
     {
         ProblemException refused => refused.Problem,
-        _ when IsOutOfTime(failure) => new(
-            ErrorKind.Unavailable, "The database took too long. Repeat the same request; ask a list or a report for less, with more filters or a shorter span of time.", RetryAfter: 2),
-        JournalUnavailableException => new(
-            ErrorKind.Unavailable, "The database does not answer; whether this request had an effect is not known. Repeat the same request.", RetryAfter: 2),
+        _ when IsOutOfTime(failure) =>
+            new(ErrorKind.Unavailable, "The database took too long. Repeat the same request; ask a list or a report for less, with more filters or a shorter span of time.") { RetryAfter = 2 },
+        JournalUnavailableException => new(ErrorKind.Unavailable, "The database does not answer; whether this request had an effect is not known. Repeat the same request.") { RetryAfter = 2 },
         JournalOverloadedException => Overloaded,
-        OlderVersionException => new(ErrorKind.Unavailable, failure.Message, RetryAfter: 5),
+        OlderVersionException => new(ErrorKind.Unavailable, failure.Message) { RetryAfter = 5 },
         BadHttpRequestException { StatusCode: 413 } => TooLarge,
         // Antiforgery reads the form to find its token, and the form may be malformed.
         AntiforgeryValidationException => new(ErrorKind.InvalidRequest, "The form cannot be read."),
@@ -35,7 +34,7 @@ public static class Problems
     /// <summary>True when the database ended a query because its time was over.</summary>
     public static bool IsOutOfTime(Exception failure) => failure is JournalUnavailableException { InnerException: DbException { SqlState: QueryCanceled } };
 
-    public static Problem Overloaded { get; } = new(ErrorKind.Unavailable, "Too much is waiting already; nothing was done.", RetryAfter: 1);
+    public static Problem Overloaded { get; } = new(ErrorKind.Unavailable, "Too much is waiting already; nothing was done.") { RetryAfter = 1 };
 
     public static Problem TooLarge { get; } = new(ErrorKind.TooLarge, $"A body has at most {Binding.BodyReader.MaxBytes} bytes.");
 
@@ -52,7 +51,7 @@ public static class Problems
 
     public static Problem HasLeft { get; } = new(ErrorKind.Unauthenticated, "The company's directory says that this person has left, so that no credential of theirs counts any more.");
 
-    public static Problem CredentialUnknown { get; } = new(ErrorKind.Unavailable, "The database does not answer, so that the credential cannot be checked; nothing was done.", RetryAfter: 2);
+    public static Problem CredentialUnknown { get; } = new(ErrorKind.Unavailable, "The database does not answer, so that the credential cannot be checked; nothing was done.") { RetryAfter = 2 };
 
     public static Problem CrossSite { get; } = new(ErrorKind.Forbidden, "A cookie counts here only for requests that this service's own pages send.");
 

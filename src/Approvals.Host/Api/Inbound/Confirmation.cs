@@ -102,8 +102,10 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
     private static ApprovalCommand.CastVote VoteOf(ConfirmToken token, Caller caller, ConfirmForm form, string digest)
     {
         var rejects = form.Verdict == "reject";
-        return new ApprovalCommand.CastVote(caller, rejects ? Verdict.Reject : Verdict.Approve, rejects ? Blank(form.Reason) : null, Blank(form.Comment), null)
+        return new ApprovalCommand.CastVote(caller, rejects ? Verdict.Reject : Verdict.Approve)
         {
+            Reason = rejects ? Blank(form.Reason) : null,
+            Comment = Blank(form.Comment),
             Revision = token.Revision,
             Key = KeyOf(digest, form),
         };

@@ -44,7 +44,7 @@ internal static class GitHubEndpoints
         }
         catch (Exception failure) when (failure is GitHubException or HttpRequestException or OperationCanceledException)
         {
-            return new Problem(ErrorKind.Unavailable, $"GitHub's API did not say which app this is. {failure.Message}", RetryAfter: 1);
+            return new Problem(ErrorKind.Unavailable, $"GitHub's API did not say which app this is. {failure.Message}") { RetryAfter = 1 };
         }
     }
 
@@ -66,7 +66,7 @@ internal static class GitHubEndpoints
         }
         catch (Exception failure) when (failure is GitHubException or HttpRequestException or OperationCanceledException)
         {
-            return new Problem(ErrorKind.Unavailable, $"GitHub's API did not answer; the event is fetched again. {failure.Message}", RetryAfter: 60);
+            return new Problem(ErrorKind.Unavailable, $"GitHub's API did not answer; the event is fetched again. {failure.Message}") { RetryAfter = 60 };
         }
     }
 }

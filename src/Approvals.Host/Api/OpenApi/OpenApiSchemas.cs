@@ -186,7 +186,8 @@ internal static class OpenApiFields
         };
 
     /// <summary>Whether answers have every field of this type, although its constructor or its initializer needs only some of them.</summary>
-    public static bool IsSentWhole(Type type) => type == typeof(InputDefinition) || type == typeof(ChannelStatus);
+    public static bool IsSentWhole(Type type) =>
+        type == typeof(InputDefinition) || type == typeof(ChannelStatus) || type == typeof(Domain.Decision) || type == typeof(Application.Deliveries.DeliveryAttempt);
 
     /// <summary>Whether clients only send this type, so that a field that it does not have is refused. Answers may get more fields.</summary>
     public static bool IsBody(Type type) =>

@@ -121,7 +121,7 @@ public sealed class ApiKeyDirectory(ConfiguredApiKeys configured, IApiKeyStore s
         if (!permit.IsAcquired)
         {
             var seconds = RateLimitPolicy.SecondsUntilMore(permit);
-            throw new ProblemException(new Problem(ErrorKind.RateLimited, "Too many unknown API keys came from this address.", RetryAfter: seconds) { Limit = LimitOf(limits) });
+            throw new ProblemException(new Problem(ErrorKind.RateLimited, "Too many unknown API keys came from this address.") { RetryAfter = seconds, Limit = LimitOf(limits) });
         }
 
         return await ReadAsync(digest, LookUpInTurnAsync);

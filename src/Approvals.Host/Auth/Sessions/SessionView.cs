@@ -4,9 +4,7 @@ using Microsoft.AspNetCore.Authentication;
 namespace Approvals.Host.Auth.Sessions;
 
 /// <summary>A session as its person sees it.</summary>
-/// <param name="Browser">Such as <c>Firefox, Windows</c>.</param>
-/// <param name="Address">From where the person signed in; null if it is not known.</param>
-public sealed record SessionView(Guid Id, string Browser, string? Address, DateTimeOffset StartedAt, DateTimeOffset UsedAt)
+public sealed record SessionView
 {
     private const string AgentKey = "agent";
     private const string AddressKey = "address";
@@ -15,6 +13,18 @@ public sealed record SessionView(Guid Id, string Browser, string? Address, DateT
     // The first match counts, because Edge also calls itself Chrome, and Chrome Safari.
     private static readonly (string Mark, string Name)[] Browsers = [("Edg", "Edge"), ("OPR/", "Opera"), ("Firefox/", "Firefox"), ("FxiOS/", "Firefox"), ("Chrome/", "Chrome"), ("CriOS/", "Chrome"), ("Safari/", "Safari")];
     private static readonly (string Mark, string Name)[] Systems = [("iPhone", "iPhone"), ("iPad", "iPad"), ("Android", "Android"), ("Windows", "Windows"), ("Mac OS", "Mac"), ("CrOS", "ChromeOS"), ("Linux", "Linux")];
+
+    public required Guid Id { get; init; }
+
+    /// <summary>Such as <c>Firefox, Windows</c>.</summary>
+    public required string Browser { get; init; }
+
+    /// <summary>From where the person signed in; null if it is not known.</summary>
+    public required string? Address { get; init; }
+
+    public required DateTimeOffset StartedAt { get; init; }
+
+    public required DateTimeOffset UsedAt { get; init; }
 
     /// <summary>Notes in a new session from where the person signs in.</summary>
     public static void Remember(AuthenticationProperties properties, HttpContext context)
@@ -25,7 +35,7 @@ public sealed record SessionView(Guid Id, string Browser, string? Address, DateT
     }
 
     public static SessionView Of(StoredSession stored, AuthenticationProperties properties) =>
-        new(stored.Id, NameOf(properties.GetString(AgentKey) ?? ""), properties.GetString(AddressKey), stored.StartedAt, stored.UsedAt);
+        new() { Id = stored.Id, Browser = NameOf(properties.GetString(AgentKey) ?? ""), Address = properties.GetString(AddressKey), StartedAt = stored.StartedAt, UsedAt = stored.UsedAt };
 
     private static string NameOf(string agent) => (Find(Browsers, agent), Find(Systems, agent)) switch
     {

@@ -327,7 +327,7 @@ internal static class DoctorChecks
         var ready = Finding.Ok("email", $"{options.Host}:{options.Port} accepts this service");
         if (!IsMailAddress(sendTo))
             return [ready];
-        await transport.SendAsync(new Mail($"<{Guid.NewGuid():N}@approvals>", sendTo!, "Test message", TestText, $"<p>{TestText}</p>", []), cancellationToken);
+        await transport.SendAsync(new Mail($"<{Guid.NewGuid():N}@approvals>", sendTo!, "Test message") { Text = TestText, Html = $"<p>{TestText}</p>" }, cancellationToken);
         return [ready, Finding.Ok("email", $"sent to {sendTo}")];
     }
 

@@ -7,8 +7,10 @@ namespace Approvals.Host.Ui.Errors;
 /// <summary>The content of an error page.</summary>
 /// <param name="Status">The HTTP status that the page shows; null where a number does not help the reader.</param>
 /// <param name="Retry">The address for another attempt; null when another attempt does not help.</param>
-public sealed record ErrorModel(int? Status, string Title, string Text, string? Retry = null, string? TraceId = null)
+public sealed record ErrorModel(int? Status, string Title, string Text, string? Retry = null)
 {
+    public string? TraceId { get; init; }
+
     public IReadOnlyList<string> Errors { get; init; } = [];
 
     public static ErrorModel Unknown { get; } = new(404, "There is nothing here", "The address may be mistyped, or the page has moved.");
@@ -41,7 +43,7 @@ public sealed record ErrorModel(int? Status, string Title, string Text, string? 
         {
             Errors = [.. (problem.Errors ?? new Dictionary<string, string[]>(StringComparer.Ordinal)).Select(error => $"{error.Key}: {string.Join(' ', error.Value)}")],
         },
-        500 => new(500, "Something went wrong", "It was logged. If it happens again, tell whoever runs this service.", Address(context), Problem.TraceIdOf(context)),
+        500 => new(500, "Something went wrong", "It was logged. If it happens again, tell whoever runs this service.", Address(context)) { TraceId = Problem.TraceIdOf(context) },
         _ => new(problem.Status, problem.Kind.Title, problem.Detail),
     };
 

@@ -58,7 +58,14 @@ public sealed class GuideLibrary
         {
             rest.Remove(path);
             var sections = GuideMarkdown.SectionsOf(documents[path]);
-            return new GuidePage(GuideAddresses.NameOf(path), title, summary ?? SummaryOf(documents[path], sections), GuideMarkdown.ToHtml(documents[path], path, addresses), sections);
+            return new GuidePage
+            {
+                Name = GuideAddresses.NameOf(path),
+                Title = title,
+                Summary = summary ?? SummaryOf(documents[path], sections),
+                Html = GuideMarkdown.ToHtml(documents[path], path, addresses),
+                Sections = sections,
+            };
         }
     }
 

@@ -1,7 +1,18 @@
 namespace Approvals.Host.Ui.Guide;
 
-/// <param name="Name">The last part of its address, such as <c>user-guide</c>.</param>
-/// <param name="Title">A short title for the table of contents.</param>
-/// <param name="Summary">A sentence for the table of contents.</param>
-/// <param name="Html">The document, with addresses that are right below the path of <c>PublicUrl</c>.</param>
-public sealed record GuidePage(string Name, string Title, string Summary, string Html, IReadOnlyList<GuideSection> Sections);
+public sealed record GuidePage
+{
+    /// <summary>The last part of its address, such as <c>user-guide</c>.</summary>
+    public required string Name { get; init; }
+
+    /// <summary>A short title for the table of contents.</summary>
+    public required string Title { get; init; }
+
+    /// <summary>A sentence for the table of contents.</summary>
+    public required string Summary { get; init; }
+
+    /// <summary>The document, with addresses that are right below the path of <c>PublicUrl</c>.</summary>
+    public required string Html { get; init; }
+
+    public required IReadOnlyList<GuideSection> Sections { get; init; }
+}

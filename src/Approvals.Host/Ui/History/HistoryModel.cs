@@ -2,6 +2,13 @@ using Approvals.Application.Reading;
 
 namespace Approvals.Host.Ui.History;
 
-/// <param name="Next">The address of the next page; null on the last page.</param>
-/// <param name="IsZoneKnown">Whether days are those of the reader, and not of UTC.</param>
-public sealed record HistoryModel(HistoryView View, ApprovalList Found, string? Next, DateTimeOffset Now, bool IsZoneKnown);
+public sealed record HistoryModel(HistoryView View, ApprovalList Found)
+{
+    /// <summary>The address of the next page; null on the last page.</summary>
+    public required string? Next { get; init; }
+
+    public required DateTimeOffset Now { get; init; }
+
+    /// <summary>Whether days are those of the reader, and not of UTC.</summary>
+    public required bool IsZoneKnown { get; init; }
+}

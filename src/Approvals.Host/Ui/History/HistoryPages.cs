@@ -41,7 +41,7 @@ internal static class HistoryPages
 
         var found = await reader.HistoryAsync(context.Person(), view.Filter with { After = after }, context.RequestAborted);
         var next = found.Next is { } end ? (view with { Cursor = Cursor.Write(digest, end) }).Address() : null;
-        return Page.Of<HistoryPage>(new HistoryModel(view, found, next, time.GetUtcNow(), zone is not null));
+        return Page.Of<HistoryPage>(new HistoryModel(view, found) { Next = next, Now = time.GetUtcNow(), IsZoneKnown = zone is not null });
     }
 
     private static async Task<IResult> Export(HttpContext context, IApprovalReader reader)

@@ -43,12 +43,11 @@ internal static class BatchForms
 
     private static List<BatchEntry> Entries(IFormCollection form) =>
     [
-        .. form["ids"].OfType<string>().Select(ticket => ticket.Split(':')).Where(parts => parts.Length == 2).Take(BatchBody.MaxDecisions).Select(parts => new BatchEntry(
-            parts[0],
-            form["verdict"],
-            form["reason"].ToString().ReplaceLineEndings("\n").Trim() is { Length: > 0 } reason ? reason : null,
-            null,
-            int.TryParse(parts[1], System.Globalization.CultureInfo.InvariantCulture, out var revision) ? revision : null)),
+        .. form["ids"].OfType<string>().Select(ticket => ticket.Split(':')).Where(parts => parts.Length == 2).Take(BatchBody.MaxDecisions).Select(parts => new BatchEntry(parts[0], form["verdict"])
+        {
+            Reason = form["reason"].ToString().ReplaceLineEndings("\n").Trim() is { Length: > 0 } reason ? reason : null,
+            Revision = int.TryParse(parts[1], System.Globalization.CultureInfo.InvariantCulture, out var revision) ? revision : null,
+        }),
     ];
 
     /// <summary>The query of the list in which the requests were selected. Other texts are dropped, because a form can contain any.</summary>

@@ -6,11 +6,19 @@ using Approvals.Host.Ui.Components;
 namespace Approvals.Host.Ui.Keys;
 
 /// <summary>The fields for a new API key, as typed.</summary>
-/// <param name="Groups">Separated by commas.</param>
-/// <param name="Days">For how many days the key is valid; empty: for ever.</param>
 /// <param name="Key">The idempotency key of the form: a form that is sent twice makes one key.</param>
-public sealed record KeyForm(string Name, IReadOnlyList<string> Roles, string Groups, string Days, string Key)
+public sealed record KeyForm(string Key)
 {
+    public string Name { get; init; } = "";
+
+    public IReadOnlyList<string> Roles { get; init; } = [];
+
+    /// <summary>Separated by commas.</summary>
+    public string Groups { get; init; } = "";
+
+    /// <summary>For how many days the key is valid; empty: for ever.</summary>
+    public string Days { get; init; } = "";
+
     /// <summary>Whose agent uses the key; empty: it is for another program.</summary>
     public string Owner { get; init; } = "";
 
@@ -30,11 +38,15 @@ public sealed record KeyForm(string Name, IReadOnlyList<string> Roles, string Gr
     /// <summary>The choices for <see cref="Days"/>.</summary>
     public static IReadOnlyList<(string Days, string Text)> Lifetimes { get; } = [("30", "30 days"), ("90", "90 days"), ("365", "A year"), ("", "For ever")];
 
-    public static KeyForm Empty => new("", ["requester"], "", "90", Guid.NewGuid().ToString("N"));
+    public static KeyForm Empty => new(Guid.NewGuid().ToString("N")) { Roles = ["requester"], Days = "90" };
 
     public static KeyForm Read(IFormCollection form) =>
-        new(form["name"].ToString().Trim(), [.. form["roles"].OfType<string>()], form["groups"].ToString(), form["days"].ToString(), form["key"].ToString())
+        new(form["key"].ToString())
         {
+            Name = form["name"].ToString().Trim(),
+            Roles = [.. form["roles"].OfType<string>()],
+            Groups = form["groups"].ToString(),
+            Days = form["days"].ToString(),
             Owner = Field(form, "owner"),
             Run = Field(form, "run"),
             Host = Field(form, "host"),
@@ -48,7 +60,13 @@ public sealed record KeyForm(string Name, IReadOnlyList<string> Roles, string Gr
     {
         Agent = string.Concat(Owner, Run, Host, Questions, Calls).Length == 0
             ? null
-            : new AgentProfile(Owner.Length == 0 ? null : PersonField.Principal(Owner), TextOf(Run), TextOf(Host), NumberOf(Questions), NumberOf(Calls)),
+            : new AgentProfile(Owner.Length == 0 ? null : PersonField.Principal(Owner))
+            {
+                Run = TextOf(Run),
+                Host = TextOf(Host),
+                QuestionsPerHour = NumberOf(Questions),
+                CallsPerHour = NumberOf(Calls),
+            },
     };
 
     private static string Field(IFormCollection form, string name) => form[name].ToString().Trim();

@@ -7,23 +7,29 @@ namespace Approvals.Host.Ui.Review;
 
 /// <summary>The texts for an action on a page: in the address, on the button, in the question before it and after the action.</summary>
 /// <param name="Key">The last segment of the address of the form.</param>
-/// <param name="IsConfirmed">True when the decision bar asks before the action. The question has an address of its own, which works without a script.</param>
-public sealed record ActionText(string Key, string Button, string Question, string After, string Kind, bool IsConfirmed)
+public sealed record ActionText(string Key, string Button, string After)
 {
+    public string Question { get; init; } = "";
+
+    public string Kind { get; init; } = "plain";
+
+    /// <summary>True when the decision bar asks before the action. The question has an address of its own, which works without a script.</summary>
+    public bool IsConfirmed { get; init; }
+
     public static IReadOnlyList<ActionText> All { get; } =
     [
-        new("approve", "Approve", "Approve", "Approved", "approve", true),
-        new("reject", "Reject", "Reject", "Rejected", "reject", true),
-        new("allow", "Approve and allow more", "Approve", "Approved", "approve", true),
-        new("cancel", "Cancel request", "Cancel this request?", "The request is cancelled.", "reject", true),
-        new("override", "Override", "Override the approvers?", "The request is decided by override.", "reject", true),
-        new("delegate", "Delegate my vote", "Who votes for you?", "Your vote is delegated.", "plain", true),
-        new("replace", "Replace an approver", "Who votes instead?", "The vote is handed over.", "plain", true),
-        new("retract", "Take my vote back", "", "Your vote is taken back.", "plain", false),
-        new("revoke", "Revoke my delegation", "", "You can vote again.", "plain", false),
-        new("remind", "Remind", "", "The people whose votes are missing were reminded.", "plain", false),
-        new("end-allowance", "End it", "", "From now on you are asked again.", "plain", false),
-        new("comment", "Comment", "", "Your comment was added.", "plain", false),
+        new("approve", "Approve", "Approved") { Question = "Approve", Kind = "approve", IsConfirmed = true },
+        new("reject", "Reject", "Rejected") { Question = "Reject", Kind = "reject", IsConfirmed = true },
+        new("allow", "Approve and allow more", "Approved") { Question = "Approve", Kind = "approve", IsConfirmed = true },
+        new("cancel", "Cancel request", "The request is cancelled.") { Question = "Cancel this request?", Kind = "reject", IsConfirmed = true },
+        new("override", "Override", "The request is decided by override.") { Question = "Override the approvers?", Kind = "reject", IsConfirmed = true },
+        new("delegate", "Delegate my vote", "Your vote is delegated.") { Question = "Who votes for you?", IsConfirmed = true },
+        new("replace", "Replace an approver", "The vote is handed over.") { Question = "Who votes instead?", IsConfirmed = true },
+        new("retract", "Take my vote back", "Your vote is taken back."),
+        new("revoke", "Revoke my delegation", "You can vote again."),
+        new("remind", "Remind", "The people whose votes are missing were reminded."),
+        new("end-allowance", "End it", "From now on you are asked again."),
+        new("comment", "Comment", "Your comment was added."),
     ];
 
     /// <summary>True when the action is a vote, whose form stands in the decision bar anyway.</summary>

@@ -4,9 +4,15 @@ using Approvals.Domain.Context;
 namespace Approvals.Host.Ui.Review;
 
 /// <summary>A fact as a page shows it.</summary>
-/// <param name="Difference">Where the two values differ; null for a fact that did not change, is new or was removed.</param>
-public sealed record FactRow(Fact Fact, ShownText Name, ShownValue? Now, ShownValue? Before, TextDifference? Difference)
+public sealed record FactRow(Fact Fact, ShownText Name)
 {
+    public required ShownValue? Now { get; init; }
+
+    public required ShownValue? Before { get; init; }
+
+    /// <summary>Where the two values differ; null for a fact that did not change, is new or was removed.</summary>
+    public required TextDifference? Difference { get; init; }
+
     /// <summary>Whether neither value is cut, so that a person can compare them directly.</summary>
     public bool ShowsWhole => Now is not { IsCut: true } && Before is not { IsCut: true };
 

@@ -24,7 +24,7 @@ internal static class FactRows
         {
             var (now, before) = (TextOf(fact.Now), fact.IsChanged ? TextOf(fact.Before) : null);
             var difference = fact.Change == FactChange.Changed ? TextDifference.Between(fact.Now!.Value, fact.Before!.Value) : null;
-            rows.Add(new FactRow(fact, Shown(fact.Name), Shown(now, ref bytes, word), Shown(before, ref bytes, null), difference));
+            rows.Add(new FactRow(fact, Shown(fact.Name)) { Now = Shown(now, ref bytes, word), Before = Shown(before, ref bytes, null), Difference = difference });
         }
 
         return rows;

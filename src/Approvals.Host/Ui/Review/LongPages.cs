@@ -85,7 +85,7 @@ internal static class LongPages
         var number = Math.Clamp(Number(context.Request.Query["page"]), 1, TimelineModel.PagesOf(rows.Count));
         var names = ShownNames.Of(ShownNames.In(approval));
         var stories = rows.Skip((number - 1) * TimelineModel.PageSize).Take(TimelineModel.PageSize).Select(row => TimelineText.Of(approval, row, names));
-        return Page.Of<TimelinePage>(new TimelineModel(approval, [.. stories], rows.Count, number, fault, reader.Now));
+        return Page.Of<TimelinePage>(new TimelineModel(approval, [.. stories]) { Count = rows.Count, Number = number, Fault = fault, Now = reader.Now });
     }
 
     private static IResult NotFound => Page.Of<ErrorPage>(ErrorModel.NoApproval, StatusCodes.Status404NotFound);

@@ -5,11 +5,19 @@ namespace Approvals.Host.Ui.Review;
 
 /// <summary>One page of the whole timeline of an approval, oldest entry first.</summary>
 /// <param name="Entries">The entries of this page.</param>
-/// <param name="Number">The number of the page, from 1.</param>
-/// <param name="Fault">The first error in the journal, or how the approval differs from it; null if there is none.</param>
-public sealed record TimelineModel(Approval Approval, IReadOnlyList<TimelineText> Entries, int Count, int Number, string? Fault, DateTimeOffset Now)
+public sealed record TimelineModel(Approval Approval, IReadOnlyList<TimelineText> Entries)
 {
     public const int PageSize = 25;
+
+    public required int Count { get; init; }
+
+    /// <summary>The number of the page, from 1.</summary>
+    public required int Number { get; init; }
+
+    /// <summary>The first error in the journal, or how the approval differs from it; null if there is none.</summary>
+    public required string? Fault { get; init; }
+
+    public required DateTimeOffset Now { get; init; }
 
     public string Address => $"/approvals/{Approval.Id}";
 

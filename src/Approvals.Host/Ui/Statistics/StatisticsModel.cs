@@ -5,10 +5,15 @@ using Approvals.Host.Ui.Rendering;
 namespace Approvals.Host.Ui.Statistics;
 
 /// <param name="Days">The number of days that the page covers. Today is the last one.</param>
-/// <param name="Waiting">What is pending now, whenever it was asked.</param>
-public sealed record StatisticsModel(
-    int Days, DateTimeOffset Now, Part<WaitingRequests> Waiting, Part<StatisticsReport> Report, Part<IReadOnlyList<DecisionCount>> PerDay)
+public sealed record StatisticsModel(int Days, DateTimeOffset Now)
 {
+    /// <summary>What is pending now, whenever it was asked.</summary>
+    public required Part<WaitingRequests> Waiting { get; init; }
+
+    public required Part<StatisticsReport> Report { get; init; }
+
+    public required Part<IReadOnlyList<DecisionCount>> PerDay { get; init; }
+
     /// <summary>Values in the address that cannot be read.</summary>
     public IReadOnlyList<InvalidQueryValue> Unread { get; init; } = [];
 

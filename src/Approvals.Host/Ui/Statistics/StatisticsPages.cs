@@ -23,6 +23,6 @@ internal static class StatisticsPages
         var waiting = Part.TryAsync(WaitingRequests.ReadAsync(reader, context.Person(), context.RequestAborted));
         var figures = Part.TryAsync(reader.StatisticsAsync(from, to, context.RequestAborted));
         var perDay = Part.TryAsync(counts.PerDayAsync(from, to, context.RequestAborted));
-        return Page.Of<StatisticsPage>(new StatisticsModel(days, now, await waiting, await figures, await perDay) { Unread = query.InvalidValues });
+        return Page.Of<StatisticsPage>(new StatisticsModel(days, now) { Waiting = await waiting, Report = await figures, PerDay = await perDay, Unread = query.InvalidValues });
     }
 }

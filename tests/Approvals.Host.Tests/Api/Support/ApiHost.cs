@@ -107,10 +107,10 @@ public sealed class ApiHost : IDisposable
 
     public void Dispose() => ((IDisposable)app).Dispose();
 
-    private static Caller CallerOf(string user, string? groups, string? roles) => new(
-        Principal.Parse(user.Contains(':', StringComparison.Ordinal) ? user : "user:" + user),
-        [.. (groups ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries).Select(Principal.Group)],
-        Enum.Parse<Roles>(roles ?? "None"),
-        Channel.Api,
-        "203.0.113.7");
+    private static Caller CallerOf(string user, string? groups, string? roles)
+    {
+        var self = Principal.Parse(user.Contains(':', StringComparison.Ordinal) ? user : "user:" + user);
+        var names = (groups ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries);
+        return new Caller(self, [.. names.Select(Principal.Group)], Enum.Parse<Roles>(roles ?? "None"), Channel.Api) { Address = "203.0.113.7" };
+    }
 }

@@ -78,7 +78,7 @@ internal sealed class FakeReader(InMemoryGateway world) : IApprovalReader, IRece
             TimeoutRate = 0.25,
             EscalationRate = 0,
             ActiveApprovers = 1,
-            PerWorkflow = [new WorkflowStatistics(null, 1, 0, 0, 0, 1, none)],
+            PerWorkflow = [new WorkflowStatistics { WorkflowId = null, Total = 1, Approved = 0, Rejected = 0, Cancelled = 0, Pending = 1, TimeToDecisionMs = none }],
             PerApprover = [new ApproverStatistics(Principal.User("ann"), 1, 0, none)],
         });
     }
