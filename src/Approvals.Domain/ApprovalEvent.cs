@@ -36,17 +36,17 @@ public abstract record ApprovalEvent
         public RawJson? Inputs { get; init; }
 
         /// <summary>Zero-based index of the stage.</summary>
-        public int Stage { get; init; }
+        public required int Stage { get; init; }
 
         /// <summary>
         /// The principals as which the vote counts: the voter's own ones that the approval names, and those of each delegator. One that several of them have is repeated.
         /// </summary>
         [JsonPropertyName("holds")]
-        public IReadOnlyList<Principal> Principals { get; init; } = [];
+        public required IReadOnlyList<Principal> Principals { get; init; }
 
         /// <summary>The people whose delegated voting right the vote counts with.</summary>
         [JsonPropertyName("says")]
-        public IReadOnlyList<Principal> Delegators { get; init; } = [];
+        public required IReadOnlyList<Principal> Delegators { get; init; }
 
         /// <summary>What the voter allows for later requests like this one; null: nothing.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -14,7 +14,7 @@ public sealed record Decision(Outcome Outcome, Cause Cause, IReadOnlyList<Princi
     /// <summary>The inputs of the last vote that counted; null if no vote decided.</summary>
     public RawJson? Inputs { get; init; }
 
-    public DateTimeOffset At { get; init; }
+    public required DateTimeOffset At { get; init; }
 
     /// <summary>The newer approval that took the place of this one; null if none did.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

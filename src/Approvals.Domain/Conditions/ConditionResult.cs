@@ -8,7 +8,7 @@ namespace Approvals.Domain.Conditions;
 /// <param name="Actual">The value at the path; null if there is none, and if it is longer than 1 KiB: the context has it too.</param>
 public sealed record ConditionResult(string Path, string Op, RawJson? Value, RawJson? Actual)
 {
-    public bool Held { get; init; }
+    public required bool Held { get; init; }
 
     /// <summary>
     /// True if the leaf cannot be judged. It is a member of its own, because nodes of the version before read <see cref="Held"/> as true or false.

@@ -11,7 +11,7 @@ namespace Approvals.Domain.Delegations;
 /// </param>
 public sealed record Delegation(Principal From, Principal To, string? Reason, [property: JsonPropertyName("holds")] IReadOnlyList<Principal> Principals)
 {
-    public DateTimeOffset At { get; init; }
+    public required DateTimeOffset At { get; init; }
 
     /// <summary>Null while the delegation is active.</summary>
     public DateTimeOffset? RevokedAt { get; init; }

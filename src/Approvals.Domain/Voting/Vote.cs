@@ -17,22 +17,22 @@ public sealed record Vote(Principal By, Principal? OnBehalfOf, Verdict Verdict)
     public RawJson? Inputs { get; init; }
 
     /// <summary>Zero-based index of the stage.</summary>
-    public int Stage { get; init; }
+    public required int Stage { get; init; }
 
     /// <summary>
     /// The principals as which the vote counts: the voter's own ones that the approval names, and those of each delegator, as they were at the vote. One that several
     /// of them have is repeated, so that the others keep it when a delegator revokes.
     /// </summary>
     [JsonPropertyName("holds")]
-    public IReadOnlyList<Principal> Principals { get; init; } = [];
+    public required IReadOnlyList<Principal> Principals { get; init; }
 
     /// <summary>The people whose delegated voting right the vote counts with.</summary>
     [JsonPropertyName("says")]
-    public IReadOnlyList<Principal> Delegators { get; init; } = [];
+    public required IReadOnlyList<Principal> Delegators { get; init; }
 
-    public Channel Channel { get; init; }
+    public required Channel Channel { get; init; }
 
-    public DateTimeOffset At { get; init; }
+    public required DateTimeOffset At { get; init; }
 
     /// <summary>Who voted, whatever name they have: the <see cref="People.Person.Id"/>. Null if only the name was known.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -53,7 +53,7 @@ public sealed class EmbedTokens(IDataProtectionProvider protection, TimeProvider
 
     internal sealed record Claims(string Self, string[] Groups, int Roles, Guid? ApprovalId)
     {
-        public long Expires { get; init; }
+        public required long Expires { get; init; }
 
         public long? AsOf { get; init; }
 

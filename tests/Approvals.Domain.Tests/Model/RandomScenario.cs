@@ -35,7 +35,7 @@ internal sealed record RandomScenario(ReferencePolicy Plan, IReadOnlyList<ModelA
             .. Enumerable.Range(0, Limits.Comments - 1).Select(_ => new ApprovalEvent.Commented(xaver, "-")),
             .. Enumerable.Range(0, Limits.Retractions - 1).SelectMany(_ => new ApprovalEvent[]
             {
-                new ApprovalEvent.VoteCast(xaver, null, Verdict.Approve) { Stage = 0 }, new ApprovalEvent.VoteRetracted(xaver, 0),
+                new ApprovalEvent.VoteCast(xaver, null, Verdict.Approve) { Stage = 0, Principals = [], Delegators = [] }, new ApprovalEvent.VoteRetracted(xaver, 0),
             }),
             .. Enumerable.Range(0, Limits.Delegations - 1).SelectMany(_ => new ApprovalEvent[]
             {
