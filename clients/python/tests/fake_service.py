@@ -21,6 +21,12 @@ class Reply(NamedTuple):
     status: int = 200
     body: Any = None
     headers: Dict[str, str] = {}
+    raw: Optional[bytes] = None
+
+
+def closed_after(raw: bytes) -> Reply:
+    """Exactly these bytes, and then the end of the connection."""
+    return Reply(raw=raw)
 
 
 class FakeService:
@@ -43,6 +49,10 @@ class FakeService:
                 service.requests.append(request)
                 reply = answer(request)
                 if reply is None:
+                    self.close_connection = True
+                    return
+                if reply.raw is not None:
+                    self.wfile.write(reply.raw)
                     self.close_connection = True
                     return
                 content = reply.body

@@ -1,5 +1,6 @@
 """What the client does when a service, or something before it, misbehaves."""
 
+import asyncio
 import threading
 import time
 import unittest
@@ -9,13 +10,21 @@ from unittest import mock
 from approvals import (
     ApprovalsClient,
     ApprovalsException,
+    AsyncApprovalsClient,
     CreateApproval,
     Gate,
     Rejected,
 )
 from approvals._json import hash_of
 
-from .fake_service import FakeService, Reply, Request, approval, problem
+from .fake_service import (
+    FakeService,
+    Reply,
+    Request,
+    approval,
+    closed_after,
+    problem,
+)
 
 DEPLOY = CreateApproval("Deploy")
 
@@ -131,6 +140,59 @@ class Repetition(unittest.TestCase):
             ApprovalsClient(service.url, lambda: next(tokens)).get("4711")
         sent = [one.headers["Authorization"] for one in service.requests]
         self.assertEqual(sent, ["Bearer old", "Bearer new"])
+
+
+class CutAnswers(unittest.TestCase):
+    def setUp(self) -> None:
+        without_pauses(self, "_calls")
+        without_pauses(self, "_waits")
+
+    def assert_is_lost(self, raw: bytes) -> None:
+        with FakeService(in_turn(closed_after(raw))) as service:
+            with self.assertRaises(ApprovalsException) as lost:
+                ApprovalsClient(service.url, max_attempts=2).create(DEPLOY)
+        self.assertTrue(lost.exception.outcome_unknown, raw)
+        self.assertEqual(len(service.requests), 2, raw)
+
+    def test_cut_in_the_headers_is_a_lost_connection(self) -> None:
+        self.assert_is_lost(b"HTTP/1.1 200 O")
+        self.assert_is_lost(b"HTTP/1.1 200 OK\r\n")
+        self.assert_is_lost(b"HTTP/1.1 200 OK\r\nServer: Kestrel\r\nDa")
+        self.assert_is_lost(b"HTTP/1.1 409 Conflict\r\nDa")
+
+    def test_changes_go_on_after_a_cut_in_the_headers(self) -> None:
+        cut = closed_after(b"HTTP/1.1 200 OK\r\nDa")
+        with FakeService(in_turn(cut, Reply(200, {"position": 7}))) as service:
+            change = next(ApprovalsClient(service.url).changes())
+        self.assertEqual(change.position, 7)
+
+    def test_shared_wait_reads_again_after_a_cut_in_the_headers(self) -> None:
+        cut = closed_after(b"HTTP/1.1 200 OK\r\nDa")
+        reads = in_turn(cut, Reply(200, approval()))
+        is_over = threading.Event()
+
+        def answer(request: Request) -> Optional[Reply]:
+            if "decision" in request.path:
+                return reads(request)
+            if "since=0" in request.path:
+                # Because a cut on a kept connection is repeated in another
+                # way, we let the client keep none.
+                return Reply(200, {"position": 7}, {"Connection": "close"})
+            is_over.wait()
+            return Reply(200, {"position": 7, "reset": False, "moved": []})
+
+        with mock.patch("approvals._waits._IDLE_TIME", -1):
+            with FakeService(answer) as service:
+                before = set(threading.enumerate())
+                client = AsyncApprovalsClient(ApprovalsClient(service.url))
+                try:
+                    decided = asyncio.run(client.wait_for_decision("4711", 10))
+                finally:
+                    is_over.set()
+                    for thread in set(threading.enumerate()) - before:
+                        if thread.name == "approvals":
+                            thread.join(10)
+        self.assertEqual(decided.status, "approved")
 
 
 class Redeeming(unittest.TestCase):

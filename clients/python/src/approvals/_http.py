@@ -2,6 +2,7 @@
 
 import base64
 import http.client
+import io
 import urllib.parse
 import urllib.request
 from email.message import Message
@@ -15,6 +16,22 @@ class Answer(NamedTuple):
     status: int
     headers: Message
     body: bytes
+
+
+class _WholeLines(io.BufferedReader):
+    def readline(self, size: Optional[int] = -1, /) -> bytes:
+        line = super().readline(size)
+        if not line.endswith(b"\n") and len(line) != size:
+            raise ConnectionError("The connection ended before the answer did")
+        return line
+
+
+class _Response(http.client.HTTPResponse):
+    def begin(self) -> None:
+        # Because http.client takes the end of the connection for the end of
+        # the headers, we give it only lines that are whole.
+        self.fp = _WholeLines(self.fp.detach())
+        super().begin()
 
 
 class Connections:
@@ -108,6 +125,7 @@ class Connections:
         connection = http.client.HTTPConnection(host, port)
         if self._is_secure:
             connection = http.client.HTTPSConnection(host, port)
+        connection.response_class = _Response
         connection.timeout = _CONNECT_TIMEOUT
         if self._proxy and self._is_secure:
             connection.set_tunnel(
