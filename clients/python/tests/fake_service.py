@@ -65,7 +65,7 @@ class FakeService:
                 self.end_headers()
                 self.wfile.write(content.encode())
 
-            do_GET = do_POST = do_DELETE = handle_any
+            do_GET = do_POST = do_DELETE = do_CONNECT = handle_any
 
             def log_message(self, *_: Any) -> None:
                 pass

@@ -238,6 +238,19 @@ class Proxies(unittest.TestCase):
             request.headers["Proxy-Authorization"], "Basic YW5uOnNlY3JldA=="
         )
 
+    def test_cut_in_the_answer_to_connect_is_a_lost_connection(self) -> None:
+        without_pauses(self, "_calls")
+        with FakeService(in_turn(closed_after(b"HTTP/1.1 2"))) as proxy:
+            secure = proxy.url.replace("http:", "https:")
+            environment = {"https_proxy": proxy.url, "no_proxy": ""}
+            with mock.patch.dict("os.environ", environment):
+                client = ApprovalsClient(secure, max_attempts=2)
+            with self.assertRaises(ApprovalsException) as lost:
+                client.get("4711")
+        self.assertTrue(lost.exception.may_pass)
+        methods = [request.method for request in proxy.requests]
+        self.assertEqual(methods, ["CONNECT", "CONNECT"])
+
 
 class Questions(unittest.TestCase):
     def test_reason_of_a_rejection_is_in_the_text(self) -> None:

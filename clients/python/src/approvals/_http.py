@@ -131,7 +131,13 @@ class Connections:
             connection.set_tunnel(
                 self._host, self._port, _authorization(self._proxy)
             )
-        connection.connect()
+        try:
+            connection.connect()
+        except http.client.HTTPException as lost:
+            # Because a proxy's broken answer to CONNECT is no OSError, and
+            # callers repeat only after those, we turn it into one.
+            connection.close()
+            raise ConnectionError(repr(lost)) from lost
         return connection
 
 
