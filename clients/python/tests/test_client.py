@@ -194,6 +194,30 @@ class CutAnswers(unittest.TestCase):
                             thread.join(10)
         self.assertEqual(decided.status, "approved")
 
+    def test_cut_in_a_body_without_length_is_a_lost_connection(self) -> None:
+        kind = b"Content-Type: application/json\r\n\r\n"
+        self.assert_is_lost(b"HTTP/1.1 200 OK\r\n" + kind)
+        self.assert_is_lost(b"HTTP/1.1 200 OK\r\n" + kind + b'{"id": "47')
+        self.assert_is_lost(b'HTTP/1.1 201 Created\r\n\r\n{"title": "\xe4')
+        self.assert_is_lost(
+            b"HTTP/1.1 409 Conflict\r\n"
+            b'Content-Type: application/problem+json\r\n\r\n{"code": "in-fl'
+        )
+
+    def test_whole_body_without_length_is_an_answer(self) -> None:
+        answers = in_turn(
+            closed_after(b'HTTP/1.0 200 OK\r\n\r\n{"id": "4711"}'),
+            closed_after(b"HTTP/1.0 202 Accepted\r\n\r\n"),
+            closed_after(b"HTTP/1.0 403 Forbidden\r\n\r\n"),
+        )
+        with FakeService(answers) as service:
+            client = ApprovalsClient(service.url, max_attempts=1)
+            self.assertEqual(client.get("4711").id, "4711")
+            client.remind("4711")
+            with self.assertRaises(ApprovalsException) as refused:
+                client.get("4711")
+        self.assertEqual(refused.exception.status, 403)
+
 
 class Redeeming(unittest.TestCase):
     def test_token_is_for_what_was_approved(self) -> None:

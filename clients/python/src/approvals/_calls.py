@@ -124,9 +124,12 @@ class Exchange:
         if call.body is not None:
             headers["Content-Type"] = "application/json"
         try:
-            return self.connections.send(
+            answer = self.connections.send(
                 call.method, call.path, headers, call.body, timeout
             )
+            if _is_cut(answer):
+                raise ConnectionError("The connection ended within the body")
+            return answer
         except ssl.SSLCertVerificationError:
             # Nothing was sent, and trying again would not help.
             raise
@@ -183,6 +186,23 @@ def read(body: bytes) -> Any:
         raise ApprovalsException(
             f"The answer of the service cannot be read: {unreadable}", 200
         ) from unreadable
+
+
+def _is_cut(answer: Answer) -> bool:
+    """Whether the connection was lost within a body that has no length.
+
+    Because such a body ends in the same way whether it is whole or not, we
+    look at whether its JSON is complete.
+    """
+    kind = answer.headers.get("Content-Type")
+    is_json = "json" in kind if kind else answer.status in (200, 201)
+    if not (answer.ends_by_close and is_json):
+        return False
+    try:
+        json.loads(answer.body)
+    except ValueError:
+        return True
+    return False
 
 
 def _moved_to(

@@ -16,6 +16,8 @@ class Answer(NamedTuple):
     status: int
     headers: Message
     body: bytes
+    # Neither a length nor chunks said where the body ends.
+    ends_by_close: bool
 
 
 class _WholeLines(io.BufferedReader):
@@ -93,7 +95,10 @@ class Connections:
                 connection.close()
             else:
                 self._idle.append(connection)
-            return Answer(response.status, response.headers, content)
+            ends_by_close = response.length is None and not response.chunked
+            return Answer(
+                response.status, response.headers, content, ends_by_close
+            )
 
     def close(self) -> None:
         """Ends the connections that are not in use.
