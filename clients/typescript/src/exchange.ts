@@ -95,7 +95,9 @@ export class Exchange {
     try {
       return await within(call.limitMs ?? usualLimitMs, call.signal, async (signal) => {
         const answer = await this.fetch(call, token, signal);
-        return [answer, await answer.text()];
+        const text = await answer.text();
+        if (isCut(answer, text)) throw new Error("the connection ended within the body");
+        return [answer, text];
       });
     } catch (failure) {
       call.signal?.throwIfAborted();
@@ -139,6 +141,12 @@ export function newKey(): string {
 function causeOf(failure: unknown): string {
   const { message, cause } = failure as { message?: string; cause?: { message?: string; code?: string } };
   return cause?.message || cause?.code || message || String(failure);
+}
+
+/** Because a body with neither a length nor chunks ends in the same way whether it is whole or not, we look at whether its JSON is complete. */
+function isCut({ status, headers }: Response, text: string): boolean {
+  const endsByClose = status !== 204 && !headers.has("Content-Length") && !headers.has("Transfer-Encoding");
+  return endsByClose && (headers.get("Content-Type") ?? "").includes("json") && !parse(text);
 }
 
 function refusal(answer: Response, problem: Problem | null): ApprovalsError {

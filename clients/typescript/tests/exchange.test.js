@@ -20,6 +20,20 @@ test("A call is repeated with its key and text after 503, 429 and a lost answer"
   assert(seen[3].at - seen[2].at >= 1_000, "it did not wait for as long as the service asked");
 });
 
+test("A body without a length is a lost answer when it is cut, and an answer when it is whole", async (t) => {
+  let raw;
+  const client = new ApprovalsClient({ url: await serve(t, () => ({ raw })), token: "t", maxAttempts: 1 });
+  const head = (status, type) => `HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Type: ${type}\r\n\r\n`;
+  const ok = head("200 OK", "application/json");
+  for (raw of [ok + '{"id": "47', ok, head("409 Conflict", "application/problem+json") + '{"code": "in-fl']) {
+    await assert.rejects(client.create({ title: "Deploy" }), { outcomeUnknown: true, canRetry: true }, raw);
+  }
+  raw = ok + JSON.stringify(approved);
+  assert.equal((await client.create({ title: "Deploy" })).id, "4711");
+  raw = head("403 Forbidden", "text/plain");
+  await assert.rejects(client.create({ title: "Deploy" }), { status: 403 });
+});
+
 test("A call fails at once when it is refused, or when the service asks for a long delay", async (t) => {
   let calls = 0;
   const answers = [{ status: 400, json: { code: "invalid-request", detail: "Wrong.", errors: { approvers: ["ops is no principal."] } } }, { status: 503, headers: { "Retry-After": "3600" } }];

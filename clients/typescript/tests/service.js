@@ -15,8 +15,9 @@ export async function serve(test, answer) {
   const server = createServer(async (request, response) => {
     let body = "";
     for await (const part of request) body += part;
-    const { status = 200, headers = {}, json, text = json && JSON.stringify(json) } = (await answer({ method: request.method, path: request.url, headers: request.headers, body })) ?? { status: 0 };
+    const { status = 200, headers = {}, raw, json, text = json && JSON.stringify(json) } = (await answer({ method: request.method, path: request.url, headers: request.headers, body })) ?? { status: 0 };
     if (status === 0) return void request.socket.destroy();
+    if (raw) return void request.socket.end(raw);
     response.writeHead(status, { "Content-Type": status < 400 ? "application/json" : "application/problem+json", ...headers }).end(text);
   });
   await new Promise((done) => server.listen(0, "127.0.0.1", done));
