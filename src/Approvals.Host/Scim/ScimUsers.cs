@@ -75,8 +75,9 @@ internal sealed class ScimUsers(
             throw NameTaken(user);
         if (user.ExternalId is { } externalId && (await store.FindAsync(externalId, cancellationToken)).Any(one => one.Id != user.Id))
             throw ExternalIdTaken(user);
-        var person = await RecordAsync(user, cancellationToken);
-        var write = await store.PutAsync(user with { PersonId = person.Id }, cancellationToken);
+        if (await RecordAsync(user, cancellationToken) is not { } recorded)
+            return null;
+        var write = await store.PutAsync(recorded, cancellationToken);
         if (write.Conflict == DirectoryConflict.NameTaken)
             throw NameTaken(user);
         if (write.Conflict == DirectoryConflict.ExternalIdTaken)
@@ -87,7 +88,8 @@ internal sealed class ScimUsers(
     }
 
     /// <summary>Records the names of the person, and whether they are here.</summary>
-    private async Task<Person> RecordAsync(DirectoryUser user, CancellationToken cancellationToken)
+    /// <returns>The user that is to be written; null when the user was changed meanwhile.</returns>
+    private async Task<DirectoryUser?> RecordAsync(DirectoryUser user, CancellationToken cancellationToken)
     {
         var shown = await ShownAsync(user, cancellationToken);
         var holders = await Task.WhenAll(shown.Addresses.Select(async address => (Address: address, Person: await people.FindAsync(address, cancellationToken))));
@@ -99,16 +101,28 @@ internal sealed class ScimUsers(
                 user.Principal.Text, address.Text);
         }
 
+        var recorded = user with { PersonId = person.Id };
         if (person.IsActive == user.IsActive)
-            return person;
+            return recorded;
         if (!user.IsActive)
-            return await EndAsync(person, cancellationToken);
+        {
+            await EndAsync(person, cancellationToken);
+            return recorded;
+        }
+
+        // Because the person may have left since the user was read, we bring them back only at the version that was read. A new user has none.
+        if (user.Version is not { } version)
+            await people.SetActiveAsync(person.Id, isActive: true, cancellationToken);
+        else if (await persons.ReturnAsync(person.Id, user.Id, version, cancellationToken) is { } next)
+            recorded = recorded with { Version = next };
+        else
+            return null;
         // Somebody who had left got no names. Now that they are back, they do.
-        await people.SetActiveAsync(person.Id, isActive: true, cancellationToken);
-        return await people.RecordAsync(shown, person.Id, cancellationToken);
+        await people.RecordAsync(shown, person.Id, cancellationToken);
+        return recorded;
     }
 
-    private async Task<Person> EndAsync(Person person, CancellationToken cancellationToken)
+    private async Task EndAsync(Person person, CancellationToken cancellationToken)
     {
         // Sessions end first, because the person has no names afterwards. One name is enough to end those of all.
         if (person.NamesNow.FirstOrDefault() is { } name)
@@ -118,7 +132,7 @@ internal sealed class ScimUsers(
                 log.LogWarning("{Person} has left. These API keys that they made still work, because programs may depend on them: {Keys}", name.Text, string.Join(", ", ended.Keys.Select(key => key.Name)));
         }
 
-        return await people.SetActiveAsync(person.Id, isActive: false, cancellationToken) ?? person;
+        await people.SetActiveAsync(person.Id, isActive: false, cancellationToken);
     }
 
     private async Task<ShownPerson> ShownAsync(DirectoryUser user, CancellationToken cancellationToken)

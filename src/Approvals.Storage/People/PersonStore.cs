@@ -22,6 +22,13 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
             SELECT l.since FROM person_names l WHERE l.name = n.name AND l.person_id = n.person_id ORDER BY l.since DESC LIMIT 1) THEN n.name END
         """;
 
+    /// <summary>Whoever returns gets the names back that ended with the leaving, so that what was asked of them is theirs again.</summary>
+    private const string Reactivate = """
+        UPDATE person_names SET until = NULL WHERE person_id = @id AND until = (SELECT left_at FROM people WHERE id = @id)
+          AND NOT EXISTS (SELECT 1 FROM person_names later WHERE later.name = person_names.name AND later.since >= person_names.until);
+        UPDATE people SET left_at = NULL, changed_at = clock_timestamp() WHERE id = @id AND left_at IS NOT NULL
+        """;
+
     private readonly SqlDialect dialect = database.Dialect;
 
     private readonly NameTransfer names = new(database.Dialect);
@@ -76,15 +83,9 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
         {
             var ended = isActive ? [] : await connection.QueryAsync(
                 $"{Lock} SELECT name FROM person_names WHERE person_id = @id AND until IS NULL", new { id }, row => row.GetString(0), cancellationToken);
-            // Whoever returns gets the names back that ended with the leaving, so that what was asked of them is theirs again.
             await connection.ExecuteAsync(
                 isActive
-                    ? $"""
-                      {Lock}
-                      UPDATE person_names SET until = NULL WHERE person_id = @id AND until = (SELECT left_at FROM people WHERE id = @id)
-                        AND NOT EXISTS (SELECT 1 FROM person_names later WHERE later.name = person_names.name AND later.since >= person_names.until);
-                      UPDATE people SET left_at = NULL, changed_at = clock_timestamp() WHERE id = @id AND left_at IS NOT NULL
-                      """
+                    ? $"{Lock} {Reactivate}"
                     : $"""
                       {Lock}
                       UPDATE people SET left_at = clock_timestamp(), changed_at = clock_timestamp() WHERE id = @id AND left_at IS NULL;
@@ -94,6 +95,21 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
             if (ended.Count > 0)
                 await names.TellRequestersAsync(connection, [.. ended], cancellationToken);
             return (await ReadAsync(connection, [id], cancellationToken)).SingleOrDefault();
+        },
+        cancellationToken);
+
+    public Task<long?> ReturnAsync(Guid id, Guid userId, long version, CancellationToken cancellationToken) => database.Requests.TransactionAsync<long?>(
+        async connection =>
+        {
+            // Because RecordAsync locks the names before the position, we do so too: the other order could cause a deadlock.
+            await connection.ExecuteAsync($"{Lock} SELECT 1", null, cancellationToken);
+            var position = await DirectoryPosition.NextAsync(connection, cancellationToken);
+            var changed = await connection.ExecuteAsync(
+                "UPDATE directory_users SET is_active = true, version = @position WHERE id = @userId AND version = @version", new { userId, version, position }, cancellationToken);
+            if (changed == 0)
+                return null;
+            await connection.ExecuteAsync(Reactivate, new { id }, cancellationToken);
+            return position;
         },
         cancellationToken);
 

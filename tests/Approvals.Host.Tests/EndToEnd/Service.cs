@@ -31,8 +31,12 @@ public sealed class Service : IAsyncDisposable
             foreach (var (key, value) in settings)
                 builder.UseSetting(key, value);
             builder.ConfigureTestServices(services => services.Replace(ServiceDescriptor.Singleton<INodeExit, HostExit>()));
+            builder.ConfigureTestServices(services => ChangeServices?.Invoke(services));
         });
     }
+
+    /// <summary>Called when the service starts, after it has registered its own.</summary>
+    public Action<IServiceCollection>? ChangeServices { get; init; }
 
     public IServiceProvider Services => factory.Services;
 

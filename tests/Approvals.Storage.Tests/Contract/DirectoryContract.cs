@@ -1,4 +1,6 @@
+using Approvals.Application.People;
 using Approvals.Application.Scim;
+using Approvals.Domain.People;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -40,6 +42,24 @@ public abstract class DirectoryContract : JournalContract
         (await Users.DeleteAsync(left, default)).ShouldBeTrue();
         (await Users.PutAsync(left, default)).Conflict.ShouldBe(DirectoryConflict.Changed);
         (await Users.FindAsync(ann.Id, default)).ShouldBeNull();
+    }
+
+    [Fact]
+    public async Task Person_returns_only_at_the_version_of_their_user_and_a_deletion_under_way_begins_again()
+    {
+        var people = Services.GetRequiredService<IPersonStore>();
+        var person = (await people.RecordAsync(new ShownPerson { Name = Principal.User("ann") }, null, default))[0].Id;
+        var read = (await Users.PutAsync(User("ann", null) with { PersonId = person }, default)).Saved!;
+        await people.SetActiveAsync(person, isActive: false, default);
+        var left = (await Users.PutAsync(read with { IsActive = false }, default)).Saved!;
+
+        (await people.ReturnAsync(person, read.Id, read.Version!.Value, default)).ShouldBeNull();
+        (await people.FindAsync(person, default))!.IsActive.ShouldBeFalse();
+
+        var version = await people.ReturnAsync(person, left.Id, left.Version!.Value, default);
+        (await people.FindAsync(person, default))!.IsActive.ShouldBeTrue();
+        (await Users.DeleteAsync(left, default)).ShouldBeFalse();
+        (await Users.FindAsync(left.Id, default)).ShouldBe(left with { IsActive = true, Version = version });
     }
 
     [Fact]

@@ -1,0 +1,61 @@
+using Approvals.Application.People;
+using Approvals.Application.Scim;
+using Approvals.Domain.Principals;
+using Approvals.Host.Tests.EndToEnd;
+using Approvals.Testing;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Approvals.Host.Tests.Scim;
+
+/// <summary>Somebody leaves while another change of their user is under way.</summary>
+public sealed class LeavingRaceTests
+{
+    private const string Ann = "ann@example.com";
+    private const string Rename = """{"op":"replace","path":"displayName","value":"Ann"}""";
+    private const string Leave = """{"op":"replace","path":"active","value":false}""";
+
+    private Func<Task>? afterNextRead;
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Change_that_has_read_the_user_before_does_not_bring_the_person_back(bool isDeleted)
+    {
+        await using var service = new Service("sqlite", null, ("Auth:Scim:Token", ScimClient.Token))
+        {
+            ChangeServices = services => services.Decorate<IDirectoryUserStore>(store => new OvertakenUsers(store, AfterReadAsync)),
+        };
+        var directory = new ScimClient(service.Client);
+        var path = "/Users/" + await directory.CreateUserAsync(Ann);
+        // Because the other change renames too, the second attempt of this one has nothing to write, and so cannot end the person again.
+        afterNextRead = async () => (await (isDeleted ? directory.DeleteAsync(path) : directory.PatchAsync(path, Rename + "," + Leave))).Expect(isDeleted ? 204 : 200);
+
+        (await directory.PatchAsync(path, Rename)).Expect(isDeleted ? 404 : 200);
+
+        (await service.Services.GetRequiredService<IPersonStore>().FindAsync(Principal.User(Ann), default)).ShouldNotBeNull().IsActive.ShouldBeFalse();
+    }
+
+    private Task AfterReadAsync() => Interlocked.Exchange(ref afterNextRead, null)?.Invoke() ?? Task.CompletedTask;
+
+    private sealed class OvertakenUsers(IDirectoryUserStore store, Func<Task> afterRead) : IDirectoryUserStore
+    {
+        public async Task<DirectoryUser?> FindAsync(Guid id, CancellationToken cancellationToken)
+        {
+            var found = await store.FindAsync(id, cancellationToken);
+            await afterRead();
+            return found;
+        }
+
+        public Task<DirectoryUser?> FindAsync(Principal name, CancellationToken cancellationToken) => store.FindAsync(name, cancellationToken);
+
+        public Task<IReadOnlyList<DirectoryUser>> FindAsync(string externalId, CancellationToken cancellationToken) => store.FindAsync(externalId, cancellationToken);
+
+        public Task<DirectoryPage<DirectoryUser>> PageAsync(long skip, int take, CancellationToken cancellationToken) => store.PageAsync(skip, take, cancellationToken);
+
+        public Task<IReadOnlyList<DirectoryUser>> AfterAsync(Guid? last, int take, CancellationToken cancellationToken) => store.AfterAsync(last, take, cancellationToken);
+
+        public Task<bool> DeleteAsync(DirectoryUser entry, CancellationToken cancellationToken) => store.DeleteAsync(entry, cancellationToken);
+
+        public Task<DirectoryWrite<DirectoryUser>> PutAsync(DirectoryUser user, CancellationToken cancellationToken) => store.PutAsync(user, cancellationToken);
+    }
+}
