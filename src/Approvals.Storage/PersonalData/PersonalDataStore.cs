@@ -115,17 +115,7 @@ internal sealed partial class PersonalDataStore(SqlDatabase database, IPreferenc
                     names = listed.Where(mentions.IsInText).ToArray(),
                 },
                 cancellationToken);
-            var deliveries = await connection.QueryAsync(
-                "SELECT id, recipient, destination FROM approval_notifications WHERE approval_id = @approvalId", new { approvalId },
-                row => (Id: row.GetGuid(0), IsAddressed: IsAddressed(mentions, row)), cancellationToken);
-            // Locks the rows in order of id, as the delivery queue does, because any other order could cause a deadlock between the two.
-            return await connection.ExecuteAsync(
-                $"""
-                {dialect.Either($"SELECT id FROM approval_notifications WHERE id {Ids} ORDER BY id FOR UPDATE;", "")}
-                DELETE FROM notification_reads WHERE notification_id {Ids};
-                DELETE FROM approval_notifications WHERE id {Ids}
-                """,
-                new { ids = deliveries.Where(delivery => delivery.IsAddressed).Select(delivery => delivery.Id).ToArray() }, cancellationToken);
+            return await RemoveDeliveriesAsync(connection, mentions, approvalId, cancellationToken);
         },
         cancellationToken);
 
@@ -159,6 +149,31 @@ internal sealed partial class PersonalDataStore(SqlDatabase database, IPreferenc
                 new { person = person.Text, digest = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(person.Text))) }, cancellationToken);
         },
         cancellationToken);
+
+    /// <summary>Because a delivery that fails between the read and the deletion is replaced by one on another channel, we read again until none is left.</summary>
+    /// <returns>How many were removed.</returns>
+    private async Task<int> RemoveDeliveriesAsync(DbConnection connection, PersonMentions mentions, Guid approvalId, CancellationToken cancellationToken)
+    {
+        var removed = 0;
+        while (true)
+        {
+            var deliveries = await connection.QueryAsync(
+                "SELECT id, recipient, destination FROM approval_notifications WHERE approval_id = @approvalId", new { approvalId },
+                row => (Id: row.GetGuid(0), IsAddressed: IsAddressed(mentions, row)), cancellationToken);
+            var ids = deliveries.Where(delivery => delivery.IsAddressed).Select(delivery => delivery.Id).ToArray();
+            if (ids.Length == 0)
+                return removed;
+            // Locks the rows in order of id, as the delivery queue does, because any other order could cause a deadlock between the two.
+            await connection.ExecuteAsync(
+                $"""
+                {dialect.Either($"SELECT id FROM approval_notifications WHERE id {Ids} ORDER BY id FOR UPDATE;", "")}
+                DELETE FROM notification_reads WHERE notification_id {Ids};
+                DELETE FROM approval_notifications WHERE id {Ids}
+                """,
+                new { ids }, cancellationToken);
+            removed += ids.Length;
+        }
+    }
 
     private string JsonOf(string column) => dialect.Either($"to_json({column})::text", $"json_quote({column})");
 

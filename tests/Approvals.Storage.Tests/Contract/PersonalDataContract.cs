@@ -4,6 +4,7 @@ using Approvals.Application.People;
 using Approvals.Application.PersonalData;
 using Approvals.Application.Preferences;
 using Approvals.Application.Reading;
+using Approvals.Application.Scim;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Notifications;
@@ -28,7 +29,7 @@ public abstract class PersonalDataContract : JournalContract
 
     private IExpiredApprovals Expired => Services.GetRequiredService<IExpiredApprovals>();
 
-    private IPersonalDataStore Store => Services.GetRequiredService<IPersonalDataStore>();
+    protected IPersonalDataStore Store => Services.GetRequiredService<IPersonalDataStore>();
 
     /// <summary>SQL for the time 100 days ago.</summary>
     protected abstract string Old { get; }
@@ -135,6 +136,24 @@ public abstract class PersonalDataContract : JournalContract
         ChainVerifier.Fault(rows, (erased.Version, erased.HeadHash)).ShouldBeNull();
     }
 
+    [Fact]
+    public async Task Note_that_a_person_was_not_reached_is_erased_also_if_it_is_written_during_the_erasure()
+    {
+        var told = await DecidedAsync();
+        await DeliverAsync(told.Id, "user:ann", $"Ask {Address}!");
+        var log = new OvertakenLog(
+            Services.GetRequiredService<IDeliveryLog>(),
+            () => Database.QueryAsync($"UPDATE approval_notifications SET note = '{Address} was not reached.' WHERE approval_id = {Database.Literal(told.Id)}"));
+        // Neither signals nor the gateway are used, because the person is not known and the approval does not name them.
+        var people = new PersonDirectory(Services.GetRequiredService<IPersonStore>(), null!);
+        var service = new PersonalDataService(
+            Store, people, Services.GetRequiredService<IDirectoryUserStore>(), Services.GetRequiredService<IApprovalReader>(), log, null!, TimeProvider.System);
+
+        await service.EraseAsync(Pat.Self, Some.Operator, "Asked to be forgotten", null, default);
+
+        (await Database.AllValuesAsync()).ShouldNotContain(Address, Case.Insensitive);
+    }
+
     /// <summary>Everything that is kept about a person apart from approvals, and a colleague who named the person as the delegate.</summary>
     private async Task WriteProfileAsync()
     {
@@ -165,7 +184,7 @@ public abstract class PersonalDataContract : JournalContract
     private async Task EndAsync(Approval approval, string status, string cause) =>
         await Database.QueryAsync($"UPDATE approval_requests SET decided_at = {Old}, status = '{status}', cause = '{cause}' WHERE id = {Database.Literal(approval.Id)}");
 
-    private async Task<Approval> DecidedAsync(params ApprovalCommand[] before) => await NextAsync(await CreatedAsync(), [.. before, Some.Cancel()]);
+    protected async Task<Approval> DecidedAsync(params ApprovalCommand[] before) => await NextAsync(await CreatedAsync(), [.. before, Some.Cancel()]);
 
     private async Task<Approval> NextAsync(Approval approval, params ApprovalCommand[] commands)
     {
@@ -175,7 +194,7 @@ public abstract class PersonalDataContract : JournalContract
     }
 
     /// <summary>Replaces the outbox messages of the approval by one delivery, which has failed.</summary>
-    private async Task DeliverAsync(Guid id, string recipient, string? error, string? destination = null)
+    protected async Task DeliverAsync(Guid id, string recipient, string? error, string? destination = null)
     {
         var outbox = Services.GetRequiredService<IOutbox>();
         var messages = await outbox.ReadAsync(WorkQuery.Of([id], 10), people => people, default);
@@ -192,5 +211,21 @@ public abstract class PersonalDataContract : JournalContract
             Note = error,
         };
         (await outbox.WriteAsync([.. messages.Select((message, i) => new DeliveryPlan(message, i == messages.Count - 1 ? [delivery] : [], [], []))], default)).ShouldBe([id]);
+    }
+
+    private sealed class OvertakenLog(IDeliveryLog log, Func<Task> afterFirstErasure) : IDeliveryLog
+    {
+        private int erasures;
+
+        public Task<IReadOnlyList<DeliveryRecord>> OfApprovalAsync(Guid approvalId, CancellationToken cancellationToken) => log.OfApprovalAsync(approvalId, cancellationToken);
+
+        public Task<DeliveryRecord?> RetryAsync(Guid id, string? key, CancellationToken cancellationToken) => log.RetryAsync(id, key, cancellationToken);
+
+        public async Task EraseTextsAsync(Guid approvalId, CancellationToken cancellationToken)
+        {
+            await log.EraseTextsAsync(approvalId, cancellationToken);
+            if (++erasures == 1)
+                await afterFirstErasure();
+        }
     }
 }

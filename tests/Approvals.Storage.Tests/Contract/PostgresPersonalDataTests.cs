@@ -1,4 +1,5 @@
 using Approvals.Application.Journal;
+using Approvals.Domain.Principals;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Npgsql;
@@ -8,6 +9,34 @@ namespace Approvals.Storage.Tests.Contract;
 public sealed class PostgresPersonalDataTests : PersonalDataContract
 {
     protected override string Old => "now() - interval '100 days'";
+
+    /// <summary>The trigger stands for a node that writes a last failure after the deliveries were read. With SQLite nobody can write at that moment.</summary>
+    [Fact]
+    public async Task Fallback_that_is_written_while_the_deliveries_to_a_person_are_removed_is_removed_too()
+    {
+        var pat = Principal.User("pat@private.example");
+        var told = await DecidedAsync();
+        await DeliverAsync(told.Id, pat.Text, null);
+        await Database.QueryAsync($"""
+            CREATE FUNCTION fall_back() RETURNS trigger LANGUAGE plpgsql AS $$
+            DECLARE
+              made approval_notifications%ROWTYPE;
+            BEGIN
+              made := OLD;
+              made.id := gen_random_uuid();
+              made.channel := 'slack';
+              INSERT INTO approval_notifications SELECT (made).*;
+              RETURN NULL;
+            END $$;
+            CREATE TRIGGER fall_back AFTER DELETE ON approval_notifications FOR EACH ROW
+              WHEN (OLD.approval_id = {Database.Literal(told.Id)} AND OLD.channel = 'email') EXECUTE FUNCTION fall_back()
+            """);
+
+        await Store.RemoveFromListsAsync(pat, told.Id, default);
+
+        await Database.QueryAsync("DROP FUNCTION fall_back CASCADE");
+        (await Store.FindDeliveriesAsync(pat, told.Id, default)).ShouldBeEmpty();
+    }
 
     /// <summary>
     /// The first has read the row when it waits for the advisory lock 2. The trigger runs before the update locks a row, so only what the first has
