@@ -13,6 +13,10 @@ public interface ISessionStore
     /// <param name="ticket">Encrypted.</param>
     Task PutAsync(Guid session, string personDigest, string ticket, DateTimeOffset expires, CancellationToken cancellationToken);
 
+    /// <summary>Replaces the ticket of a session. One that was removed stays so.</summary>
+    /// <param name="ticket">Encrypted.</param>
+    Task RenewAsync(Guid session, string ticket, DateTimeOffset expires, CancellationToken cancellationToken);
+
     /// <summary>Null if there is no such session, or it has expired.</summary>
     Task<StoredSession?> FindAsync(Guid session, CancellationToken cancellationToken);
 

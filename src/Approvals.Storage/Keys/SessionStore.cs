@@ -17,6 +17,9 @@ internal sealed class SessionStore(SqlDatabase database) : ISessionStore
         """,
         new { session, personDigest, ticket, expires }, cancellationToken);
 
+    public Task RenewAsync(Guid session, string ticket, DateTimeOffset expires, CancellationToken cancellationToken) => database.Requests.ExecuteAsync(
+        "UPDATE sessions SET ticket = @ticket, expires_at = @expires WHERE id = @session", new { session, ticket, expires }, cancellationToken);
+
     public Task<StoredSession?> FindAsync(Guid session, CancellationToken cancellationToken) => database.Requests.QuerySingleOrDefaultAsync(
         $"SELECT {Columns} FROM sessions WHERE id = @session AND expires_at > clock_timestamp()", new { session }, Read, cancellationToken);
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Security.Claims;
+using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
 using Approvals.Host.Auth;
 using Approvals.Host.Auth.Sessions;
@@ -7,6 +8,7 @@ using Approvals.Host.Tests.Browser.Support;
 using Approvals.Testing;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 
@@ -54,6 +56,37 @@ public sealed class SessionStoreTests
         using var thief = site.Visitor();
         thief.Cookies.Add(site.Url, new Cookie("approvals", copy));
         (await thief.GetAsync("/api/approvals/pending")).Status.ShouldBe(401);
+    }
+
+    [Fact]
+    public async Task Renewal_under_way_does_not_store_a_session_again_after_its_person_was_signed_out()
+    {
+        await using var site = BrowserTestHost.Start();
+        using var ann = await site.SignedInAsync("ann");
+        var key = SessionsOn((await ann.GetAsync("/settings")).Text).ShouldHaveSingleItem();
+        var tickets = site.Services.GetRequiredService<SessionTickets>();
+        var request = RequestWith(site, ann.Cookies.GetCookies(site.Url)["approvals"]!.Value);
+        var ticket = (await tickets.RetrieveAsync(key, request, default)).ShouldNotBeNull();
+
+        await site.Services.GetRequiredService<EndedSessions>().SignOutAsync(Principal.User("ann"));
+        await tickets.RenewAsync(key, ticket, request, default);
+
+        (await site.Services.GetRequiredService<ISessionStore>().FindAsync(Guid.Parse(key), default)).ShouldBeNull();
+    }
+
+    [Fact]
+    public async Task Renewal_stores_a_session_of_the_release_before()
+    {
+        await using var site = BrowserTestHost.Start();
+        var options = site.Services.GetRequiredService<IOptionsMonitor<CookieAuthenticationOptions>>().Get(Session.Scheme);
+        var properties = new AuthenticationProperties { ExpiresUtc = TimeProvider.System.GetUtcNow().AddHours(1) };
+        Session.SetNewId(properties, TimeProvider.System.GetUtcNow());
+        var session = Session.IdOf(properties)!.Value;
+        var ticket = new AuthenticationTicket(new ClaimsPrincipal(new ClaimsIdentity([new Claim("sub", "user:ann")], Session.Scheme)), properties, Session.Scheme);
+
+        await site.Services.GetRequiredService<SessionTickets>().RenewAsync(session.ToString(), ticket, RequestWith(site, options.TicketDataFormat.Protect(ticket)), default);
+
+        (await site.Services.GetRequiredService<ISessionStore>().FindAsync(session, default)).ShouldNotBeNull();
     }
 
     [Fact]
@@ -129,6 +162,13 @@ public sealed class SessionStoreTests
 
     private static IReadOnlyList<string> SessionsOn(string page) =>
         [.. page.Split("/settings/sessions/end").Skip(1).Select(form => form.Split("name=\"id\" value=\"")[1].Split('"')[0])];
+
+    private static DefaultHttpContext RequestWith(BrowserTestHost site, string cookie)
+    {
+        var context = new DefaultHttpContext { RequestServices = site.Services };
+        context.Request.Headers.Cookie = "approvals=" + cookie;
+        return context;
+    }
 
     private static BrowserClient CopyOf(BrowserClient browser, BrowserTestHost from, BrowserTestHost to)
     {

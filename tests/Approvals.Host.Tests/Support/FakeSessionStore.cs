@@ -15,6 +15,9 @@ internal sealed class FakeSessionStore(TimeProvider time) : ISessionStore
         return Task.CompletedTask;
     }
 
+    public Task RenewAsync(Guid session, string ticket, DateTimeOffset expires, CancellationToken cancellationToken) =>
+        sessions.TryGetValue(session, out var found) ? PutAsync(session, found.Person, ticket, expires, cancellationToken) : Task.CompletedTask;
+
     public Task<StoredSession?> FindAsync(Guid session, CancellationToken cancellationToken) =>
         Task.FromResult(sessions.TryGetValue(session, out var found) ? found.Session : null);
 

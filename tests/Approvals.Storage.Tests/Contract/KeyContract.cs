@@ -194,7 +194,8 @@ public abstract class KeyContract : JournalContract
         await store.PutAsync(two, "ann", "ticket", FarAway, default);
         await store.PutAsync(expired, "ann", "ticket", TimeProvider.System.GetUtcNow().AddSeconds(-1), default);
         var began = (await store.FindAsync(one, default)).ShouldNotBeNull();
-        await store.PutAsync(one, "ann", "renewed", FarAway, default);
+        await store.PutAsync(one, "ann", "second", FarAway, default);
+        await store.RenewAsync(one, "renewed", FarAway, default);
         await store.MarkUsedAsync(one, default);
         var found = (await store.FindAsync(one, default)).ShouldNotBeNull();
         (found.Ticket, found.StartedAt).ShouldBe(("renewed", began.StartedAt));
@@ -208,6 +209,7 @@ public abstract class KeyContract : JournalContract
         (await store.FindAsync(one, default)).ShouldBeNull("it has ended");
 
         await ended.SignOutAsync("ann", "once", default);
+        await store.RenewAsync(two, "late answer of the provider", FarAway, default);
         (await store.FindAsync(two, default)).ShouldBeNull();
         await store.PutAsync(two, "ann", "ticket", FarAway, default);
         await ended.SignOutAsync("ann", "once", default);

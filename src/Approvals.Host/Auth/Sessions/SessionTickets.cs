@@ -40,7 +40,24 @@ public sealed class SessionTickets(
         return session.ToString();
     }
 
-    public Task RenewAsync(string key, AuthenticationTicket ticket) => PutAsync(Guid.Parse(key), ticket);
+    /// <summary>The framework calls the method with the request instead.</summary>
+    public Task RenewAsync(string key, AuthenticationTicket ticket) => throw new NotSupportedException();
+
+    /// <summary>Because the person may have been signed out or erased while the provider was asked, we only change a session that is still stored.</summary>
+    public async Task RenewAsync(string key, AuthenticationTicket ticket, HttpContext httpContext, CancellationToken cancellationToken)
+    {
+        var session = Guid.Parse(key);
+        // A session of the release before is stored for the first time now.
+        if (CookieOfEarlierVersion(httpContext) is not null)
+        {
+            await PutAsync(session, ticket);
+            return;
+        }
+
+        // Not cancelled with the request, because a refresh token that is used up must be replaced.
+        await store.RenewAsync(session, format.Protect(ticket), ticket.Properties.ExpiresUtc!.Value, CancellationToken.None);
+        read.Remove(KeyOf(session));
+    }
 
     /// <summary>The framework calls the method with the request instead.</summary>
     public Task<AuthenticationTicket?> RetrieveAsync(string key) => throw new NotSupportedException();
