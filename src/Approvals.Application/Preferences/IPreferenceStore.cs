@@ -21,4 +21,8 @@ public interface IPreferenceStore
 
     /// <summary>Replaces all preferences of the person.</summary>
     Task PutAsync(Principal person, PersonalPreferences preferences, CancellationToken cancellationToken);
+
+    /// <summary>Replaces all preferences of the person, if they are still those that were read, or the new ones already.</summary>
+    /// <returns>False if somebody has stored others meanwhile.</returns>
+    Task<bool> TryReplaceAsync(Principal person, PersonalPreferences read, PersonalPreferences preferences, CancellationToken cancellationToken);
 }

@@ -13,14 +13,30 @@ public sealed class PreferenceService(IPreferenceStore store, OutOfOfficeCache o
 {
     /// <summary>Replaces all preferences of the caller.</summary>
     /// <exception cref="Journal.JournalUnavailableException">The database did not answer.</exception>
-    public async Task PutAsync(Caller caller, PersonalPreferences preferences, CancellationToken cancellationToken)
+    public Task PutAsync(Caller caller, PersonalPreferences preferences, CancellationToken cancellationToken) =>
+        ApplyAsync(caller, preferences, storedUnder: null, cancellationToken);
+
+    /// <summary>Replaces all preferences of the caller, if they are still those that were read.</summary>
+    /// <returns>False if others were stored meanwhile. Then nothing has changed.</returns>
+    /// <exception cref="Journal.JournalUnavailableException">The database did not answer.</exception>
+    public async Task<bool> TryReplaceAsync(Caller caller, PersonalPreferences read, PersonalPreferences preferences, CancellationToken cancellationToken)
+    {
+        if (!await store.TryReplaceAsync(caller.Name, read, preferences, cancellationToken))
+            return false;
+        await ApplyAsync(caller, preferences, caller.Name, cancellationToken);
+        return true;
+    }
+
+    /// <param name="storedUnder">The name under which the preferences are stored already; null if there is none.</param>
+    private async Task ApplyAsync(Caller caller, PersonalPreferences preferences, Principal? storedUnder, CancellationToken cancellationToken)
     {
         if (preferences.OutOfOffice?.DelegatePrincipal is { } standIn)
             outOfOffice.Identify(standIn, await people.FindAsync(standIn, cancellationToken));
         // Under each name, because whoever needs them knows only the one that a request names.
         foreach (var name in caller.Person?.NamesNow ?? [caller.Self])
         {
-            await store.PutAsync(name, preferences, cancellationToken);
+            if (name != storedUnder)
+                await store.PutAsync(name, preferences, cancellationToken);
             // Without the role the caller may have no vote to delegate. Whether that is so is found out when the cache is refreshed.
             outOfOffice.Set(name, caller.Is(Roles.Approver) ? preferences.OutOfOffice : null);
         }

@@ -353,5 +353,7 @@ public sealed class ChannelPoolTests : TestKit
         public Task<IReadOnlyDictionary<Principal, OutOfOfficePeriod>> FindOutOfOfficeAsync(bool approversOnly, CancellationToken cancellationToken) => throw new NotSupportedException();
 
         public Task PutAsync(Principal person, PersonalPreferences preferences, CancellationToken cancellationToken) => throw new NotSupportedException();
+
+        public Task<bool> TryReplaceAsync(Principal person, PersonalPreferences read, PersonalPreferences preferences, CancellationToken cancellationToken) => throw new NotSupportedException();
     }
 }

@@ -75,6 +75,22 @@ public abstract class PersonContract : JournalContract
     }
 
     [Fact]
+    public async Task Of_preferences_that_replace_the_same_ones_only_one_is_stored()
+    {
+        var store = Services.GetRequiredService<IPreferenceStore>();
+        var first = new PersonalPreferences(TimeZone: "UTC");
+        (await store.TryReplaceAsync(Ann, PersonalPreferences.None, first, default)).ShouldBeTrue();
+        (await store.TryReplaceAsync(Ann, PersonalPreferences.None, first, default)).ShouldBeTrue("the answer may have been lost");
+        // The same preferences as another text, as earlier releases wrote them.
+        await Database.QueryAsync("""UPDATE user_preferences SET preferences = '{ "timeZone": "UTC" }'""");
+
+        var wanted = Enumerable.Range(1, 8).Select(hours => new PersonalPreferences(TimeZone: $"Etc/GMT+{hours}")).ToArray();
+        var results = await Task.WhenAll(wanted.Select(one => store.TryReplaceAsync(Ann, first, one, default)));
+
+        (await store.FindAsync(Ann, default)).ShouldBe(wanted.Where((_, at) => results[at]).ShouldHaveSingleItem());
+    }
+
+    [Fact]
     public async Task Changes_are_reported_from_a_position_on()
     {
         await People.RecordAsync(Shown("1", AnnMail), null, default);

@@ -1,6 +1,7 @@
 using Approvals.Application.People;
 using Approvals.Application.Preferences;
 using Approvals.Application.Reading;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Requests;
 using Approvals.Host.Api.Binding;
 using Approvals.Host.Auth;
@@ -59,20 +60,34 @@ internal static class PreferencePages
             return Page.Of<PreferencePage>(again, StatusCodes.Status422UnprocessableEntity);
         }
 
-        var stored = PreferenceForm.VersionOf(await store.FindAsync(context.Person().Name, context.RequestAborted));
-        // The form is sent twice by a double click, and by a reload after the answer was lost. Then its own preferences are stored.
-        if (form.Version.Length > 0 && form.Version != stored && PreferenceForm.VersionOf(preferences) != stored)
+        if (!await TrySaveAsync(context, store, preferenceService, form.Version, preferences))
         {
             // The page has the new version, so that the person can replace what was stored meanwhile.
-            form = form with { Version = stored };
+            form = form with { Version = PreferenceForm.VersionOf(await store.FindAsync(context.Person().Name, context.RequestAborted)) };
             var again = new PreferenceModel(form, defaults.KnownChannels) { Now = time.GetUtcNow(), IsOutdated = true, People = await PeopleAsync(context, reader) };
             return Page.Of<PreferencePage>(again, StatusCodes.Status409Conflict);
         }
 
-        await preferenceService.PutAsync(context.Person(), preferences, context.RequestAborted);
         // The redirect contains a typed local time only when that time does not exist, because the clock is put forward then. The page explains it.
         var typed = new[] { form.OutOfOfficeFrom, form.OutOfOfficeTo }.Where(text => PreferenceForm.Parse(text) is { } local && form.Zone.IsInvalidTime(local));
         return new SeeOther("/settings" + QueryString.Create(typed.Select(text => KeyValuePair.Create<string, string?>("typed", text)).Prepend(new("done", "true"))));
+    }
+
+    /// <param name="version">That of the form. A form without one replaces whatever is stored.</param>
+    /// <returns>False if other preferences were stored since the form was opened.</returns>
+    private static async Task<bool> TrySaveAsync(HttpContext context, IPreferenceStore store, PreferenceService service, string version, PersonalPreferences preferences)
+    {
+        if (version.Length == 0)
+        {
+            await service.PutAsync(context.Person(), preferences, context.RequestAborted);
+            return true;
+        }
+
+        var read = await store.FindAsync(context.Person().Name, context.RequestAborted);
+        var stored = PreferenceForm.VersionOf(read);
+        // The form is sent twice by a double click, and by a reload after the answer was lost. Then its own preferences are stored.
+        return (version == stored || PreferenceForm.VersionOf(preferences) == stored)
+            && await service.TryReplaceAsync(context.Person(), read, preferences, context.RequestAborted);
     }
 
     /// <summary>People to suggest; empty when they cannot be read, because the page also works without suggestions.</summary>

@@ -83,6 +83,8 @@ internal sealed class FakeDeliveries : INotificationStore, IDeliveryLog, IPrefer
         return Task.CompletedTask;
     }
 
+    public Task<bool> TryReplaceAsync(Principal person, PersonalPreferences read, PersonalPreferences preferences, CancellationToken cancellationToken) => throw new NotSupportedException();
+
     public Task<string?> FirstTargetAsync(IdempotencyKey key, string target, CancellationToken cancellationToken)
     {
         var first = targets.GetOrAdd(key.Scope, (key.BodyHash, target));

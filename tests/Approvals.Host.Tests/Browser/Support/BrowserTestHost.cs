@@ -14,13 +14,14 @@ public sealed class BrowserTestHost : IAsyncDisposable
     private readonly CollectingLog log = new();
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-site-").FullName;
 
-    private BrowserTestHost(string environment, string? connectionString, (string Key, string Value)[] settings)
+    private BrowserTestHost(string environment, string? connectionString, (string Key, string Value)[] settings, Action<IServiceCollection>? changeServices = null)
     {
         File.WriteAllText(ClockOffset, "0");
         factory = new WebApplicationFactory<Program>().WithWebHostBuilder(builder =>
         {
             builder.UseEnvironment(environment);
             builder.ConfigureTestServices(services => services.AddSingleton(LoggerFactory.Create(logging => logging.AddProvider(log))));
+            builder.ConfigureTestServices(services => changeServices?.Invoke(services));
             builder.UseUrls("http://127.0.0.1:0");
             builder.UseSetting("Database:Provider", connectionString is null ? "sqlite" : "postgres");
             builder.UseSetting("RateLimits:PermitsPerMinute", "0");
@@ -46,6 +47,9 @@ public sealed class BrowserTestHost : IAsyncDisposable
 
     /// <summary>Starts in the Development environment, where a name is enough to sign in.</summary>
     public static BrowserTestHost Start(params (string Key, string Value)[] settings) => new("Development", null, settings);
+
+    /// <summary>Starts in the Development environment, with services that the test has changed.</summary>
+    public static BrowserTestHost StartWith(Action<IServiceCollection> changeServices) => new("Development", null, [], changeServices);
 
     public static BrowserTestHost StartIn(string environment, params (string Key, string Value)[] settings) => new(environment, null, settings);
 
