@@ -14,8 +14,8 @@ public interface IClusterDirectory
     Task<DirectoryView> RegisterAsync(Heartbeat first, NodeAddress address, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Writes a heartbeat into the row of the node and reads all rows. A row that was deleted is not written again. Nor is that of a node that is gone,
-    /// because an earlier heartbeat can arrive after the last one.
+    /// Writes a heartbeat into the row of the node and reads all rows. A row that was deleted is not written again. The row of a node that is gone
+    /// does not change either, because an earlier heartbeat can arrive after the last one.
     /// </summary>
     /// <param name="clusterId">The cluster of which the node is a member; null if there is none yet.</param>
     /// <param name="forgetAfter">Rows of other nodes without a heartbeat for this time are deleted.</param>

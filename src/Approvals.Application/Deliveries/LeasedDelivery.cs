@@ -59,7 +59,7 @@ public sealed record LeasedDelivery
     public required DateTimeOffset DatabaseTime { get; init; }
 
     /// <summary>By the database's clock. It tells this lease from a later one of the same node.</summary>
-    public DateTimeOffset LeasedUntil { get; init; }
+    public required DateTimeOffset LeasedUntil { get; init; }
 
     /// <summary>The state at the time of the lease.</summary>
     public required Approval Approval { get; init; }

@@ -30,8 +30,8 @@ public interface IPersonStore
     Task<Person?> SetActiveAsync(Guid id, bool isActive, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Makes a person active again together with their user of the directory, if that still has the version. The user gets a new one, so that whoever has ended
-    /// the person and not yet written the user has to begin again.
+    /// Makes a person active again together with their user of the directory, if that still has the version. The user gets a new one, so that a leaving that
+    /// is under way fails its write and is repeated.
     /// </summary>
     /// <returns>The new version of the user; null if it has another version or is deleted. Then the person stays as they are.</returns>
     Task<long?> ReturnAsync(Guid id, Guid userId, long version, CancellationToken cancellationToken);

@@ -101,7 +101,7 @@ public sealed class PersonalDataService(IPersonalDataStore store, PersonDirector
 
                 await deliveries.EraseTextsAsync(id, cancellationToken);
                 await store.RemoveFromListsAsync(name, id, cancellationToken);
-                // Because a delivery to the person may have failed until it was removed, and the note to the requester names them, we erase the texts again.
+                // A delivery to the person can fail just before it is removed, and its note to the requester names them, so we erase the texts again.
                 // The first time is needed too: after a crash here, a repeat may not find the approval any more.
                 await deliveries.EraseTextsAsync(id, cancellationToken);
                 erased++;

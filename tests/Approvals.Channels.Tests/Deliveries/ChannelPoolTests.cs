@@ -339,6 +339,7 @@ public sealed class ChannelPoolTests : TestKit
                 Fallbacks = [],
                 CreatedAt = approval.CreatedAt,
                 DatabaseTime = time.GetUtcNow(),
+                LeasedUntil = time.GetUtcNow().AddMinutes(1),
                 Approval = approval,
             });
         }

@@ -168,6 +168,7 @@ public sealed class OutcomeRulesTests
         Fallbacks = [],
         CreatedAt = created,
         DatabaseTime = created,
+        LeasedUntil = created.AddMinutes(1),
         Approval = approval,
     };
 }

@@ -43,11 +43,13 @@ public sealed class SessionTickets(
     /// <summary>The framework calls the method with the request instead.</summary>
     public Task RenewAsync(string key, AuthenticationTicket ticket) => throw new NotSupportedException();
 
-    /// <summary>Because the person may have been signed out or erased while the provider was asked, we only change a session that is still stored.</summary>
+    /// <summary>
+    /// Because the person may have been signed out or erased while the provider was asked, we do not store a session again that was removed. Only one of the
+    /// release before, which has no row yet, is added.
+    /// </summary>
     public async Task RenewAsync(string key, AuthenticationTicket ticket, HttpContext httpContext, CancellationToken cancellationToken)
     {
         var session = Guid.Parse(key);
-        // A session of the release before is stored for the first time now.
         if (CookieOfEarlierVersion(httpContext) is not null)
         {
             await PutAsync(session, ticket);
