@@ -65,7 +65,14 @@ internal sealed class ScimUsers(
         await groups.OnChangedAsync();
     }
 
-    public static JsonObject AttributesOf(DirectoryUser user) => JsonNode.Parse(user.Attributes, ScimSchema.AnyCase)!.AsObject();
+    public static JsonObject AttributesOf(DirectoryUser user)
+    {
+        var attributes = JsonNode.Parse(user.Attributes, ScimSchema.AnyCase)!.AsObject();
+        // A return is stored before the attributes are, and that second write may have failed.
+        if (IsActiveIn(attributes) != user.IsActive)
+            attributes["active"] = user.IsActive;
+        return attributes;
+    }
 
     /// <returns>Null when the user was changed meanwhile.</returns>
     private async Task<DirectoryUser?> SaveAsync(DirectoryUser user, CancellationToken cancellationToken)
@@ -175,10 +182,12 @@ internal sealed class ScimUsers(
         {
             Principal = principal,
             ExternalId = TextOf(attributes["externalId"]),
-            IsActive = attributes["active"]?.GetValue<bool>() ?? true,
+            IsActive = IsActiveIn(attributes),
             Attributes = attributes.ToJsonString(),
         };
     }
+
+    private static bool IsActiveIn(JsonObject attributes) => attributes["active"]?.GetValue<bool>() ?? true;
 
     private static string? TextOf(JsonNode? value) => value?.GetValue<string>() is { Length: > 0 } text ? text : null;
 

@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Host.Tests.Scim;
 
-/// <summary>Somebody leaves while another change of their user is under way.</summary>
+/// <summary>Somebody leaves or returns while another change of their user is under way.</summary>
 public sealed class LeavingRaceTests
 {
     private const string Ann = "ann@example.com";
@@ -33,6 +33,22 @@ public sealed class LeavingRaceTests
         (await directory.PatchAsync(path, Rename)).Expect(isDeleted ? 404 : 200);
 
         (await service.Services.GetRequiredService<IPersonStore>().FindAsync(Principal.User(Ann), default)).ShouldNotBeNull().IsActive.ShouldBeFalse();
+    }
+
+    [Fact]
+    public async Task Return_whose_second_write_failed_is_not_undone_by_the_next_change()
+    {
+        await using var service = new Service("sqlite", null, ("Auth:Scim:Token", ScimClient.Token));
+        var directory = new ScimClient(service.Client);
+        var path = "/Users/" + await directory.CreateUserAsync(Ann);
+        (await directory.PatchAsync(path, Leave)).Expect(200);
+        var people = service.Services.GetRequiredService<IPersonStore>();
+        var user = (await service.Services.GetRequiredService<IDirectoryUserStore>().FindAsync(Principal.User(Ann), default)).ShouldNotBeNull();
+        (await people.ReturnAsync(user.PersonId, user.Id, user.Version!.Value, default)).ShouldNotBeNull();
+
+        (await directory.PatchAsync(path, Rename)).Expect(200);
+
+        (await people.FindAsync(user.PersonId, default)).ShouldNotBeNull().IsActive.ShouldBeTrue();
     }
 
     private Task AfterReadAsync() => Interlocked.Exchange(ref afterNextRead, null)?.Invoke() ?? Task.CompletedTask;
