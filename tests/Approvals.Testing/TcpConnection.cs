@@ -34,6 +34,8 @@ internal sealed class TcpConnection(TcpLink link, Socket client) : IDisposable
             end.Close(timeout: 0);
     }
 
+    public void Close() => client.Shutdown(SocketShutdown.Send);
+
     public void Dispose()
     {
         client.Dispose();

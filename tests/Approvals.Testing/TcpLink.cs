@@ -59,6 +59,16 @@ public sealed class TcpLink : IAsyncDisposable
         }
     }
 
+    /// <summary>Closes every connection without an error, as the system does for a server that was killed.</summary>
+    public void Close()
+    {
+        lock (gate)
+        {
+            foreach (var connection in connections)
+                connection.Close();
+        }
+    }
+
     /// <summary>Holds back all data in this direction without an error, as when a cable is unplugged.</summary>
     public void Stop(LinkDirection way)
     {
