@@ -95,9 +95,11 @@ try
     foreach (var notice in settings.Notices)
         app.Logger.LogWarning("{Notice}", notice);
     var schema = app.Services.GetRequiredService<SchemaPreparation>();
+    var exit = app.Services.GetService<INodeExit>();
     await app.RunToEndAsync();
-    // The exit code is not 0 when this node was removed from the cluster and has to be started again.
-    return schema.Refusal is null ? Environment.ExitCode : throw schema.Refusal;
+    if (schema.Refusal is { } refusal)
+        throw refusal;
+    return exit is ProcessExit { IsEnding: true } ? ProcessExit.ExitCode : Environment.ExitCode;
 }
 catch (Exception fault) when (StartupErrors.LinesOf(fault) is { } lines)
 {

@@ -29,12 +29,14 @@ public sealed class ProcessExit : INodeExit
 
     internal ProcessExit(IHostApplicationLifetime lifetime, ILogger<ProcessExit> log, Action kill) => (this.lifetime, this.log, this.kill) = (lifetime, log, kill);
 
+    /// <summary>Whether the process has to end with <see cref="ExitCode"/>. We do not set <see cref="Environment.ExitCode"/>, because Akka overwrites it when a node is downed.</summary>
+    public bool IsEnding => Volatile.Read(ref isEnding) != 0;
+
     public void End(string reason)
     {
         if (Interlocked.Exchange(ref isEnding, 1) != 0)
             return;
         log.LogWarning("This node stops and must be started again: {Reason}", reason);
-        Environment.ExitCode = ExitCode;
         // Uses a thread of its own, because a node whose thread pool is blocked is often removed by the others.
         new Thread(KillAfterLimit) { IsBackground = true, Name = "End of this node" }.Start();
         ThreadPool.UnsafeQueueUserWorkItem(static host => host.StopApplication(), lifetime, preferLocal: false);

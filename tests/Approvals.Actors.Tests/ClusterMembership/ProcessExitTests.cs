@@ -12,23 +12,16 @@ public sealed class ProcessExitTests
         var lifetime = new Lifetime();
         var killed = new TaskCompletionSource<TimeSpan>();
         var log = new CollectingLogger<ProcessExit>();
-        var before = Environment.ExitCode;
         var started = TimeProvider.System.GetTimestamp();
         var exit = new ProcessExit(lifetime, log, () => killed.SetResult(TimeProvider.System.GetElapsedTime(started)));
-        try
-        {
-            exit.End("it was downed");
-            exit.End("another reason");
-            await lifetime.Stopped.Task.WaitAsync(TimeSpan.FromSeconds(2));
-            Environment.ExitCode.ShouldBe(ProcessExit.ExitCode, "so that it is started again");
-            (await killed.Task.WaitAsync(TimeSpan.FromSeconds(10))).ShouldBeGreaterThan(TimeSpan.FromSeconds(2), "the host has this time to answer its waiters");
-            ProcessExit.Limit.ShouldBeLessThan(TimeSpan.FromSeconds(3));
-            log.Warnings.ShouldHaveSingleItem().ShouldContain("it was downed");
-        }
-        finally
-        {
-            Environment.ExitCode = before;
-        }
+        exit.IsEnding.ShouldBeFalse();
+        exit.End("it was downed");
+        exit.End("another reason");
+        exit.IsEnding.ShouldBeTrue("so that it is started again");
+        await lifetime.Stopped.Task.WaitAsync(TimeSpan.FromSeconds(2));
+        (await killed.Task.WaitAsync(TimeSpan.FromSeconds(10))).ShouldBeGreaterThan(TimeSpan.FromSeconds(2), "the host has this time to answer its waiters");
+        ProcessExit.Limit.ShouldBeLessThan(TimeSpan.FromSeconds(3));
+        log.Warnings.ShouldHaveSingleItem().ShouldContain("it was downed");
     }
 
     private sealed class Lifetime : IHostApplicationLifetime

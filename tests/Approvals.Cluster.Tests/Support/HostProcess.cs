@@ -73,6 +73,9 @@ internal sealed class HostProcess : IAsyncDisposable
     /// <summary>The reasons for which the node ended itself.</summary>
     public IReadOnlyCollection<string> Endings => endings;
 
+    /// <summary>The exit code with which the node last ended itself; null if it never did.</summary>
+    public int? LastExitCode { get; private set; }
+
     /// <summary>The exit code and the last output after an unexpected end; otherwise null.</summary>
     public string? Crash { get; private set; }
 
@@ -211,6 +214,7 @@ internal sealed class HostProcess : IAsyncDisposable
                 return;
             }
 
+            LastExitCode = ended.ExitCode;
             endings.Enqueue(endingReason);
         }
 
