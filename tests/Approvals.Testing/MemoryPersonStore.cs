@@ -63,6 +63,8 @@ public sealed class MemoryPersonStore(Func<DateTimeOffset> now) : IPersonStore
 
     public Task<long?> ReturnAsync(Guid id, Guid userId, long version, CancellationToken cancellationToken) => throw new NotSupportedException();
 
+    public Task<(Person Person, long Version)?> LeaveAsync(Guid id, Guid userId, long version, CancellationToken cancellationToken) => throw new NotSupportedException();
+
     public Task<Person?> EraseAsync(Guid id, CancellationToken cancellationToken) => throw new NotSupportedException();
 
     public Task<ChangedPersons> ChangedAsync(DateTimeOffset? since, CancellationToken cancellationToken) => Task.FromResult(new ChangedPersons([], now()));

@@ -36,6 +36,10 @@ public interface IPersonStore
     /// <returns>The new version of the user; null if it has another version or is deleted. Then the person stays as they are.</returns>
     Task<long?> ReturnAsync(Guid id, Guid userId, long version, CancellationToken cancellationToken);
 
+    /// <summary>Makes a person inactive together with their user of the directory, if that still has the version. The user gets a new one.</summary>
+    /// <returns>The person and the new version of the user; null if it has another version or is deleted. Then the person stays as they are.</returns>
+    Task<(Person Person, long Version)?> LeaveAsync(Guid id, Guid userId, long version, CancellationToken cancellationToken);
+
     /// <summary>
     /// Removes the names and subjects of a person, unless a pending approval has one of the names: without the link, the person could vote there twice.
     /// </summary>

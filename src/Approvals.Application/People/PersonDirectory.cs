@@ -89,6 +89,17 @@ public sealed class PersonDirectory(IPersonStore store, IReconcileSignals signal
         return person;
     }
 
+    /// <summary>Ends all names and rights of somebody who has left, if their user of the directory still has the version.</summary>
+    /// <returns>The new version of the user; null if it has another version or is deleted.</returns>
+    public async Task<long?> LeaveAsync(Guid id, Guid userId, long version, CancellationToken cancellationToken)
+    {
+        if (await store.LeaveAsync(id, userId, version, cancellationToken) is not { } left)
+            return null;
+        Apply(left.Person, isActive: false);
+        signals.OnChanged(Name);
+        return left.Version;
+    }
+
     /// <summary>Forgets under which names the person with this name is known, unless a pending approval needs it.</summary>
     public async Task EraseAsync(Principal name, CancellationToken cancellationToken)
     {

@@ -57,9 +57,8 @@ internal sealed class ScimUsers(
             async user =>
             {
                 // Before the user is deleted, so that a repeat after a failure finds them.
-                if (await persons.FindAsync(user.PersonId, cancellationToken) is { IsActive: true } person)
-                    await EndAsync(person, cancellationToken);
-                return await store.DeleteAsync(user, cancellationToken) ? user : null;
+                var ended = await persons.FindAsync(user.PersonId, cancellationToken) is { IsActive: true } person ? await EndAsync(person, user, cancellationToken) : user;
+                return ended is not null && await store.DeleteAsync(ended, cancellationToken) ? ended : null;
             },
             cancellationToken);
         await groups.OnChangedAsync();
@@ -68,7 +67,7 @@ internal sealed class ScimUsers(
     public static JsonObject AttributesOf(DirectoryUser user)
     {
         var attributes = JsonNode.Parse(user.Attributes, ScimSchema.AnyCase)!.AsObject();
-        // A return is stored before the attributes are, and that second write may have failed.
+        // A leaving or a return is stored before the attributes are, and that second write may have failed.
         if (IsActiveIn(attributes) != user.IsActive)
             attributes["active"] = user.IsActive;
         return attributes;
@@ -112,10 +111,7 @@ internal sealed class ScimUsers(
         if (person.IsActive == user.IsActive)
             return recorded;
         if (!user.IsActive)
-        {
-            await EndAsync(person, cancellationToken);
-            return recorded;
-        }
+            return await EndAsync(person, recorded, cancellationToken);
 
         // Because the person may have left since the user was read, we bring them back only at the version that was read. A new user has none.
         if (user.Version is not { } version)
@@ -129,7 +125,8 @@ internal sealed class ScimUsers(
         return recorded;
     }
 
-    private async Task EndAsync(Person person, CancellationToken cancellationToken)
+    /// <returns>The user with the version that it has now; null when it was changed meanwhile.</returns>
+    private async Task<DirectoryUser?> EndAsync(Person person, DirectoryUser user, CancellationToken cancellationToken)
     {
         // Sessions end first, because the person has no names afterwards. One name is enough to end those of all.
         if (person.NamesNow.FirstOrDefault() is { } name)
@@ -139,7 +136,11 @@ internal sealed class ScimUsers(
                 log.LogWarning("{Person} has left. These API keys that they made still work, because programs may depend on them: {Keys}", name.Text, string.Join(", ", ended.Keys.Select(key => key.Name)));
         }
 
+        // Because the person may have returned since the user was read, we end them only at the version that was read. A new user has none.
+        if (user.Version is { } version)
+            return await people.LeaveAsync(person.Id, user.Id, version, cancellationToken) is { } next ? user with { Version = next } : null;
         await people.SetActiveAsync(person.Id, isActive: false, cancellationToken);
+        return user;
     }
 
     private async Task<ShownPerson> ShownAsync(DirectoryUser user, CancellationToken cancellationToken)

@@ -81,19 +81,10 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
     public Task<Person?> SetActiveAsync(Guid id, bool isActive, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
         async connection =>
         {
-            var ended = isActive ? [] : await connection.QueryAsync(
-                $"{Lock} SELECT name FROM person_names WHERE person_id = @id AND until IS NULL", new { id }, row => row.GetString(0), cancellationToken);
-            await connection.ExecuteAsync(
-                isActive
-                    ? $"{Lock} {Reactivate}"
-                    : $"""
-                      {Lock}
-                      UPDATE people SET left_at = clock_timestamp(), changed_at = clock_timestamp() WHERE id = @id AND left_at IS NULL;
-                      UPDATE person_names SET until = (SELECT left_at FROM people WHERE id = @id) WHERE person_id = @id AND until IS NULL
-                      """,
-                new { id }, cancellationToken);
-            if (ended.Count > 0)
-                await names.TellRequestersAsync(connection, [.. ended], cancellationToken);
+            if (isActive)
+                await connection.ExecuteAsync($"{Lock} {Reactivate}", new { id }, cancellationToken);
+            else
+                await DeactivateAsync(connection, id, cancellationToken);
             return (await ReadAsync(connection, [id], cancellationToken)).SingleOrDefault();
         },
         cancellationToken);
@@ -101,15 +92,20 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
     public Task<long?> ReturnAsync(Guid id, Guid userId, long version, CancellationToken cancellationToken) => database.Requests.TransactionAsync<long?>(
         async connection =>
         {
-            // Because RecordAsync locks the names before the position, we do so too: the other order could cause a deadlock.
-            await connection.ExecuteAsync($"{Lock} SELECT 1", null, cancellationToken);
-            var position = await DirectoryPosition.NextAsync(connection, cancellationToken);
-            var changed = await connection.ExecuteAsync(
-                "UPDATE directory_users SET is_active = true, version = @position WHERE id = @userId AND version = @version", new { userId, version, position }, cancellationToken);
-            if (changed == 0)
+            if (await SetUserActiveAsync(connection, userId, version, isActive: true, cancellationToken) is not { } next)
                 return null;
             await connection.ExecuteAsync(Reactivate, new { id }, cancellationToken);
-            return position;
+            return next;
+        },
+        cancellationToken);
+
+    public Task<(Person Person, long Version)?> LeaveAsync(Guid id, Guid userId, long version, CancellationToken cancellationToken) => database.Requests.TransactionAsync<(Person Person, long Version)?>(
+        async connection =>
+        {
+            if (await SetUserActiveAsync(connection, userId, version, isActive: false, cancellationToken) is not { } next)
+                return null;
+            await DeactivateAsync(connection, id, cancellationToken);
+            return (await ReadAsync(connection, id, cancellationToken), next);
         },
         cancellationToken);
 
@@ -143,6 +139,33 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
         var changed = since is null ? [] : await database.Background.QueryAsync(
             $"{Select} WHERE p.changed_at >= @since", new { since }, Row, cancellationToken);
         return new ChangedPersons([.. PeopleOf(changed).OrderBy(one => one.At)], now - KnownPeopleStore.LongestCommit);
+    }
+
+    /// <summary>Takes the lock.</summary>
+    private async Task DeactivateAsync(DbConnection connection, Guid id, CancellationToken cancellationToken)
+    {
+        var ended = await connection.QueryAsync(
+            $"{Lock} SELECT name FROM person_names WHERE person_id = @id AND until IS NULL", new { id }, row => row.GetString(0), cancellationToken);
+        await connection.ExecuteAsync(
+            """
+            UPDATE people SET left_at = clock_timestamp(), changed_at = clock_timestamp() WHERE id = @id AND left_at IS NULL;
+            UPDATE person_names SET until = (SELECT left_at FROM people WHERE id = @id) WHERE person_id = @id AND until IS NULL
+            """,
+            new { id }, cancellationToken);
+        if (ended.Count > 0)
+            await names.TellRequestersAsync(connection, [.. ended], cancellationToken);
+    }
+
+    /// <summary>Takes the lock.</summary>
+    /// <returns>The new version of the user; null if it has another version or is deleted.</returns>
+    private async Task<long?> SetUserActiveAsync(DbConnection connection, Guid userId, long version, bool isActive, CancellationToken cancellationToken)
+    {
+        // Because RecordAsync locks the names before the position, we do so too: the other order could cause a deadlock.
+        await connection.ExecuteAsync($"{Lock} SELECT 1", null, cancellationToken);
+        var position = await DirectoryPosition.NextAsync(connection, cancellationToken);
+        var changed = await connection.ExecuteAsync(
+            "UPDATE directory_users SET is_active = @isActive, version = @position WHERE id = @userId AND version = @version", new { userId, version, isActive, position }, cancellationToken);
+        return changed == 0 ? null : position;
     }
 
     /// <summary>Takes the lock. The directory may name a subject before its issuer has shown the person, and the other way round.</summary>

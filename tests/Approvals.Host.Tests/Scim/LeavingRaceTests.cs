@@ -13,6 +13,7 @@ public sealed class LeavingRaceTests
     private const string Ann = "ann@example.com";
     private const string Rename = """{"op":"replace","path":"displayName","value":"Ann"}""";
     private const string Leave = """{"op":"replace","path":"active","value":false}""";
+    private const string Return = """{"op":"replace","path":"active","value":true}""";
 
     private Func<Task>? afterNextRead;
 
@@ -33,6 +34,41 @@ public sealed class LeavingRaceTests
         (await directory.PatchAsync(path, Rename)).Expect(isDeleted ? 404 : 200);
 
         (await service.Services.GetRequiredService<IPersonStore>().FindAsync(Principal.User(Ann), default)).ShouldNotBeNull().IsActive.ShouldBeFalse();
+    }
+
+    [Fact]
+    public async Task Change_that_has_read_the_user_before_a_return_does_not_end_the_person_again()
+    {
+        await using var service = new Service("sqlite", null, ("Auth:Scim:Token", ScimClient.Token))
+        {
+            ChangeServices = services => services.Decorate<IDirectoryUserStore>(store => new OvertakenUsers(store, AfterReadAsync)),
+        };
+        var directory = new ScimClient(service.Client);
+        var path = "/Users/" + await directory.CreateUserAsync(Ann);
+        (await directory.PatchAsync(path, Leave)).Expect(200);
+        // Because the other change renames too, the second attempt of this one has nothing to write, and so cannot bring the person back.
+        afterNextRead = async () => (await directory.PatchAsync(path, Rename + "," + Return)).Expect(200);
+
+        (await directory.PatchAsync(path, Rename)).Expect(200).Json.GetProperty("active").GetBoolean().ShouldBeTrue();
+
+        (await service.Services.GetRequiredService<IPersonStore>().FindAsync(Principal.User(Ann), default)).ShouldNotBeNull().IsActive.ShouldBeTrue();
+    }
+
+    [Fact]
+    public async Task Deletion_that_is_refused_because_another_change_was_first_does_not_end_the_person()
+    {
+        await using var service = new Service("sqlite", null, ("Auth:Scim:Token", ScimClient.Token))
+        {
+            ChangeServices = services => services.Decorate<IDirectoryUserStore>(store => new OvertakenUsers(store, AfterReadAsync)),
+        };
+        var directory = new ScimClient(service.Client);
+        var path = "/Users/" + await directory.CreateUserAsync(Ann);
+        var version = (await directory.GetAsync(path)).Json.GetProperty("meta").GetProperty("version").GetString()!;
+        afterNextRead = async () => (await directory.PatchAsync(path, Rename)).Expect(200);
+
+        (await directory.SendAsync(HttpMethod.Delete, path, null, ("If-Match", version))).Expect(412);
+
+        (await service.Services.GetRequiredService<IPersonStore>().FindAsync(Principal.User(Ann), default)).ShouldNotBeNull().IsActive.ShouldBeTrue();
     }
 
     [Fact]

@@ -63,6 +63,23 @@ public abstract class DirectoryContract : JournalContract
     }
 
     [Fact]
+    public async Task Person_leaves_only_at_the_version_of_their_user_and_together_with_it()
+    {
+        var people = Services.GetRequiredService<IPersonStore>();
+        var person = (await people.RecordAsync(new ShownPerson { Name = Principal.User("ann") }, null, default))[0].Id;
+        var read = (await Users.PutAsync(User("ann", null) with { PersonId = person }, default)).Saved!;
+        var changed = (await Users.PutAsync(read, default)).Saved!;
+
+        (await people.LeaveAsync(person, read.Id, read.Version!.Value, default)).HasValue.ShouldBeFalse();
+        (await people.FindAsync(person, default))!.IsActive.ShouldBeTrue();
+
+        var (left, version) = (await people.LeaveAsync(person, changed.Id, changed.Version!.Value, default))!.Value;
+        left.IsActive.ShouldBeFalse();
+        left.NamesNow.ShouldBeEmpty();
+        (await Users.FindAsync(changed.Id, default)).ShouldBe(changed with { IsActive = false, Version = version });
+    }
+
+    [Fact]
     public async Task Names_are_unique_and_so_are_the_ids_of_people()
     {
         var (ann, bob) = (await AddUserAsync("ann", "A1"), await AddUserAsync("bob", "B1"));
