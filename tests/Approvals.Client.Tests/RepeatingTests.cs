@@ -215,6 +215,19 @@ public sealed class RepeatingTests : IAsyncLifetime
         (service.Requests.Count, service.Created).ShouldBe((2, 1));
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(86)]
+    [InlineData(100)]
+    public async Task Receipt_without_a_length_is_asked_for_again_until_it_is_whole(int missing)
+    {
+        var receipt = SignedReceipt.Make().Text;
+        service.PlannedMisbehaviours.Enqueue(Misbehaviour.WithoutLength("application/jose", receipt[..^missing]));
+        service.PlannedMisbehaviours.Enqueue(Misbehaviour.WithoutLength("application/jose", receipt));
+        (await service.Client().ReceiptAsync(SignedReceipt.Id)).ShouldBe(receipt);
+        service.Requests.Count.ShouldBe(2);
+    }
+
     [Fact]
     public async Task Token_is_requested_for_each_attempt()
     {

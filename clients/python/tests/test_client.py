@@ -204,6 +204,19 @@ class CutAnswers(unittest.TestCase):
             b'Content-Type: application/problem+json\r\n\r\n{"code": "in-fl'
         )
 
+    def test_receipt_without_length_is_asked_for_until_whole(self) -> None:
+        head = b"HTTP/1.1 200 OK\r\nContent-Type: application/jose\r\n\r\n"
+        receipt = "header.payload." + "s" * 86
+        for cut in ("", "header.pay", "header.payload.", receipt[:-1]):
+            answers = in_turn(
+                closed_after(head + cut.encode()),
+                closed_after(head + receipt.encode()),
+            )
+            with FakeService(answers) as service:
+                client = ApprovalsClient(service.url)
+                self.assertEqual(client.receipt("4711"), receipt)
+            self.assertEqual(len(service.requests), 2, cut)
+
     def test_whole_body_without_length_is_an_answer(self) -> None:
         answers = in_turn(
             closed_after(b'HTTP/1.0 200 OK\r\n\r\n{"id": "4711"}'),

@@ -37,6 +37,9 @@ const connections = 16;
 /** Longer than the service tries. */
 const usualLimitMs = 30_000;
 
+/** The 64 bytes of a signature by ES256, in base64url. */
+const signatureLength = 86;
+
 /** Sends requests. Every failure is an `ApprovalsError`, but for an aborted signal. */
 export class Exchange {
   readonly url: string;
@@ -143,10 +146,13 @@ function causeOf(failure: unknown): string {
   return cause?.message || cause?.code || message || String(failure);
 }
 
-/** Because a body with neither a length nor chunks ends in the same way whether it is whole or not, we look at whether its JSON is complete. */
+/** Because a body with neither a length nor chunks ends in the same way whether it is whole or not, we look at whether its JSON or its receipt is complete. */
 function isCut({ status, headers }: Response, text: string): boolean {
   const endsByClose = status !== 204 && !headers.has("Content-Length") && !headers.has("Transfer-Encoding");
-  return endsByClose && (headers.get("Content-Type") ?? "").includes("json") && !parse(text);
+  if (!endsByClose) return false;
+  const type = headers.get("Content-Type") ?? "";
+  if (type.startsWith("application/jose")) return (text.split(".")[2] ?? "").length < signatureLength;
+  return type.includes("json") && !parse(text);
 }
 
 function refusal(answer: Response, problem: Problem | null): ApprovalsError {

@@ -34,6 +34,18 @@ test("A body without a length is a lost answer when it is cut, and an answer whe
   await assert.rejects(client.create({ title: "Deploy" }), { status: 403 });
 });
 
+test("A receipt without a length is a lost answer until it is whole", async (t) => {
+  let body;
+  const url = await serve(t, () => ({ raw: `HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Type: application/jose\r\n\r\n${body}` }));
+  const client = new ApprovalsClient({ url, token: "t", maxAttempts: 1 });
+  const receipt = `header.payload.${"s".repeat(86)}`;
+  for (body of ["", "header.pay", "header.payload.", receipt.slice(0, -1)]) {
+    await assert.rejects(client.receipt("4711"), { outcomeUnknown: true, canRetry: true }, body);
+  }
+  body = receipt;
+  assert.equal(await client.receipt("4711"), receipt);
+});
+
 test("A call fails at once when it is refused, or when the service asks for a long delay", async (t) => {
   let calls = 0;
   const answers = [{ status: 400, json: { code: "invalid-request", detail: "Wrong.", errors: { approvers: ["ops is no principal."] } } }, { status: 503, headers: { "Retry-After": "3600" } }];

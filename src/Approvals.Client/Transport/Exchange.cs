@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Sockets;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Approvals.Client.Contracts;
@@ -10,6 +11,9 @@ namespace Approvals.Client.Transport;
 /// <summary>Sends a request once. Every failure is an <see cref="ApprovalsException"/>.</summary>
 internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
 {
+    /// <summary>The 64 bytes of a signature by ES256, in base64url.</summary>
+    private const int SignatureLength = 86;
+
     /// <returns>A response with a success status; the caller disposes it.</returns>
     /// <exception cref="ApprovalsException">The service refused the request, or there was no answer.</exception>
     public async Task<HttpResponseMessage> SendAsync(Call call, CancellationToken cancellationToken)
@@ -92,16 +96,19 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
     /// </summary>
     private static bool IsConnectionLoss(Exception exception) => exception is HttpRequestException or IOException or SocketException or OperationCanceledException;
 
-    /// <summary>Some proxies send neither a length nor chunks. Then only the JSON itself shows that the connection ended too early.</summary>
+    /// <summary>Some proxies send neither a length nor chunks. Then only the JSON or the receipt itself shows that the connection ended too early.</summary>
     private static async Task<bool> IsCutAsync(HttpResponseMessage response, CancellationToken cancellationToken)
     {
         if (response is not { StatusCode: not HttpStatusCode.NoContent, Version.Major: 1, Headers.TransferEncodingChunked: not true }
-            || response.Content.Headers.NonValidated.Contains("Content-Length") || !IsJson(response))
+            || response.Content.Headers.NonValidated.Contains("Content-Length") || !(IsJson(response) || IsReceipt(response)))
         {
             return false;
         }
 
-        var json = new Utf8JsonReader(await response.Content.ReadAsByteArrayAsync(cancellationToken).ConfigureAwait(false), isFinalBlock: false, default);
+        var body = await response.Content.ReadAsByteArrayAsync(cancellationToken).ConfigureAwait(false);
+        if (IsReceipt(response))
+            return Encoding.UTF8.GetString(body).Split('.') is not [_, _, { Length: >= SignatureLength }];
+        var json = new Utf8JsonReader(body, isFinalBlock: false, default);
         try
         {
             return !json.Read() || !json.TrySkip();
@@ -162,6 +169,8 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
     }
 
     private static bool IsJson(HttpResponseMessage response) => response.Content.Headers.ContentType?.MediaType is "application/problem+json" or "application/json";
+
+    private static bool IsReceipt(HttpResponseMessage response) => response.Content.Headers.ContentType?.MediaType == "application/jose";
 
     private TimeSpan? RetryAfter(HttpResponseMessage response) => response.Headers.RetryAfter switch
     {

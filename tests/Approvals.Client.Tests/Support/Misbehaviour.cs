@@ -15,13 +15,16 @@ internal sealed record Misbehaviour(bool Before, Func<HttpContext, Task> DoAsync
     });
 
     /// <summary>The beginning of an answer that has neither a length nor chunks, as from a proxy that loses the service.</summary>
-    public static Misbehaviour Cut() => new(false, context =>
+    public static Misbehaviour Cut() => WithoutLength("application/json", """{"id":"0198""", before: false);
+
+    /// <summary>200 with a body that has neither a length nor chunks.</summary>
+    public static Misbehaviour WithoutLength(string contentType, string body, bool before = true) => new(before, context =>
     {
         context.Response.StatusCode = StatusCodes.Status200OK;
-        context.Response.ContentType = "application/json";
+        context.Response.ContentType = contentType;
         // With an encoding other than chunks, Kestrel ends the body by closing the connection.
         context.Response.Headers.TransferEncoding = "identity";
-        return context.Response.WriteAsync("""{"id":"0198""");
+        return context.Response.WriteAsync(body);
     });
 
     /// <summary>200 with a page, as a proxy answers that wants its user to sign in.</summary>

@@ -15,6 +15,9 @@ from ._http import Answer, Connections
 
 Token = Union[str, Callable[[], str]]
 
+# The 64 bytes of a signature by ES256, in base64url.
+_SIGNATURE_LENGTH = 86
+
 
 class Call(NamedTuple):
     """Every change has a key, so that it may be repeated."""
@@ -192,9 +195,12 @@ def _is_cut(answer: Answer) -> bool:
     """Whether the connection was lost within a body that has no length.
 
     Because such a body ends in the same way whether it is whole or not, we
-    look at whether its JSON is complete.
+    look at whether its JSON or its receipt is complete.
     """
     kind = answer.headers.get("Content-Type")
+    if answer.ends_by_close and kind and kind.startswith("application/jose"):
+        parts = answer.body.split(b".")
+        return len(parts) != 3 or len(parts[2]) < _SIGNATURE_LENGTH
     is_json = "json" in kind if kind else answer.status in (200, 201)
     if not (answer.ends_by_close and is_json):
         return False
