@@ -9,8 +9,6 @@ namespace Approvals.Domain.Requests;
 internal static class HighlightSpecReader
 {
     public const int MaxHighlights = 8;
-    private const int MaxPath = 1_000;
-    private const int MaxCurrency = 10;
 
     public static IReadOnlyList<Highlight> Read(ValidationErrors errors, IReadOnlyList<HighlightSpec?> drafts)
     {
@@ -51,14 +49,14 @@ internal static class HighlightSpecReader
         var kind = EnumParser.Read(errors, field + ".kind", spec.Kind, EnumParser.HighlightKinds, isPair ? HighlightKind.Diff : HighlightKind.Text);
         errors.Add(field + ".kind", "Only a diff has before and after.", when: isPair && kind != HighlightKind.Diff);
         errors.Add(field + ".currency", "Only money has a currency.", when: spec.Currency is not null && kind != HighlightKind.Money);
-        TextRules.OneLine(errors, field + ".currency", spec.Currency, MaxCurrency);
+        TextRules.OneLine(errors, field + ".currency", spec.Currency, TextRules.MaxCurrency);
         return new Highlight { Path = spec.Path, Before = spec.Before, After = spec.After, Label = spec.Label, Kind = kind, Currency = spec.Currency };
     }
 
     internal static void CheckPointer(ValidationErrors errors, string field, string? pointer)
     {
         errors.Add(field, "Must be a JSON Pointer (RFC 6901), such as /amount.", when: pointer is not null && !JsonPointer.IsValid(pointer));
-        errors.Add(field, $"Must have at most {MaxPath} characters.", when: pointer?.Length > MaxPath);
+        errors.Add(field, $"Must have at most {TextRules.MaxPointer} characters.", when: pointer?.Length > TextRules.MaxPointer);
     }
 
     private static string FieldOf(int index) => $"highlights[{index}]";

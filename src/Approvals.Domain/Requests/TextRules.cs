@@ -15,6 +15,12 @@ public static class TextRules
     /// <summary>Reasons and comments.</summary>
     public const int MaxRemark = 4000;
 
+    /// <summary>JSON Pointers of highlights and allowances, in UTF-16 characters.</summary>
+    public const int MaxPointer = 1_000;
+
+    /// <summary>The currency of a highlight.</summary>
+    public const int MaxCurrency = 10;
+
     /// <summary>
     /// For text by which people recognise something, such as a title or a name: one line with at least one visible character and no hidden ones.
     /// </summary>

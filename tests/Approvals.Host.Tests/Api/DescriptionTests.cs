@@ -75,6 +75,7 @@ public sealed class DescriptionTests(ApiHost host) : IClassFixture<ApiHost>
         fields.GetProperty("title").GetProperty("maxLength").GetInt32().ShouldBe(200);
         fields.GetProperty("jobId").GetProperty("maxLength").GetInt32().ShouldBe(200);
         schemas.GetProperty("RejectBody").GetProperty("properties").GetProperty("reason").GetProperty("maxLength").GetInt32().ShouldBe(4000);
+        schemas.GetProperty("InputSpec").GetProperty("properties").GetProperty("choices").GetProperty("items").GetProperty("maxLength").GetInt32().ShouldBe(200);
         fields.GetProperty("context").GetProperty("type").EnumerateArray().Select(type => type.GetString()).ShouldBe(["null", "object"], ignoreOrder: true);
         fields.GetProperty("context").GetProperty("additionalProperties").ValueKind.ShouldBe(JsonValueKind.Object, "typed clients take it for an empty object otherwise");
         fields.GetProperty("requireMinApprovers").GetProperty("minimum").GetInt32().ShouldBe(1);

@@ -4,6 +4,7 @@ using System.Reflection;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Approvals.Application.Cluster;
+using Approvals.Application.Keys;
 using Approvals.Channels.Deliveries;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Conditions;
@@ -41,8 +42,8 @@ internal static class OpenApiSchemas
         // The ids of a batch are texts in the code, because each id is validated by itself and returned as it was sent.
         if (context.JsonPropertyInfo is { Name: "id" } id && (id.DeclaringType == typeof(BatchEntry) || id.DeclaringType == typeof(BatchResult)))
             schema.Format = "uuid";
-        if (context.JsonPropertyInfo is { } text && OpenApiFields.IsBody(text.DeclaringType))
-            schema.MaxLength ??= OpenApiFields.MaxLengthOf(text.Name);
+        if (context.JsonPropertyInfo is { } text && OpenApiFields.MaxLengthOf(text.DeclaringType, text.Name) is { } length)
+            TextOf(schema).MaxLength ??= length;
         if (schema.Properties is { } properties)
         {
             foreach (var json in context.JsonTypeInfo.Properties.Where(one => one.PropertyType == typeof(RawJson)))
@@ -85,6 +86,9 @@ internal static class OpenApiSchemas
                 property.Type = type & ~JsonSchemaType.Null;
         }
     }
+
+    /// <summary>The schema of the items of a list or of the values of a dictionary; otherwise the schema itself.</summary>
+    private static OpenApiSchema TextOf(OpenApiSchema schema) => (schema.Items ?? schema.AdditionalProperties) as OpenApiSchema ?? schema;
 
     private static void Limit(OpenApiSchema schema, IEnumerable<string> words)
     {
@@ -194,11 +198,22 @@ internal static class OpenApiFields
         type.Name.EndsWith("Body", StringComparison.Ordinal) || type.Name.EndsWith("Spec", StringComparison.Ordinal)
         || type == typeof(CreateApprovalRequest) || type == typeof(RequestTerms) || type == typeof(Condition) || type == typeof(BatchEntry);
 
-    /// <summary>How many characters a text in a body may have; null if this does not follow from the name of its field.</summary>
-    public static int? MaxLengthOf(string field) => field switch
+    /// <summary>How many characters the text in a field may have, or each of its texts; null if it has no such limit.</summary>
+    public static int? MaxLengthOf(Type declaring, string field) => field switch
     {
+        "description" when declaring == typeof(PolicyDocument) => TextRules.MaxRemark,
+        "audiences" when declaring == typeof(PolicyDocument) => TextRules.MaxId,
+        "run" or "host" when declaring == typeof(AgentProfile) => TextRules.MaxId,
+        _ when !IsBody(declaring) => null,
         "reason" or "comment" or "text" => TextRules.MaxRemark,
-        "workflowId" or "jobId" or "concurrency" or "callback" or "label" => TextRules.MaxId,
+        "workflowId" or "jobId" or "concurrency" or "callback" or "label" or "tags" or "choices" or "audience" or "contextHash" => TextRules.MaxId,
+        "name" when declaring == typeof(StageSpec) || declaring == typeof(InputSpec) => TextRules.MaxId,
+        "link" => CreateRequestValidator.MaxLink,
+        "path" when declaring == typeof(HighlightSpec) => TextRules.MaxPointer,
+        "before" or "after" or "sameAs" => TextRules.MaxPointer,
+        "currency" => TextRules.MaxCurrency,
+        "pattern" => SafePattern.MaxLength,
+        "default" => InputValidator.MaxTextLength,
         _ => null,
     };
 
