@@ -9,9 +9,6 @@ public sealed class PolicySet(IEnumerable<NamedPolicy> policies, long changes = 
 {
     private readonly Dictionary<string, NamedPolicy> byName = policies.ToDictionary(policy => policy.Name, StringComparer.Ordinal);
 
-    /// <summary>No policies: everybody asks by their own rules.</summary>
-    public static PolicySet Empty { get; } = new([]);
-
     public long Changes => changes;
 
     /// <summary>The policies that are not deleted, by name.</summary>

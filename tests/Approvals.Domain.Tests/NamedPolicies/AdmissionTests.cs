@@ -173,9 +173,11 @@ public sealed class AdmissionTests
     [Fact]
     public void Who_calls_with_an_own_token_is_the_initiator()
     {
-        PolicySet.Empty.Ask(Draft, Rita).Request!.StartedBy.ShouldBe(Rita.Self);
-        PolicySet.Empty.Ask(Draft with { Initiator = Rita.Self.Text }, Rita).Request!.StartedBy.ShouldBe(Rita.Self);
-        PolicySet.Empty.Ask(Draft with { Initiator = "user:ann" }, Rita).Errors.Keys.ShouldBe(["initiator"]);
+        var policies = new PolicySet([]);
+
+        policies.Ask(Draft, Rita).Request!.StartedBy.ShouldBe(Rita.Self);
+        policies.Ask(Draft with { Initiator = Rita.Self.Text }, Rita).Request!.StartedBy.ShouldBe(Rita.Self);
+        policies.Ask(Draft with { Initiator = "user:ann" }, Rita).Errors.Keys.ShouldBe(["initiator"]);
     }
 
     [Fact]
