@@ -77,7 +77,7 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
         heartbeatsResumeWithin = services.Self.HeartbeatInterval + TimeSpan.FromSeconds(1.5);
         var self = Self;
         leaving = services.Lifecycle.Leaving.Register(() => self.Tell(Left.Instance));
-        shutdown.AddTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate, "say-farewell", WriteLastHeartbeatAsync);
+        shutdown.AddTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate, "write-last-heartbeat", WriteLastHeartbeatAsync);
 
         Receive<Tick>(_ => OnTick());
         Receive<Answered>(answered =>

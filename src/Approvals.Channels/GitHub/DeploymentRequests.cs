@@ -131,7 +131,7 @@ public sealed class DeploymentRequests(
         }
         catch (Exception untold) when (untold is GitHubException or HttpRequestException)
         {
-            log.LogWarning("GitHub does not show where approval {ApprovalId} is decided: {Reason}", approval.Id, untold.Message);
+            log.LogWarning("Could not post the link to approval {ApprovalId} at GitHub: {Reason}", approval.Id, untold.Message);
         }
     }
 

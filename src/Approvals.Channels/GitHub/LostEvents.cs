@@ -125,12 +125,12 @@ public sealed class LostEvents(
                 cancellationToken);
             if (refusal is null)
                 return true;
-            log.LogWarning("Nobody was asked because of the event {Event} of GitHub: {Reason}", delivery.Guid, refusal.Detail);
+            log.LogWarning("Could not create a request for GitHub event {Event}; trying again later: {Reason}", delivery.Guid, refusal.Detail);
             return false;
         }
         catch (JsonException malformed)
         {
-            log.LogWarning("The event {Event} of GitHub cannot be read: {Reason}", delivery.Guid, malformed.Message);
+            log.LogWarning("Could not read GitHub event {Event}, so it is skipped: {Reason}", delivery.Guid, malformed.Message);
             return true;
         }
         catch (Exception failure) when (failure is HttpRequestException or TimeoutException or JournalException or GitHubException)
@@ -138,7 +138,7 @@ public sealed class LostEvents(
             // The limit is that of one organisation, so the events of others do not wait.
             if (failure is GitHubException { RetryAfter: { } asked })
                 paused[delivery.Guid] = steady.GetUtcNow() + asked;
-            log.LogWarning("The event {Event} of GitHub waits: {Reason}", delivery.Guid, failure.Message);
+            log.LogWarning("Could not handle GitHub event {Event}; trying again later: {Reason}", delivery.Guid, failure.Message);
             return false;
         }
     }

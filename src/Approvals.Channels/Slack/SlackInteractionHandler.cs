@@ -163,7 +163,7 @@ public sealed class SlackInteractionHandler(
         catch (SlackException refused) when (interaction.ResponseUrl is not null)
         {
             // This way needs neither a token nor the app in the channel.
-            log.LogInformation("A reply on {Approval} goes to the response_url: {Reason}", interaction.Question.Approval, refused.Message);
+            log.LogInformation("Slack refused a reply on {Approval}, so it is sent to the response_url: {Reason}", interaction.Question.Approval, refused.Message);
             (reply["response_type"], reply["replace_original"]) = ("ephemeral", false);
             await api.PostToUrlAsync(interaction.ResponseUrl, reply.ToJsonString(), cancellationToken);
         }

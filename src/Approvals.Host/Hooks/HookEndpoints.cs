@@ -37,7 +37,7 @@ public static class HookEndpoints
     {
         var document = problem.Document(context);
         context.RequestServices.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(HookEndpoints))
-            .LogWarning("The hook of an agent could ask nobody, so its tool call was refused: {Code}, caller {Caller}", document.Code, context.GetCaller()?.Self.Text);
+            .LogWarning("The hook of an agent could not ask for approval, so its tool call was refused: {Code}, caller {Caller}", document.Code, context.GetCaller()?.Self.Text);
         if (problem.RetryAfter is { } seconds && !context.Response.HasStarted)
             context.Response.Headers.RetryAfter = seconds.ToString(CultureInfo.InvariantCulture);
         var faults = string.Concat((document.Errors ?? new Dictionary<string, string[]>(StringComparer.Ordinal)).Select(fault => $" {fault.Key}: {string.Join(' ', fault.Value)}"));

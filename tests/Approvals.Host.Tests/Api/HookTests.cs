@@ -63,7 +63,7 @@ public sealed class HookTests : IDisposable
         answer.GetProperty("stopReason").GetString()!.ShouldContain("/api/hooks/claude-code");
         answer.GetProperty("permissionDecision").GetString().ShouldBe("deny");
         answer.GetProperty("permissionDecisionReason").GetString().ShouldBe(answer.GetProperty("stopReason").GetString());
-        host.Log.Lines.Select(line => line.Text).ShouldContain("The hook of an agent could ask nobody, so its tool call was refused: not-found, caller service:agent");
+        host.Log.Lines.Select(line => line.Text).ShouldContain("The hook of an agent could not ask for approval, so its tool call was refused: not-found, caller service:agent");
     }
 
     [Fact]
