@@ -22,17 +22,17 @@ public sealed record ErrorModel(int? Status, string Title, string Text, string? 
     public static ErrorModel SignedOutOfForm { get; } = new(
         401, "You are signed out", "Nothing was done. Sign in again in another tab, then go back to the form and send it again: what you typed is still there.");
 
-    public static ErrorModel FormExpired { get; } = new(400, "This form is no longer valid", "It was open for long, or you signed in anew since. Go back, reload the page and send it again. Nothing was done.");
+    public static ErrorModel FormExpired { get; } = new(400, "This form is no longer valid", "It was open for too long, or you have signed in again since. Go back, reload the page and send it again. Nothing was done.");
 
     /// <summary>For a form of a page that one person opened, and that another one sent.</summary>
     public static ErrorModel OpenedAs(Principal before, Principal now) => new(
         400, $"You are signed in as {now.Name} now",
-        $"This page was opened as {before.Name}. Nothing was done, for neither of the two. What you typed is still there: go back to copy it, and reload the page to go on as {now.Name}.");
+        $"This page was opened as {before.Name}. Nothing was done under either name. What you typed is still there: go back to copy it, and reload the page to go on as {now.Name}.");
 
     public static ErrorModel NoApproval { get; } = new(
         404, Refusal.NotFound.Detail.TrimEnd('.'), "Check the link. If someone sent it to you, ask them to add you to the approvers.");
 
-    public static ErrorModel NotAllowed(string role) => new(403, "This page is not for your roles", $"It needs the role {role}. Whoever runs this service can give it to you.");
+    public static ErrorModel NotAllowed(string role) => new(403, "You may not open this page", $"It needs the role {role}. Whoever runs this service can give it to you.");
 
     public static ErrorModel Of(Problem problem, HttpContext context) => problem.Status switch
     {

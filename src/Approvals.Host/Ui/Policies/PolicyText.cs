@@ -59,7 +59,7 @@ internal static class PolicyText
         if (policy.Document.Audiences is { Count: > 0 } audiences)
             yield return $"An approval can be redeemed for {All(audiences)}.";
         if (policy.Document.NotifyUsers is { Count: > 0 } told)
-            yield return $"Told beside the approvers: {All(told)}.";
+            yield return $"Also notified: {All(told)}.";
         if (policy.Document.NotifyChannels is { Count: > 0 } channels)
             yield return $"Messages go out by {All(channels)}.";
         if (policy.Document.Callback is { } callback)
