@@ -33,7 +33,7 @@ public sealed record PersonalPreferences(
         OutOfOffice = OutOfOffice?.Normalized(),
     };
 
-    /// <summary>Adds an error for each invalid field, also if the stand-in is the person under another name.</summary>
+    /// <summary>Adds an error for each invalid field, also if the delegate is the person under another name.</summary>
     public void Check(ValidationErrors errors, IReadOnlyCollection<string> knownChannels, Caller person) =>
         Check(errors, knownChannels, OutOfOffice?.DelegatePrincipal is { } standIn && person.Is(standIn) ? standIn : person.Self);
 
