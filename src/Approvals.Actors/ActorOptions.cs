@@ -9,8 +9,7 @@ public sealed class ActorOptions
     public TimeSpan IdleAfter { get; set; } = TimeSpan.FromSeconds(120);
 
     /// <summary>
-    /// The same for an entity whose approval is decided or does not exist. Short, because hardly anything comes after a decision, and under load most of the
-    /// memory would be decided approvals.
+    /// The same for an entity that was started for an approval that is decided or does not exist. Short, because hardly anything follows such a command.
     /// </summary>
     public TimeSpan TerminalIdleAfter { get; set; } = TimeSpan.FromMilliseconds(500);
 

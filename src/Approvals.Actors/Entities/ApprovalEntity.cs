@@ -105,7 +105,7 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
                 break;
             case ApprovalChanged changed when inProgress is null && state is { } known && known.Version < changed.Version:
             case EntitySignal.Leave when inProgress is null:
-                Context.Parent.Tell(new Passivate(StopEntity.Instance));
+                Passivate();
                 break;
             case StopEntity:
                 isStopping = true;
@@ -170,7 +170,7 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
         rejected = reason as WriteRejectedException;
         // Another writer was first, and the approval is now active there. A stand-in answers the commands that it has received, and then stops.
         if (rejected is not null && services.IsStandIn)
-            Context.Parent.Tell(new Passivate(StopEntity.Instance));
+            Passivate();
         base.PostRestart(reason);
     }
 
@@ -282,6 +282,7 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
         inProgress = null;
         rejected = null;
         confirmedFor = commit.LastArrival;
+        var decides = state is not Approval.Decided && commit.After is Approval.Decided;
         if (!commit.Entry.IsCheck)
         {
             state = commit.Entry.After;
@@ -295,6 +296,12 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
             var next = waiting;
             waiting = [];
             Decide(next);
+        }
+        else if (decides)
+        {
+            // Hardly anything follows a decision, so we leave at once. Entities that wait for the next pass of Passivation outlive several garbage
+            // collections, which then take twice as long.
+            Passivate();
         }
 
         StopWhenDone();
@@ -374,6 +381,8 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
             : due - services.Clock.Now + TimeSpan.FromMilliseconds(1);
         return delay > TimeSpan.Zero ? delay : TimeSpan.Zero;
     }
+
+    private static void Passivate() => Context.Parent.Tell(new Passivate(StopEntity.Instance));
 
     private void StopWhenDone()
     {

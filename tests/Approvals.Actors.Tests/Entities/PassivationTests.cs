@@ -27,11 +27,38 @@ public sealed class PassivationTests
     }
 
     [Fact]
-    public async Task Entity_of_a_decided_approval_is_passivated_sooner()
+    public async Task Entity_leaves_with_the_decision_before_any_time_has_passed()
     {
         await using var node = new Node(journal, time);
         var id = await node.Created(Some.Create(Some.Request(min: 1)));
+        node.Active.Count.ShouldBe(1);
         await node.Ask(id, Some.Approve(Some.Ann));
+        await Eventually.Async(() => node.Active.Count == 0, because: "it stays after the decision");
+    }
+
+    [Fact]
+    public async Task Votes_that_race_with_the_decision_are_all_answered()
+    {
+        await using var node = new Node(journal, time);
+        for (var approval = 0; approval < 200; approval++)
+        {
+            var id = await node.Created(Some.Create(Some.Request(min: 1)));
+            var answers = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => Task.Run(async () =>
+                (await node.Ask(id, Some.Approve(Some.Ann)), await node.Ask(id, Some.Approve(Some.Ann))))));
+            answers.Count(answer => answer.Item1.Changed).ShouldBe(1);
+            answers.ShouldAllBe(answer => answer.Item2.Approval is Approval.Decided && !answer.Item2.Changed);
+        }
+    }
+
+    [Fact]
+    public async Task Entity_of_a_decided_approval_is_passivated_sooner()
+    {
+        await using var node = new Node(journal, time);
+        await using var deciding = new Node(journal, time);
+        var id = await deciding.Created(Some.Create(Some.Request(min: 1)));
+        await deciding.Ask(id, Some.Approve(Some.Ann));
+        await node.Ask(id, Some.Approve(Some.Ann));
+        node.Active.Count.ShouldBe(1);
         await time.PassUntil(TimeSpan.FromSeconds(1), () => node.Active.Count == 0, "it is idle");
         (time.GetUtcNow() - journal.Stored(id)!.CreatedAt).TotalSeconds.ShouldBeInRange(1, 4);
     }
