@@ -32,7 +32,7 @@ internal static class AkkaSettings
           journal.plugin = "approvals.journal"
           # The state row takes the place of a snapshot.
           snapshot-store.plugin = "akka.persistence.no-snapshot-store"
-          # StateReads limits the size of a query, and entities that recover share queries.
+          # BatchLoader limits the size of a query, and entities that recover share queries.
           max-concurrent-recoveries = 1000
         }
         approvals.journal {

@@ -4,26 +4,27 @@ using Approvals.Domain;
 
 namespace Approvals.Actors.Entities;
 
-/// <summary>Reads the state rows of many entities with one query. Requests that arrive while a query runs share the next one.</summary>
-internal sealed class StateReads(IJournal journal, DatabaseClock clock, TimeProvider time) : IDisposable
+/// <summary>Reads the state rows for entities and their answers. Each query also tells the time of the database.</summary>
+internal sealed class StateReads : IDisposable
 {
-    private const int Capacity = 100_000;
-    private const int MaxPerQuery = 500;
-
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(5);
+
+    private readonly IJournal journal;
+    private readonly DatabaseClock clock;
+    private readonly TimeProvider time;
+    private readonly BatchLoader loader;
 
     /// <summary>These reads may wait for a lock, and each holds a connection that all other reads need too. So only two run at a time.</summary>
     private readonly SemaphoreSlim settledReads = new(2);
 
-    private readonly Lock gate = new();
-    private List<Request> waiting = [];
-    private bool isRunning;
-    private int count;
-
-    private sealed record Request(Guid Id, TaskCompletionSource<Approval?> Reply);
+    public StateReads(IJournal journal, DatabaseClock clock, TimeProvider time)
+    {
+        (this.journal, this.clock, this.time) = (journal, clock, time);
+        loader = new BatchLoader(LoadAsync, time);
+    }
 
     /// <summary>How many approvals are being read or wait for it.</summary>
-    public int Count => Volatile.Read(ref count);
+    public int Count => loader.Count;
 
     /// <summary>What the last query said of the database (<see cref="LoadResult"/>). If true, a synchronous standby may lack the states that were read.</summary>
     public bool HasStandby { get; private set; }
@@ -31,23 +32,7 @@ internal sealed class StateReads(IJournal journal, DatabaseClock clock, TimeProv
     /// <summary>The newest state, read by a query that begins after this call; null when the approval does not exist.</summary>
     /// <exception cref="JournalUnavailableException">The database did not answer.</exception>
     /// <exception cref="JournalOverloadedException">Too many reads are waiting.</exception>
-    public Task<Approval?> ReadAsync(Guid id)
-    {
-        var request = new Request(id, new TaskCompletionSource<Approval?>(TaskCreationOptions.RunContinuationsAsynchronously));
-        lock (gate)
-        {
-            if (waiting.Count >= Capacity)
-                return Task.FromException<Approval?>(new JournalOverloadedException("Too many approvals are waiting to be read."));
-            waiting.Add(request);
-            Interlocked.Increment(ref count);
-            if (isRunning)
-                return request.Reply.Task;
-            isRunning = true;
-        }
-
-        _ = Task.Run(RunAsync);
-        return request.Reply.Task;
-    }
+    public async Task<Approval?> ReadAsync(Guid id) => (await loader.LoadAsync(id)).Approvals.GetValueOrDefault(id);
 
     /// <summary>The newest state for an answer that shows it. If commits wait for a synchronous standby, this completes only when the standby has the state.</summary>
     /// <exception cref="JournalUnavailableException">The database or its synchronous standby did not answer.</exception>
@@ -94,55 +79,12 @@ internal sealed class StateReads(IJournal journal, DatabaseClock clock, TimeProv
         }
     }
 
-    private async Task RunAsync()
+    private async Task<LoadResult> LoadAsync(IReadOnlyCollection<Guid> ids)
     {
-        while (TakeAll() is { } requests)
-        {
-            foreach (var chunk in requests.Chunk(MaxPerQuery))
-            {
-                await ReadAsync(chunk);
-                Interlocked.Add(ref count, -chunk.Length);
-            }
-        }
-    }
-
-    private List<Request>? TakeAll()
-    {
-        lock (gate)
-        {
-            if (waiting.Count == 0)
-            {
-                isRunning = false;
-                return null;
-            }
-
-            var taken = waiting;
-            waiting = [];
-            return taken;
-        }
-    }
-
-    private async Task ReadAsync(Request[] requests)
-    {
-        try
-        {
-            var askedAt = time.GetTimestamp();
-            var loaded = await journal.LoadAsync(requests.Select(request => request.Id).ToHashSet(), CancellationToken.None);
-            clock.Observe(loaded.DatabaseTime, askedAt);
-            HasStandby = loaded.HasStandby;
-            foreach (var request in requests)
-                request.Reply.SetResult(loaded.Approvals.GetValueOrDefault(request.Id));
-        }
-        catch (UnreadableApprovalException) when (requests.Length > 1)
-        {
-            // One unreadable approval must not fail the other requests of the query, so each one is read alone.
-            foreach (var request in requests)
-                await ReadAsync([request]);
-        }
-        catch (Exception failure)
-        {
-            foreach (var request in requests)
-                request.Reply.TrySetException(failure);
-        }
+        var askedAt = time.GetTimestamp();
+        var loaded = await journal.LoadAsync(ids, CancellationToken.None);
+        clock.Observe(loaded.DatabaseTime, askedAt);
+        HasStandby = loaded.HasStandby;
+        return loaded;
     }
 }

@@ -15,13 +15,15 @@ internal sealed class ApprovalReader(SqlDatabase database, IJournal journal, Tim
     /// <summary>Creates of a node whose clock is behind by more than this are not counted as recent.</summary>
     private static readonly TimeSpan MostClockOffset = TimeSpan.FromMinutes(5);
 
+    /// <summary>Not that of the entities, so that many readers do not hold up commands.</summary>
+    private readonly BatchLoader states = new(ids => journal.LoadAsync(ids, CancellationToken.None), time);
+
     public async Task<Approval?> FindAsync(Guid id, CancellationToken cancellationToken)
     {
-        var (found, hasStandby) = await database.States.QuerySingleOrDefaultAsync(
-            $"SELECT request, state, comments, remarks, {database.Dialect.HasStandby} FROM approval_requests WHERE id = @id", new { id },
-            row => (StateRow.Restore(id, row.GetString(0), row.GetString(1), row.TextOrNull(2), row.TextOrNull(3)), row.GetBoolean(4)), cancellationToken);
+        var loaded = await states.LoadAsync(id).WaitAsync(cancellationToken);
+        var found = loaded.Approvals.GetValueOrDefault(id);
         // Programs go on when they see a decision, so it must not be one that a failover loses. Once a check is answered, with yes or no, the standby has it.
-        if (hasStandby && found is Approval.Decided)
+        if (loaded.HasStandby && found is Approval.Decided)
             await journal.AppendAsync(JournalEntry.CheckOf(found), cancellationToken);
         return found;
     }
