@@ -85,7 +85,7 @@ public sealed class SchemaPreparation(
         if (reportedAt is { } last && time.GetElapsedTime(last) < ProgressInterval)
             return;
         reportedAt = time.GetTimestamp();
-        log.LogInformation("The data is migrated to the format of this version: {Count} {What}", count, what);
+        log.LogInformation("Migrating the data to the format of this version: {Count} {What}", count, what);
     }
 
     private ResiliencePipeline Retrying() => new ResiliencePipelineBuilder { TimeProvider = time }
