@@ -10,15 +10,10 @@ namespace Approvals.Storage.Journal;
 internal sealed class SqlJournal(
     SqlDatabase database, IReadOnlyList<IBatchWriter> writers, DatabaseOptions options, Func<JournalEntry, DatabaseBreaker>? breaker = null) : IJournal, IAsyncDisposable
 {
-    /// <summary>
-    /// If PostgreSQL sees how many ids there are, it plans every call anew, which takes longer than the reading. So we hide them in a subquery, and look up each
-    /// by itself, because that plan is right for any number.
-    /// </summary>
+    /// <summary>If PostgreSQL sees how many ids there are, it plans every call anew, which takes longer than the reading. So we hide them in a subquery.</summary>
     private readonly string loadSql = $"""
         SELECT date_trunc('milliseconds', now.at), r.id, r.request, r.state, r.comments, r.remarks, {database.Dialect.HasStandby}
-        FROM (SELECT clock_timestamp() AS at) now LEFT JOIN {database.Dialect.Either(
-            postgres: "(unnest((SELECT @ids)) AS asked (id) CROSS JOIN LATERAL (SELECT * FROM approval_requests WHERE id = asked.id OFFSET 0) r) ON true",
-            sqlite: $"approval_requests r ON r.id {database.Dialect.In("@ids")}")}
+        FROM (SELECT clock_timestamp() AS at) now LEFT JOIN approval_requests r ON r.id {database.Dialect.In(database.Dialect.Either("CAST((SELECT @ids) AS uuid[])", "@ids"))}
         """;
 
     /// <summary>Waits for every write that was checked earlier, because it holds its lock, and for a synchronous standby. The time is that of the arrival.</summary>

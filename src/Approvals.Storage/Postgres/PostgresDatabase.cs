@@ -30,6 +30,9 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
     private const string IndexOnly =
         " -c enable_seqscan=off -c enable_hashjoin=off -c enable_mergejoin=off -c max_parallel_workers_per_gather=0 -c jit=off";
 
+    // A session keeps its plans until the table is analyzed again. One that was made for a small table would read all of it after a burst has filled it.
+    private const string KeptPlans = " -c enable_seqscan=off -c jit=off";
+
     // An entry that waits longer than this for a lock is separated from its batch, because the other entries in it wait too.
     private const string PinnedPlans = " -c plan_cache_mode=force_generic_plan -c lock_timeout=500" + IndexOnly;
 
@@ -53,7 +56,7 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
     {
         log ??= NullLogger.Instance;
         (writes, checks, reads) = (new DatabaseBreaker("writes", time, log), new DatabaseBreaker("checks", time, log), new DatabaseBreaker("reads", time, log));
-        var requests = Open(Settings(connectionString, Limits, connections: 8));
+        var requests = Open(Settings(connectionString, Limits + KeptPlans, connections: 8));
         (Requests, States) = (new PostgresPool(requests), new PostgresPool(requests, reads));
         Lists = OpenLists(connectionString, reads);
         // Without the breaker, because it may choose a report to test the server, and would refuse all other reads until the report ends. The time is

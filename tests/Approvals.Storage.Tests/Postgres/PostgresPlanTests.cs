@@ -37,6 +37,36 @@ public sealed class PostgresPlanTests
     }
 
     [Fact]
+    public async Task Plan_that_was_kept_from_a_small_table_reads_only_the_states_that_are_asked_for()
+    {
+        await using var database = await PostgresDatabaseOf.NewAsync();
+        await using var services = await database.OpenAsync();
+        var journal = services.GetRequiredService<IJournal>();
+        var now = (await journal.LoadAsync([], default)).DatabaseTime;
+        var id = Guid.CreateVersion7();
+        await journal.AppendAsync(CommandSteps.Create(id, now), default);
+        await database.QueryAsync("VACUUM ANALYZE");
+        // The driver prepares a statement at its second call, and PostgreSQL keeps a plan after five more.
+        for (var i = 0; i < 10; i++)
+            await journal.LoadAsync([id], default);
+        await Task.WhenAll(Enumerable.Range(0, Approvals).Select(_ => journal.AppendAsync(CommandSteps.Create(Guid.CreateVersion7(), now), default)));
+
+        var (plan, kept) = await services.GetRequiredService<PostgresDatabase>().States.ReadAsync(
+            async connection =>
+            {
+                var load = (await connection.QueryAsync(
+                    "SELECT name, generic_plans FROM pg_prepared_statements WHERE statement LIKE '%r.remarks%'", null,
+                    row => (Name: row.GetString(0), Kept: row.GetInt64(1)), default)).ShouldHaveSingleItem();
+                var lines = await connection.QueryAsync($"EXPLAIN ANALYZE EXECUTE \"{load.Name}\" ('{{{id}}}')", null, row => row.GetString(0), default);
+                return (string.Join('\n', lines), load.Kept);
+            },
+            default);
+        kept.ShouldBePositive("every call was planned anew");
+        plan.ShouldContain("approval_requests_pkey");
+        plan.ShouldNotContain("Rows Removed");
+    }
+
+    [Fact]
     public async Task Root_of_the_audit_log_reads_each_row_a_few_times_although_the_statistics_say_that_there_is_one()
     {
         await using var database = await PostgresDatabaseOf.NewAsync();
