@@ -39,8 +39,9 @@ internal sealed class StateReads : IDisposable
     /// <exception cref="JournalOverloadedException">Too many reads or commits are waiting.</exception>
     public async Task<Approval?> ReadConfirmedAsync(Guid id)
     {
-        var approval = await ReadAsync(id);
-        if (HasStandby && approval is not null)
+        var loaded = await loader.LoadAsync(id);
+        var approval = loaded.Approvals.GetValueOrDefault(id);
+        if (loaded.HasStandby && approval is not null)
             await journal.AppendAsync(JournalEntry.CheckOf(approval), CancellationToken.None);
         return approval;
     }

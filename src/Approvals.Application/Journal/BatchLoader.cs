@@ -5,13 +5,18 @@ namespace Approvals.Application.Journal;
 /// runs share the next one, so a single caller never waits for others to come.
 /// </summary>
 /// <param name="load">Runs one query, as <see cref="IJournal.LoadAsync"/> does.</param>
+#pragma warning disable CA1001 // A SemaphoreSlim holds nothing to release unless its wait handle is used.
 public sealed class BatchLoader(Func<IReadOnlyCollection<Guid>, Task<LoadResult>> load, TimeProvider time)
+#pragma warning restore CA1001
 {
     private const int Capacity = 100_000;
     private const int MaxPerQuery = 500;
 
     /// <summary>After this time a query begins beside the one before, so that a connection that hangs or a large approval delays nobody else for long.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromMilliseconds(50);
+
+    /// <summary>Only two at a time, because more would take the connections of all other work while the database is slow.</summary>
+    private readonly SemaphoreSlim queries = new(2);
 
     private readonly Lock gate = new();
 
@@ -41,12 +46,18 @@ public sealed class BatchLoader(Func<IReadOnlyCollection<Guid>, Task<LoadResult>
         catch (UnreadableApprovalException) when (batch is { Ids.Count: > 1 })
         {
             // One unreadable approval must not fail the others of its query, so each one is read alone.
-            return await load([id]);
+            return await LoadAloneAsync(id);
         }
         finally
         {
             Interlocked.Decrement(ref count);
         }
+    }
+
+    private Task<LoadResult> LoadAloneAsync(Guid id)
+    {
+        lock (gate)
+            return RunAsync([id]);
     }
 
     private Batch Join(Guid id)
@@ -70,6 +81,7 @@ public sealed class BatchLoader(Func<IReadOnlyCollection<Guid>, Task<LoadResult>
         var (before, ended) = (newest, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
         newest = ended.Task;
         await before.WaitAsync(LongestWait, time).ConfigureAwait(ConfigureAwaitOptions.ForceYielding | ConfigureAwaitOptions.SuppressThrowing);
+        await queries.WaitAsync();
         lock (gate)
         {
             if (open?.Ids == ids)
@@ -83,6 +95,7 @@ public sealed class BatchLoader(Func<IReadOnlyCollection<Guid>, Task<LoadResult>
         finally
         {
             ended.SetResult();
+            queries.Release();
         }
     }
 

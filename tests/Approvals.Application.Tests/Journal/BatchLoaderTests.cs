@@ -68,6 +68,26 @@ public sealed class BatchLoaderTests
     }
 
     [Fact]
+    public async Task Calls_behind_two_queries_that_hang_share_one_query_however_long_they_wait()
+    {
+        _ = loader.LoadAsync(Guid.NewGuid());
+        var first = await NextAsync();
+        _ = loader.LoadAsync(Guid.NewGuid());
+        time.Advance(TimeSpan.FromSeconds(1));
+        await NextAsync();
+        for (var i = 0; i < 1_000; i++)
+        {
+            _ = loader.LoadAsync(new Guid(i % 400, 0, 0, new byte[8]));
+            time.Advance(TimeSpan.FromSeconds(1));
+            await Task.Yield();
+        }
+
+        queries.Reader.Count.ShouldBe(0);
+        first.Answer();
+        (await NextAsync()).Ids.Count.ShouldBe(400);
+    }
+
+    [Fact]
     public async Task Failed_query_fails_only_its_own_calls()
     {
         var failing = loader.LoadAsync(Guid.NewGuid());
