@@ -48,7 +48,8 @@ public sealed class StandInTests : EntityTestKit
         await StandInAsync(id, Some.Comment(Some.Ann, "so that it is there"));
         var ended = await WatchStandInAsync(id);
         await AskAsync(id, Some.Approve(Some.Ann));
-        (await StandInAsync(id, Some.Approve(Some.Bob))).Approval.ShouldBeOfType<Approval.Decided>().Votes.Count.ShouldBe(2);
+        // No vote, because every entity leaves with a decision.
+        (await StandInAsync(id, Some.Comment(Some.Bob, "behind the vote"))).Approval.ShouldBeOfType<Approval.Pending>().Votes.Count.ShouldBe(1);
         await Eventually.Async(() => ended.IsCompleted, because: "it has not left");
     }
 

@@ -58,10 +58,10 @@ public sealed class DeadlineTests
         node.DueTimers.Enqueue(timer);
         await time.PassUntil(TimeSpan.FromMilliseconds(10), () => IsDecided(id), "it is in the queue");
         await time.Settle();
-        var asked = journal.Appended.Count;
+        var asked = (journal.Loads.Count, journal.Appended.Count);
         node.DueTimers.Enqueue(timer);
         await time.Settle();
-        journal.Appended.Count.ShouldBe(asked, "each command is checked, also one that changes nothing");
+        (journal.Loads.Count, journal.Appended.Count).ShouldBe(asked, "each command reads or checks the state, also one that changes nothing");
     }
 
     [Fact]
@@ -236,12 +236,13 @@ public sealed class DeadlineTests
         var end = time.GetUtcNow().AddMinutes(10);
         await time.PassUntil(TimeSpan.FromMinutes(1), () => time.GetUtcNow() > end, "the outage lasts");
         journal.Appended.Clear();
+        journal.Loads.Clear();
         var back = time.GetUtcNow();
         journal.Down = false;
         await time.PassUntil(TimeSpan.FromMilliseconds(250), () => ids.TrueForAll(IsDecided), "all are taken");
         (time.GetUtcNow() - back).ShouldBeLessThan(TimeSpan.FromMinutes(1));
-        // A second command would be checked, although it changes nothing.
-        journal.Appended.Count.ShouldBe(ids.Count);
+        // A second command would read or check the state, although it changes nothing.
+        (journal.Loads.Sum(), journal.Appended.Count).ShouldBe((ids.Count, ids.Count));
     }
 
     [Fact]
