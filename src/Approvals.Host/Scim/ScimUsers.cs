@@ -128,12 +128,13 @@ internal sealed class ScimUsers(
     /// <returns>The user with the version that it has now; null when it was changed meanwhile.</returns>
     private async Task<DirectoryUser?> EndAsync(Person person, DirectoryUser user, CancellationToken cancellationToken)
     {
-        // Sessions end first, because the person has no names afterwards. One name is enough to end those of all.
+        // Sessions end first, because the person has no names afterwards. One name is enough to end those of all. If a return overtakes this change, the
+        // person only has to sign in again.
         if (person.NamesNow.FirstOrDefault() is { } name)
         {
             var ended = await signOut.RunAsync(name, Directory, key: null, cancellationToken);
             if (ended.Keys.Count > 0)
-                log.LogWarning("{Person} has left. These API keys that they made still work, because programs may depend on them: {Keys}", name.Text, string.Join(", ", ended.Keys.Select(key => key.Name)));
+                log.LogWarning("The directory says that {Person} has left. These API keys that they made still work, because programs may depend on them: {Keys}", name.Text, string.Join(", ", ended.Keys.Select(key => key.Name)));
         }
 
         // Because the person may have returned since the user was read, we end them only at the version that was read. A new user has none.
