@@ -36,8 +36,10 @@ public sealed class PostgresPlanTests
         (await ReadAsync(database, "approval_requests", "<>")).ShouldBeLessThan(Approvals);
     }
 
-    [Fact]
-    public async Task Plan_that_was_kept_from_a_small_table_reads_only_the_states_that_are_asked_for()
+    [Theory]
+    [InlineData(0)]
+    [InlineData(Approvals)]
+    public async Task Plan_for_states_is_kept_and_reads_only_what_is_asked_for_after_the_table_has_grown(int othersWhenPlanned)
     {
         await using var database = await PostgresDatabaseOf.NewAsync();
         await using var services = await database.OpenAsync();
@@ -45,11 +47,12 @@ public sealed class PostgresPlanTests
         var now = (await journal.LoadAsync([], default)).DatabaseTime;
         var id = Guid.CreateVersion7();
         await journal.AppendAsync(CommandSteps.Create(id, now), default);
+        await CreateAsync(othersWhenPlanned);
         await database.QueryAsync("VACUUM ANALYZE");
         // The driver prepares a statement at its second call, and PostgreSQL keeps a plan after five more.
         for (var i = 0; i < 10; i++)
             await journal.LoadAsync([id], default);
-        await Task.WhenAll(Enumerable.Range(0, Approvals).Select(_ => journal.AppendAsync(CommandSteps.Create(Guid.CreateVersion7(), now), default)));
+        await CreateAsync(Approvals);
 
         var (plan, kept) = await services.GetRequiredService<PostgresDatabase>().States.ReadAsync(
             async connection =>
@@ -64,6 +67,8 @@ public sealed class PostgresPlanTests
         kept.ShouldBePositive("every call was planned anew");
         plan.ShouldContain("approval_requests_pkey");
         plan.ShouldNotContain("Rows Removed");
+
+        Task CreateAsync(int count) => Task.WhenAll(Enumerable.Range(0, count).Select(_ => journal.AppendAsync(CommandSteps.Create(Guid.CreateVersion7(), now), default)));
     }
 
     [Fact]
