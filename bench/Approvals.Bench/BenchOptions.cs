@@ -38,6 +38,9 @@ internal sealed record BenchOptions
 
     public string? HostAssembly { get; init; }
 
+    /// <summary>The assemblies of the hosts that <c>compare</c> measures beside ours.</summary>
+    public IReadOnlyList<string> OtherHosts { get; init; } = [];
+
     public string? JsonFile { get; init; }
 
     public bool IsPostgres => Database == "postgres";

@@ -4,7 +4,7 @@ using Approvals.Bench.Measuring;
 using Approvals.Bench.Scenarios;
 
 var defaults = new BenchOptions { Scenario = "" };
-var scenario = new Argument<string>("scenario") { Description = "journal, api, wait, steady, burst, deadlines, pending, pages, nodes, feed, deliver, crash, hot, deaths, many, waiters, outages, overdue or snapshot" };
+var scenario = new Argument<string>("scenario") { Description = "what to measure; bench/README.md describes each" };
 scenario.AcceptOnlyFromAmong([.. Scenario.All.Keys]);
 var database = new Option<string>("--database") { DefaultValueFactory = _ => defaults.Database, Description = "postgres or sqlite" };
 database.AcceptOnlyFromAmong("postgres", "sqlite");
@@ -19,11 +19,12 @@ var writers = new Option<int?>("--writers") { Description = "connections of a no
 var quick = new Option<bool>("--quick") { Description = "a few seconds, for CI" };
 var statements = new Option<bool>("--statements") { Description = "journal, api and nodes: also what the database spends its time on" };
 var host = new Option<string?>("--host") { Description = "path of Approvals.Host.dll; else the Release build of this repository" };
+var against = new Option<string[]>("--against") { Description = "compare: path of another host; may be given several times" };
 var json = new Option<string?>("--json") { Description = "also write the JSON to this file" };
 
 var root = new RootCommand("Measures the approval service against a baseline of the same run.")
 {
-    scenario, database, connections, pairs, seconds, warmup, count, rate, nodes, writers, quick, statements, host, json,
+    scenario, database, connections, pairs, seconds, warmup, count, rate, nodes, writers, quick, statements, host, against, json,
 };
 root.SetAction(async (parsed, cancellationToken) =>
 {
@@ -42,6 +43,7 @@ root.SetAction(async (parsed, cancellationToken) =>
         Statements = parsed.GetValue(statements),
         Quick = parsed.GetValue(quick),
         HostAssembly = parsed.GetValue(host),
+        OtherHosts = parsed.GetValue(against) ?? [],
         JsonFile = parsed.GetValue(json),
     }.WithQuickLimits();
     var report = new Report(options);

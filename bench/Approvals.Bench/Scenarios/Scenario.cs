@@ -11,6 +11,7 @@ internal static class Scenario
     {
         ["journal"] = JournalScenario.RunAsync,
         ["api"] = ApiScenario.RunAsync,
+        ["compare"] = CompareScenario.RunAsync,
         ["wait"] = WaitScenario.RunAsync,
         ["steady"] = SteadyScenario.RunAsync,
         ["burst"] = BurstScenario.RunAsync,
