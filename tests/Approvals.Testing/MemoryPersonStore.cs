@@ -9,10 +9,14 @@ public sealed class MemoryPersonStore(Func<DateTimeOffset> now) : IPersonStore
 {
     private readonly Dictionary<Guid, Person> people = [];
     private readonly Dictionary<(string Issuer, string Subject), Guid> subjects = [];
+    private TaskCompletionSource? hold;
 
     public int Writes { get; private set; }
 
     public int Reads { get; private set; }
+
+    /// <summary>The next call takes effect at once, but its answer arrives only when the result is completed.</summary>
+    public TaskCompletionSource HoldNextAnswer() => hold = new();
 
     public Task<IReadOnlyList<Person>> RecordAsync(ShownPerson shown, Guid? known, CancellationToken cancellationToken)
     {
@@ -44,7 +48,7 @@ public sealed class MemoryPersonStore(Func<DateTimeOffset> now) : IPersonStore
             people[found.Id] = found with { Names = [.. found.Names, .. changes.Begun] };
         }
 
-        return Task.FromResult<IReadOnlyList<Person>>([.. others.Prepend(found.Id).Select(id => WithNamesakes(people[id]))]);
+        return AnswerAsync<IReadOnlyList<Person>>([.. others.Prepend(found.Id).Select(id => WithNamesakes(people[id]))]);
     }
 
     public Task<Person?> FindAsync(Guid id, CancellationToken cancellationToken) => Read(people.GetValueOrDefault(id));
@@ -67,12 +71,20 @@ public sealed class MemoryPersonStore(Func<DateTimeOffset> now) : IPersonStore
 
     public Task<Person?> EraseAsync(Guid id, CancellationToken cancellationToken) => throw new NotSupportedException();
 
-    public Task<ChangedPersons> ChangedAsync(DateTimeOffset? since, CancellationToken cancellationToken) => Task.FromResult(new ChangedPersons([], now()));
+    /// <summary>Returns everybody, as if all changes were recent.</summary>
+    public Task<ChangedPersons> ChangedAsync(DateTimeOffset? since, CancellationToken cancellationToken) =>
+        AnswerAsync(new ChangedPersons([.. people.Values.Select(WithNamesakes)], now()));
+
+    private async Task<T> AnswerAsync<T>(T answer)
+    {
+        await (Interlocked.Exchange(ref hold, null)?.Task ?? Task.CompletedTask);
+        return answer;
+    }
 
     private Task<Person?> Read(Person? found)
     {
         Reads++;
-        return Task.FromResult(found is null ? null : WithNamesakes(found));
+        return AnswerAsync(found is null ? null : WithNamesakes(found));
     }
 
     private Person WithNamesakes(Person person)

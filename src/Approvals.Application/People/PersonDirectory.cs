@@ -14,22 +14,10 @@ public sealed class PersonDirectory(IPersonStore store, IReconcileSignals signal
     /// <summary>The name of the reconciler that reads the changes of other nodes.</summary>
     public const string Name = "names";
 
-    private const int MaxKnown = 100_000;
-
-    private readonly ConcurrentDictionary<Guid, Person> people = new();
-
-    private readonly ConcurrentDictionary<(string Issuer, string Subject), Guid> subjects = new();
-
-    /// <summary>Who has a name, or had it last; null: nobody ever had it.</summary>
-    private readonly ConcurrentDictionary<Principal, Guid?> names = new();
+    private readonly PersonCache cache = new();
 
     /// <summary>Names that a person did not get, because somebody else has had them since the credential was issued.</summary>
     private readonly ConcurrentDictionary<(Guid Person, Principal Name), DateTimeOffset> refused = new();
-
-    private readonly Dictionary<Guid, DateTimeOffset> applied = [];
-
-    /// <summary>Counts the changes. What was read before a change is not kept, because it may be older.</summary>
-    private int changes;
 
     private DateTimeOffset? position;
 
@@ -38,33 +26,24 @@ public sealed class PersonDirectory(IPersonStore store, IReconcileSignals signal
     {
         if (shown is not { Issuer: { } issuer, Subject: { } subject })
             return await FindAsync(shown.Name, cancellationToken);
-        if (!subjects.TryGetValue((issuer, subject), out var id) || !people.TryGetValue(id, out var person))
-        {
-            var before = Volatile.Read(ref changes);
-            person = await store.FindAsync(issuer, subject, cancellationToken);
-            if (person is not null && Keep(person, before))
-                subjects[(issuer, subject)] = person.Id;
-        }
-
+        var person = cache.Find(issuer, subject) ?? await ReadAsync(issuer, subject, cancellationToken);
         if (person is not null && shown.Names.All(name => person.NamesNow.Contains(name)))
             return person;
         return await WithHoldersAsync(person is null || ShowsNewName(person, shown) ? await RecordCredentialAsync(shown, cancellationToken) : person, shown, cancellationToken);
     }
 
     /// <summary>Who has the name; if nobody has it now, who had it last; null if nobody ever had it. Then the name alone is the person.</summary>
-    public async ValueTask<Person?> FindAsync(Principal name, CancellationToken cancellationToken)
+    public ValueTask<Person?> FindAsync(Principal name, CancellationToken cancellationToken) =>
+        cache.TryFind(name, out var person) ? new(person) : ReadAsync(name, cancellationToken);
+
+    /// <summary>The same from the database, so that what other nodes have just changed counts too.</summary>
+    public async ValueTask<Person?> ReadAsync(Principal name, CancellationToken cancellationToken)
     {
         if (!name.IsUser)
             return null;
-        if (names.TryGetValue(name, out var id) && (id is null || people.ContainsKey(id.Value)))
-            return id is { } known ? people.GetValueOrDefault(known) : null;
-        var before = Volatile.Read(ref changes);
+        var asked = cache.Version;
         var person = await store.FindAsync(name, cancellationToken);
-        if (person is null || Keep(person, before))
-            names[name] = person?.Id;
-        // A change that came meanwhile has not removed what was not there yet.
-        if (before != Volatile.Read(ref changes))
-            names.TryRemove(name, out _);
+        cache.Put(name, person, asked);
         return person;
     }
 
@@ -72,20 +51,19 @@ public sealed class PersonDirectory(IPersonStore store, IReconcileSignals signal
     /// <param name="known">The person, if the caller knows; null: found by subject or name, or new.</param>
     public async Task<Person> RecordAsync(ShownPerson shown, Guid? known, CancellationToken cancellationToken)
     {
+        var asked = cache.Version;
         var recorded = await store.RecordAsync(shown, known, cancellationToken);
-        foreach (var person in recorded)
-            Apply(person, isActive: true);
-        signals.OnChanged(Name);
+        OnWritten(recorded, asked);
         return recorded[0];
     }
 
     /// <summary>Ends all names and rights of somebody who has left, or gives them back to somebody who has returned.</summary>
     public async Task<Person?> SetActiveAsync(Guid id, bool isActive, CancellationToken cancellationToken)
     {
+        var asked = cache.Version;
         var person = await store.SetActiveAsync(id, isActive, cancellationToken);
         if (person is not null)
-            Apply(person, isActive: false);
-        signals.OnChanged(Name);
+            OnWritten([person], asked);
         return person;
     }
 
@@ -93,38 +71,30 @@ public sealed class PersonDirectory(IPersonStore store, IReconcileSignals signal
     /// <returns>The new version of the user; null if it has another version or is deleted.</returns>
     public async Task<long?> LeaveAsync(Guid id, Guid userId, long version, CancellationToken cancellationToken)
     {
+        var asked = cache.Version;
         if (await store.LeaveAsync(id, userId, version, cancellationToken) is not { } left)
             return null;
-        Apply(left.Person, isActive: false);
-        signals.OnChanged(Name);
+        OnWritten([left.Person], asked);
         return left.Version;
     }
 
     /// <summary>Forgets under which names the person with this name is known, unless a pending approval needs it.</summary>
     public async Task EraseAsync(Principal name, CancellationToken cancellationToken)
     {
-        if (await FindAsync(name, cancellationToken) is not { } person || await store.EraseAsync(person.Id, cancellationToken) is not { } erased)
+        if (await ReadAsync(name, cancellationToken) is not { } person)
             return;
-        Apply(erased, isActive: false);
-        foreach (var held in person.Names)
-            names.TryRemove(held.Name, out _);
-        signals.OnChanged(Name);
+        var asked = cache.Version;
+        if (await store.EraseAsync(person.Id, cancellationToken) is { } erased)
+            OnWritten([erased], asked);
     }
 
     /// <summary>Reads the changes of other nodes.</summary>
     public async Task RefreshAsync(CancellationToken cancellationToken)
     {
+        var asked = cache.Version;
         var changed = await store.ChangedAsync(position, cancellationToken);
-        foreach (var (person, at) in changed.People)
-        {
-            // A change is read several times, because another may be committed late.
-            if (applied.GetValueOrDefault(person.Id) != at)
-                Apply(person, isActive: false);
-            applied[person.Id] = at;
-        }
-
-        foreach (var old in applied.Where(entry => entry.Value < changed.Position).Select(entry => entry.Key).ToList())
-            applied.Remove(old);
+        foreach (var person in changed.People)
+            cache.Put(person, asked);
         position = changed.Position;
     }
 
@@ -138,11 +108,13 @@ public sealed class PersonDirectory(IPersonStore store, IReconcileSignals signal
     private async ValueTask<Person> RecordCredentialAsync(ShownPerson shown, CancellationToken cancellationToken)
     {
         var person = await RecordAsync(shown, known: null, cancellationToken);
+        if (refused.Count >= PersonCache.Capacity)
+            refused.Clear();
         foreach (var name in shown.Names.Except(person.NamesNow))
             refused[(person.Id, name)] = shown.AsOf ?? DateTimeOffset.MinValue;
         // Of somebody who has left only a name may be the same. The directory can still say that it is a successor's.
         if (person.IsActive)
-            subjects[(shown.Issuer!, shown.Subject!)] = person.Id;
+            cache.Link(shown.Issuer!, shown.Subject!, person);
         return person;
     }
 
@@ -164,33 +136,20 @@ public sealed class PersonDirectory(IPersonStore store, IReconcileSignals signal
         return shared;
     }
 
-    /// <summary>Replaces what is known of a person, who may have lost a name, gained one, left or been erased.</summary>
-    private void Apply(Person person, bool isActive)
+    private async ValueTask<Person?> ReadAsync(string issuer, string subject, CancellationToken cancellationToken)
     {
-        Interlocked.Increment(ref changes);
-        if (person.Names.Count == 0)
-            people.TryRemove(person.Id, out _);
-        else if (isActive || people.ContainsKey(person.Id))
-            people[person.Id] = person;
-        foreach (var held in person.Names)
-            names.TryRemove(held.Name, out _);
+        var asked = cache.Version;
+        if (await store.FindAsync(issuer, subject, cancellationToken) is not { } person)
+            return null;
+        cache.Put(person, asked);
+        cache.Link(issuer, subject, person);
+        return person;
     }
 
-    /// <returns>False if the person is not kept, because a change came while this was read.</returns>
-    private bool Keep(Person person, int before)
+    private void OnWritten(IReadOnlyList<Person> people, long asked)
     {
-        if (people.Count >= MaxKnown || names.Count >= MaxKnown)
-            Forget();
-        if (before == Volatile.Read(ref changes))
-            people.TryAdd(person.Id, person);
-        return people.ContainsKey(person.Id);
-    }
-
-    private void Forget()
-    {
-        people.Clear();
-        subjects.Clear();
-        names.Clear();
-        refused.Clear();
+        foreach (var person in people)
+            cache.Put(person, asked, isWritten: true);
+        signals.OnChanged(Name);
     }
 }

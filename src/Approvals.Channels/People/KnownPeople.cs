@@ -82,7 +82,7 @@ public sealed class KnownPeople(
     /// </summary>
     public async Task<TrustedRights> FindRightsAsync(Principal name, CancellationToken cancellationToken)
     {
-        var person = directory is null ? null : await directory.FindAsync(name, cancellationToken);
+        var person = directory is null ? null : await directory.ReadAsync(name, cancellationToken);
         if (person is null)
             return (await FindNewestAsync(name, HeldName.Always, cancellationToken)).Rights;
         if (!person.IsActive)
@@ -117,7 +117,7 @@ public sealed class KnownPeople(
 
     public async Task<KnownRights?> FindNewestAsync(Principal person, CancellationToken cancellationToken)
     {
-        var identity = directory is null ? null : await directory.FindAsync(person, cancellationToken);
+        var identity = directory is null ? null : await directory.ReadAsync(person, cancellationToken);
         if (identity is null)
             return NewestOf(await store.FindAsync(person, cancellationToken), known.GetValueOrDefault(person));
         if (!identity.IsActive)

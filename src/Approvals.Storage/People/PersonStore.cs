@@ -16,7 +16,7 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
     /// the others only to the last time that it was this person's.
     /// </summary>
     private const string Select = """
-        SELECT p.id, n.name, n.since, n.until, p.left_at IS NULL, p.changed_at, o.person_id, CASE WHEN o.since < n.since THEN o.until ELSE n.until END
+        SELECT p.id, n.name, n.since, n.until, p.left_at IS NULL, o.person_id, CASE WHEN o.since < n.since THEN o.until ELSE n.until END
         FROM people p LEFT JOIN person_names n ON n.person_id = p.id
           LEFT JOIN person_names o ON o.person_id <> p.id AND o.name = CASE WHEN n.since = (
             SELECT l.since FROM person_names l WHERE l.name = n.name AND l.person_id = n.person_id ORDER BY l.since DESC LIMIT 1) THEN n.name END
@@ -69,14 +69,14 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
         cancellationToken);
 
     public async Task<Person?> FindAsync(Guid id, CancellationToken cancellationToken) => PeopleOf(await database.Requests.QueryAsync(
-        $"{Select} WHERE p.id = @id", new { id }, Row, cancellationToken)).SingleOrDefault().Person;
+        $"{Select} WHERE p.id = @id", new { id }, Row, cancellationToken)).SingleOrDefault();
 
     public async Task<Person?> FindAsync(string issuer, string subject, CancellationToken cancellationToken) => PeopleOf(await database.Requests.QueryAsync(
         $"{Select} WHERE p.id = (SELECT person_id FROM person_subjects WHERE subject = @subject AND issuer = @issuer)",
-        new { issuer, subject }, Row, cancellationToken)).SingleOrDefault().Person;
+        new { issuer, subject }, Row, cancellationToken)).SingleOrDefault();
 
     public async Task<Person?> FindAsync(Principal name, CancellationToken cancellationToken) => PeopleOf(await database.Requests.QueryAsync(
-        $"{Select} WHERE p.id = (SELECT person_id FROM person_names WHERE name = @Text ORDER BY since DESC LIMIT 1)", new { name.Text }, Row, cancellationToken)).SingleOrDefault().Person;
+        $"{Select} WHERE p.id = (SELECT person_id FROM person_names WHERE name = @Text ORDER BY since DESC LIMIT 1)", new { name.Text }, Row, cancellationToken)).SingleOrDefault();
 
     public Task<Person?> SetActiveAsync(Guid id, bool isActive, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
         async connection =>
@@ -138,7 +138,7 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
         var now = await database.Background.QuerySingleOrDefaultAsync("SELECT clock_timestamp()", null, row => row.Time(0), cancellationToken);
         var changed = since is null ? [] : await database.Background.QueryAsync(
             $"{Select} WHERE p.changed_at >= @since", new { since }, Row, cancellationToken);
-        return new ChangedPersons([.. PeopleOf(changed).OrderBy(one => one.At)], now - KnownPeopleStore.LongestCommit);
+        return new ChangedPersons([.. PeopleOf(changed)], now - KnownPeopleStore.LongestCommit);
     }
 
     /// <summary>Takes the lock.</summary>
@@ -229,16 +229,15 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
     private async Task<Person> ReadAsync(DbConnection connection, Guid id, CancellationToken cancellationToken) => (await ReadAsync(connection, [id], cancellationToken))[0];
 
     private async Task<IReadOnlyList<Person>> ReadAsync(DbConnection connection, Guid[] ids, CancellationToken cancellationToken) =>
-        [.. PeopleOf(await connection.QueryAsync($"{Select} WHERE p.id {dialect.In("@ids")}", new { ids }, Row, cancellationToken)).Select(one => one.Person)];
+        [.. PeopleOf(await connection.QueryAsync($"{Select} WHERE p.id {dialect.In("@ids")}", new { ids }, Row, cancellationToken))];
 
     private static PersonRow Row(DbDataReader row) =>
-        new(row.GetGuid(0), row.IsDBNull(1) ? null : NameOf(row), row.GetBoolean(4), row.Time(5)) { Namesake = row.IsDBNull(6) ? null : new Namesake(row.GetGuid(6), NameOf(row).Name, row.Time(7)) };
+        new(row.GetGuid(0), row.IsDBNull(1) ? null : NameOf(row), row.GetBoolean(4)) { Namesake = row.IsDBNull(5) ? null : new Namesake(row.GetGuid(5), NameOf(row).Name, row.Time(6)) };
 
     /// <param name="row">With name, since and until in the columns 1 to 3.</param>
     private static HeldName NameOf(DbDataReader row) => new(Principal.Parse(row.GetString(1)), row.Time(2), row.TimeOrNull(3));
 
-    private static IEnumerable<(Person Person, DateTimeOffset At)> PeopleOf(IEnumerable<PersonRow> rows) =>
-        rows.GroupBy(row => row.Id).Select(own => (PersonOf([.. own]), own.First().ChangedAt));
+    private static IEnumerable<Person> PeopleOf(IEnumerable<PersonRow> rows) => rows.GroupBy(row => row.Id).Select(own => PersonOf([.. own]));
 
     private static Person PersonOf(List<PersonRow> rows)
     {
@@ -250,7 +249,7 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
         };
     }
 
-    private sealed record PersonRow(Guid Id, HeldName? Name, bool IsActive, DateTimeOffset ChangedAt)
+    private sealed record PersonRow(Guid Id, HeldName? Name, bool IsActive)
     {
         public Namesake? Namesake { get; init; }
     }

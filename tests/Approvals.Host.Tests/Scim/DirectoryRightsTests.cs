@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Approvals.Application.Keys;
+using Approvals.Application.People;
 using Approvals.Channels.Email;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Domain.Principals;
@@ -138,6 +139,22 @@ public sealed class DirectoryRightsTests : IClassFixture<DirectoryRightsTests.Tw
         (await ConfirmAsync(two, other)).ShouldNotBe(200);
         await PressAsync(one, approval);
         await PressAsync(two, approval);
+        (await approval.Get(Ci)).Expect(200).String("status").ShouldBe("pending");
+    }
+
+    [Fact]
+    public async Task Mail_and_Slack_refuse_who_has_left_before_the_node_has_heard_of_it()
+    {
+        await directory.CreateUserAsync(name);
+        var approval = await one.CreateAsync(Ci, new { title = "Deploy", approvers = new[] { "user:" + name } });
+        var link = await LinkAsync(approval);
+        var person = await two.Services.GetRequiredService<PersonDirectory>().FindAsync(Principal.User(name), default);
+
+        // Through the store, so that no node is told.
+        await one.Services.GetRequiredService<IPersonStore>().SetActiveAsync(person!.Id, isActive: false, default);
+
+        (await ConfirmAsync(two, link)).ShouldNotBe(200);
+        await PressAsync(one, approval);
         (await approval.Get(Ci)).Expect(200).String("status").ShouldBe("pending");
     }
 

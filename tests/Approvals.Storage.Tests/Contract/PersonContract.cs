@@ -97,7 +97,7 @@ public abstract class PersonContract : JournalContract
         var start = await People.ChangedAsync(null, default);
         start.People.ShouldBeEmpty();
         await People.RecordAsync(Shown("2", AnnMail), null, default);
-        (await People.ChangedAsync(start.Position, default)).People.Select(changed => changed.Person.NamesNow.Count()).ShouldBe([0, 1], ignoreOrder: true);
+        (await People.ChangedAsync(start.Position, default)).People.Select(changed => changed.NamesNow.Count()).ShouldBe([0, 1], ignoreOrder: true);
     }
 
     [Fact]
