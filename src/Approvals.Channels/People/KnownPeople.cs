@@ -66,9 +66,26 @@ public sealed class KnownPeople(
             Forget();
         }
 
-        Merge(person, seen);
+        if (Merge(person, seen) is var entry && entry.Rights.AsOf == seen.AsOf)
+            entry.SeenAt = time.GetTimestamp();
         Enqueue(person, seen);
         signal.Raise();
+    }
+
+    /// <summary>
+    /// Comes before <see cref="WithoutLostGroups"/>. A newer credential may have been shown to another node or before this one started, and the reconciler
+    /// reads only people whose stored rights have changed. So we read the person once whenever this node has seen other rights.
+    /// </summary>
+    /// <exception cref="Application.Journal.JournalUnavailableException">The database did not answer.</exception>
+    public async ValueTask LoadAsync(Principal person, CancellationToken cancellationToken)
+    {
+        if (known.TryGetValue(person, out var entry) && entry.IsLoaded)
+            return;
+        // Rights without a date are newer than nothing, and credentials from before a sign-out are refused anyway.
+        if (await store.FindAsync(person, cancellationToken) is { Rights.IsDated: true } kept && !(kept.SignedOutAt >= kept.Rights.IssuedAt))
+            Merge(person, kept.Rights);
+        if (known.TryGetValue(person, out entry))
+            entry.IsLoaded = true;
     }
 
     /// <summary>The groups of a credential without those that a newer one does not have.</summary>
@@ -153,7 +170,7 @@ public sealed class KnownPeople(
     {
         var changed = await store.ChangedAsync(position, cancellationToken);
         foreach (var (person, rights) in changed.People)
-            Merge(person, rights, isSeen: false);
+            Merge(person, rights).IsKept = true;
         position = changed.Position;
     }
 
@@ -216,19 +233,19 @@ public sealed class KnownPeople(
 
     private void Enqueue(Principal person, KnownRights seen) => unwritten.AddOrUpdate(person, seen, (_, other) => KnownRights.Newest(other, seen));
 
-    private void Merge(Principal person, KnownRights rights, bool isSeen = true)
+    private Entry Merge(Principal person, KnownRights rights)
     {
         var before = known.GetValueOrDefault(person)?.Rights;
         var after = known.AddOrUpdate(person, _ => new Entry(rights), (_, entry) => entry.With(KnownRights.Newest(entry.Rights, rights)));
-        if (isSeen && after.Rights.AsOf == rights.AsOf)
-            after.SeenAt = time.GetTimestamp();
         // Rights that changed must stay in memory, because a request with an older credential can arrive at any time.
-        after.IsKept |= !isSeen || (before is not null && !before.HasSameRightsAs(after.Rights));
+        after.IsKept |= before is not null && !before.HasSameRightsAs(after.Rights);
         if (!ReferenceEquals(before, after.Rights) && subscribers.TryGetValue(person, out var subscriptions))
         {
             foreach (var subscription in subscriptions)
                 subscription.Changed();
         }
+
+        return after;
     }
 
     /// <summary>Removes people from memory whose rights are in the database and have never changed.</summary>
@@ -261,9 +278,12 @@ public sealed class KnownPeople(
         /// <summary>True when a newer credential had other rights than an older one, so that older credentials must be compared with it.</summary>
         public bool IsKept { get; set; }
 
+        /// <summary>True when the database was read since this node has known these rights.</summary>
+        public bool IsLoaded { get; set; }
+
         public Entry With(KnownRights newest) => ReferenceEquals(newest, rights)
             ? this
-            : new Entry(newest) { IsKept = IsKept, SeenAt = newest.AsOf == rights.AsOf ? SeenAt : null };
+            : new Entry(newest) { IsKept = IsKept, IsLoaded = IsLoaded && newest.HasSameRightsAs(rights), SeenAt = newest.AsOf == rights.AsOf ? SeenAt : null };
     }
 
     private sealed class Subscription(KnownPeople people, Principal person, Action changed) : IDisposable

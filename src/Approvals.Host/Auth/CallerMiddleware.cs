@@ -53,6 +53,8 @@ public sealed class CallerMiddleware(RequestDelegate next, ICurrentRights newest
             return EmbedScope.Refusal;
         if (identity.IsSession && IsForged(context.Request))
             return Problems.CrossSite;
+        if (identity.IsSession)
+            newest.Record(identity, result.Properties?.IssuedUtc ?? DateTimeOffset.UnixEpoch);
         Person? person = null;
         try
         {
@@ -70,8 +72,6 @@ public sealed class CallerMiddleware(RequestDelegate next, ICurrentRights newest
             return context.Request.IsApiCall() ? Problems.HasLeft : null;
         }
 
-        if (identity.IsSession)
-            newest.Record(identity, result.Properties?.IssuedUtc ?? DateTimeOffset.UnixEpoch);
         Store(context, identity, identity is { IsSession: false, Scope: null } ? Channel.Api : Channel.Web, person);
         return null;
     }

@@ -34,6 +34,8 @@ public sealed class CurrentRights(KnownPeople people, PersonDirectory directory,
     public async ValueTask<Person?> IdentifyAsync(Identity identity, CancellationToken cancellationToken)
     {
         await groups.LoadAsync();
+        if (identity is { Groups.Count: > 0, AsOf: not null })
+            await people.LoadAsync(identity.Self, cancellationToken);
         return await (identity.Shown is { } shown ? directory.IdentifyAsync(shown, cancellationToken) : directory.FindAsync(identity.Self, cancellationToken));
     }
 

@@ -23,7 +23,10 @@ public interface ICurrentRights
     /// </summary>
     Task<Identity> WithKnownGroupsAsync(Identity identity, CancellationToken cancellationToken) => Task.FromResult(identity);
 
-    /// <summary>The person of an accepted credential with all their names; null if nobody is known by more than this name.</summary>
+    /// <summary>
+    /// The person of an accepted credential with all their names; null if nobody is known by more than this name. Comes after <see cref="Record"/>, and
+    /// reads what <see cref="WithCurrentGroups"/> needs.
+    /// </summary>
     /// <exception cref="Application.Journal.JournalUnavailableException">The credential shows something new, and the database does not answer.</exception>
     ValueTask<Person?> IdentifyAsync(Identity identity, CancellationToken cancellationToken) => default;
 

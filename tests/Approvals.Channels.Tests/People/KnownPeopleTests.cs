@@ -64,6 +64,21 @@ public sealed class KnownPeopleTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Person_is_read_again_only_when_a_credential_shows_other_rights()
+    {
+        people.Record(Ann, Shows(1));
+        await people.LoadAsync(Ann, default);
+        store.Kept[Ann] = Shows(4);
+        people.Record(Ann, Shows(2));
+        await people.LoadAsync(Ann, default);
+        people.WithoutLostGroups(Ann, [Security], Noon.AddSeconds(3)).ShouldBe([Security], "nothing was read");
+
+        people.Record(Ann, Shows(3, Security));
+        await people.LoadAsync(Ann, default);
+        people.WithoutLostGroups(Ann, [Security], Noon.AddSeconds(3)).ShouldBeEmpty();
+    }
+
+    [Fact]
     public async Task Older_credential_restores_no_group_and_renews_no_trust()
     {
         people.Record(Ann, Shows(2));

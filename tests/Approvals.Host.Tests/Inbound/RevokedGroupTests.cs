@@ -74,6 +74,16 @@ public sealed class RevokedGroupTests : IClassFixture<RevokedGroupTests.TwoNodes
         (await approval.Decided(Ci)).Decision.GetProperty("by")[0].GetString().ShouldBe("user:" + name);
     }
 
+    [Fact]
+    public async Task Older_token_that_no_node_has_seen_yet_cannot_vote_with_a_revoked_group()
+    {
+        var approval = await AskAsync();
+        (await two.GetAsync(newer, "/api/approvals/pending")).Expect(200);
+        await UntilKnownAsync(one, "legal");
+
+        (await approval.Approve(older)).Expect(404);
+    }
+
     /// <summary>Clients of the same authority may have tokens of another form, and Entra ID leaves the claim out for people in very many groups.</summary>
     [Fact]
     public async Task Newer_token_without_the_claim_groups_revokes_no_group()
