@@ -81,6 +81,9 @@ public sealed class DirectoryGroups(IDirectoryChanges store, DirectoryOptions op
         var since = position is not null && time.GetElapsedTime(readAt) < LongestPause ? position : null;
         var at = time.GetTimestamp();
         var changes = await store.ReadAsync(since, CancellationToken.None);
+        // The database has lost commits in a failover or a restore, and no change will ever take back what this node has read of them.
+        if (changes.Position < since)
+            (since, changes) = (null, await store.ReadAsync(null, CancellationToken.None));
         var changed = Apply(changes, isWhole: since is null);
         (position, readAt, isKnown) = (changes.Position, at, true);
         foreach (var (subscription, _) in subscriptions.Where(entry => changed is null || changed.Contains(entry.Key.Person)))

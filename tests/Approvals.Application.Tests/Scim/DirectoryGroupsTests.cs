@@ -105,6 +105,17 @@ public sealed class DirectoryGroupsTests : IDirectoryChanges, IReconcileSignals
         GroupsOf(Ann).ShouldBeEmpty();
     }
 
+    [Fact]
+    public async Task Everything_is_read_again_when_the_database_has_lost_commits()
+    {
+        Next(users: [Ann], named: [(Sales, "sales", null)], members: [(Sales, Ann.User, true)]);
+        await groups.LoadAsync();
+        changes.Enqueue(new DirectoryChanges(0));
+        Next(users: [Ann]);
+        await groups.RefreshAsync();
+        GroupsOf(Ann).ShouldBeEmpty();
+    }
+
     [Theory]
     [InlineData(false, true)]
     [InlineData(true, false)]
