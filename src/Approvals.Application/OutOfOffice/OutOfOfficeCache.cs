@@ -17,6 +17,10 @@ public sealed class OutOfOfficeCache
 
     private readonly Lock gate = new();
     private readonly ConcurrentDictionary<Principal, Person?> delegates = new();
+
+    /// <summary>Whose period was set on this node since the last read began, with the value of <see cref="Changes"/> after it.</summary>
+    private readonly Dictionary<Principal, int> setAt = [];
+
     private volatile FrozenDictionary<Principal, OutOfOfficePeriod> known = FrozenDictionary<Principal, OutOfOfficePeriod>.Empty;
     private int changes;
 
@@ -37,18 +41,19 @@ public sealed class OutOfOfficeCache
 
     /// <summary>Replaces all periods by those that were read from the database.</summary>
     /// <param name="seen">
-    /// The value of <see cref="Changes"/> before the database was read. If a period was set on this node since, it may be newer than what was read,
-    /// so nothing is replaced.
+    /// The value of <see cref="Changes"/> before the database was read. A period that was set on this node since may be newer than what was read,
+    /// so it stays.
     /// </param>
     public void Replace(IReadOnlyDictionary<Principal, OutOfOfficePeriod> all, int seen)
     {
         lock (gate)
         {
-            if (changes != seen)
-                return;
-            foreach (var gone in DelegatesOf(known).Except(DelegatesOf(all)))
+            foreach (var (person, _) in setAt.Where(entry => entry.Value <= seen).ToList())
+                setAt.Remove(person);
+            var next = all.Where(entry => !setAt.ContainsKey(entry.Key)).Concat(known.Where(entry => setAt.ContainsKey(entry.Key))).ToFrozenDictionary();
+            foreach (var gone in DelegatesOf(known).Except(DelegatesOf(next)))
                 delegates.TryRemove(gone, out _);
-            known = all.ToFrozenDictionary();
+            known = next;
         }
     }
 
@@ -57,11 +62,14 @@ public sealed class OutOfOfficeCache
         periods.Values.Select(period => period.DelegatePrincipal).OfType<Principal>().Distinct();
 
     /// <summary>Sets the period of one person; null removes it.</summary>
-    public void Set(Principal person, OutOfOfficePeriod? period)
+    /// <param name="standIn">Who the delegate is; null if nobody ever had the name.</param>
+    public void Set(Principal person, OutOfOfficePeriod? period, Person? standIn = null)
     {
         lock (gate)
         {
-            changes++;
+            setAt[person] = ++changes;
+            if (period?.DelegatePrincipal is { } name)
+                Identify(name, standIn);
             if (period is null && !known.ContainsKey(person))
                 return;
             var all = new Dictionary<Principal, OutOfOfficePeriod>(known);

@@ -30,15 +30,14 @@ public sealed class PreferenceService(IPreferenceStore store, OutOfOfficeCache o
     /// <param name="storedUnder">The name under which the preferences are stored already; null if there is none.</param>
     private async Task ApplyAsync(Caller caller, PersonalPreferences preferences, Principal? storedUnder, CancellationToken cancellationToken)
     {
-        if (preferences.OutOfOffice?.DelegatePrincipal is { } standIn)
-            outOfOffice.Identify(standIn, await people.FindAsync(standIn, cancellationToken));
+        var standIn = preferences.OutOfOffice?.DelegatePrincipal is { } named ? await people.FindAsync(named, cancellationToken) : null;
         // Under each name, because whoever needs them knows only the one that a request names.
         foreach (var name in caller.Person?.NamesNow ?? [caller.Self])
         {
             if (name != storedUnder)
                 await store.PutAsync(name, preferences, cancellationToken);
             // Without the role the caller may have no vote to delegate. Whether that is so is found out when the cache is refreshed.
-            outOfOffice.Set(name, caller.Is(Roles.Approver) ? preferences.OutOfOffice : null);
+            outOfOffice.Set(name, caller.Is(Roles.Approver) ? preferences.OutOfOffice : null, standIn);
         }
 
         signals.OnChanged(OutOfOfficeCache.Name);

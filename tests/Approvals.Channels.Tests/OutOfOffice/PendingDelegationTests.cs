@@ -10,6 +10,7 @@ using Approvals.Channels.Tests.Support;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.OutOfOffice;
+using Approvals.Domain.People;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Storage;
@@ -115,6 +116,20 @@ public abstract class PendingDelegationTests(string provider) : IAsyncLifetime
         outOfOffice.DelegateOf(SomeRequests.Ann.Self, now.AddDays(1)).ShouldBeNull();
         outOfOffice.Set(SomeRequests.Ann.Self, null);
         outOfOffice.IsEmpty.ShouldBeTrue();
+    }
+
+    [Fact]
+    public void Refresh_of_the_cache_ends_a_period_although_somebody_else_has_set_one_meanwhile()
+    {
+        var outOfOffice = new OutOfOfficeCache();
+        var (period, bob) = (OutOfOfficeWithDelegate(SomeRequests.Bob).OutOfOffice, new Person(Guid.NewGuid(), []));
+        outOfOffice.Set(SomeRequests.Ann.Self, period, bob);
+        var before = outOfOffice.Changes;
+        outOfOffice.Set(Principal.User("carol"), period, bob);
+        outOfOffice.Replace(new Dictionary<Principal, OutOfOfficePeriod>(), before);
+        outOfOffice.DelegateOf(SomeRequests.Ann.Self, now).ShouldBeNull();
+        outOfOffice.DelegateOf(Principal.User("carol"), now).ShouldBe(SomeRequests.Bob.Self);
+        outOfOffice.PersonOf(SomeRequests.Bob.Self).ShouldBe(bob);
     }
 
     /// <summary>Asks Ann, as on a node that read who is out of office right before her change.</summary>
