@@ -74,7 +74,7 @@ public sealed class SessionTickets(
             var found = await FindAsync(session, cancellationToken);
             if (found is null)
                 return CookieOfEarlierVersion(httpContext);
-            var idle = found.Idle + (time.GetUtcNow() - found.ReadAt);
+            var idle = IdleOf(found);
             if (idle >= auth.IdleTimeout)
             {
                 await ended.EndAsync(session);
@@ -131,7 +131,8 @@ public sealed class SessionTickets(
 
     private async Task<Found?> FindAsync(Guid session, CancellationToken cancellationToken)
     {
-        var known = read.Get<Found>(KeyOf(session));
+        // Because the session may have been used on another node, only the database can say that it is over.
+        var known = read.Get<Found>(KeyOf(session)) is { } kept && !(IdleOf(kept) >= auth.IdleTimeout) ? kept : null;
         if (known is not null && (time.GetUtcNow() - known.ReadAt).Duration() < Fresh)
             return known;
         try
@@ -149,6 +150,8 @@ public sealed class SessionTickets(
             return known;
         }
     }
+
+    private TimeSpan IdleOf(Found found) => found.Idle + (time.GetUtcNow() - found.ReadAt);
 
     private Found Keep(Guid session, Found found) =>
         read.Set(KeyOf(session), found, new MemoryCacheEntryOptions { AbsoluteExpirationRelativeToNow = KeepFor, Size = 1 });
