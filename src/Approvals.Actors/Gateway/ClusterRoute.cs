@@ -52,7 +52,7 @@ internal sealed class ClusterRoute : IDisposable
             return Count(byStandIn, await AskStandInAsync(execute, sentAt));
 
         var shard = AskShardAsync(execute);
-        if (await IsAnsweredAsync(shard, areChanging))
+        if (await IsAnsweredAsync(shard, Shard.Of(id), areChanging))
             return Count(byRegion, await shard);
         var hasShardDeclined = shard.IsCompleted;
         var reply = await AskStandInAsync(execute, sentAt);
@@ -102,18 +102,20 @@ internal sealed class ClusterRoute : IDisposable
     }
 
     /// <summary>
-    /// Waits for the shard as long as no members are changing, because then only load can delay its answer, and a stand-in would add to the load.
+    /// Waits for the shard as long as no members are changing, because then only load can delay its answer, and a stand-in would add to the load. A shard
+    /// that moves counts as a change, because Akka drops without a notice what it held back for an entity that was stopping.
     /// </summary>
     /// <param name="wereChanging">Whether members were changing when the command was sent, so that it may have reached the shard too late.</param>
-    private async Task<bool> IsAnsweredAsync(Task<object> shard, bool wereChanging)
+    private async Task<bool> IsAnsweredAsync(Task<object> shard, int number, bool wereChanging)
     {
+        var owner = services.Members.OwnerOf(number);
         for (var wait = services.Options.StandInAfter; ; wait = services.Options.StandInAfter / 2)
         {
             await WaitAsync(shard, wait);
             var areChanging = wereChanging || services.Members.AreChanging;
             if (shard.IsCompleted)
                 return !areChanging || await shard is not CommandFailed { Failure: CommandFailure.NotTaken or CommandFailure.NotDone };
-            if (services.Members.AreChanging)
+            if (services.Members.AreChanging || (owner is not null && services.Members.OwnerOf(number) != owner))
                 return false;
         }
     }

@@ -86,7 +86,7 @@ public sealed class StandInTests : EntityTestKit
         await StandInAsync(ids[1], Some.Approve(Some.Ann));
         (await AskAsync(standIns, Execute(ids[2], Some.Approve(Some.Ann)))).ShouldBeOfType<CommandFailed>().Failure.ShouldBe(CommandFailure.NotTaken);
         Journal.Stored(ids[2])!.Votes.ShouldBeEmpty();
-        (await StandInAsync(ids[1], Some.Approve(Some.Bob))).Changed.ShouldBeTrue("it is there already");
+        (await StandInAsync(ids[1], Some.Comment(Some.Ann, "Still here"))).Changed.ShouldBeTrue("it is there already");
         var ended = await WatchStandInAsync(ids[0]);
         await Time.PassUntil(TimeSpan.FromMilliseconds(100), () => ended.IsCompleted, "it has left");
         // Because the parent may learn of the end later than this test, we wait until it has freed the place.

@@ -100,6 +100,21 @@ public sealed class ClusterRouteTests : RouteTestKit
     }
 
     [Fact]
+    public async Task Stand_in_is_asked_when_the_shard_has_moved_without_an_answer()
+    {
+        Members.Owner(ShardOfId, Other.Address);
+        var answer = AskAsync(route, id);
+        var (execute, _) = await ReceiveInRegionAsync();
+        await PassStandInDelayAsync();
+        await standIns.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(50));
+        Members.Owner(ShardOfId, Self.Address);
+        await PassStandInDelayAsync();
+        (await standIns.ExpectMsgAsync<ExecuteCommand>()).CommandId.ShouldBe(execute.CommandId);
+        standIns.Reply(Done);
+        (await answer).ShouldBe(Done);
+    }
+
+    [Fact]
     public async Task No_stand_in_is_asked_when_the_region_answers_within_half_a_second()
     {
         LoseOther();
