@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Security.Cryptography;
 
 namespace Approvals.Actors.Cluster;
@@ -11,8 +10,8 @@ public sealed class Node
 
     public required string Version { get; init; }
 
-    /// <summary>When this process started.</summary>
-    public DateTimeOffset StartedAt { get; init; } = ProcessStart();
+    /// <summary>When the service started. Its process may be much older, because a script that builds the service first becomes it.</summary>
+    public DateTimeOffset StartedAt { get; init; } = TimeProvider.System.GetUtcNow();
 
     /// <summary>The address at which people and load balancers reach the node; null while it does not listen.</summary>
     public string? Address { get; set; }
@@ -27,10 +26,4 @@ public sealed class Node
 
     /// <summary>The node ends when it did not become a full member within this time.</summary>
     public TimeSpan UpLimit { get; init; } = ClusterDiscovery.UpLimit;
-
-    private static DateTimeOffset ProcessStart()
-    {
-        using var process = Process.GetCurrentProcess();
-        return new DateTimeOffset(process.StartTime).ToUniversalTime();
-    }
 }
