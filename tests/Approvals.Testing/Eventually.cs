@@ -21,9 +21,10 @@ public static class Eventually
         var watch = Stopwatch.StartNew();
         var stalled = TimeSpan.Zero;
         using var timer = new PeriodicTimer(ShortestPause);
-        while (!await condition())
+        // By the start of a poll, because a slow one may return what was true long before its end.
+        for (var polledAt = TimeSpan.Zero; !await condition(); polledAt = watch.Elapsed)
         {
-            if (watch.Elapsed - stalled > (deadline ?? DefaultDeadline))
+            if (polledAt - stalled > (deadline ?? DefaultDeadline))
                 throw new TimeoutException($"After {watch.Elapsed.TotalSeconds:0.0} s: {because}.");
             var pause = watch.Elapsed / 10;
             timer.Period = pause < ShortestPause ? ShortestPause : pause > LongestPause ? LongestPause : pause;

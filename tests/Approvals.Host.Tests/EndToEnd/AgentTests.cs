@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Approvals.Testing;
 
 namespace Approvals.Host.Tests.EndToEnd;
 
@@ -145,8 +146,9 @@ public abstract class AgentTests(SharedServices services)
         var (agent, _) = await AgentAsync(new { owner = "user:olga@company.com", run = "run 4711" });
         foreach (var path in new[] { "/a", "/b" })
             (await AskAsync(services.One, agent, path)).Expect(201);
-        var page = (await services.Two.GetAsync(Ann, "/?requester=service:" + agent.Name)).Expect(200).Text;
-        page.ShouldContain("run 4711");
+        // A node keeps its list of agents for two seconds.
+        var page = "";
+        await Eventually.Async(async () => (page = (await services.Two.GetAsync(Ann, "/?requester=service:" + agent.Name)).Expect(200).Text).Contains("run 4711", StringComparison.Ordinal));
         page.ShouldContain("data-select-group");
         page.ShouldNotContain($"/agents/{agent.Name}/stop", customMessage: "only who answers for it stops it");
         (await services.Two.GetAsync(Root, "/?tab=all&requester=service:" + agent.Name)).Text.ShouldContain($"/agents/{agent.Name}/stop");

@@ -36,20 +36,25 @@ public sealed class TraceTests(TraceTests.TwoNodes nodes) : IClassFixture<TraceT
         await Eventually.Async(() => spans.Of(Approver).Any(span => span.Kind == ActivityKind.Server), because: "the span of the vote has not ended");
 
         // The create: one tree in the trace of the job.
-        var create = spans.Of(Job).Single(span => span.OperationName == "create");
-        spans.ParentOf(create).Kind.ShouldBe(ActivityKind.Server);
-        create.GetTagItem("approval.id").ShouldBe(id);
-        spans.Of(Job).Single(span => span.OperationName == "commit").ParentSpanId.ShouldBe(create.SpanId);
+        ShouldBeCommitted(Job, "create").ShouldAllBe(create => Equals(create.GetTagItem("approval.id"), id));
         // The vote: sent to the second node, decided on the first, in the trace of the approver, and linked with that of the job.
-        var vote = spans.Of(Approver).Single(span => span.OperationName == "cast_vote");
-        spans.ParentOf(vote).Kind.ShouldBe(ActivityKind.Server);
-        spans.Of(Approver).Single(span => span.OperationName == "commit").ParentSpanId.ShouldBe(vote.SpanId);
-        vote.Links.ShouldContain(link => link.Context.TraceId == ActivityContext.Parse(Job, null).TraceId);
+        var votes = ShouldBeCommitted(Approver, "cast_vote");
         // The decision in the trace of the job, from the creation on, with the link to the vote.
         var decision = spans.Of(Job).Single(span => span.OperationName == "decision");
-        decision.Links.Single().Context.SpanId.ShouldBe(vote.SpanId);
+        var vote = votes.Single(span => span.SpanId == decision.Links.Single().Context.SpanId);
+        vote.Links.ShouldContain(link => link.Context.TraceId == ActivityContext.Parse(Job, null).TraceId);
         decision.GetTagItem("approval.outcome").ShouldBe("approved");
         decision.Duration.ShouldBeGreaterThan(TimeSpan.Zero);
+
+        // Because the nodes have just joined, a slow command may have gone to a stand-in too, which has a span of its own.
+        List<Activity> ShouldBeCommitted(string trace, string command)
+        {
+            var attempts = spans.Of(trace).Where(span => span.OperationName == command).ToList();
+            attempts.Count.ShouldBeInRange(1, 3);
+            attempts.ShouldAllBe(attempt => spans.ParentOf(attempt).Kind == ActivityKind.Server);
+            spans.Of(trace).ShouldContain(span => span.OperationName == "commit" && attempts.Any(attempt => attempt.SpanId == span.ParentSpanId));
+            return attempts;
+        }
     }
 
     [Fact]
