@@ -61,7 +61,7 @@ public sealed class MemoryPersonStore(Func<DateTimeOffset> now) : IPersonStore
 
     public Task<Person?> SetActiveAsync(Guid id, bool isActive, CancellationToken cancellationToken)
     {
-        people[id] = people[id] with { IsActive = isActive, Names = isActive ? people[id].Names : [.. people[id].Names.Select(held => held with { Until = held.Until ?? now() })] };
+        people[id] = people[id] with { IsActive = isActive, Names = [.. people[id].Names.Select(held => held with { Until = isActive ? null : held.Until ?? now() })] };
         return Read(people[id]);
     }
 

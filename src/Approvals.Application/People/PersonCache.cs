@@ -6,7 +6,7 @@ namespace Approvals.Application.People;
 
 /// <summary>
 /// The people that a node has in memory. Because answers of the database arrive in any order, each comes with the <see cref="Version"/> at which it was asked
-/// for. It replaces what was here by then. If something else has arrived since, nobody knows which is newer, so we keep neither and the person is read again.
+/// for. It replaces what was here by then. If something else has arrived since, nobody knows which is newer, so we trust neither and the person is read again.
 /// </summary>
 internal sealed class PersonCache
 {
@@ -26,14 +26,14 @@ internal sealed class PersonCache
     public long Version => Volatile.Read(ref version);
 
     /// <summary>Null if the database has to be asked.</summary>
-    public Person? Find(string issuer, string subject) => subjects.TryGetValue((issuer, subject), out var id) ? people.GetValueOrDefault(id)?.Person : null;
+    public Person? Find(string issuer, string subject) => subjects.TryGetValue((issuer, subject), out var id) ? Find(id) : null;
 
     /// <param name="person">Null if nobody ever had the name.</param>
     /// <returns>False if the database has to be asked.</returns>
     public bool TryFind(Principal name, out Person? person)
     {
         var isKnown = names.TryGetValue(name, out var id);
-        person = id is { } holder ? people.GetValueOrDefault(holder)?.Person : null;
+        person = id is { } holder ? Find(holder) : null;
         return isKnown && (id is null || person is not null);
     }
 
@@ -44,18 +44,20 @@ internal sealed class PersonCache
         lock (gate)
         {
             var kept = people.GetValueOrDefault(person.Id);
-            if (kept?.Person is { } known && AreEqual(known, person))
+            var isNewest = (kept?.Version ?? clearedAt) <= asked;
+            if (kept is not null && AreEqual(kept.Person, person))
+            {
+                // An equal read gets no new version, because under steady load each would otherwise make the next one late.
+                people[person.Id] = kept with { IsSure = kept.IsSure || isNewest, Version = isWritten ? Interlocked.Increment(ref version) : kept.Version };
                 return;
-            if (kept is null)
-                MakeRoom();
-            foreach (var held in person.Names.Concat(kept?.Person?.Names ?? []))
+            }
+
+            MakeRoom();
+            foreach (var held in person.Names.Concat(kept?.Person.Names ?? []))
                 names.TryRemove(held.Name, out _);
             if (person.Names.Count == 0)
                 Unlink(person.Id);
-            var isNewest = (kept?.Version ?? clearedAt) <= asked;
-            // Late reads leave an empty entry as it is, because under steady load each would otherwise make the next one late.
-            if (isNewest || isWritten || kept is not { Person: null })
-                people[person.Id] = new Entry(isNewest ? person : null, Interlocked.Increment(ref version));
+            people[person.Id] = new Entry(person, Interlocked.Increment(ref version), isNewest);
         }
     }
 
@@ -81,13 +83,15 @@ internal sealed class PersonCache
     {
         lock (gate)
         {
-            if (people.GetValueOrDefault(person.Id)?.Person is { } known && AreEqual(known, person))
+            if (Find(person.Id) is { } known && AreEqual(known, person))
                 subjects[(issuer, subject)] = person.Id;
         }
     }
 
     private static bool AreEqual(Person one, Person other) =>
         one.IsActive == other.IsActive && one.Names.ToHashSet().SetEquals(other.Names) && (one.Namesakes ?? []).ToHashSet().SetEquals(other.Namesakes ?? []);
+
+    private Person? Find(Guid id) => people.TryGetValue(id, out var entry) && entry.IsSure ? entry.Person : null;
 
     private void Unlink(Guid person)
     {
@@ -107,6 +111,7 @@ internal sealed class PersonCache
         clearedAt = Interlocked.Increment(ref version);
     }
 
-    /// <param name="Person">Null after two answers of unknown order.</param>
-    private sealed record Entry(Person? Person, long Version);
+    /// <param name="Person">The answer that arrived last.</param>
+    /// <param name="IsSure">False after two different answers of unknown order.</param>
+    private sealed record Entry(Person Person, long Version, bool IsSure);
 }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using Approvals.Actors;
 using Approvals.Actors.Changes;
 using Approvals.Application;
@@ -34,6 +35,9 @@ public sealed class KnownPeople(
     /// </summary>
     private readonly ConcurrentDictionary<Principal, KnownRights> unwritten = new();
 
+    /// <summary>Whether <see cref="LoadAsync"/> has read the person. A credential with other rights removes the box, so that a read under way counts no more.</summary>
+    private readonly ConcurrentDictionary<Principal, StrongBox<bool>> loads = new();
+
     private readonly ConcurrentDictionary<Principal, ImmutableHashSet<Subscription>> subscribers = new();
     private readonly AsyncSignal signal = new();
 
@@ -66,6 +70,8 @@ public sealed class KnownPeople(
             Forget();
         }
 
+        if (before?.Rights.HasSameRightsAs(seen) != true)
+            loads.TryRemove(person, out _);
         if (Merge(person, seen) is var entry && entry.Rights.AsOf == seen.AsOf)
             entry.SeenAt = time.GetTimestamp();
         Enqueue(person, seen);
@@ -79,13 +85,15 @@ public sealed class KnownPeople(
     /// <exception cref="Application.Journal.JournalUnavailableException">The database did not answer.</exception>
     public async ValueTask LoadAsync(Principal person, CancellationToken cancellationToken)
     {
-        if (known.TryGetValue(person, out var entry) && entry.IsLoaded)
+        if (loads.TryGetValue(person, out var load) && load.Value)
             return;
+        if (loads.Count >= MaxKnown)
+            loads.Clear();
+        load = loads.GetOrAdd(person, _ => new());
         // Rights without a date are newer than nothing, and credentials from before a sign-out are refused anyway.
         if (await store.FindAsync(person, cancellationToken) is { Rights.IsDated: true } kept && !(kept.SignedOutAt >= kept.Rights.IssuedAt))
             Merge(person, kept.Rights);
-        if (known.TryGetValue(person, out entry))
-            entry.IsLoaded = true;
+        load.Value = true;
     }
 
     /// <summary>The groups of a credential without those that a newer one does not have.</summary>
@@ -252,7 +260,10 @@ public sealed class KnownPeople(
     private void Forget()
     {
         foreach (var (person, entry) in known.Where(one => !one.Value.IsKept && !unwritten.ContainsKey(one.Key)))
+        {
             known.TryRemove(new(person, entry));
+            loads.TryRemove(person, out _);
+        }
     }
 
     private void Unsubscribe(Subscription subscription)
@@ -278,12 +289,9 @@ public sealed class KnownPeople(
         /// <summary>True when a newer credential had other rights than an older one, so that older credentials must be compared with it.</summary>
         public bool IsKept { get; set; }
 
-        /// <summary>True when the database was read since this node has known these rights.</summary>
-        public bool IsLoaded { get; set; }
-
         public Entry With(KnownRights newest) => ReferenceEquals(newest, rights)
             ? this
-            : new Entry(newest) { IsKept = IsKept, IsLoaded = IsLoaded && newest.HasSameRightsAs(rights), SeenAt = newest.AsOf == rights.AsOf ? SeenAt : null };
+            : new Entry(newest) { IsKept = IsKept, SeenAt = newest.AsOf == rights.AsOf ? SeenAt : null };
     }
 
     private sealed class Subscription(KnownPeople people, Principal person, Action changed) : IDisposable

@@ -34,9 +34,10 @@ public sealed class CurrentRights(KnownPeople people, PersonDirectory directory,
     public async ValueTask<Person?> IdentifyAsync(Identity identity, CancellationToken cancellationToken)
     {
         await groups.LoadAsync();
-        if (identity is { Groups.Count: > 0, AsOf: not null })
+        var person = await (identity.Shown is { } shown ? directory.IdentifyAsync(shown, cancellationToken) : directory.FindAsync(identity.Self, cancellationToken));
+        if (identity is { Groups.Count: > 0, AsOf: not null } && (person is null || groups.Of(person.Id) is null))
             await people.LoadAsync(identity.Self, cancellationToken);
-        return await (identity.Shown is { } shown ? directory.IdentifyAsync(shown, cancellationToken) : directory.FindAsync(identity.Self, cancellationToken));
+        return person;
     }
 
     public IDisposable Subscribe(Identity identity, Action changed)

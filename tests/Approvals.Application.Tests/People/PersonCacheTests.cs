@@ -70,6 +70,19 @@ public sealed class PersonCacheTests
     }
 
     [Fact]
+    public async Task Late_read_does_not_take_back_a_return_that_this_node_has_written()
+    {
+        var id = (await directory.IdentifyAsync(Ann, default))!.Id;
+        await store.SetActiveAsync(id, isActive: false, default);
+        var answer = store.HoldNextAnswer();
+        var read = directory.ReadAsync(Ann.Name, default);
+        await directory.SetActiveAsync(id, isActive: true, default);
+        answer.SetResult();
+        (await read)!.IsActive.ShouldBeFalse();
+        (await directory.IdentifyAsync(Ann, default))!.IsActive.ShouldBeTrue();
+    }
+
+    [Fact]
     public async Task Late_read_does_not_hide_who_got_the_name_meanwhile()
     {
         var answer = store.HoldNextAnswer();
