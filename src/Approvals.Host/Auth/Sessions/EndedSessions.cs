@@ -44,8 +44,10 @@ public sealed class EndedSessions(IEndedSessionStore store, Readiness readiness,
     /// say when it was issued may be that old.
     /// </summary>
     public bool Contains(Identity identity) =>
-        (identity.SessionId is { } session && ended.ContainsKey(session))
+        (identity.SessionId is { } session && Contains(session))
         || (!people.IsEmpty && people.TryGetValue(TokenDigest.Of(identity.Self.Text), out var until) && !(identity.IssuedAt > until));
+
+    public bool Contains(Guid session) => ended.ContainsKey(session);
 
     /// <summary>
     /// Ends a session. While the database does not answer, only this node refuses the session, and the others do after the next successful poll.

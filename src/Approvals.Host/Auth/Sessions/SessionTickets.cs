@@ -71,10 +71,11 @@ public sealed class SessionTickets(
             return null;
         try
         {
-            var found = await FindAsync(session, cancellationToken);
+            var now = time.GetUtcNow();
+            var found = await FindAsync(session, now, cancellationToken);
             if (found is null)
                 return CookieOfEarlierVersion(httpContext);
-            var idle = IdleOf(found);
+            var idle = found.IdleAt(now);
             if (idle >= auth.IdleTimeout)
             {
                 await ended.EndAsync(session);
@@ -106,6 +107,8 @@ public sealed class SessionTickets(
         var found = new List<StoredSession>();
         foreach (var name in caller.Person?.NamesNow ?? [caller.Self])
             found.AddRange(await store.OfPersonAsync(DigestOf(name.Text), cancellationToken));
+        // The end of a session may not be stored yet.
+        found.RemoveAll(stored => ended.Contains(stored.Id));
         return [.. found.OrderByDescending(stored => stored.UsedAt).Select(stored => format.Unprotect(stored.Ticket) is { } ticket ? SessionView.Of(stored, ticket.Properties) : null).OfType<SessionView>()];
     }
 
@@ -129,11 +132,11 @@ public sealed class SessionTickets(
         read.Remove(KeyOf(session));
     }
 
-    private async Task<Found?> FindAsync(Guid session, CancellationToken cancellationToken)
+    private async Task<Found?> FindAsync(Guid session, DateTimeOffset now, CancellationToken cancellationToken)
     {
         // Because the session may have been used on another node, only the database can say that it is over.
-        var known = read.Get<Found>(KeyOf(session)) is { } kept && !(IdleOf(kept) >= auth.IdleTimeout) ? kept : null;
-        if (known is not null && (time.GetUtcNow() - known.ReadAt).Duration() < Fresh)
+        var known = read.Get<Found>(KeyOf(session)) is { } kept && !(kept.IdleAt(now) >= auth.IdleTimeout) ? kept : null;
+        if (known is not null && (now - known.ReadAt).Duration() < Fresh)
             return known;
         try
         {
@@ -143,15 +146,13 @@ public sealed class SessionTickets(
                 return null;
             }
 
-            return Keep(session, new Found(ticket, stored.Idle, time.GetUtcNow()));
+            return Keep(session, new Found(ticket, stored.Idle, now));
         }
         catch (JournalException) when (known is not null)
         {
             return known;
         }
     }
-
-    private TimeSpan IdleOf(Found found) => found.Idle + (time.GetUtcNow() - found.ReadAt);
 
     private Found Keep(Guid session, Found found) =>
         read.Set(KeyOf(session), found, new MemoryCacheEntryOptions { AbsoluteExpirationRelativeToNow = KeepFor, Size = 1 });
@@ -170,5 +171,8 @@ public sealed class SessionTickets(
     }
 
     /// <param name="Idle">How long the session had not been used when it was read.</param>
-    private sealed record Found(AuthenticationTicket Ticket, TimeSpan Idle, DateTimeOffset ReadAt);
+    private sealed record Found(AuthenticationTicket Ticket, TimeSpan Idle, DateTimeOffset ReadAt)
+    {
+        public TimeSpan IdleAt(DateTimeOffset now) => Idle + (now - ReadAt);
+    }
 }
