@@ -27,8 +27,12 @@ internal sealed class QueueStarts(SqlDatabase database, TimeProvider time)
 
     private static readonly Times Beginning = new(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch);
 
+    private readonly Lock gate = new();
     private Task<Times>? search;
     private long? searchedAt;
+
+    /// <summary>When the first of the slow writes began that the next read has to go back to, as a timestamp.</summary>
+    private long? slowSince;
 
     /// <summary>No queue has a row from before its time here.</summary>
     public Times Current { get; private set; } = Beginning;
@@ -50,8 +54,21 @@ internal sealed class QueueStarts(SqlDatabase database, TimeProvider time)
         }
         else
         {
+            lock (gate)
+                (Current, slowSince) = (slowSince is { } began ? Current with { Deliveries = Current.Deliveries - time.GetElapsedTime(began) } : Current, null);
             Current = await FirstAsync(database.Deliveries, Current, cancellationToken);
         }
+    }
+
+    /// <summary>Runs a write that makes deliveries due. If it is slow, they appear before the start of their queue, so we move that back.</summary>
+    public async Task ScheduleDeliveriesAsync(Func<Task> write)
+    {
+        var began = time.GetTimestamp();
+        await write();
+        if (time.GetElapsedTime(began) < UsualCommit / 2)
+            return;
+        lock (gate)
+            slowSince = Math.Min(slowSince ?? began, began);
     }
 
     private static async Task<Times> FirstAsync(ISqlPool pool, Times from, CancellationToken cancellationToken) => (await pool.QueryAsync(

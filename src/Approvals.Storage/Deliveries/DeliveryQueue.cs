@@ -79,7 +79,7 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
         cancellationToken);
 
     public Task WriteOutcomesAsync(string owner, IReadOnlyList<DeliveryOutcome> outcomes, CancellationToken cancellationToken) =>
-        outcomeStore.WriteAsync(owner, outcomes, cancellationToken);
+        starts.ScheduleDeliveriesAsync(() => outcomeStore.WriteAsync(owner, outcomes, cancellationToken));
 
     public Task RescheduleNowAsync(string channel, string destination, CancellationToken cancellationToken) => Pool.ExecuteAsync(
         Statements.Change(
