@@ -49,7 +49,7 @@ public sealed class SchemaPreparation(
         }
         catch (Exception fault) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new StartRefusedException(fault.Message, fault);
+            throw RefusalOf(fault);
         }
     }
 
@@ -62,7 +62,7 @@ public sealed class SchemaPreparation(
         }
         catch (Exception fault) when (!stoppingToken.IsCancellationRequested)
         {
-            Refusal = new StartRefusedException(fault.Message, fault);
+            Refusal = RefusalOf(fault);
             lifetime.StopApplication();
         }
     }
@@ -103,6 +103,9 @@ public sealed class SchemaPreparation(
             },
         })
         .Build();
+
+    /// <summary>When a native library cannot be loaded, only the innermost exception says so.</summary>
+    private static StartRefusedException RefusalOf(Exception fault) => new((fault is TypeInitializationException ? fault.GetBaseException() : fault).Message, fault);
 
     private static bool IsTransient(Exception fault) => fault switch
     {
