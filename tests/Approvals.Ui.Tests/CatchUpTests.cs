@@ -119,6 +119,11 @@ public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
         await ulf.OpenAsync("/");
         await ulf.WaitForStreamAsync();
         await Expect(ulf.Card("Concerns one")).ToHaveCountAsync(0);
+        // The stream may begin with events that the page shows already. They are over when a later one has come and gone.
+        var later = await site.AskAsync(new { title = "Comes and goes", approvers = new[] { "group:crew" } });
+        await Expect(ulf.Button("1 new")).ToBeVisibleAsync();
+        await site.CancelAsync(later);
+        await Expect(ulf.Page.Locator("[data-fresh]")).ToBeHiddenAsync();
         var requests = new List<string>();
         ulf.Page.Request += (_, request) => requests.Add(request.Url);
         await site.CommentAsync(first, "auditor@example.com");

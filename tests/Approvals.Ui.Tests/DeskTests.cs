@@ -57,10 +57,30 @@ public sealed class DeskTests(BrowserTestSite site)
 
         await AllAreApprovedAsync(ids);
         taps.ShouldBe(2 * Requests);
+        await Expect(thea.Page.Locator("[data-tally]")).ToHaveTextAsync($"{Requests} of {Requests} done");
         // Back leads to the queue, however many requests were decided since.
         await thea.Page.GetByRole(AriaRole.Link, new() { Name = "To the list" }).TapAsync();
         await Expect(thea.Card("Routine 01")).ToBeVisibleAsync();
         await Expect(thea.Page).ToHaveURLAsync(thea.Url + "/");
+    }
+
+    [Fact]
+    public async Task Who_goes_to_the_list_before_the_vote_is_answered_stays_there()
+    {
+        await site.AskAsync(new { title = "Answered late", approvers = new[] { "user:tove@example.com" } });
+        await using var tove = await Person.SignInAsync(site, "tove@example.com", new() { ViewportSize = new() { Width = 390, Height = 780 } }, browser: site.Browser);
+        await tove.WaitForStreamAsync();
+        await tove.Card("Answered late").GetByRole(AriaRole.Link).ClickAsync();
+        var left = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await tove.Page.RouteAsync("**/approve", async route => { await left.Task; await route.ContinueAsync(); });
+        await tove.Button("Approve").ClickAsync();
+        await tove.Button("Confirm").ClickAsync();
+        await tove.Page.GetByRole(AriaRole.Link, new() { Name = "To the list" }).ClickAsync();
+        await Expect(tove.Page.Locator("#request")).ToBeHiddenAsync();
+        left.SetResult();
+        await Expect(tove.Page.Locator("#request [data-decided]")).ToBeAttachedAsync();
+        await Expect(tove.Page.Locator("#request form [aria-busy=true]")).ToHaveCountAsync(0);
+        await Expect(tove.Page.Locator("#request")).ToBeHiddenAsync();
     }
 
     [Fact]

@@ -48,6 +48,20 @@ public sealed class ListTests(BrowserTestSite site)
     }
 
     [Fact]
+    public async Task Box_that_is_ticked_before_the_script_has_come_counts()
+    {
+        await site.AskAsync(new { title = "Ticked early", approvers = new[] { "user:early@example.com" } });
+        await using var early = await Person.SignInAsync(site, "early@example.com", browser: site.Browser, path: null);
+        var ticked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await early.Page.RouteAsync("**/assets/app.*.js", async route => { await ticked.Task; await route.ContinueAsync(); });
+        await early.Page.GotoAsync(early.Url, new() { WaitUntil = WaitUntilState.Commit });
+        await early.Card("Ticked early").GetByRole(AriaRole.Checkbox).CheckAsync();
+        ticked.SetResult();
+        await early.WaitForStreamAsync();
+        await Expect(early.Button("Approve selected")).ToBeVisibleAsync();
+    }
+
+    [Fact]
     public async Task Batch_on_the_second_page_leads_to_the_first_one_where_new_approvals_are_announced()
     {
         string[] approvers = ["user:nic@example.com"];
@@ -55,6 +69,7 @@ public sealed class ListTests(BrowserTestSite site)
         await using var nic = await Person.SignInAsync(site, "nic@example.com");
         await nic.Page.GetByRole(AriaRole.Link, new() { Name = "Next 50" }).ClickAsync();
         await nic.Card("Many 51").GetByRole(AriaRole.Checkbox).CheckAsync();
+        await nic.WaitForStreamAsync();
         await nic.Button("Approve selected").ClickAsync();
         await nic.Button("Approve 1").ClickAsync();
         await Expect(nic.Page.Locator("[data-count]")).ToHaveTextAsync("50");
@@ -111,6 +126,8 @@ public sealed class ListTests(BrowserTestSite site)
     [Fact]
     public async Task History_finds_decided_approvals_and_downloads_them_as_CSV()
     {
+        static string Today() => TimeProvider.System.GetUtcNow().ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
+        var firstDay = Today();
         var yes = await site.AskAsync(new { title = "Historic yes", approvers = new[] { "user:ida@example.com" } }, requester: "hal@example.com");
         var open = await site.AskAsync(new { title = "Still open", approvers = new[] { "user:ida@example.com" } }, requester: "hal@example.com");
         await site.ApproveAsync(yes, "ida@example.com");
@@ -129,8 +146,7 @@ public sealed class ListTests(BrowserTestSite site)
         }
 
         await Expect(hal.Page.GetByText("Still open")).ToHaveCountAsync(0);
-        var today = TimeProvider.System.GetUtcNow().ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
-        await hal.OpenAsync($"/history?from={today}&to={today}");
+        await hal.OpenAsync($"/history?from={firstDay}&to={Today()}");
         await Expect(hal.Page.Locator(".row-title")).ToHaveTextAsync(["Historic too", "Historic yes"]);
         await hal.OpenAsync("/history?to=2020-01-01");
         await Expect(hal.Page.GetByText("Nothing matches")).ToBeVisibleAsync();

@@ -101,6 +101,20 @@ public sealed class PersonalPageTests(SqliteTestSite site)
     }
 
     [Fact]
+    public async Task Notification_between_the_first_count_and_the_stream_is_counted()
+    {
+        await site.AskAsync(new { title = "Tell wanda", approvers = new[] { "user:wanda@example.com" }, notifyChannels = new[] { "in-app" } });
+        await using var wanda = await Person.SignInAsync(site, "wanda@example.com", browser: site.Browser);
+        await Expect(wanda.Page.Locator("#unread")).ToBeVisibleAsync();
+        var tab = await wanda.NewTabAsync();
+        var counts = 0;
+        await tab.RouteAsync("**/api/notifications/count", route => Interlocked.Increment(ref counts) == 1 ? route.FulfillAsync(new() { Json = new { unread = 0 } }) : route.ContinueAsync());
+        await tab.GotoAsync(wanda.Url);
+        await Testing.Eventually.Async(() => Volatile.Read(ref counts) > 1, because: "the page does not count again");
+        await Expect(tab.Locator("#unread")).ToBeVisibleAsync();
+    }
+
+    [Fact]
     public async Task Page_of_an_approval_shows_its_deliveries_and_their_errors()
     {
         var id = await site.AskAsync(new { title = "Tell them all", approvers = new[] { "user:xia@example.com", "group:nowhere" }, notifyChannels = new[] { "in-app", "email" } });

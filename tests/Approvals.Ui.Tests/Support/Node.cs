@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Net;
+using System.Reflection;
 using System.Text;
-using Approvals.Host.Auth;
 using Approvals.Testing;
 
 namespace Approvals.Ui.Tests.Support;
@@ -10,7 +10,8 @@ namespace Approvals.Ui.Tests.Support;
 internal sealed class Node : IAsyncDisposable
 {
     /// <summary>The assembly that <c>./test</c> has published, compiled ahead of time, or else the assembly of the normal build.</summary>
-    private static readonly string Assembly = Environment.GetEnvironmentVariable("APPROVALS_HOST") ?? typeof(CallerAccess).Assembly.Location;
+    private static readonly string Assembly = Environment.GetEnvironmentVariable("APPROVALS_HOST")
+        ?? typeof(Node).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(attribute => attribute.Key == "HostAssembly").Value!;
 
     private readonly Process process;
     private readonly StringBuilder output = new();

@@ -8,6 +8,7 @@ const pane = () => document.getElementById("request");
 const slot = () => pane()?.querySelector("[data-slot]");
 const after = () => pane()?.querySelector("[data-after]");
 const voteForm = () => slot()?.querySelector("form.decide");
+const isAtRequest = () => main().classList.contains("at-request");
 const slotOf = (page) => page.querySelector("[data-slot]") ?? page;
 
 export const shown = () => slot()?.querySelector("[data-review]");
@@ -116,7 +117,7 @@ async function fill() {
 async function clearNotifications() {
   const badge = document.getElementById("unread");
   const id = shown()?.dataset.review;
-  if (!id || !badge || badge.hidden || !main().classList.contains("at-request")) return;
+  if (!id || !badge || badge.hidden || !isAtRequest()) return;
   const token = document.querySelector("[name=__RequestVerificationToken]").value;
   const answer = await fetch(at(`/approvals/${id}/read`), { method: "POST", body: new URLSearchParams({ __RequestVerificationToken: token }) }).catch(() => null);
   if (answer?.ok) document.dispatchEvent(new CustomEvent("unread:counted", { detail: await answer.json() }));
@@ -180,13 +181,14 @@ async function send(form, submitter) {
   const asked = form.dataset.asks;
   // Who has left a form does not want what it asks for, so it is not sent again.
   const isWanted = () => form.isConnected && form.dataset.asks === asked;
+  const wasAtRequest = isAtRequest();
   button.setAttribute("aria-busy", "true");
   try {
     const part = await fetchLong(url, { method: "POST", body }, isWanted);
     if (!part) {
       announce("No answer came, so the outcome is unknown. Look at the request again.");
       document.dispatchEvent(new CustomEvent("approval:stale"));
-    } else if (!isWanted()) tell(form, part);
+    } else if (!isWanted() || (wasAtRequest && !isAtRequest())) tell(form, part);
     else await settle(form, part);
   } finally {
     button.removeAttribute("aria-busy");

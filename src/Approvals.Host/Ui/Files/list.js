@@ -206,6 +206,8 @@ export function wire() {
     if (event.target.closest("[data-auto]") && event.target.matches("select")) filter(event.target.form);
   });
   document.addEventListener("part:shown", count);
+  // Boxes may have been ticked before the script came.
+  count();
   let typing;
   document.addEventListener("input", (event) => {
     if (!event.target.matches("[data-search]")) return;

@@ -105,6 +105,9 @@ function hear(message) {
     root.dataset.live = "on";
     wait = 250;
     mark(false);
+    // The stream does not repeat the notifications that came before it began.
+    told = true;
+    run();
   }
   if (message.type === "reset") catchUp();
   else if (message.type === "notification") {

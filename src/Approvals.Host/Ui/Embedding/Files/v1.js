@@ -218,7 +218,9 @@
         this.keep(old, fresh);
         old.replaceWith(fresh);
         const decided = fresh.querySelector("[data-decided]");
-        if (decided && !this.own && !old.querySelector("[data-decided]")) this.say(decided.textContent);
+        // What was said of the decision stays, because the card may be drawn again a moment later.
+        const said = old.querySelector("[data-decided]") ? old.querySelector("[data-say]")?.textContent : !this.own && decided?.textContent;
+        if (said) this.say(said);
         // A card that asks again no longer has the vote, because the person took it back elsewhere.
         if (fresh.querySelector("[data-ask]")) this.recorded.textContent = "";
         return;
