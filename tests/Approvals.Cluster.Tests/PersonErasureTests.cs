@@ -1,12 +1,8 @@
-using System.Data.Common;
-using System.Globalization;
 using Approvals.Client.Transport;
 using Approvals.Cluster.Tests.History;
 using Approvals.Cluster.Tests.Load;
 using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
-using Microsoft.Data.Sqlite;
-using Npgsql;
 using Xunit.Abstractions;
 
 namespace Approvals.Cluster.Tests;
@@ -108,33 +104,11 @@ public sealed class PersonErasureTests(ITestOutputHelper output)
     /// <summary>The text of every column of every table.</summary>
     private static async Task<string> ReadEverythingAsync(NodesOnDatabase site)
     {
-        await using DbConnection connection = site.PostgresDatabase is { } postgres ? new NpgsqlConnection(postgres + ";Pooling=false") : new SqliteConnection($"Data Source={site.SqliteFile};Mode=ReadOnly;Pooling=False");
-        await connection.OpenAsync();
-        var tables = await ReadAsync(connection, site.PostgresDatabase is null ? "SELECT name FROM sqlite_master WHERE type = 'table'" : "SELECT tablename::text FROM pg_tables WHERE schemaname = 'public'");
+        var tables = await site.ReadAsync(site.PostgresDatabase is null ? "SELECT name FROM sqlite_master WHERE type = 'table'" : "SELECT tablename::text FROM pg_tables WHERE schemaname = 'public'");
         tables.Count.ShouldBeGreaterThan(15);
         var values = new List<string>();
         foreach (var table in tables)
-            values.AddRange(await ReadAsync(connection, $"SELECT * FROM {table}"));
+            values.AddRange(await site.ReadAsync($"SELECT * FROM {table}"));
         return string.Join('\n', values);
     }
-
-    private static async Task<List<string>> ReadAsync(DbConnection connection, string sql)
-    {
-        await using var command = connection.CreateCommand();
-#pragma warning disable CA2100 // The names of the tables come from the database.
-        command.CommandText = sql;
-#pragma warning restore CA2100
-        await using var reader = await command.ExecuteReaderAsync();
-        var values = new List<string>();
-        while (await reader.ReadAsync())
-            values.AddRange(Enumerable.Range(0, reader.FieldCount).Select(column => TextOf(reader.GetValue(column))));
-        return values;
-    }
-
-    private static string TextOf(object value) => value switch
-    {
-        byte[] bytes => System.Text.Encoding.UTF8.GetString(bytes),
-        Array items => string.Join(' ', items.Cast<object>()),
-        _ => Convert.ToString(value, CultureInfo.InvariantCulture)!,
-    };
 }

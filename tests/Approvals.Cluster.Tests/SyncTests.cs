@@ -20,6 +20,9 @@ public sealed class SyncTests
         // The node sends a heartbeat only once an hour, because no other write to the log may come between a sync and its acknowledgement.
         var node = await site.StartNodeAsync(("Cluster__HeartbeatInterval", "1h"), ("Cluster__NodeTimeout", "2h"));
         await CreateAsync(node);
+        // For the same reason we wait for what a node writes in the background after its start. On PostgreSQL the first root may come only a minute later.
+        foreach (var table in server is null ? ["known_people", "audit_roots"] : (string[])["known_people"])
+            await Eventually.Async(async () => (await site.ReadAsync($"SELECT 1 FROM {table}")).Count > 0, because: table + " stays empty");
         int[] traced = server is null ? [node.Id] : [node.Id, server.ProcessId];
         await using var trace = await SystemCallTrace.AttachAsync(Path.Combine(site.Directory, "trace"), traced);
         for (var i = 0; i < Creates; i++)

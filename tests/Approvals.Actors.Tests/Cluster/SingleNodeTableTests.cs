@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Approvals.Actors.Cluster;
 using Approvals.Actors.Entities;
 using Approvals.Actors.Timers;
@@ -53,10 +52,11 @@ public sealed class SingleNodeTableTests : IDisposable
     }
 
     [Fact]
-    public async Task Node_started_when_its_process_did_and_not_when_somebody_first_looks()
+    public async Task Node_started_when_the_service_did_and_not_when_somebody_first_looks()
     {
-        using var process = Process.GetCurrentProcess();
-        (await RowAsync()).StartedAt.UtcDateTime.ShouldBe(process.StartTime.ToUniversalTime(), TimeSpan.FromSeconds(1));
+        var looked = TimeProvider.System.GetUtcNow();
+        (await RowAsync()).StartedAt.ShouldBe(self.StartedAt);
+        self.StartedAt.ShouldBeLessThanOrEqualTo(looked);
     }
 
     private async Task<NodeRow> RowAsync() => (await table.ReadAsync(CancellationToken.None)).ShouldHaveSingleItem();

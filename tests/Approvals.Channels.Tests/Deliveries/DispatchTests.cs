@@ -170,7 +170,7 @@ public abstract class DispatchTests(string provider) : IAsyncLifetime
     {
         slack.Answer = (message, _) => Task.FromResult<SendResult>(new SendResult.Delivered(message.Reference ?? "ts-1"));
         email.Answer = (_, _) => FakeChannel.Later("greylisted");
-        await RestartAsync(new ChannelsOptions { Delivery = Options.Delivery }, email, slack, webhook);
+        await RestartAsync(new ChannelsOptions { Delivery = Options.Delivery, Retry = new RetryOptions { Schedule = [TimeSpan.FromHours(1)] } }, email, slack, webhook);
         var id = await node.CreateAsync(SomeRequests.Of([SomeRequests.Ann.Self, SomeRequests.Bob.Self], "slack", "email", "in-app"));
         await node.LogAsync(id, all => all.Count(delivery => delivery.Status == DeliveryStatus.Sent) == 4 && all.Count(delivery => delivery.Attempts == 1) == 6);
         email.Answer = (_, _) => FakeChannel.Delivered;

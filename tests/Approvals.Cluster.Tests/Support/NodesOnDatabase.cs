@@ -1,4 +1,8 @@
+using System.Data.Common;
+using System.Globalization;
 using Approvals.Testing;
+using Microsoft.Data.Sqlite;
+using Npgsql;
 
 namespace Approvals.Cluster.Tests.Support;
 
@@ -50,10 +54,33 @@ internal sealed class NodesOnDatabase : IAsyncDisposable
         return node;
     }
 
+    /// <summary>The values of all rows, as text.</summary>
+    public async Task<List<string>> ReadAsync(string sql)
+    {
+        await using DbConnection connection = PostgresDatabase is { } postgres ? new NpgsqlConnection(postgres + ";Pooling=false") : new SqliteConnection($"Data Source={SqliteFile};Mode=ReadOnly;Pooling=False");
+        await connection.OpenAsync();
+        await using var command = connection.CreateCommand();
+#pragma warning disable CA2100 // The statements are those of tests.
+        command.CommandText = sql;
+#pragma warning restore CA2100
+        await using var reader = await command.ExecuteReaderAsync();
+        var values = new List<string>();
+        while (await reader.ReadAsync())
+            values.AddRange(Enumerable.Range(0, reader.FieldCount).Select(column => TextOf(reader.GetValue(column))));
+        return values;
+    }
+
     public async ValueTask DisposeAsync()
     {
         foreach (var node in nodes)
             await node.DisposeAsync();
         System.IO.Directory.Delete(Directory, recursive: true);
     }
+
+    private static string TextOf(object value) => value switch
+    {
+        byte[] bytes => System.Text.Encoding.UTF8.GetString(bytes),
+        Array items => string.Join(' ', items.Cast<object>()),
+        _ => Convert.ToString(value, CultureInfo.InvariantCulture)!,
+    };
 }

@@ -43,7 +43,6 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
     [InlineData("Australia/Lord_Howe", "2027-10-03T02:10", "2027-10-09T09:00", "2027-10-02T15:40:00.000Z", "2027-10-08T22:00:00.000Z", "2027-10-03T02:40", "3 Oct 2027, 02:10 does not exist in Australia/Lord_Howe")]
     // A local time that occurs twice: the absence begins at the first one, or ends at the second one.
     [InlineData("Europe/Berlin", "2027-10-31T02:30", "2027-11-02T08:00", "2027-10-31T00:30:00.000Z", "2027-11-02T07:00:00.000Z", "2027-10-31T02:30", "comes twice that night in Europe/Berlin")]
-    [InlineData("Europe/Berlin", "2027-10-30T08:00", "2027-10-31T02:30", "2027-10-30T06:00:00.000Z", "2027-10-31T01:30:00.000Z", "2027-10-30T08:00", "the second of them")]
     [InlineData("America/New_York", "2027-11-07T01:30", "2027-11-08T08:00", "2027-11-07T05:30:00.000Z", "2027-11-08T13:00:00.000Z", "2027-11-07T01:30", "the first of them")]
     [InlineData("", "2027-03-28T02:30", "2027-10-31T02:30", "2027-03-28T02:30:00.000Z", "2027-10-31T02:30:00.000Z", "2027-03-28T02:30", "Times are in UTC")]
     [InlineData("Asia/Kolkata", "2027-01-01T00:00", "2027-01-02T00:00", "2026-12-31T18:30:00.000Z", "2027-01-01T18:30:00.000Z", "2027-01-01T00:00", "Times are in Asia/Kolkata")]
@@ -69,6 +68,21 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
         // Saving the unchanged form again changes nothing.
         (await ann.PostFormAsync("/settings", [.. fields], ("Sec-Fetch-Site", "same-origin"))).Status.ShouldBe(303);
         (await ann.GetAsync("/api/preferences")).Json.GetRawText().ShouldBe(kept.GetRawText());
+    }
+
+    /// <summary>With a night of the coming months, because the page says other things of an absence that is over or a year away.</summary>
+    [Fact]
+    public Task OutOfOffice_ends_at_the_second_of_two_equal_local_times()
+    {
+        var (zone, end) = (
+            from day in Enumerable.Range(3, 300)
+            from name in (string[])["Europe/Berlin", "Australia/Sydney"]
+            select (Zone: TimeZoneInfo.FindSystemTimeZoneById(name), End: TimeProvider.System.GetUtcNow().Date.AddDays(day).AddHours(2.5))).First(night => night.Zone.IsAmbiguousTime(night.End));
+        var start = end.AddDays(-1);
+        return OutOfOffice_times_are_read_in_the_time_zone_of_the_person(
+            zone.Id, Local(start), Local(end), Local(start - zone.GetUtcOffset(start)) + ":00.000Z", Local(end - zone.BaseUtcOffset) + ":00.000Z", Local(start), "the second of them");
+
+        static string Local(DateTime time) => time.ToString("yyyy-MM-ddTHH:mm", System.Globalization.CultureInfo.InvariantCulture);
     }
 
     [Theory]
