@@ -107,7 +107,7 @@ public sealed partial class BackupTests : IDisposable
         await ShellAsync(
             Placed(Command("recovery.signal")).Replace("2026-01-31 09:30:00+00", moment, StringComparison.Ordinal)
                 .Replace("--wait start", $"--options='-p {port}' --wait start", StringComparison.Ordinal),
-            isPostgres: true, ("PGDATA", data));
+            isPostgres: true, [("PGDATA", data), .. EnvironmentOf(new NpgsqlConnectionStringBuilder(original.ConnectionString) { Port = port })]);
         try
         {
             var restored = new DatabaseOptions
