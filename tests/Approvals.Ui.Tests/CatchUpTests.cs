@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 using Approvals.Testing;
 using Approvals.Ui.Tests.Support;
@@ -95,8 +96,8 @@ public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
         await gil.Page.Locator(".card [data-select]").First.CheckAsync();
         await gil.Button("Reject selected").ClickAsync();
         await gil.Page.Locator("form.confirm textarea").FillAsync("not like this");
-        var requests = new List<string>();
-        gil.Page.Request += (_, request) => requests.Add(request.Url);
+        var requests = new ConcurrentQueue<string>();
+        gil.Page.Request += (_, request) => requests.Enqueue(request.Url);
         await gil.Page.EvaluateAsync("() => new MutationObserver(() => { if (!document.querySelector('.card[data-status=pending], .card [data-select]')) window.doneAt ??= Date.now(); }).observe(document, { subtree: true, childList: true, attributes: true })");
         await site.ApproveAllAsync(asked, "hub@example.com");
         var acknowledged = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds();
@@ -124,8 +125,8 @@ public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
         await Expect(ulf.Button("1 new")).ToBeVisibleAsync();
         await site.CancelAsync(later);
         await Expect(ulf.Page.Locator("[data-fresh]")).ToBeHiddenAsync();
-        var requests = new List<string>();
-        ulf.Page.Request += (_, request) => requests.Add(request.Url);
+        var requests = new ConcurrentQueue<string>();
+        ulf.Page.Request += (_, request) => requests.Enqueue(request.Url);
         await site.CommentAsync(first, "auditor@example.com");
         await site.CancelAsync(first);
         var second = await site.AskAsync(new { title = "Concerns two", approvers = new[] { "group:crew" } });

@@ -84,6 +84,27 @@ public sealed class DeskTests(BrowserTestSite site)
     }
 
     [Fact]
+    public async Task Who_goes_to_the_list_while_the_next_request_loads_stays_there()
+    {
+        string[] approvers = ["user:tilde@example.com"];
+        await site.AskAsync(new { title = "Comes first", approvers, timeoutMs = 600_000 });
+        var next = await site.AskAsync(new { title = "Loads late", approvers, timeoutMs = 900_000 });
+        await using var tilde = await Person.SignInAsync(site, "tilde@example.com", new() { ViewportSize = new() { Width = 390, Height = 780 } }, browser: site.Browser);
+        await tilde.WaitForStreamAsync();
+        await tilde.Card("Comes first").GetByRole(AriaRole.Link).ClickAsync();
+        var left = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await tilde.Page.RouteAsync("**/approvals/" + next, async route => { await left.Task; await route.ContinueAsync(); });
+        await tilde.Button("Approve").ClickAsync();
+        await tilde.Page.RunAndWaitForRequestAsync(() => tilde.Button("Confirm").ClickAsync(), "**/approvals/" + next);
+        await tilde.Page.GetByRole(AriaRole.Link, new() { Name = "To the list" }).ClickAsync();
+        await Expect(tilde.Page.Locator("#request")).ToBeHiddenAsync();
+        left.SetResult();
+        await Expect(tilde.Page.Locator("[data-after] [data-tally]")).ToHaveTextAsync("1 of 2 done");
+        await Expect(tilde.Page.Locator("#request [data-decided]")).ToBeAttachedAsync();
+        await Expect(tilde.Page.Locator("#request")).ToBeHiddenAsync();
+    }
+
+    [Fact]
     public async Task Vote_can_be_undone_from_the_next_request_until_the_request_is_decided()
     {
         string[] approvers = ["user:undine@example.com", "user:lea@example.com"];

@@ -61,6 +61,7 @@ public sealed class TwoNodesTests(BrowserTestSite site)
         await mia.Page.ReloadAsync();
         await Expect(mia.Page.Locator("main [data-review]")).ToBeVisibleAsync();
         await mia.Page.EvaluateAsync("setTimeout(() => history.back())");
+        await Expect(mia.Page).ToHaveURLAsync(mia.Url + "/");
         await Expect(mia.Card("Deploy build 501")).ToBeVisibleAsync();
         await Expect(mia.Page.Locator("html.js")).ToBeAttachedAsync();
         await Expect(mia.Title).ToHaveTextAsync("Deploy build 501");

@@ -70,9 +70,8 @@ const isShown = (url) => shown() && new URL(url, location.href).pathname.endsWit
  */
 export async function open(url, { isRead = true, isBack = false } = {}) {
   if (isShown(url)) {
-    // It is kept up to date, so it need not be read again. What was about to take its place is not wanted any more.
-    newest = null;
-    pane().removeAttribute("aria-busy");
+    // It is kept up to date, so it need not be read again.
+    cancelLoad();
     main().classList.add("at-request");
     scrollTo(0, 0);
   } else {
@@ -97,7 +96,14 @@ function focusHeading() {
   heading.focus({ preventScroll: true });
 }
 
+/** What was about to be shown in the pane is not wanted any more. */
+function cancelLoad() {
+  newest = null;
+  pane().removeAttribute("aria-busy");
+}
+
 function showQueue() {
+  cancelLoad();
   main().classList.remove("at-request");
   document.title = document.querySelector("#queue :is(h1, h2)")?.textContent.trim() + " · Approvals";
   if (current() && !isWide()) current().scrollIntoView({ block: "center" });
@@ -113,14 +119,20 @@ async function fill() {
   select(card);
 }
 
+let clearing = null;
+
 /** Who has a request before them has read what told them of it. */
 async function clearNotifications() {
   const badge = document.getElementById("unread");
   const id = shown()?.dataset.review;
   if (!id || !badge || badge.hidden || !isAtRequest()) return;
   const token = document.querySelector("[name=__RequestVerificationToken]").value;
-  const answer = await fetch(at(`/approvals/${id}/read`), { method: "POST", body: new URLSearchParams({ __RequestVerificationToken: token }) }).catch(() => null);
-  if (answer?.ok) document.dispatchEvent(new CustomEvent("unread:counted", { detail: await answer.json() }));
+  const call = (clearing = {});
+  // In the background, because a page that stands open sends this every minute, and must not keep its session from becoming idle.
+  const init = { method: "POST", headers: { "X-Background": "1" }, body: new URLSearchParams({ __RequestVerificationToken: token }) };
+  const answer = await fetch(at(`/approvals/${id}/read`), init).catch(() => null);
+  const detail = answer?.ok && (await answer.json());
+  if (detail && clearing === call) document.dispatchEvent(new CustomEvent("unread:counted", { detail }));
 }
 
 /** Asks for the confirmation of a vote. The question takes the place of the buttons, so nothing covers what the vote is about. */
@@ -182,14 +194,15 @@ async function send(form, submitter) {
   // Who has left a form does not want what it asks for, so it is not sent again.
   const isWanted = () => form.isConnected && form.dataset.asks === asked;
   const wasAtRequest = isAtRequest();
+  const hasLeft = () => wasAtRequest && !isAtRequest();
   button.setAttribute("aria-busy", "true");
   try {
     const part = await fetchLong(url, { method: "POST", body }, isWanted);
     if (!part) {
       announce("No answer came, so the outcome is unknown. Look at the request again.");
       document.dispatchEvent(new CustomEvent("approval:stale"));
-    } else if (!isWanted() || (wasAtRequest && !isAtRequest())) tell(form, part);
-    else await settle(form, part);
+    } else if (!isWanted() || hasLeft()) tell(form, part);
+    else await settle(form, part, hasLeft);
   } finally {
     button.removeAttribute("aria-busy");
   }
@@ -203,7 +216,7 @@ function tell(form, { main: page, status }) {
   document.dispatchEvent(new CustomEvent("approval:stale"));
 }
 
-async function settle(form, part) {
+async function settle(form, part, hasLeft) {
   const { main: page, status } = part;
   // The server often refuses a form because the approval has changed, so everything on the page is read again.
   if (status >= 400) document.dispatchEvent(new CustomEvent("approval:stale"));
@@ -211,7 +224,7 @@ async function settle(form, part) {
   // The sent form is reset, because the page keeps changed text as an unsent draft. So is one that cannot be sent any more, because the server returns its text.
   if (status < 400 || (form.matches("[data-vote]") && !page.querySelector("form.decide"))) forgetDrafts(form);
   const id = page.querySelector("[data-review]")?.dataset.review;
-  if (form.matches("[data-vote]") && status < 400) return goOn(id, part);
+  if (form.matches("[data-vote]") && status < 400) return goOn(id, part, hasLeft);
   if (form.closest("[data-after]")) {
     // The vote was taken back, so the request waits again.
     after().replaceChildren();
@@ -236,15 +249,17 @@ async function settle(form, part) {
 /** The requests that the person decided since the page was opened. */
 const decided = new Set();
 
-/** After a vote: the next request, with the result of the vote above it. */
-async function goOn(id, part) {
+/** After a vote: the next request, with the result of the vote above it. Who goes to the queue meanwhile stays there. */
+async function goOn(id, part, hasLeft) {
   const result = part.main.querySelector("[data-result]");
   result?.querySelector(".next")?.remove();
   decided.add(id);
   const renewed = renew(id)?.catch(() => {});
   const card = next(id) ?? (await more().catch(() => {})) ?? next(id);
-  if (card) await open(card.querySelector("[data-title]").href);
-  else {
+  if (card && !hasLeft()) await open(card.querySelector("[data-title]").href);
+  // The pane still has the form that was sent, and the person may come back to it.
+  if (hasLeft()) morphChildren(slot(), slotOf(part.main));
+  else if (!card) {
     show(part);
     slot().querySelector("[data-result]")?.remove();
     focusHeading();

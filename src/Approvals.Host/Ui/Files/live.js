@@ -217,7 +217,7 @@ async function renewWhole({ moved, everything, told }) {
   if (!page) return;
   const often = page.dataset.renews === "often";
   if (often && !everything && moved.size) later ??= setTimeout(catchUp, 5000 - Math.min(5000, Date.now() - renewed));
-  if (!(everything || (!often && (told || [...moved.keys()].some((id) => document.querySelector(`main [data-of="${id}"]`)))))) return;
+  if (!(everything || (!often && ((told && page.dataset.renews === "told") || [...moved.keys()].some((id) => document.querySelector(`main [data-of="${id}"]`)))))) return;
   later = null;
   renewed = Date.now();
   const { main } = await fetchNow(location.href);
