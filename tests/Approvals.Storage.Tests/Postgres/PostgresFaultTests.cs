@@ -103,7 +103,11 @@ public sealed class PostgresFaultTests(PostgresFixture own) : JournalContract, I
         }
 
         var states = creates.ConvertAll(create => create.After);
+        // Halving the batch until the locked entry is alone would take nine waits of half a second.
         foreach (var voter in (Domain.Principals.Caller[])[Some.Ann, Some.Bob])
+            await Measurement.ShouldBeBelowAsync(TimeSpan.FromSeconds(3), () => CommentOnAllAsync(voter));
+
+        async Task<TimeSpan> CommentOnAllAsync(Domain.Principals.Caller voter)
         {
             var votes = states.ConvertAll(state => CommandSteps.Next(state, now, Some.Comment(voter, "beside a lock")));
             var began = System.Diagnostics.Stopwatch.StartNew();
@@ -111,10 +115,9 @@ public sealed class PostgresFaultTests(PostgresFixture own) : JournalContract, I
             await Should.ThrowAsync<JournalOverloadedException>(appended[150]);
             appended.RemoveAt(150);
             (await Task.WhenAll(appended)).ShouldAllBe(result => result.Accepted);
-            // Halving the batch until the locked entry is alone would take nine waits of half a second.
-            began.Elapsed.ShouldBeLessThan(TimeSpan.FromSeconds(3));
             states = votes.ConvertAll(vote => vote.After);
             states[150] = creates[150].After;
+            return began.Elapsed;
         }
 
         await Should.ThrowAsync<JournalOverloadedException>(Journal.LoadSettledAsync(creates[150].Id, default));

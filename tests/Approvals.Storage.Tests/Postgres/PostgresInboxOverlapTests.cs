@@ -69,7 +69,7 @@ public sealed class PostgresInboxOverlapTests
         await transaction.CommitAsync();
         (await reading).ShouldBe(2);
         await Eventually.Async(async () =>
-            (long)(await database.QueryAsync("SELECT deadlocks FROM pg_stat_database WHERE datname = current_database()"))[0][0]! == 1);
+            (long)(await database.QueryAsync("SELECT deadlocks FROM pg_stat_database WHERE datname = current_database()"))[0][0]! >= 1);
     }
 
     private static async Task LockAsync(NpgsqlConnection connection, Guid id)

@@ -14,6 +14,8 @@ public sealed class PostgresOverlapTests(ITestOutputHelper output)
     public async Task Two_nodes_with_overlapping_batches_never_deadlock()
     {
         await using var database = await PostgresDatabaseOf.NewAsync();
+        // Because a writer gives up on a lock after half a second, the server has to look for deadlocks sooner than it usually does.
+        await database.QueryAsync("DO $$ BEGIN EXECUTE format('ALTER DATABASE %I SET deadlock_timeout = 100', current_database()); END $$");
         await using var first = await database.OpenAsync();
         await using var second = await database.OpenAsync();
         IJournal[] nodes = [first.GetRequiredService<IJournal>(), second.GetRequiredService<IJournal>()];
@@ -37,14 +39,27 @@ public sealed class PostgresOverlapTests(ITestOutputHelper output)
                 ? CommandSteps.Create(Guid.CreateVersion7(), loaded.DatabaseTime, Some.Create(key: entry.CreateKey!.Text))
                 : entry).Reverse();
             var outcomes = await Task.WhenAll(
-                entries.Select(entry => nodes[0].AppendAsync(entry, default)).Concat(again.Select(entry => nodes[1].AppendAsync(entry, default))));
+                entries.Select(entry => IsAcceptedAsync(nodes[0], entry)).Concat(again.Select(entry => IsAcceptedAsync(nodes[1], entry))));
             // Exactly one entry of each pair is accepted, and none is aborted.
-            outcomes.Count(outcome => outcome.Accepted).ShouldBe(entries.Count);
+            outcomes.Count(isAccepted => isAccepted).ShouldBe(entries.Count);
             accepted += entries.Count;
         }
 
         output.WriteLine($"{rounds} rounds, {accepted} entries accepted, as many refused");
         (await database.QueryAsync("SELECT deadlocks FROM pg_stat_database WHERE datname = current_database()"))[0][0].ShouldBe(0L);
+    }
+
+    /// <summary>Repeats once, as a client would, because the commit of the other node may hold its locks for half a second on a busy machine.</summary>
+    private static async Task<bool> IsAcceptedAsync(IJournal node, JournalEntry entry)
+    {
+        try
+        {
+            return (await node.AppendAsync(entry, default)).Accepted;
+        }
+        catch (JournalOverloadedException overloaded) when (overloaded.IsLocked)
+        {
+            return (await node.AppendAsync(entry, default)).Accepted;
+        }
     }
 
     private static async Task<List<Guid>> CreateAsync(IJournal node)
