@@ -38,8 +38,9 @@ public abstract record Replacement
             return new Values(before is { } was ? FactText.Of(was) : null, now is { } comes ? FactText.Of(comes) : null);
         if (CanonicalJson.Write(old) == CanonicalJson.Write(present))
             return new Nothing(FactText.Of(present));
+        // Two lists of plain values are a single fact without a pointer. It is no part, because comparing it again would never end.
         if (EmbeddedJson.Open(old) is { } left && EmbeddedJson.Open(present) is { } right && left.ValueKind == right.ValueKind
-            && ContextFacts.Of(new RawJson(right.GetRawText()), new RawJson(left.GetRawText())) is { Changed: > 0 } facts)
+            && ContextFacts.Of(new RawJson(right.GetRawText()), new RawJson(left.GetRawText())) is { Changed: > 0, All: [{ Pointer.Length: > 0 }, ..] } facts)
         {
             return new Parts([.. facts.All.Take(facts.Changed)]);
         }

@@ -29,6 +29,12 @@ public sealed class ReplacementTests
     [InlineData("\"{\\\"a\\\":\\\"\\\\ud800\\\"}\"", "\"{\\\"a\\\":1}\"")]
     public void Texts_whose_JSON_tells_no_difference_are_compared_as_texts(string before, string now) => Of(before, now).ShouldBeOfType<Replacement.Values>();
 
+    [Theory]
+    [InlineData("""["kim"]""", """["kim","lee"]""")]
+    [InlineData("[]", """[{"name":"lee"}]""")]
+    [InlineData("\"[1]\"", "\"[1,2]\"")]
+    public void A_changed_list_of_plain_values_is_not_a_part_of_itself(string before, string now) => Of(before, now).ShouldBeOfType<Replacement.Values>();
+
     [Fact]
     public void Lines_that_stay_are_counted()
     {
