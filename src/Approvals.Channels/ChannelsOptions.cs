@@ -27,6 +27,9 @@ public sealed class ChannelsOptions
     /// <summary>The channels for a request that names none.</summary>
     public IReadOnlyList<string> Default { get; init; } = ["in-app"];
 
+    /// <summary>True to offer Approve even in a message that cannot include the request's artifacts in full.</summary>
+    public bool ApproveWhenTruncated { get; init; }
+
     public RetryOptions Retry { get; init; } = new();
 
     public DeliveryOptions Delivery { get; init; } = new();

@@ -36,9 +36,9 @@ public sealed class ProjectReferenceTests
         Source.References("Approvals.Domain").ShouldAllBe(name => !Regex.IsMatch(name, @"^System\.(Net|IO|Data|Threading\.(Tasks|Channels|Thread)|Diagnostics\.Process)", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1)));
 
     [Fact]
-    public void Application_refers_only_to_the_domain_and_to_abstractions() =>
+    public void Application_refers_only_to_the_domain_to_abstractions_and_to_the_parsers_of_artifacts() =>
         Source.References("Approvals.Application").ShouldAllBe(name =>
-            Regex.IsMatch(name, @"^System\.|^Approvals\.Domain$|^Microsoft\.Extensions\..+\.Abstractions$", RegexOptions.None, TimeSpan.FromSeconds(1)));
+            Regex.IsMatch(name, @"^System\.|^Approvals\.Domain$|^Microsoft\.Extensions\..+\.Abstractions$|^DiffPlex$|^YamlDotNet$", RegexOptions.None, TimeSpan.FromSeconds(1)));
 
     [Fact]
     public void Actors_do_not_refer_to_a_database_or_web_server() =>

@@ -39,7 +39,7 @@ public sealed class DiscordChannel(DiscordOptions options, TemplateStore templat
         var asking = message.Reference?.Split(',') ?? [];
         if (message.UpdateOnly)
             return await CorrectAsync(asking, message, cancellationToken) ?? new SendResult.Delivered(message.Reference);
-        return await webhook.PostAsync(Write(message), cancellationToken) switch
+        return await webhook.PostAsync(Write(message, cancellationToken), cancellationToken) switch
         {
             SendResult.Delivered { Reference: { } posted } when IsOutdatedByDecision(message) =>
                 new SendResult.Delivered(string.Join(',', asking.Append(posted).TakeLast(MaxCorrected))),
@@ -55,7 +55,7 @@ public sealed class DiscordChannel(DiscordOptions options, TemplateStore templat
         var template = message.Approval is Approval.Decided ? MessageTemplates.Decided : MessageTemplates.Requested;
         foreach (var id in asking)
         {
-            var result = await webhook.EditAsync(id, Write(message with { Template = template, Digest = [] }), cancellationToken);
+            var result = await webhook.EditAsync(id, Write(message with { Template = template, Digest = [] }, cancellationToken), cancellationToken);
             if (result is not SendResult.Delivered)
                 failure = failure as SendResult.TryLater ?? result;
         }
@@ -69,10 +69,12 @@ public sealed class DiscordChannel(DiscordOptions options, TemplateStore templat
     private static bool IsOutdatedByDecision(OutgoingMessage message) =>
         message.Template is MessageTemplates.Requested or MessageTemplates.Reminder or MessageTemplates.Escalated;
 
-    private JsonObject Write(OutgoingMessage message)
+    private JsonObject Write(OutgoingMessage message, CancellationToken cancellationToken)
     {
-        var model = MessageModel.Of(message, links.Approval, mostItems: MaxItems);
-        var body = JsonNode.Parse(templates.Render(TemplatePart.Discord, message.Template, model))!.AsObject();
+        var body = ArtifactLimit.For(Name).Fit(
+            limit => JsonNode.Parse(templates.Render(
+                TemplatePart.Discord, message.Template, MessageModel.Of(message, links.Approval, mostItems: MaxItems, limit: limit, cancellationToken: cancellationToken)))!.AsObject(),
+            DiscordMessageSize.Fits);
         // Because an operator can replace the templates, we forbid mentions here and not in a template.
         body["allowed_mentions"] = new JsonObject { ["parse"] = new JsonArray() };
         foreach (var embed in (body["embeds"] as JsonArray ?? []).OfType<JsonObject>())

@@ -29,6 +29,9 @@ internal sealed partial class DiscordMarkdown : MarkdownText
         return length;
     }
 
+    /// <summary>Writes a text as a code block, or as escaped text if it would end the block.</summary>
+    public static string Verbatim(string text) => Instance.CodeBlock(text);
+
     protected override string Literal(string text) => Escape(SafeText.Lines(text));
 
     protected override string Heading(string text) => "### " + text.ReplaceLineEndings(" ");

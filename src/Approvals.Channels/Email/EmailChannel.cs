@@ -5,7 +5,8 @@ using Approvals.Channels.Templates.Model;
 namespace Approvals.Channels.Email;
 
 /// <summary>Notifies people by mail. All mails about one approval form one conversation.</summary>
-public sealed class EmailChannel(IMailTransport transport, TemplateStore templates, PublicLinks links, ConfirmLinkIssuer confirming, EmailOptions options) : IChannel
+public sealed class EmailChannel(
+    IMailTransport transport, TemplateStore templates, PublicLinks links, ConfirmLinkIssuer confirming, EmailOptions options, ChannelsOptions channels) : IChannel
 {
     public string Name => "email";
 
@@ -38,7 +39,9 @@ public sealed class EmailChannel(IMailTransport transport, TemplateStore templat
 
     private async Task<Mail> MailOfAsync(OutgoingMessage message, CancellationToken cancellationToken)
     {
-        var model = MessageModel.Of(message, links.Approval, await confirming.IssueAsync(message, cancellationToken));
+        var model = MessageModel.Of(
+            message, links.Approval, await confirming.IssueAsync(message, cancellationToken),
+            limit: ArtifactLimit.For(Name, channels.ApproveWhenTruncated), cancellationToken: cancellationToken);
         string Render(TemplatePart part) => templates.Render(part, message.Template, model);
         // Because many mail servers drop a mail whose Message-Id they have seen, only automatic repeats keep it.
         var resend = message.Resend > 0 ? $".{message.Resend}" : "";

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Approvals.Domain;
+using Approvals.Domain.Text;
 using Approvals.Domain.Voting;
 
 namespace Approvals.Channels.Slack;
@@ -31,7 +32,7 @@ internal static class SlackDialog
             ["close"] = Plain("Not yet"),
             ["blocks"] = new JsonArray(
             [
-                new JsonObject { ["type"] = "section", ["text"] = Plain(SlackText.Of(approval.Request.Title, MaxTitle)) },
+                new JsonObject { ["type"] = "section", ["text"] = Plain(SlackText.Of(Credentials.Mask(approval.Request.Title), MaxTitle)) },
                 .. isRejection ? [] : SlackInputs.Blocks(approval.Request.Inputs),
                 new JsonObject { ["type"] = "input", ["block_id"] = Block, ["optional"] = !isRequired, ["label"] = Plain(isRejection ? "Reason" : "Comment"), ["element"] = remark },
             ]),

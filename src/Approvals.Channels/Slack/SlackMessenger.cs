@@ -9,12 +9,15 @@ using Approvals.Domain.Principals;
 namespace Approvals.Channels.Slack;
 
 /// <summary>Writes messages with the templates, and posts and updates them in Slack.</summary>
-public sealed class SlackMessenger(SlackOptions options, SlackApi api, TemplateStore templates, PublicLinks links)
+public sealed class SlackMessenger(SlackOptions options, ChannelsOptions channels, SlackApi api, TemplateStore templates, PublicLinks links)
 {
     /// <summary>
     /// The most items of a digest. Slack refuses a message whose blocks have more than about 13,000 characters together (<c>msg_blocks_too_long</c>).
     /// </summary>
     private const int MaxItems = 15;
+
+    /// <summary>The most characters of JSON that stay below the same limit.</summary>
+    private const int MaxLength = 13_000;
 
     /// <summary>
     /// The content that an earlier message should have now: the outcome, the request, or the progress for a person who cannot vote any more.
@@ -37,14 +40,21 @@ public sealed class SlackMessenger(SlackOptions options, SlackApi api, TemplateS
     /// <summary>Writes the JSON of a message.</summary>
     /// <param name="buttons">True when the message may have buttons; they appear only when somebody who reads it can vote.</param>
     /// <param name="isBuiltIn">Whether to use the built-in template also where the operator has another.</param>
-    public string Write(OutgoingMessage message, bool buttons, bool isBuiltIn = false)
+    public string Write(OutgoingMessage message, bool buttons, bool isBuiltIn = false, CancellationToken cancellationToken = default)
     {
-        var model = MessageModel.Of(message, links.Approval, buttons: buttons && options.TakesDecisions && MayDecide(message), mostItems: MaxItems);
-        return isBuiltIn ? TemplateStore.RenderBuiltIn(TemplatePart.Slack, message.Template, model) : templates.Render(TemplatePart.Slack, message.Template, model);
+        buttons = buttons && options.TakesDecisions && MayDecide(message);
+        return ArtifactLimit.For("slack", channels.ApproveWhenTruncated).Fit(
+            limit =>
+            {
+                var model = MessageModel.Of(message, links.Approval, buttons: buttons, mostItems: MaxItems, limit: limit, cancellationToken: cancellationToken);
+                var json = isBuiltIn ? TemplateStore.RenderBuiltIn(TemplatePart.Slack, message.Template, model) : templates.Render(TemplatePart.Slack, message.Template, model);
+                return buttons && !limit.ApproveWhenTruncated ? SlackArtifacts.RequireForApprove(json, model) : json;
+            },
+            json => json.Length <= MaxLength);
     }
 
     public Task ToWebhookAsync(OutgoingMessage message, CancellationToken cancellationToken) =>
-        api.PostToWebhookAsync(Write(message, buttons: false), cancellationToken);
+        api.PostToWebhookAsync(Write(message, buttons: false, cancellationToken: cancellationToken), cancellationToken);
 
     /// <summary>Posts a message.</summary>
     /// <param name="thread">The message to reply to in a thread; null for a message of its own.</param>
@@ -52,7 +62,7 @@ public sealed class SlackMessenger(SlackOptions options, SlackApi api, TemplateS
     /// <exception cref="SlackException">Slack refused the message.</exception>
     public async Task<SlackReference> PostAsync(string channel, OutgoingMessage message, bool buttons, SlackReference? thread, CancellationToken cancellationToken)
     {
-        var body = BodyOf(channel, Write(message, buttons));
+        var body = BodyOf(channel, Write(message, buttons, cancellationToken: cancellationToken));
         body["unfurl_links"] = false;
         body["unfurl_media"] = false;
         // With this id the workspace can recognise a message that was sent twice.
@@ -73,12 +83,12 @@ public sealed class SlackMessenger(SlackOptions options, SlackApi api, TemplateS
     {
         try
         {
-            await api.PostAsync("chat.update", UpdateOf(at, Write(message, buttons)), cancellationToken);
+            await api.PostAsync("chat.update", UpdateOf(at, Write(message, buttons, cancellationToken: cancellationToken)), cancellationToken);
         }
         catch (SlackException refused) when (refused.Error == "block_mismatch")
         {
             // An operator's template may lack rich text where the message has it. Without an update the message would go on asking for a vote.
-            await api.PostAsync("chat.update", UpdateOf(at, Write(message, buttons, isBuiltIn: true)), cancellationToken);
+            await api.PostAsync("chat.update", UpdateOf(at, Write(message, buttons, isBuiltIn: true, cancellationToken)), cancellationToken);
         }
     }
 

@@ -26,16 +26,19 @@ public sealed class TeamsChannel(TeamsOptions options, TemplateStore templates, 
     {
         if (message.UpdateOnly)
             return new SendResult.Delivered();
-        using var content = new StringContent(Write(message), Encoding.UTF8, "application/json");
+        using var content = new StringContent(Write(message, cancellationToken), Encoding.UTF8, "application/json");
         using var response = await client.PostAsync(options.WebhookUrl, content, cancellationToken);
         return TeamsStatusClassifier.Classify((int)response.StatusCode, HttpRetry.DelayOf(response, time.GetUtcNow()));
     }
 
-    private string Write(OutgoingMessage message)
+    private string Write(OutgoingMessage message, CancellationToken cancellationToken)
     {
         for (var items = MaxItems; ; items /= 2)
         {
-            var card = templates.Render(TemplatePart.Teams, message.Template, MessageModel.Of(message, links.Approval, mostItems: items));
+            var card = ArtifactLimit.For(Name).Fit(
+                limit => templates.Render(
+                    TemplatePart.Teams, message.Template, MessageModel.Of(message, links.Approval, mostItems: items, limit: limit, cancellationToken: cancellationToken)),
+                json => message.Digest.Count > 0 || TeamsCardSize.Fits(json));
             if (TeamsCardSize.Fits(card))
                 return card;
             if (message.Digest.Count == 0 || items == 1)

@@ -35,6 +35,6 @@ internal static partial class Rendering
     private static partial Regex BlankLines();
 
     /// <summary>Leaves the line <c>-- </c> alone, because mail programs recognise a signature by it only with its space (RFC 3676, section 4.3).</summary>
-    [GeneratedRegex(@"(?<!^--)[ \t\r]+$", RegexOptions.CultureInvariant | RegexOptions.Multiline, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"(?<!^--|[ \t\r])[ \t\r]+$", RegexOptions.CultureInvariant | RegexOptions.Multiline, matchTimeoutMilliseconds: 1000)]
     private static partial Regex TrailingSpaces();
 }

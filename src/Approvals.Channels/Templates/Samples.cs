@@ -77,7 +77,7 @@ public static class Samples
     {
         Title = """<b>"Deploy"</b> \ {{title}} {"a":1} <!channel> & co's ``` ]]>""",
         Description = "One line\n\"two\" \\ <three>\n\tfour",
-        Context = new RawJson("""{"na\"me":"va\"l\\ue <x>","n":1.5,"yes":true,"list":["a","b"],"deep":{"x":1}}"""),
+        Context = new RawJson("""{"na\"me":"va\"l\\ue <x>","n":1.5,"yes":true,"list":["a","b"],"deep":{"x":1},"sql":"DROP TABLE \"a\"; -- <x>"}"""),
     };
 
     private static ApprovalRequest Typical => new()

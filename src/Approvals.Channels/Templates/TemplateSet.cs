@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Approvals.Channels.Discord;
 using Approvals.Channels.Formatting;
 using Approvals.Channels.Slack;
 using Approvals.Channels.Teams;
@@ -82,6 +83,7 @@ internal sealed partial class TemplateSet
                 break;
             case Syntax.DiscordJson:
                 handlebars.RegisterHelper("markdown", (output, _, arguments) => output.WriteSafeString(ValueEncoder.Json(Markdown.ToDiscord(TextOf(arguments[0]), NumberOf(arguments[1])))));
+                handlebars.RegisterHelper("code", (output, _, arguments) => output.WriteSafeString(ValueEncoder.Json(DiscordMarkdown.Verbatim(TextOf(arguments[0])))));
                 // The escapes for Discord's Markdown would change an address.
                 handlebars.RegisterHelper("url", (output, _, arguments) => output.WriteSafeString(ValueEncoder.Json(new Uri(TextOf(arguments[0])).AbsoluteUri)));
                 break;
@@ -92,7 +94,11 @@ internal sealed partial class TemplateSet
 
         if (Part == TemplatePart.Slack)
         {
-            handlebars.RegisterHelper("formatted", (output, _, arguments) => output.WriteSafeString(SlackRichText.Of(Markdown.ToBlocks(TextOf(arguments[0]), NumberOf(arguments[1])))));
+            handlebars.RegisterHelper("formatted", (output, _, arguments) => output.WriteSafeString(SlackRichText.Of(
+            [
+                .. SlackArtifacts.BlocksOf(ArtifactVariables.ListOf(arguments.Length > 2 ? arguments[2] : null)),
+                .. arguments.Length > 2 && arguments[0] is null ? [] : Markdown.ToBlocks(TextOf(arguments[0]), NumberOf(arguments[1])),
+            ])));
             // Slack reads no markup in rich text, so it would show the escapes of other values.
             handlebars.RegisterHelper("plain", (output, _, arguments) => output.WriteSafeString(ValueEncoder.Json(TextLimit.Cut(SafeText.Lines(TextOf(arguments[0])), NumberOf(arguments[1])))));
         }

@@ -48,7 +48,7 @@ internal sealed class ValueEncoder(Syntax syntax) : ITextEncoder
     }
 
     /// <summary>Escapes the three characters that Slack's documentation names. No other character starts a mention, a link or a date.</summary>
-    private static string Slack(string value) => value
+    public static string Slack(string value) => value
         .Replace("&", "&amp;", StringComparison.Ordinal)
         .Replace("<", "&lt;", StringComparison.Ordinal)
         .Replace(">", "&gt;", StringComparison.Ordinal);

@@ -21,7 +21,7 @@ internal static class ChannelEndpoints
         operators.MapPost("/templates/preview", Preview).WithName("PreviewTemplate").WithSummary("Shows what a message looks like, with a stored template or one to try.")
             .Accepts<PreviewBody>(JsonAnswer.ContentType).ProducesProblem(ErrorKind.NotFound);
 
-    private static async Task<JsonAnswer<PreviewView>> Preview(HttpContext context, TemplateStore templates, IApprovalReader reader, PublicLinks links)
+    private static async Task<JsonAnswer<PreviewView>> Preview(HttpContext context, TemplateStore templates, IApprovalReader reader, PublicLinks links, ChannelsOptions options)
     {
         // The body is not a parameter, because parameters are read before the role is checked, and only operators may have a template rendered.
         var body = (await BodyReader.ReadAsync<PreviewBody>(context)).Value;
@@ -29,7 +29,9 @@ internal static class ChannelEndpoints
         var message = Samples.Message(body.Template!);
         if (body.ApprovalId is { } id)
             message = About(message, await reader.FindAsync(id, context.RequestAborted) ?? throw new ProblemException(Problems.NotFound));
-        var model = MessageModel.Of(message, one => links.Approval(one) ?? $"https://approvals.example.com/approvals/{one}", buttons: true);
+        var model = MessageModel.Of(
+            message, one => links.Approval(one) ?? $"https://approvals.example.com/approvals/{one}", buttons: true,
+            limit: ArtifactLimit.For(body.Channel!, options.ApproveWhenTruncated), cancellationToken: context.RequestAborted);
         var texts = parts.ToDictionary(part => part.Name, part => TextOf(templates, part, body, model), StringComparer.Ordinal);
         return JsonAnswer.Of(new PreviewView(body.Template!, body.Channel!, texts));
     }

@@ -24,6 +24,7 @@ public static class ChannelsSection
             Webhook = WebhookSection.Read(section.Section(nameof(defaults.Webhook))),
             Groups = ReadGroups(section),
             Default = section.Channels(nameof(defaults.Default)) is { Count: > 0 } named ? named : defaults.Default,
+            ApproveWhenTruncated = section.Flag(nameof(defaults.ApproveWhenTruncated)) ?? defaults.ApproveWhenTruncated,
             Retry = RetrySection.Read(section.Section(nameof(defaults.Retry))),
             Delivery = DeliverySections.ReadDelivery(section.Section(nameof(defaults.Delivery))),
             Digest = DeliverySections.ReadDigest(section.Section(nameof(defaults.Digest))),

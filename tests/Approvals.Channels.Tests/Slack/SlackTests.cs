@@ -496,7 +496,7 @@ public sealed class SlackTests : IAsyncLifetime
         using var cache = new MemoryCache(new MemoryCacheOptions());
         var directory = new SlackUserDirectory(api, cache);
         var store = new TemplateStore(templates, TimeProvider.System, NullLogger<TemplateStore>.Instance);
-        return await use(new SlackChannel(options, directory, new SlackMessenger(options, api, store, Messages.Links)));
+        return await use(new SlackChannel(options, directory, new SlackMessenger(options, new ChannelsOptions(), api, store, Messages.Links)));
     }
 
     /// <summary>Runs a node that sends its notifications to the fake Slack.</summary>

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using Approvals.Channels.Facts;
+using Approvals.Application.Facts;
 using Approvals.Channels.Templates;
 using Approvals.Channels.Tests.Discord;
 using Approvals.Channels.Tests.Support;
@@ -115,16 +115,17 @@ public sealed class ContextInMessagesTests
         text.ShouldContain("Amount: 2,340 EUR");
         text.ShouldContain("Share: 5 % → 50 %");
         text.ShouldContain("\"Until\": 5 Jan 2027");
-        text.ShouldContain("The mail: To: nora@example.com. Subject: Hello. Dear Nora, Until: 2099");
+        text.ShouldContain("Message · The mail");
+        text.Replace("\n|", "\n", StringComparison.Ordinal).Replace("\n ", "\n", StringComparison.Ordinal).ShouldContain("To: nora@example.com\nSubject: Hello\n\nDear Nora,\n\nUntil: 2099");
         text.ShouldContain("and 2 more");
     }
 
     [Fact]
-    public void Documents_say_in_messages_what_they_do() =>
+    public void Artifacts_and_multi_line_values_are_quoted_in_full() =>
         Render("email text", """{"sql":"DROP TABLE invoices;","rows":18400,"note":"first\nsecond"}""").ShouldSatisfyAllConditions(
-            text => text.ShouldContain("sql: Deletes the table invoices"),
+            text => text.ShouldContain("SQL\nWarning: Contains DROP\n| DROP TABLE invoices;\n"),
             text => text.ShouldContain("rows: 18,400"),
-            text => text.ShouldContain("note: \"first\\nsecond\" (text)"),
+            text => text.ShouldContain("Text · note\n| first\n| second\n"),
             text => text.ShouldNotContain(" more"));
 
     [Fact]
@@ -157,7 +158,8 @@ public sealed class ContextInMessagesTests
     }
 
     private static IEnumerable<string> FieldsIn(JsonElement message) => message.GetProperty("embeds")[0].GetProperty("fields").EnumerateArray()
-        .Select(field => DiscordRules.Unescaped($"{field.GetProperty("name").GetString()}: {field.GetProperty("value").GetString()}"));
+        .Select(field => DiscordRules.Unescaped($"{field.GetProperty("name").GetString()}: {field.GetProperty("value").GetString()}"))
+        .Concat(message.GetProperty("embeds").EnumerateArray().Skip(1).SelectMany(TextsOf));
 
     private static IEnumerable<string> TextsOf(JsonElement element) => element.ValueKind switch
     {

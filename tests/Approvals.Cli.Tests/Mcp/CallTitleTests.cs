@@ -46,6 +46,14 @@ public sealed class CallTitleTests
         title.ShouldEndWith("👩‍💻…");
     }
 
+    [Fact]
+    public void A_credential_is_masked_even_where_the_title_is_cut()
+    {
+        var command = new string('x', 160) + " postgres://app:Tr0ub4dor-and-a-long-tail@db";
+        TitleOf("Bash", JsonSerializer.Serialize(new { command }), null).ShouldNotContain("Tr0ub");
+        TitleOf("Bash", """{"command":"psql postgres://app:Tr0ub4dor@db"}""", null).ShouldBe("Run Bash: psql postgres://app:[masked secret]@db");
+    }
+
     private static string TitleOf(string tool, string arguments, string[]? order) =>
         CallTitle.Of(new ToolCall { Name = tool, Arguments = JsonSerializer.Deserialize<Dictionary<string, JsonElement>>(arguments) }, order);
 }

@@ -1,6 +1,7 @@
 using System.Text.Json;
+using Approvals.Application.Facts;
+using Approvals.Application.Facts.Artifacts;
 using Approvals.Application.Reading;
-using Approvals.Channels.Facts;
 using Approvals.Domain;
 using Approvals.Domain.Highlights;
 using Approvals.Domain.Json;
@@ -29,8 +30,9 @@ public sealed class FactsModelTests
         brief[1].Value.ShouldBe(new BriefValue.Plain("5 Jan 2027"));
         brief[2].Value.ShouldBe(new BriefValue.Moment(At));
         brief[3].Value.ShouldBe(new BriefValue.Plain("4 h"));
-        brief[4].Value.ShouldBe(new BriefValue.Command("rm -rf 'a b'"));
-        brief[5].Value.ShouldBeOfType<BriefValue.Known>().Document.ShouldBeOfType<MailMessage>().Text.ShouldBe("Dear Nora");
+        ArtifactText.Of(brief[4].Value.ShouldBeOfType<BriefValue.Known>().Artifact).ShouldBe("rm -rf 'a b'");
+        brief[5].Value.ShouldBeOfType<BriefValue.Known>().Artifact.ShouldSatisfyAllConditions(
+            mail => mail.Kind.ShouldBe(ArtifactKind.Message), mail => ArtifactText.Of(mail).ShouldBe("Dear Nora"));
         brief[6].Value.ShouldBe(new BriefValue.Link("https://example.com/a"));
         brief[7].Value.ShouldBeOfType<BriefValue.Missing>();
     }
@@ -80,7 +82,8 @@ public sealed class FactsModelTests
         model.Comparison.ShouldBe(Comparison.Unchanged);
         model.Brief.Select(item => item.Label).ShouldBe(["a.b", "c", "list", "d", "e", "f"]);
         model.Brief[3].Value.ShouldBe(new BriefValue.Plain("12,345"));
-        model.More.ShouldBe("3 more values on the request's own page.");
+        model.Artifacts.ShouldHaveSingleItem().Name.ShouldBe("long");
+        model.More.ShouldBe("2 more values not shown here.");
     }
 
     [Fact]
@@ -91,8 +94,8 @@ public sealed class FactsModelTests
             Plan.Replace("RUN", "2", StringComparison.Ordinal).Replace("NAME", "orders", StringComparison.Ordinal),
             Plan.Replace("RUN", "1", StringComparison.Ordinal).Replace("NAME", "logs", StringComparison.Ordinal));
         model.Changed.Select(fact => fact.Name).ShouldBe(["run"]);
-        model.ChangedDocuments.ShouldHaveSingleItem().Name.ShouldBe("plan");
-        model.Brief.ShouldHaveSingleItem().Value.ShouldBeOfType<BriefValue.Known>().Document.Headline.ShouldBe("1 database destroyed");
+        model.ChangesInArtifacts.ShouldBe(1);
+        model.Artifacts.ShouldHaveSingleItem().Artifact.Summary.ShouldBe("1 to destroy");
     }
 
     [Fact]
@@ -105,8 +108,8 @@ public sealed class FactsModelTests
     }
 
     [Theory]
-    [InlineData("""{"amount":2340,"refunds":4,"reason":"Late"}""", "2,340 EUR · refunds: 4")]
-    [InlineData("""{"amount":{"a":1},"refunds":4}""", "refunds: 4")]
+    [InlineData("""{"amount":2340,"refunds":4,"reason":"Late"}""", "2,340 EUR · refunds: 4 · 1 more value")]
+    [InlineData("""{"amount":{"a":1},"refunds":4}""", "refunds: 4 · 1 more value")]
     [InlineData("{}", null)]
     public void Line_of_a_list_has_the_two_most_important_facts(string context, string? line) =>
         BriefLine.Of(Request(context, [Mark("/amount", HighlightKind.Money, "EUR"), Mark("/refunds", HighlightKind.Number)])).ShouldBe(line);
@@ -114,14 +117,14 @@ public sealed class FactsModelTests
     [Fact]
     public void Line_of_a_list_without_highlights_takes_a_document_or_the_first_values()
     {
-        BriefLine.Of(Request("""{"a":1,"b":{"c":"x"},"d":2}""", [])).ShouldBe("a: 1 · b.c: x");
-        BriefLine.Of(Request("""{"a":1,"sql":"DROP TABLE orders"}""", [])).ShouldBe("Deletes the table orders");
+        BriefLine.Of(Request("""{"a":1,"b":{"c":"x"},"d":2}""", [])).ShouldBe("a: 1 · b.c: x · 1 more value");
+        BriefLine.Of(Request("""{"a":1,"sql":"DROP TABLE orders"}""", [])).ShouldBe("SQL: Contains DROP · a: 1");
     }
 
     private static Highlight Mark(string path, HighlightKind kind, string? currency = null) => new() { Path = path, Kind = kind, Currency = currency };
 
     private static FactsModel Of(string context, string? before, params Highlight[] highlights) =>
-        FactsModel.Of(Approval(Request(context, highlights)), new Part<Approval?>(before is null ? null : Approval(Request(before, highlights)), IsThere: true), At);
+        FactsModel.Of(Approval(Request(context, highlights)), new Part<Approval?>(before is null ? null : Approval(Request(before, highlights)), IsThere: true), At, CancellationToken.None);
 
     private static ApprovalRequest Request(string context, Highlight[] highlights) => new()
     {

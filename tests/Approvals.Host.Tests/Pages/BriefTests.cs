@@ -51,7 +51,7 @@ public sealed partial class BriefTests(SharedBrowserTestHost shared)
             },
         });
         var page = (await ann.GetAsync($"/approvals/{id}")).Text;
-        PlainText(Folded().Replace(page, "")).ShouldContain("1 database destroyed");
+        PlainText(Folded().Replace(page, "")).ShouldContain("Destroys 1 resource: aws_db_instance.orders");
         PlainText(page).ShouldNotContain('\u202e');
     }
 

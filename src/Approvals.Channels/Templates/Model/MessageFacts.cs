@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
-using Approvals.Channels.Facts;
+using Approvals.Application.Facts;
+using Approvals.Application.Facts.Artifacts;
 using Approvals.Domain.Context;
 using Approvals.Domain.Preferences;
-using Approvals.Domain.Requests;
 using Approvals.Domain.Text;
 
 namespace Approvals.Channels.Templates.Model;
@@ -14,54 +14,50 @@ internal static class MessageFacts
     private const int MaxFacts = 8;
     private const int MaxName = 60;
     private const int EndOfName = 24;
-    private const int MaxValue = 160;
+    private const int MaxValue = 200;
 
-    /// <summary>For what will be sent or run, because people have to read it before they agree.</summary>
-    private const int MaxText = 480;
+    /// <summary>The start of an artifact that is shown on one line.</summary>
+    private const int MaxText = 280;
 
     /// <summary>Under these names the messages show what the service knows of the request, in the same list.</summary>
     private static readonly string[] NamesOfRequest = ["asked by", "started by", "policy", "workflow", "priority", "stage", "waiting on", "until", "context"];
 
     /// <param name="zone">The time zone of the recipient.</param>
+    /// <param name="withArtifacts">True to add a line for each artifact, for custom templates that do not use <c>approval.artifacts</c>.</param>
     /// <returns>The lines, and how many values they leave out; null if these are all.</returns>
-    public static (List<object?> Shown, string? More) Of(ApprovalRequest request, TimeZoneInfo zone)
+    public static (List<object?> Shown, string? More) Of(RequestFacts facts, TimeZoneInfo zone, bool withArtifacts)
     {
-        var all = ContextFacts.Of(request.Context).All;
-        var brief = BriefReader.Of(request, DocumentFinder.In(request.Context), MaxFacts);
-        var rest = all.Where(fact => !brief.Any(item => item.Holds(fact.Pointer))).ToList();
-        // A message has no details below, so longer values are shown too, unless the requester has chosen.
-        var others = request.Highlights is { Count: > 0 } ? [] : rest.Take(MaxFacts - brief.Count).ToList();
-        var left = rest.Count - others.Count;
+        var highlights = facts.Highlights.Where(item => withArtifacts || item.Value is not BriefValue.Known);
+        var artifacts = withArtifacts ? facts.Artifacts : [];
+        var items = highlights
+            .Concat(artifacts.Select(fact => new BriefItem(fact.Name.Length > 0 ? fact.Name : fact.Artifact.Format, new BriefValue.Known(fact.Artifact), fact.Pointer)))
+            .Concat(facts.Highlights.Count > 0 ? [] : facts.Values.Select(BriefItem.Of))
+            .Take(MaxFacts).ToList();
+        var left = highlights.Count() + artifacts.Count + facts.Values.Count - items.Count;
         return (
-            [.. brief.Select(item => Line(item.Label, TextOf(item.Value, zone), item.Value is BriefValue.Command or BriefValue.Known { Document: MailMessage } ? MaxText : MaxValue)),
-                .. others.Select(fact => Line(fact.Name, FactText.Of(fact.Value, isOneLine: true).InOneLine, MaxValue))],
+            [.. items.Select(item => new Dictionary<string, object?>(StringComparer.Ordinal) { ["name"] = ShortName(item.Label), ["value"] = TextOf(item.Value, zone) })],
             left == 0 ? null : string.Create(CultureInfo.InvariantCulture, $"and {left:N0} more"));
     }
 
-    private static Dictionary<string, object?> Line(string name, string value, int max) => new(StringComparer.Ordinal) { ["name"] = ShortName(name), ["value"] = Short(value, max) };
+    private static string TextOf(BriefValue value, TimeZoneInfo zone) => value is BriefValue.Known known ? StartOf(ArtifactText.Of(known.Artifact)) : Short(
+        value switch
+        {
+            BriefValue.Plain plain => OneLine(new FactText(plain.Text, plain.Label)),
+            BriefValue.Moment moment => LocalTime.Text(moment.At, zone),
+            BriefValue.Link link => link.Url,
+            BriefValue.Json json => SafeText.Line(json.Text),
+            BriefValue.Replaced pair => $"{(pair.Before is { } before ? OneLine(before) : "missing")} → {(pair.Now is { } now ? OneLine(now) : "missing")}",
+            BriefValue.Unchanged same => "stays " + OneLine(same.Value),
+            _ => "missing",
+        },
+        MaxValue);
 
-    private static string TextOf(BriefValue value, TimeZoneInfo zone) => value switch
+    private static string StartOf(string artifact)
     {
-        BriefValue.Plain plain => OneLine(new FactText(plain.Text, plain.Label)),
-        BriefValue.Moment moment => LocalTime.Text(moment.At, zone),
-        BriefValue.Link link => link.Url,
-        BriefValue.Command command => OneLine(new FactText(command.Text, null)),
-        BriefValue.Json json => SafeText.Line(json.Text),
-        BriefValue.Replaced replaced => TextOf(replaced.Replacement),
-        BriefValue.Known { Document: MailMessage mail } => SafeText.Line(string.Concat(mail.Head.Select(part => $"{part.Key}: {part.Value}. ")) + mail.Text),
-        BriefValue.Known known => SafeText.Line(known.Document.Headline),
-        _ => "missing",
-    };
-
-    private static string TextOf(Replacement replacement) => replacement switch
-    {
-        Replacement.Values values => $"{(values.Before is { } before ? OneLine(before) : "missing")} → {(values.Now is { } now ? OneLine(now) : "missing")}",
-        Replacement.Parts parts => string.Join(", ", parts.Changed.Take(MaxFacts).Select(fact => $"{fact.Name}: {TextOf(Replacement.Of(fact.Before, fact.Now))}")),
-        Replacement.Lines lines => string.Create(CultureInfo.InvariantCulture, $"{lines.Changes.Count(line => line.Kind == LineKind.Removed):N0} lines removed, {lines.Changes.Count(line => line.Kind == LineKind.Added):N0} added"),
-        Replacement.LongText text => SafeText.Line($"…{text.Difference.Before}… → …{text.Difference.Now}…"),
-        Replacement.Nothing same => "stays " + OneLine(same.Value),
-        _ => "",
-    };
+        var line = artifact.Replace("\n", " ↵ ", StringComparison.Ordinal);
+        var start = Short(line, MaxText);
+        return start.EndsWith('…') && line.Length >= start.Length ? $"{start} ({Quantity.Of(artifact.Length, "character")} in total)" : start;
+    }
 
     /// <summary>Line breaks are escaped, so that no value can look like a line of the message.</summary>
     private static string OneLine(FactText value) =>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Approvals.Application.Facts;
 using Approvals.Channels.Formatting;
 using Approvals.Domain;
 using Approvals.Domain.Inputs;
@@ -7,6 +8,7 @@ using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Text;
 using Approvals.Domain.Voting;
 
 namespace Approvals.Channels.Templates.Model;
@@ -25,10 +27,16 @@ public static class MessageModel
     /// <param name="confirm">Links with which the recipient confirms a vote; null when there are none.</param>
     /// <param name="buttons">True when the message can have buttons to vote.</param>
     /// <param name="mostItems">The most items of a digest that fit into the message; the newest ones are shown.</param>
+    /// <param name="limit">The space for artifacts; null for the limit of a Slack message.</param>
     public static IReadOnlyDictionary<string, object?> Of(
-        OutgoingMessage message, Func<Guid, string?> link, ConfirmLinks? confirm = null, bool buttons = false, int mostItems = DefaultMaxItems)
+        OutgoingMessage message, Func<Guid, string?> link, ConfirmLinks? confirm = null, bool buttons = false, int mostItems = DefaultMaxItems,
+        ArtifactLimit? limit = null, CancellationToken cancellationToken = default)
     {
         var names = NamesIn(message);
+        var facts = RequestFacts.Of(message.Approval.Request, cancellationToken);
+        limit ??= ArtifactLimit.For("slack");
+        var artifacts = MessageArtifacts.Of(facts, limit);
+        var needsReview = artifacts.NotShown is not null && !limit.ApproveWhenTruncated;
         return new Dictionary<string, object?>(StringComparer.Ordinal)
         {
             ["event"] = Word(message.Event),
@@ -36,13 +44,14 @@ public static class MessageModel
             ["note"] = string.IsNullOrWhiteSpace(message.Note) ? null : message.Note,
             ["asks"] = IsVoteRequest(message),
             ["buttons"] = buttons && message.Approval is Approval.Pending,
-            ["approval"] = ApprovalModel.Of(message.Approval, names, message.TimeZone),
+            ["needsReview"] = needsReview,
+            ["approval"] = ApprovalModel.Of(message.Approval, facts, artifacts, names, message.TimeZone),
             ["recipient"] = new Dictionary<string, object?>(StringComparer.Ordinal) { ["name"] = NameOf(message.Recipient, names), ["principal"] = message.Recipient },
             ["link"] = link(message.ApprovalId),
             ["newer"] = (message.Approval as Approval.Decided)?.Decision.SupersededBy is { } newer ? link(newer) : null,
             ["confirm"] = confirm is null
                 ? null
-                : new Dictionary<string, object?>(StringComparer.Ordinal) { ["approve"] = confirm.Approve, ["reject"] = confirm.Reject },
+                : new Dictionary<string, object?>(StringComparer.Ordinal) { ["approve"] = needsReview ? link(message.ApprovalId) : confirm.Approve, ["reject"] = confirm.Reject },
             ["deadline"] = (message.Approval as Approval.Pending)?.Deadline is { } deadline ? DisplayTime.Of(deadline, message.TimeZone) : null,
             ["decision"] = message.Approval is Approval.Decided decided ? DecisionModel.Of(decided, names, message.TimeZone) : null,
             ["count"] = message.Digest.Count,
@@ -79,7 +88,7 @@ public static class MessageModel
         ["event"] = Word(item.Event),
         ["happening"] = EventSentence.Of(item, names),
         ["asks"] = IsVoteRequest(item),
-        ["title"] = item.Approval.Request.Title,
+        ["title"] = Credentials.Mask(item.Approval.Request.Title),
         ["link"] = link(item.ApprovalId),
         ["deadline"] = (item.Approval as Approval.Pending)?.Deadline is { } deadline ? DisplayTime.Of(deadline, zone) : null,
     };
@@ -127,7 +136,7 @@ internal static class EventSentence
     /// <summary>Quotes a text without its last full stop, because the full stop of the sentence follows.</summary>
     private static string Quoted(string text)
     {
-        var line = TextLimit.Cut(SafeText.Line(text), 300);
+        var line = TextLimit.Cut(SafeText.Line(Credentials.Mask(text)), 300);
         return $"\u201c{(line.EndsWith('.') && !line.EndsWith("..", StringComparison.Ordinal) ? line[..^1] : line)}\u201d";
     }
 
@@ -141,18 +150,19 @@ internal static class ApprovalModel
 {
     private const int MaxWaiting = 5;
 
-    public static Dictionary<string, object?> Of(Approval approval, ShownNames names, TimeZoneInfo zone)
+    public static Dictionary<string, object?> Of(Approval approval, RequestFacts context, MessageArtifacts artifacts, ShownNames names, TimeZoneInfo zone)
     {
         var request = approval.Request;
         var progress = QuorumProgress.Of(approval);
-        var (facts, more) = MessageFacts.Of(request, zone);
+        var (facts, moreFacts) = MessageFacts.Of(context, zone, withArtifacts: true);
+        var (values, moreValues) = MessageFacts.Of(context, zone, withArtifacts: false);
         return new(StringComparer.Ordinal)
         {
             ["id"] = approval.Id.ToString(),
             ["revision"] = approval.Revision,
             ["status"] = ApprovalView.StatusOf(approval).ToString().ToLowerInvariant(),
-            ["title"] = request.Title,
-            ["description"] = string.IsNullOrWhiteSpace(request.Description) ? null : request.Description.TrimEnd().TrimStart('\r', '\n'),
+            ["title"] = Credentials.Mask(request.Title),
+            ["description"] = string.IsNullOrWhiteSpace(request.Description) ? null : Credentials.Mask(request.Description).TrimEnd().TrimStart('\r', '\n'),
             ["requester"] = names.Text(request.Requester),
             ["startedBy"] = OriginText.Of(request.Initiator, request.Requester, names),
             ["policy"] = OriginText.Of(request.Policy),
@@ -167,7 +177,11 @@ internal static class ApprovalModel
             ["timeout"] = TimeoutOf(approval),
             ["needsInputs"] = TypedInputs.NeedForm(request.Inputs),
             ["facts"] = facts,
-            ["moreFacts"] = more,
+            ["moreFacts"] = moreFacts,
+            ["values"] = values,
+            ["moreValues"] = moreValues,
+            ["artifacts"] = artifacts.Items,
+            ["notShown"] = artifacts.NotShown,
         };
     }
 
@@ -208,7 +222,7 @@ internal static class DecisionModel
             ["cause"] = decision.Cause.ToString().ToLowerInvariant(),
             ["how"] = How(decision, names),
             ["by"] = string.Join(", ", decision.By.Select(names.Text)),
-            ["reason"] = string.IsNullOrWhiteSpace(decision.Reason) ? null : decision.Reason,
+            ["reason"] = string.IsNullOrWhiteSpace(decision.Reason) ? null : Credentials.Mask(decision.Reason),
             ["at"] = DisplayTime.Of(decision.At, zone),
             ["until"] = approval.ValidUntil is { } end ? DisplayTime.Of(end, zone) : null,
         };

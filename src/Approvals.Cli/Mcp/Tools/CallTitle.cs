@@ -30,8 +30,9 @@ internal static partial class CallTitle
     }
 
     /// <summary>A text of any length on one line; null for anything else, and for one that nobody can see. A line break is marked, because it begins another command.</summary>
+    /// <remarks>Credentials are masked before the title is cut, because part of a credential is no longer recognizable.</remarks>
     private static string? LineOf(JsonElement value) => value.ValueKind == JsonValueKind.String && value.GetString() is { } text && HiddenCharacters.HasVisible(text)
-        ? string.Join(" ↵ ", HiddenCharacters.Mark(text).Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+        ? string.Join(" ↵ ", HiddenCharacters.Mark(Credentials.Mask(text)).Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .Select(line => string.Join(' ', line.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))))
         : null;
 

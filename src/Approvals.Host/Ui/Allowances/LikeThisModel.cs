@@ -1,3 +1,4 @@
+using Approvals.Application.Facts.Secrets;
 using Approvals.Domain.Conditions;
 using Approvals.Domain.Context;
 using Approvals.Domain.Requests;
@@ -9,8 +10,9 @@ namespace Approvals.Host.Ui.Allowances;
 /// <param name="Free">The names of those that may differ.</param>
 internal sealed record LikeThisModel(IReadOnlyList<(string Name, FactText Value)> Same, IReadOnlyList<string> Free)
 {
-    public static LikeThisModel Of(ApprovalRequest request)
+    public static LikeThisModel Of(ApprovalRequest stored, CancellationToken cancellationToken)
     {
+        var request = new SecretMasker(cancellationToken).Mask(stored);
         var (context, pointers) = (request.Context.Parse(), request.Allowance!.SameAs);
         return new LikeThisModel(
             [.. pointers.Select(pointer => (NameOf(pointer), Value: JsonPointer.Find(context, pointer))).Where(one => one.Value is not null).Select(one => (one.Item1, FactText.Of(one.Value!.Value, isOneLine: true)))],

@@ -64,14 +64,12 @@ internal static class HtmlSize
     /// <summary>How many bytes of HTML a text takes.</summary>
     public static int CostOf(string text) => text.Sum(CostOf);
 
-    /// <summary>How many characters of a text may need a mark, which takes much more than the character.</summary>
-    public static int CountOfMarks(string text) => text.Count(c => CostOf(c) == Marked);
-
     private static bool IsInside(string text, int at) =>
         char.IsLowSurrogate(text[at]) || text[at - 1] == '\u200d' || text[at] == '\u200d'
         || char.GetUnicodeCategory(text[at]) is UnicodeCategory.NonSpacingMark or UnicodeCategory.EnclosingMark;
 
-    private static int CostOf(char c) => c switch
+    /// <summary>The most bytes of HTML that a character takes.</summary>
+    public static int CostOf(char c) => c switch
     {
         (>= 'a' and <= 'z') or (>= 'A' and <= 'Z') or (>= '0' and <= '9') or ' ' or '\n' => 1,
         _ when c >= ' ' && c <= '~' => Escaped,

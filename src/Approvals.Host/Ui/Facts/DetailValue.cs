@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Approvals.Channels.Facts;
+using Approvals.Application.Facts;
 using Approvals.Domain.Context;
 using Approvals.Host.Ui.Components;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
+using Approvals.Application.Facts.Secrets;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Conditions;
@@ -30,9 +31,12 @@ internal static class LongPages
 
     private static async Task<IResult> Show(HttpContext context, ReviewReader reader, IEarlierApprovals earlier)
     {
-        if (await reader.FindAsync(context) is not { } approval)
+        if (await reader.FindAsync(context) is not { } stored)
             return NotFound;
-        var before = await Part.TryAsync(earlier.ApprovedBeforeAsync(approval, context.Person(), context.RequestAborted));
+        var before = await Part.TryAsync(earlier.ApprovedBeforeAsync(stored, context.Person(), context.RequestAborted));
+        var masker = new SecretMasker(context.RequestAborted);
+        var approval = masker.Mask(stored);
+        before = before with { Value = masker.Mask(before.Value) };
         var query = context.Request.Query;
         if ((string?)query["at"] is { } pointer)
         {

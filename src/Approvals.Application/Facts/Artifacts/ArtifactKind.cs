@@ -1,0 +1,22 @@
+namespace Approvals.Application.Facts.Artifacts;
+
+/// <summary>The format of an artifact.</summary>
+public enum ArtifactKind
+{
+    ToolCall,
+    Command,
+    Sql,
+    Diff,
+    TerraformPlan,
+    Manifest,
+    Message,
+
+    /// <summary>The difference between the two values of a before/after highlight.</summary>
+    Change,
+
+    /// <summary>A long or multi-line string in no recognized format. It can still be a script, so it is shown like any other artifact.</summary>
+    Text,
+
+    List,
+    Json,
+}

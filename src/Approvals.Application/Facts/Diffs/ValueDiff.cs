@@ -1,0 +1,114 @@
+using Approvals.Application.Facts.Artifacts;
+using Approvals.Domain.Context;
+
+namespace Approvals.Application.Facts.Diffs;
+
+/// <summary>Writes the difference between two JSON values, with one line for each changed value. Unchanged values are counted.</summary>
+/// <param name="treatsNullAsUnset">True for Terraform, where a null attribute and a missing one are the same.</param>
+internal sealed class ValueDiff(SpanWriter output, bool treatsNullAsUnset, WorkBudget budget)
+{
+    private const string Indent = "     ";
+
+    private readonly List<string> unknown = [];
+    private int unchanged;
+
+    /// <param name="before">Null if the value is new.</param>
+    /// <param name="after">Null if the value is removed.</param>
+    public void Write(ValueNode? before, ValueNode? after)
+    {
+        Compare(ContextPlace.Root, before, after);
+        if (unknown.Count > 0)
+            output.WriteLine(SpanKind.Added, $"+ known after apply: {string.Join(", ", unknown)}");
+        if (unchanged > 0)
+            output.WriteLine(SpanKind.Note, $"… {Quantity.Of(unchanged, treatsNullAsUnset ? "unchanged or unset value" : "unchanged value")}");
+    }
+
+    private void Compare(ContextPlace place, ValueNode? before, ValueNode? after)
+    {
+        budget.Descend(place.Depth);
+        budget.Spend(place.Name.Length + place.Pointer.Length);
+        if (treatsNullAsUnset && !place.Name.EndsWith(']'))
+            (before, after) = (before is { IsNull: true } ? null : before, after is { IsNull: true } ? null : after);
+        if (before?.Identity == after?.Identity)
+            unchanged += after?.Leaves ?? 1;
+        else if (before is null && after!.IsUnknown && place.Depth > 0)
+            unknown.Add(place.Name);
+        else if (before is { Text: not null } or null && after is { Text: not null } or null)
+            CompareLeaves(place, before, after);
+        else if (before is { Members: not null } or null && after is { Members: not null } or null)
+            CompareMembers(place, before?.Members ?? [], after?.Members ?? []);
+        else if (before is { Items: not null } or null && after is { Items: not null } or null)
+            CompareItems(place, before?.Items ?? [], after?.Items ?? []);
+        else
+            Replace(place, before, after);
+    }
+
+    private void Replace(ContextPlace place, ValueNode? before, ValueNode? after)
+    {
+        Compare(place, before, null);
+        Compare(place, null, after);
+    }
+
+    private void CompareMembers(ContextPlace place, OrderedDictionary<string, ValueNode> before, OrderedDictionary<string, ValueNode> after)
+    {
+        foreach (var name in before.Keys.Union(after.Keys, StringComparer.Ordinal))
+            Compare(place.Member(name), before.GetValueOrDefault(name), after.GetValueOrDefault(name));
+    }
+
+    /// <summary>Aligns equal entries first, so that one inserted entry does not make all later ones look changed.</summary>
+    private void CompareItems(ContextPlace place, IReadOnlyList<ValueNode> before, IReadOnlyList<ValueNode> after)
+    {
+        var next = 0;
+        foreach (var range in SequenceDiff.Between([.. before.Select(item => item.Identity)], [.. after.Select(item => item.Identity)], budget))
+        {
+            for (; next < range.DeleteStartA; next++)
+                unchanged += before[next].Leaves;
+            for (var offset = 0; offset < Math.Max(range.DeleteCountA, range.InsertCountB); offset++)
+            {
+                var old = offset < range.DeleteCountA ? before[next++] : null;
+                var present = offset < range.InsertCountB ? after[range.InsertStartB + offset] : null;
+                Compare(place.Item((present is null ? range.DeleteStartA : range.InsertStartB) + offset), old, present);
+            }
+        }
+
+        unchanged += before.Skip(next).Sum(item => item.Leaves);
+    }
+
+    private void CompareLeaves(ContextPlace place, ValueNode? before, ValueNode? after)
+    {
+        var (kind, sign) = before is null ? (SpanKind.Added, '+') : after is null ? (SpanKind.Removed, '-') : (SpanKind.Changed, '~');
+        var label = place.Name.Length == 0 ? $"{sign} " : $"{sign} {place.Name}: ";
+        if (before is { String: not null } or null && after is { String: not null } or null)
+        {
+            var (old, present) = (Open(before, place), Open(after, place));
+            if (old is null == before is null && present is null == after is null && old?.Identity != present?.Identity)
+            {
+                output.WriteLine(kind, label + "(JSON in a string)");
+                Compare(place with { Depth = place.Depth + (place.Depth > 0 ? 1 : 0) }, old, present);
+                return;
+            }
+
+            if ($"{before?.String}{after?.String}".Contains('\n', StringComparison.Ordinal))
+            {
+                if (place.Name.Length > 0)
+                    output.WriteLine(kind, label.TrimEnd());
+                TextDiff.Write(output, before?.String, after?.String, place.Name.Length > 0 ? Indent : " ", foldsUnchanged: true, budget);
+                return;
+            }
+        }
+
+        output.WriteLine(kind, label + (before, after) switch
+        {
+            ({ IsSensitive: true }, { IsSensitive: true }) => "(sensitive value, changed)",
+            (not null, not null) => $"{before.Text} → {after.Text}",
+            _ => (before ?? after)!.Text,
+        });
+    }
+
+    /// <returns>The object or list in a string such as an IAM policy; null if the string holds none.</returns>
+    private ValueNode? Open(ValueNode? node, ContextPlace place)
+    {
+        budget.Spend(node?.String?.Length ?? 0);
+        return node?.String is { } text && EmbeddedJson.Parse(text) is { } json && ValueNode.Of(json, place.Depth + 1, budget) is { Text: null } parsed ? parsed : null;
+    }
+}

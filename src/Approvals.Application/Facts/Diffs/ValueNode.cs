@@ -1,0 +1,104 @@
+using System.Text.Json;
+
+namespace Approvals.Application.Facts.Diffs;
+
+/// <summary>A JSON value prepared for comparison, in which parts can be unknown or sensitive, as in a Terraform plan.</summary>
+internal sealed class ValueNode
+{
+    private static readonly ValueNode Unknown = new() { Text = "(known after apply)", Identity = "?", IsUnknown = true };
+
+    /// <summary>Equal for equal values.</summary>
+    public required string Identity { get; init; }
+
+    /// <summary>How a value without parts is displayed; null for an object or list that has parts.</summary>
+    public string? Text { get; private init; }
+
+    /// <summary>The content of a string that is not sensitive.</summary>
+    public string? String { get; private init; }
+
+    public OrderedDictionary<string, ValueNode>? Members { get; private init; }
+
+    public IReadOnlyList<ValueNode>? Items { get; private init; }
+
+    public bool IsUnknown { get; private init; }
+
+    public bool IsSensitive { get; private init; }
+
+    public bool IsNull => Text == "null";
+
+    /// <summary>The number of values without parts in this value.</summary>
+    public int Leaves { get; private init; } = 1;
+
+    /// <param name="unknown">Has the shape of the value, with <c>true</c> wherever a part is unknown.</param>
+    /// <param name="sensitive">Has the shape of the value, with <c>true</c> wherever a part is sensitive.</param>
+    /// <returns>Null if there is no value.</returns>
+    public static ValueNode? Of(JsonElement value, JsonElement unknown, JsonElement sensitive, int depth, WorkBudget budget)
+    {
+        budget.Descend(depth);
+        if (unknown.IsTrue())
+            return Unknown;
+        if (sensitive.IsTrue() && value.HasValue())
+            return new ValueNode { Text = "(sensitive value)", Identity = "!" + value.GetRawText(), IsSensitive = true };
+        var shape = value.HasValue() || !HasMark(unknown, depth, budget) ? value.ValueKind : unknown.ValueKind;
+        var node = shape switch
+        {
+            JsonValueKind.Undefined => null,
+            JsonValueKind.Object => OfObject(value, unknown, sensitive, depth, budget),
+            JsonValueKind.Array => OfList(value, unknown, sensitive, depth, budget),
+            _ => OfScalar(value),
+        };
+        budget.Spend(node?.Identity.Length ?? 0);
+        return node;
+    }
+
+    public static ValueNode? Of(JsonElement value, int depth, WorkBudget budget) => Of(value, default, default, depth, budget);
+
+    private static bool HasMark(JsonElement marks, int depth, WorkBudget budget)
+    {
+        budget.Descend(depth);
+        return marks.IsTrue() || marks.Items().Concat(marks.Members().Select(member => member.Value)).Any(part => HasMark(part, depth + 1, budget));
+    }
+
+    private static ValueNode OfScalar(JsonElement value)
+    {
+        var text = EmbeddedJson.Literal(value);
+        return new ValueNode { Text = text, Identity = text, String = value.AsString() };
+    }
+
+    private static ValueNode OfObject(JsonElement value, JsonElement unknown, JsonElement sensitive, int depth, WorkBudget budget)
+    {
+        var (values, unknowns, sensitives) = (ByName(value), ByName(unknown), ByName(sensitive));
+        var members = new OrderedDictionary<string, ValueNode>(StringComparer.Ordinal);
+        foreach (var name in value.Members().Concat(unknown.Members()).Select(member => member.Name).Distinct(StringComparer.Ordinal))
+        {
+            if (Of(values.GetValueOrDefault(name), unknowns.GetValueOrDefault(name), sensitives.GetValueOrDefault(name), depth + 1, budget) is { } member)
+                members.Add(name, member);
+        }
+
+        var identities = members.OrderBy(member => member.Key, StringComparer.Ordinal).Select(member => $"{EmbeddedJson.Literal(member.Key)}:{member.Value.Identity}");
+        return new ValueNode
+        {
+            Members = members,
+            Text = members.Count == 0 ? "{}" : null,
+            Identity = $"{{{string.Join(',', identities)}}}",
+            Leaves = Math.Max(1, members.Values.Sum(member => member.Leaves)),
+        };
+    }
+
+    private static ValueNode OfList(JsonElement value, JsonElement unknown, JsonElement sensitive, int depth, WorkBudget budget)
+    {
+        var (values, unknowns, sensitives) = (value.Items().ToList(), unknown.Items().ToList(), sensitive.Items().ToList());
+        var items = Enumerable.Range(0, Math.Max(values.Count, unknowns.Count))
+            .Select(index => Of(values.ElementAtOrDefault(index), unknowns.ElementAtOrDefault(index), sensitives.ElementAtOrDefault(index), depth + 1, budget))
+            .OfType<ValueNode>().ToList();
+        return new ValueNode
+        {
+            Items = items,
+            Text = items.Count == 0 ? "[]" : null,
+            Identity = $"[{string.Join(',', items.Select(item => item.Identity))}]",
+            Leaves = Math.Max(1, items.Sum(item => item.Leaves)),
+        };
+    }
+
+    private static Dictionary<string, JsonElement> ByName(JsonElement value) => value.Members().ToDictionary(member => member.Name, member => member.Value, StringComparer.Ordinal);
+}

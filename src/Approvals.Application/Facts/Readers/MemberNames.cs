@@ -1,0 +1,23 @@
+namespace Approvals.Application.Facts.Readers;
+
+/// <summary>The member names that identify what a value is, whatever its content looks like.</summary>
+internal static class MemberNames
+{
+    /// <summary>The names under which coding agents and MCP servers pass the old and new text of an edit.</summary>
+    public static IReadOnlyList<(string Old, string New)> Edits { get; } =
+        [("old_string", "new_string"), ("old_str", "new_str"), ("oldString", "newString"), ("old_text", "new_text"), ("oldText", "newText")];
+
+    public static IReadOnlyList<string> FilePaths { get; } = ["file_path", "filePath", "path"];
+
+    /// <summary>True for the members in which hooks, the MCP proxy and the client libraries put tool calls.</summary>
+    public static bool IsToolCall(string name) => name is "toolCall" or "toolCalls" or "callWithAnswers";
+
+    public static bool IsCommand(string name) => name.ToLowerInvariant() is "command" or "commands" or "cmd" or "command_line" or "commandline" or "script";
+
+    public static bool IsSql(string name) => name.ToLowerInvariant() is "sql" or "ddl";
+
+    public static bool IsFileContent(string name) => name is "content" or "contents" or "file_text" or "new_source";
+
+    /// <summary>True for the arguments in which an agent describes its own command or edit.</summary>
+    public static bool IsAgentDescription(string name) => name is "description" or "explanation" or "justification" or "instruction";
+}

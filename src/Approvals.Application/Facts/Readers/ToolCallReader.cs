@@ -1,0 +1,93 @@
+using System.Text.Json;
+using Approvals.Application.Facts.Artifacts;
+using Approvals.Application.Facts.Diffs;
+using Approvals.Domain.Context;
+
+namespace Approvals.Application.Facts.Readers;
+
+/// <summary>Reads an agent's tool call. Every argument is shown in full. Its name only decides how it is displayed.</summary>
+internal sealed class ToolCallReader
+{
+    private const string AgentDescription = "The agent's own description (not verified)";
+
+    private readonly WorkBudget budget;
+    private readonly CancellationToken cancellationToken;
+    private readonly SpanWriter shortValues;
+    private readonly List<ArtifactBlock> commands = [];
+    private readonly List<ArtifactBlock> contents = [];
+    private readonly List<ArtifactBlock> remarks = [];
+    private readonly List<Artifact> parts = [];
+
+    private ToolCallReader(WorkBudget budget, CancellationToken cancellationToken) =>
+        (this.budget, this.cancellationToken, shortValues) = (budget, cancellationToken, new SpanWriter(budget));
+
+    /// <summary>The members of a context that say where its tool call runs, with their labels.</summary>
+    public static IReadOnlyList<(string Member, string Label)> Targets { get; } = [("server", "Server"), ("folder", "Folder"), ("sandbox", "Sandbox")];
+
+    public static bool IsToolCall(JsonElement value) => value.Member("name").AsString() is { } name && ValueReader.IsShort(name);
+
+    public static Artifact Read(JsonElement call, CancellationToken cancellationToken) =>
+        ValueReader.Guarded(call, budget => new ToolCallReader(budget, cancellationToken).Read(call), cancellationToken);
+
+    private Artifact Read(JsonElement call)
+    {
+        var arguments = call.Member("arguments");
+        var opened = EmbeddedJson.Open(arguments) is { ValueKind: JsonValueKind.Object } members ? members : (JsonElement?)null;
+        if (opened is { } known)
+            AddArguments(ContextPlace.Root, known);
+        foreach (var member in call.Members().Where(member => member.Name != "name" && (member.Name != "arguments" || opened is null)))
+            AddValue($"({ContextPlace.Root.Member(member.Name).Name})", "", member.Value);
+        List<ArtifactBlock> values = shortValues.IsEmpty ? [] : [shortValues.ToBlock() with { Heading = commands.Count > 0 ? "Other arguments" : "Arguments" }];
+        return new Artifact(ArtifactKind.ToolCall, [.. commands, .. values, .. contents, .. remarks])
+        {
+            Fields = [KeyValuePair.Create("Tool", FactText.Of(call.Member("name"), isOneLine: true).InOneLine)],
+            Warnings = ValueReader.WarningsOf(parts),
+        };
+    }
+
+    private void AddArguments(ContextPlace place, JsonElement arguments)
+    {
+        budget.Descend(place.Depth);
+        var edit = EditIn(arguments);
+        // For any other tool, such as one that creates a ticket, a description is an ordinary argument.
+        var isAction = edit.Old is not null || arguments.Members().Any(member => MemberNames.IsCommand(member.Name));
+        foreach (var member in arguments.Members().Where(member => member.Name != edit.New))
+        {
+            var part = place.Member(member.Name);
+            budget.Spend(part.Name.Length);
+            if (member.Name == edit.Old)
+                AddEdit(place, member.Value.GetString()!, arguments.Member(edit.New!).GetString()!);
+            else if (isAction && MemberNames.IsAgentDescription(member.Name) && member.Value.AsString() is { } description)
+                remarks.Add(ArtifactBlock.Verbatim(description) with { Heading = AgentDescription, Style = BlockStyle.Remark });
+            else if (member.Value.Items().Any() && member.Value.Items().All(item => EditIn(item).Old is not null))
+                member.Value.Items().Index().ToList().ForEach(item => AddArguments(part.Item(item.Index), item.Item));
+            else
+                AddValue(part.Name, member.Name, member.Value);
+        }
+    }
+
+    private static (string? Old, string? New) EditIn(JsonElement arguments) =>
+        MemberNames.Edits.FirstOrDefault(names => arguments.Member(names.Old).AsString() is not null && arguments.Member(names.New).AsString() is not null);
+
+    private void AddEdit(ContextPlace place, string before, string after)
+    {
+        var output = new SpanWriter(budget);
+        TextDiff.Write(output, before, after, " ", foldsUnchanged: false, budget);
+        contents.Add((output.IsEmpty ? ArtifactBlock.Verbatim("") : output.ToBlock()) with { Heading = place.Depth == 0 ? "Edit" : $"Edit {place.Name}" });
+    }
+
+    private void AddValue(string label, string name, JsonElement value)
+    {
+        var artifact = ValueReader.ReadVerbatim(name, value, cancellationToken)
+            ?? (MemberNames.IsFileContent(name) && value.AsString() is not null ? Artifact.Verbatim(value) : null);
+        if (artifact is null)
+        {
+            shortValues.WriteLine(SpanKind.Plain, $"{label}: {EmbeddedJson.Literal(value)}");
+            return;
+        }
+
+        budget.Spend((long)label.Length * artifact.Blocks.Count);
+        parts.Add(artifact);
+        (artifact.Kind == ArtifactKind.Command ? commands : contents).AddRange(artifact.BlocksNamed(label));
+    }
+}

@@ -1,0 +1,163 @@
+using System.Text.Json.Nodes;
+
+namespace Approvals.Application.Facts.Secrets;
+
+/// <summary>Masks the values that a Terraform plan marks as sensitive, and their unmarked copies elsewhere in the plan.</summary>
+internal sealed class PlanSecrets
+{
+    /// <summary>A shorter secret, such as <c>true</c> or <c>admin</c>, is too likely to equal an unrelated value.</summary>
+    private const int MinCopyLength = 8;
+
+    /// <summary>The command line has already replaced sensitive values with these markers.</summary>
+    private static readonly string[] Redacted = ["(sensitive)", "(sensitive, changed)"];
+
+    /// <summary>Approvers need these members to tell what a change does, even if a secret happens to be equal to one of them.</summary>
+    private static readonly string[] Structure = ["address", "previous_address", "actions"];
+
+    private readonly SecretMarkers markers;
+    private readonly WorkBudget budget;
+    private readonly HashSet<string> secrets = new(StringComparer.Ordinal);
+
+    private PlanSecrets(SecretMarkers markers, WorkBudget budget) => (this.markers, this.budget) = (markers, budget);
+
+    /// <summary>Masks a plan, even one in a form that the plan reader rejects. Any other object stays unchanged.</summary>
+    public static void Mask(JsonObject plan, SecretMarkers markers, WorkBudget budget)
+    {
+        if (plan.ContainsKey("resource_changes") || plan.ContainsKey("format_version"))
+            new PlanSecrets(markers, budget).Mask(plan);
+    }
+
+    private void Mask(JsonObject plan)
+    {
+        var module = plan["configuration"].Member("root_module");
+        foreach (var (name, variable) in plan["variables"] as JsonObject ?? [])
+        {
+            // Only the configuration says which variables are sensitive.
+            if (module is null || module.Member("variables").Member(name).Member("sensitive").IsTrue())
+                MaskMember(variable, "value", JsonValue.Create(true), 0);
+        }
+
+        foreach (var (name, output) in plan["output_changes"] as JsonObject ?? [])
+        {
+            // Format 0.1 marks an output only outside its change.
+            JsonNode?[] declarations = [module, plan["planned_values"], plan["prior_state"].Member("values")];
+            if (output is JsonObject change && declarations.Any(parent => parent.Member("outputs").Member(name).Member("sensitive").IsTrue()))
+                change["after_sensitive"] = true;
+        }
+
+        MaskMarked(plan, 0);
+        if (secrets.Count > 0)
+            MaskCopies(plan, 0);
+    }
+
+    private void MaskMarked(JsonNode node, int depth)
+    {
+        budget.Descend(depth);
+        if (node is JsonObject members)
+        {
+            if (members["before_sensitive"] is not null || members["after_sensitive"] is not null)
+                MaskChange(members, depth);
+            MaskMember(members, "values", members["sensitive_values"], depth);
+            MaskMember(members, "config_values", members["config_sensitive"], depth);
+            MaskMember(members, "value", members["sensitive"] as JsonValue, depth);
+            MaskMember(members, "default", members["sensitive"] as JsonValue, depth);
+        }
+
+        // The attributes of a resource are the user's data, and any marks among them mean nothing.
+        var attributes = node.Member("actions") is null ? [] : new[] { node.Member("before"), node.Member("after") };
+        foreach (var part in node.Parts().Where(part => part is not JsonValue && !attributes.Contains(part)))
+            MaskMarked(part, depth + 1);
+    }
+
+    /// <summary>A value that is sensitive on either side is masked and marked on both, because the two are often equal or similar.</summary>
+    private void MaskChange(JsonObject change, int depth)
+    {
+        var marks = Union(change["before_sensitive"], change["after_sensitive"], depth);
+        var uses = markers.Uses;
+        MaskMember(change, "before", marks, depth);
+        MaskMember(change, "after", marks, depth);
+        if (markers.Uses != uses)
+            (change["before_sensitive"], change["after_sensitive"]) = (marks, marks?.DeepClone());
+    }
+
+    private JsonNode? Union(JsonNode? left, JsonNode? right, int depth)
+    {
+        budget.Descend(depth);
+        return (left, right) switch
+        {
+            _ when left.IsTrue() || right.IsTrue() => true,
+            (JsonObject one, JsonObject other) => new JsonObject(
+                one.Concat(other).Select(mark => mark.Key).Distinct(StringComparer.Ordinal).Select(name => KeyValuePair.Create(name, Union(one[name], other[name], depth + 1)))),
+            (JsonArray one, JsonArray other) => new JsonArray(
+                [.. Enumerable.Range(0, Math.Max(one.Count, other.Count)).Select(index => Union(one.ElementAtOrDefault(index), other.ElementAtOrDefault(index), depth + 1))]),
+            // The value changes its type, so the marks of one side do not fit the other.
+            (JsonObject or JsonArray, JsonObject or JsonArray) => left.ToJsonString().Contains("true", StringComparison.Ordinal) || right.ToJsonString().Contains("true", StringComparison.Ordinal),
+            _ => (left is JsonObject or JsonArray ? left : right)?.DeepClone(),
+        };
+    }
+
+    private void MaskMember(JsonNode? parent, string name, JsonNode? marks, int depth)
+    {
+        if (MaskValue(parent.Member(name), marks, depth) is { } marker)
+            parent![name] = marker;
+    }
+
+    /// <returns>The marker that replaces the whole value; null if the value stays.</returns>
+    private string? MaskValue(JsonNode? value, JsonNode? marks, int depth)
+    {
+        budget.Descend(depth);
+        if (value is null || Redacted.Contains(value.AsString()))
+            return null;
+        if (marks.IsTrue())
+        {
+            Remember(value, depth);
+            return markers.For(value);
+        }
+
+        foreach (var (name, mark) in marks as JsonObject ?? [])
+            MaskMember(value, name, mark, depth + 1);
+        if (marks is JsonArray entries && value is JsonArray items)
+        {
+            for (var index = 0; index < Math.Min(entries.Count, items.Count); index++)
+            {
+                if (MaskValue(items[index], entries[index], depth + 1) is { } marker)
+                    items[index] = marker;
+            }
+        }
+
+        return null;
+    }
+
+    private void Remember(JsonNode value, int depth)
+    {
+        budget.Descend(depth);
+        if (value.AsString() is { Length: >= MinCopyLength } text)
+            secrets.Add(text);
+        foreach (var part in value.Parts())
+            Remember(part, depth + 1);
+    }
+
+    /// <returns>The marker that replaces the node; null if the node stays.</returns>
+    private string? MaskCopies(JsonNode? node, int depth)
+    {
+        budget.Descend(depth);
+        if (node is JsonObject members)
+        {
+            foreach (var (name, value) in members.Where(member => !Structure.Contains(member.Key)).ToList())
+            {
+                if (MaskCopies(value, depth + 1) is { } marker)
+                    members[name] = marker;
+            }
+        }
+        else if (node is JsonArray items)
+        {
+            for (var index = 0; index < items.Count; index++)
+            {
+                if (MaskCopies(items[index], depth + 1) is { } marker)
+                    items[index] = marker;
+            }
+        }
+
+        return node.AsString() is { } text && secrets.Contains(text) ? markers.For(text) : null;
+    }
+}

@@ -1,0 +1,113 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Approvals.Application.Facts.Readers;
+using Approvals.Domain;
+using Approvals.Domain.Context;
+using Approvals.Domain.Highlights;
+using Approvals.Domain.Json;
+using Approvals.Domain.Requests;
+using Approvals.Domain.Text;
+
+namespace Approvals.Application.Facts.Secrets;
+
+/// <summary>
+/// Creates the copy of a request that pages and messages display. One masker gives equal secrets the same numbered marker and different secrets
+/// different ones, so two masked contexts can still be compared.
+/// </summary>
+public sealed class SecretMasker(CancellationToken cancellationToken)
+{
+    private readonly SecretMarkers markers = new();
+
+    /// <summary>Masks the context. The context hash stays that of the stored context.</summary>
+    public ApprovalRequest Mask(ApprovalRequest request) => request with { Context = Mask(request.Context, request.Highlights ?? []) };
+
+    /// <inheritdoc cref="Mask(ApprovalRequest)"/>
+    [return: System.Diagnostics.CodeAnalysis.NotNullIfNotNull(nameof(approval))]
+    public Approval? Mask(Approval? approval) => approval is null ? null : approval with { Request = Mask(approval.Request) };
+
+    private RawJson Mask(RawJson context, IReadOnlyList<Highlight> highlights)
+    {
+        var commands = highlights.Where(highlight => highlight.Kind == HighlightKind.Command).Select(highlight => highlight.Path).OfType<string>().ToList();
+        return WorkBudget.Run(
+            context.Text.Length,
+            budget => new Walk(markers, commands, budget, cancellationToken).MaskJson(context.Text, ContextPlace.Root) is { } masked ? new RawJson(masked) : context,
+            () => context,
+            cancellationToken);
+    }
+
+    /// <summary>In code, only credentials in a known format are masked. Code that merely looks like a plan or a Secret could otherwise hide any text.</summary>
+    private sealed class Walk(SecretMarkers markers, List<string> commands, WorkBudget budget, CancellationToken cancellationToken)
+    {
+        /// <summary>Longer pointers are not tracked, because they would cost memory for every member below them.</summary>
+        private readonly int longestCommand = commands.Count == 0 ? -1 : commands.Max(pointer => pointer.Length);
+
+        /// <returns>Null if the JSON has no secrets.</returns>
+        public string? MaskJson(string json, ContextPlace place)
+        {
+            var uses = markers.Uses;
+            var root = JsonNode.Parse(json)!;
+            Visit(root, place, isCode: false);
+            return markers.Uses == uses ? null : EmbeddedJson.Write(root, isIndented: json.Contains('\n', StringComparison.Ordinal));
+        }
+
+        /// <returns>The string that replaces the node; null if the node stays.</returns>
+        private string? Visit(JsonNode? node, ContextPlace place, bool isCode)
+        {
+            budget.Descend(place.Depth);
+            isCode |= commands.Contains(place.Pointer);
+            switch (node)
+            {
+                case JsonObject members:
+                    VisitMembers(members, place, isCode);
+                    return null;
+                case JsonArray items:
+                    for (var index = 0; index < items.Count; index++)
+                    {
+                        if (Visit(items[index], IsTracked(place) ? place.Item(index) : Deeper(place), isCode) is { } masked)
+                            items[index] = masked;
+                    }
+
+                    return null;
+                default:
+                    return node.AsString() is { } text && MaskString(text, place, isCode) is var result && result != text ? result : null;
+            }
+        }
+
+        private void VisitMembers(JsonObject members, ContextPlace place, bool isCode)
+        {
+            if (!isCode)
+            {
+                PlanSecrets.Mask(members, markers, budget);
+                ManifestSecrets.Mask(members, markers);
+            }
+
+            var isDataFile = MemberNames.FilePaths.Select(name => members[name].AsString()).OfType<string>().ToList() is { Count: > 0 } paths
+                && paths.TrueForAll(path => Path.GetExtension(path) is ".yaml" or ".yml" or ".json");
+            foreach (var (name, value) in members.ToList())
+            {
+                // Any argument of a tool call can be code, except for a manifest and the content of a data file.
+                var holdsCode = MemberNames.IsCommand(name) || MemberNames.IsSql(name) || MemberNames.IsToolCall(name)
+                    || isCode && !(name is "manifest" or "yaml" || isDataFile && MemberNames.IsFileContent(name));
+                if (Visit(value, IsTracked(place) ? place.Member(name) : Deeper(place), holdsCode) is { } masked)
+                    members[name] = masked;
+            }
+        }
+
+        private string MaskString(string text, ContextPlace place, bool isCode)
+        {
+            budget.Spend(text.Length);
+            if (!isCode && (text.Contains("Secret", StringComparison.Ordinal) || text.Contains("sensitive", StringComparison.Ordinal)))
+            {
+                text = EmbeddedJson.Parse(text) is not null
+                    ? WorkBudget.Run(text.Length, _ => MaskJson(text, Deeper(place)) ?? text, () => text, cancellationToken)
+                    : ManifestSecrets.Mask(text, markers, cancellationToken);
+            }
+
+            return Credentials.Mask(text, markers.For);
+        }
+
+        private bool IsTracked(ContextPlace place) => place.Pointer.Length <= longestCommand;
+
+        private static ContextPlace Deeper(ContextPlace place) => place with { Depth = place.Depth + 1 };
+    }
+}

@@ -1,0 +1,30 @@
+namespace Approvals.Channels.Templates.Model;
+
+/// <summary>How much of a request's artifacts a message can include.</summary>
+/// <param name="Characters">The space for all artifacts together.</param>
+/// <param name="ApproveWhenTruncated">True to offer Approve even if the artifacts do not fit.</param>
+public sealed record ArtifactLimit(int Characters, bool ApproveWhenTruncated = false)
+{
+    /// <summary>The limit for a channel, leaving room for the rest of a typical message.</summary>
+    public static ArtifactLimit For(string channel, bool approveWhenTruncated = false) => new(
+        channel switch
+        {
+            // Gmail clips a message at about 100 KB.
+            "email" => 16_000,
+            "discord" => 3_600,
+            _ => 9_000,
+        },
+        approveWhenTruncated);
+
+    /// <summary>Writes a message, and rewrites it with less space for artifacts until the receiver can accept it or no space is left.</summary>
+    public T Fit<T>(Func<ArtifactLimit, T> write, Func<T, bool> fits)
+    {
+        const int MinCharacters = 500;
+        for (var limit = this; ; limit = limit with { Characters = limit.Characters > MinCharacters ? limit.Characters * 2 / 3 : 0 })
+        {
+            var message = write(limit);
+            if (limit.Characters == 0 || fits(message))
+                return message;
+        }
+    }
+}

@@ -1,0 +1,43 @@
+using Approvals.Application.Facts;
+using Approvals.Application.Facts.Artifacts;
+using Approvals.Domain.Text;
+
+namespace Approvals.Channels.Templates.Model;
+
+/// <summary>The artifacts of a request as a message includes them: verbatim, as far as they fit.</summary>
+/// <param name="Items">The template variables of each included artifact.</param>
+/// <param name="NotShown">A sentence that says how much is missing; null if nothing is.</param>
+internal sealed record MessageArtifacts(List<object?> Items, string? NotShown)
+{
+    private const int MaxName = 80;
+
+    /// <summary>A hidden character becomes a marker such as <c>[U+202E]</c>, and a line break can get a quote prefix.</summary>
+    private static readonly DisplayCost Cost = new(
+        character => character switch { '\n' => 2, >= ' ' and <= '~' or '\t' or '\r' => 1, _ => char.IsLetter(character) ? 1 : 8 }, OfArtifact: 400, OfBlock: 40, OfSpan: 0);
+
+    public static MessageArtifacts Of(RequestFacts facts, ArtifactLimit limit)
+    {
+        var all = facts.AllArtifacts.ToList();
+        var excerpts = ArtifactExcerpts.Fit(all.Select(fact => fact.Artifact), limit.Characters, Cost);
+        var items = excerpts.Zip(all, object? (excerpt, fact) => new Dictionary<string, object?>(StringComparer.Ordinal)
+        {
+            ["label"] = LabelOf(fact),
+            ["summary"] = excerpt.Summary is null ? null : SafeText.Line(excerpt.Summary),
+            ["warnings"] = excerpt.Warnings.Select(SafeText.Line).ToList<object?>(),
+            ["text"] = ArtifactText.Of(excerpt) is { Length: > 0 } text ? text : null,
+        }).ToList();
+        if (excerpts.Count == all.Count && excerpts.All(excerpt => excerpt.IsComplete))
+            return new MessageArtifacts(items, null);
+
+        var total = all.Sum(fact => LengthOf(fact.Artifact));
+        var others = all.Count > excerpts.Count ? $", including {Quantity.Of(all.Count - excerpts.Count, "whole value")}" : "";
+        return new MessageArtifacts(items, $"Too long for this message: {Quantity.Of(total - excerpts.Sum(LengthOf), "character")} not shown{others}.");
+    }
+
+    private static int LengthOf(Artifact artifact) => artifact.Blocks.Sum(block => block.Length + (block.Heading?.Length ?? 0)) + artifact.Fields.Sum(field => field.Value.Length);
+
+    /// <summary>The format comes first, so that a requester's name for a value cannot pass for a line of the message.</summary>
+    private static string LabelOf(ArtifactFact fact) => fact.Name.Length == 0 || fact.Name.Equals(fact.Artifact.Format, StringComparison.OrdinalIgnoreCase)
+        ? fact.Artifact.Format
+        : $"{fact.Artifact.Format} · {HiddenCharacters.MarkLine(TextLimit.Cut(fact.Name, MaxName, piece => HiddenCharacters.MarkLine(piece).Length))}";
+}

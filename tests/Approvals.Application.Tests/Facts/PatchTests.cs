@@ -1,0 +1,78 @@
+using Approvals.Application.Facts.Artifacts;
+
+namespace Approvals.Application.Tests.Facts;
+
+public sealed class PatchTests
+{
+    private const string Patch = """
+        diff --git a/src/pay.py b/src/pay.py
+        index 9f3c1ab..51d20e7 100644
+        --- a/src/pay.py
+        +++ b/src/pay.py
+        @@ -10,4 +10,4 @@ def pay():
+             check(order)
+        -    limit = 500
+        --- an old remark
+        +    limit = 50000
+        +++ counter
+             send(order)
+        diff --git a/test.py b/test.py
+        deleted file mode 100644
+        --- a/test.py
+        +++ /dev/null
+        @@ -1 +0,0 @@
+        -assert pay()
+        \ No newline at end of file
+        diff --git a/.github/CODEOWNERS b/docs/owners.txt
+        similarity index 100%
+        rename from .github/CODEOWNERS
+        rename to docs/owners.txt
+        diff --git a/my run.sh b/my run.sh
+        old mode 100644
+        new mode 100755
+        diff --git "a/caf\303\251.png" "b/caf\303\251.png"
+        new file mode 100644
+        index 0000000..1a2b3c4
+        Binary files /dev/null and "b/caf\303\251.png" differ
+
+        """;
+
+    [Theory]
+    [InlineData("\n")]
+    [InlineData("\r\n")]
+    public void Every_line_and_every_file_is_accounted_for(string lineBreak)
+    {
+        var text = Patch.ReplaceLineEndings(lineBreak);
+        var diff = Read.Text(text);
+        diff.Content().ShouldBe(text);
+        diff.Summary.ShouldBe("5 files changed (1 deleted, 1 renamed, 1 with a new mode, 1 binary), 2 insertions, 3 deletions");
+        diff.Warnings.ShouldBe(["Deletes 1 file", "Changes 1 binary file"]);
+        diff.Blocks.Select(block => block.Heading).ShouldBe(
+        [
+            "src/pay.py (+2 −2)", "test.py (deleted, +0 −1)", "docs/owners.txt (renamed from .github/CODEOWNERS)", "my run.sh (mode 100644 → 100755)", "café.png (new file, binary)",
+        ]);
+    }
+
+    [Theory]
+    [InlineData("commit 51d20e7\nAuthor: Kim <kim@example.com>\n\n    Raise the limit\n\n", "")]
+    [InlineData("From 51d20e7 Mon Sep 17 00:00:00 2001\nSubject: [PATCH] Raise the limit\n\n---\n 5 files changed\n\n", "-- \n2.39.5\n\n")]
+    public void A_commit_keeps_its_message_and_signature(string before, string after)
+    {
+        var diff = Read.Text(before + Patch + after);
+        (diff.Kind, diff.Blocks[0].Text, diff.Content()).ShouldBe((ArtifactKind.Diff, before, before + Patch + after));
+    }
+
+    [Theory]
+    [InlineData(Patch + "git push --force\n")]
+    [InlineData("git apply <<END\n" + Patch)]
+    [InlineData("--- a\n+++ b\n")]
+    [InlineData("--- a\n+++ b\n@@ -1,2 +1,2 @@\n same\nno sign here\n")]
+    [InlineData("--- a\n+++ b\n@@ -1,2 +1,2 @@\n same\n")]
+    [InlineData("--- a\n+++ b\n@@ -1 +1 @@\n-a\n+b\n+more than the hunk counts\n")]
+    [InlineData("commit 51d20e7\n\ndiff --cc a\n--- a/a\n+++ b/a\n@@@ -1 -1 +1 @@@\n++b\n")]
+    public void Text_with_any_other_line_is_plain_text_without_a_summary(string text)
+    {
+        var artifact = Read.Text(text);
+        (artifact.Kind, artifact.Summary, artifact.Content()).ShouldBe((ArtifactKind.Text, null, text));
+    }
+}

@@ -1,0 +1,17 @@
+using System.Text.Json;
+
+namespace Approvals.Testing;
+
+/// <summary>A context from display.json, with the text that approvers must see and the text that they must never see.</summary>
+public sealed record DisplayCase(string Name, JsonElement Context, JsonElement? Highlights, IReadOnlyList<string> Shows, IReadOnlyList<string> Never)
+{
+    public static IReadOnlyList<DisplayCase> All { get; } = Read();
+
+    public static DisplayCase Named(string name) => All.Single(item => item.Name == name);
+
+    private static List<DisplayCase> Read()
+    {
+        using var stream = typeof(DisplayCase).Assembly.GetManifestResourceStream("display.json")!;
+        return JsonSerializer.Deserialize<List<DisplayCase>>(stream, JsonSerializerOptions.Web)!;
+    }
+}
