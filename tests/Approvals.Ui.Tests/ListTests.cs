@@ -48,6 +48,15 @@ public sealed class ListTests(BrowserTestSite site)
     }
 
     [Fact]
+    public async Task Tabs_keep_their_height_when_the_list_scrolls()
+    {
+        await Task.WhenAll(Enumerable.Range(1, 20).Select(i => site.AskAsync(new { title = $"Row {i:00}", approvers = new[] { "user:tab@example.com" } })));
+        await using var tab = await Person.SignInAsync(site, "tab@example.com");
+        (await tab.Page.Locator("#queue").EvaluateAsync<bool>("queue => queue.scrollHeight > queue.clientHeight")).ShouldBeTrue("the list scrolls");
+        await Expect(tab.Page.GetByRole(AriaRole.Link, new() { Name = "Asked by me" })).ToBeInViewportAsync(new() { Ratio = 0.9f });
+    }
+
+    [Fact]
     public async Task Box_that_is_ticked_before_the_script_has_come_counts()
     {
         await site.AskAsync(new { title = "Ticked early", approvers = new[] { "user:early@example.com" } });
