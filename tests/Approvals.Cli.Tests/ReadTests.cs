@@ -20,6 +20,16 @@ public sealed class ReadTests
         run.Output.ShouldContain("Deploy 4711");
     }
 
+    [Fact]
+    public async Task Progress_names_the_stage_if_there_are_several()
+    {
+        const string Stages = """
+            "stage":1,"stages":[{"name":"review","rules":[]},{"name":"release","rules":[]}],"progress":
+            """;
+        var run = await Run.Async(new FakeService().On(Show, FakeService.Approval().Replace("\"progress\":", Stages, StringComparison.Ordinal)), "show", FakeService.Id);
+        run.Output.ShouldContain("stage 2 of 2 (release): 0 of 1");
+    }
+
     [Theory]
     [InlineData("0199aaaa")]
     [InlineData("https://example.com/approvals/")]

@@ -84,7 +84,12 @@ internal static class ApprovalView
     private static string LikeThis(Allowance allowance) =>
         $"with the same requester, workflow and {string.Join(", ", allowance.SameAs)}. All else is free, also what this request does not have.";
 
-    public static string ProgressOf(Approval approval) => approval.Progress is { } progress ? $"{progress.Approved} of {progress.Required}" : "";
+    public static string ProgressOf(Approval approval) => approval.Progress is { } progress ? $"{StageOf(approval)}{progress.Approved} of {progress.Required}" : "";
+
+    /// <summary>Approvals are counted per stage, so the count names its stage if there are several.</summary>
+    private static string StageOf(Approval approval) => approval.Stages.Count > 1
+        ? $"stage {approval.Stage + 1} of {approval.Stages.Count}{(approval.Stages[approval.Stage].Name is { } name ? $" ({name})" : "")}: "
+        : "";
 
     public static string WaitingOn(Approval approval) => approval.Status != ApprovalStatus.Pending ? ""
         : approval.Progress?.WaitingOn is { Count: > 0 } names ? string.Join(", ", names)

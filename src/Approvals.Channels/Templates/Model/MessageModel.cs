@@ -111,7 +111,7 @@ internal static class EventSentence
             NotificationKind.Requested => $"{names.Text(approval.Request.Requester)} asks for approval",
             NotificationKind.StageOpened => approval.OpenStage.Name is { } stage ? $"The stage {stage} is open now" : $"Stage {approval.Stage + 1} is open now",
             NotificationKind.VoteCast => approval.Votes.LastOrDefault(vote => vote.At <= until) is { } cast
-                ? $"{names.Text(cast.By)} voted to {cast.Verdict.ToString().ToLowerInvariant()}"
+                ? $"{names.Text(cast.By)} voted to {cast.Verdict.ToString().ToLowerInvariant()}{ProgressText.InStage(approval.Request.Stages, cast.Stage)}"
                 : "A vote was cast",
             NotificationKind.VoteRetracted => approval.RetractedBy is [.., var person] ? $"{names.Text(person)} took a vote back" : "A vote was taken back",
             NotificationKind.Delegated => approval.Delegations.LastOrDefault(delegation => delegation.At <= until) is { } given
@@ -173,6 +173,7 @@ internal static class ApprovalModel
             ["stage"] = request.Stages.Count > 1 ? StageOf(approval) : null,
             ["approved"] = progress.Approved,
             ["required"] = progress.Required,
+            ["progress"] = ProgressText.Of(request.Stages, approval.Stage, progress.Approved, progress.Required),
             ["waitingOn"] = WaitingOn(progress.WaitingOn.Select(names.Text).ToList()),
             ["timeout"] = TimeoutOf(approval),
             ["needsInputs"] = TypedInputs.NeedForm(request.Inputs),

@@ -1,3 +1,4 @@
+using Approvals.Channels.Formatting;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Voting;
@@ -28,7 +29,7 @@ internal static class OutcomePreview
             return $"Your approval opens the next stage, {NameOf(view)}, for {Waiting(view, names)}.";
         var missing = view.Progress.Required - view.Progress.Approved;
         return view.Progress.Approved > now.Progress.Approved
-            ? $"After your approval, {DisplayText.Count(missing, "more is", "more are")} needed, from {Waiting(view, names)}."
+            ? $"After your approval, {DisplayText.Count(missing, "more is", "more are")} needed{ProgressText.InStage(view.Stages, view.Stage)}, from {Waiting(view, names)}."
             : $"The request stays open, and waits for {Waiting(view, names)}.";
     }
 
