@@ -80,7 +80,7 @@ public static class UiSetup
     public static RouteGroupBuilder MapForms(this RouteGroupBuilder pages)
     {
         var forms = pages.MapGroup("");
-        forms.AddEndpointFilter(FormGuard.RequireTokenAsync);
+        forms.AddEndpointFilter(FormGuard.RequireTokenAsync).AddEndpointFilter(FormGuard.RefuseRepeatedFieldsAsync);
         return forms;
     }
 

@@ -51,7 +51,10 @@ public static class SignInEndpoints
             return Page(context, options, DevSignInForm.Empty(ReturnUrl.Home), "Signing in by name alone is possible on the service's own machine only.", StatusCodes.Status403Forbidden);
         if (!context.Request.HasFormContentType || !await antiforgery.IsRequestValidAsync(context))
             return Page(context, options, DevSignInForm.Empty(ReturnUrl.Home), "That form was too old. Please try again.", StatusCodes.Status400BadRequest);
-        var form = DevSignInForm.Read(context, await BodyReader.ReadFormAsync(context));
+        var fields = await BodyReader.ReadFormAsync(context);
+        var form = DevSignInForm.Read(context, fields);
+        if (RepeatedFields.Find(fields) is { } repeated)
+            return Page(context, options, form, RepeatedFields.Describe(repeated), StatusCodes.Status400BadRequest);
         var (identity, fault) = form.Check();
         if (identity is null)
             return Page(context, options, form, fault, StatusCodes.Status400BadRequest);

@@ -1,5 +1,6 @@
 using Approvals.Domain;
 using Approvals.Domain.Principals;
+using Approvals.Host.Api.Binding;
 using Approvals.Host.Api.Errors;
 
 namespace Approvals.Host.Ui.Errors;
@@ -28,6 +29,10 @@ public sealed record ErrorModel(int? Status, string Title, string Text, string? 
     public static ErrorModel OpenedAs(Principal before, Principal now) => new(
         400, $"You are signed in as {now.Name} now",
         $"This page was opened as {before.Name}. Nothing was done under either name. What you typed is still there: go back to copy it, and reload the page to go on as {now.Name}.");
+
+    /// <param name="typed">The values that the form sent, so that the user can copy them.</param>
+    public static ErrorModel RepeatedField(string field, IReadOnlyList<string> typed) =>
+        new(400, "This form cannot be accepted", $"{RepeatedFields.Describe(field)} Copy what you typed, reload the page with the form and send it again.") { Errors = typed };
 
     public static ErrorModel NoApproval { get; } = new(
         404, Refusal.NotFound.Detail.TrimEnd('.'), "Check the link. If someone sent it to you, ask them to add you to the approvers.");

@@ -19,8 +19,26 @@ export function morph(from, to) {
     mergeField(from, to);
     if (from.tagName !== "SELECT") return;
   }
-  mergeChildren(from, to);
+  if (from.tagName === "FORM") mergeForm(from, to);
+  else mergeChildren(from, to);
 }
+
+/** A field that has moved to another place in its form stays the same element, so that it keeps its value and the form contains it only once. */
+function mergeForm(form, to) {
+  const fields = [...form.querySelectorAll(":is(input, textarea, select)[id]")];
+  // Inserting a checked radio button unchecks the others of its name, including the one that the user chose.
+  const chosen = fields.filter((field) => field.type === "radio" && field.checked && isTouched(field));
+  mergeChildren(form, to);
+  for (const field of fields) {
+    const fresh = !form.contains(field) && counterpart(field, form);
+    if (!fresh) continue;
+    morph(field, fresh);
+    fresh.replaceWith(field);
+  }
+  for (const radio of chosen) radio.checked = true;
+}
+
+const counterpart = (field, form) => (field.id ? form.querySelector("#" + CSS.escape(field.id)) : null);
 
 function mergeChildren(from, to) {
   const named = new Map();
@@ -39,20 +57,31 @@ function mergeChildren(from, to) {
   }
   while (at) {
     const next = at.nextSibling;
-    take(at);
+    take(at, to.closest("form"));
     at = next;
   }
 }
 
-/** Removes a node. Text that the person typed in it stays on the page to be copied, and can no longer be sent. */
-function take(node) {
+/**
+ * Removes a node. Text that the person typed in it stays on the page to be copied, and can no longer be sent.
+ * @param form The new HTML of the form that contains the node; null when the node is not part of a form that stays.
+ */
+function take(node, form) {
   if (node.nodeType !== Node.ELEMENT_NODE) return node.remove();
   if ("kept" in node.dataset) return;
+  // The form puts a field that it still has into the new place.
+  const moved = form ? texts(node).filter((field) => counterpart(field, form)) : [];
+  if (moved.includes(node)) return node.remove();
+  for (const field of moved) field.remove();
   const isDraft = node.closest("[data-review], form.confirm") && isWritten(node);
   const drafts = !isDraft ? [] : node.querySelector("form") ? [...node.querySelectorAll("form")].filter(isWritten) : [node];
   for (const draft of drafts) {
     for (const gone of draft.querySelectorAll("button, select, [type=hidden], [type=checkbox], [type=radio]")) gone.remove();
-    for (const text of texts(draft)) text.readOnly = true;
+    for (const text of texts(draft)) {
+      text.readOnly = true;
+      // A form also sends its read-only fields, unless they have no name.
+      if (form) text.removeAttribute("name");
+    }
     draft.dataset.kept = "";
     draft.append(document.querySelector("template[data-kept-note]").content.cloneNode(true));
   }

@@ -8,17 +8,18 @@ using Approvals.Host.Api.Binding;
 using Approvals.Host.Api.Errors;
 using Approvals.Host.Ui.Desk;
 using Approvals.Host.Ui.Errors;
+using Approvals.Host.Ui.Facts;
 using Approvals.Host.Ui.Rendering;
 
 namespace Approvals.Host.Ui.Inbox;
 
 /// <summary>
-/// One verdict on several requests. A confirmation page first lists their titles. After the confirmation each approval gets a vote of its own, which
+/// One verdict on several requests. A confirmation page first lists their titles and facts. After the confirmation each approval gets a vote of its own, which
 /// its actor accepts or refuses.
 /// </summary>
 internal static class BatchForms
 {
-    public static void MapBatch(this RouteGroupBuilder pages) => pages.MapForms().MapPost("/approvals/batch", Submit);
+    public static void MapBatch(this RouteGroupBuilder pages) => pages.MapForms().MapPost("/approvals/batch", Submit).WithListFields(field => field == "ids");
 
     private static async Task<IResult> Submit(HttpContext context, IApprovalReader reader, DeskReader desk, ApprovalCommandService approvals, TimeProvider time)
     {
@@ -43,7 +44,7 @@ internal static class BatchForms
 
     private static List<BatchEntry> Entries(IFormCollection form) =>
     [
-        .. form["ids"].OfType<string>().Select(ticket => ticket.Split(':')).Where(parts => parts.Length == 2).Take(BatchBody.MaxDecisions).Select(parts => new BatchEntry(parts[0], form["verdict"])
+        .. form["ids"].OfType<string>().Distinct(StringComparer.Ordinal).Select(ticket => ticket.Split(':')).Where(parts => parts.Length == 2).Take(BatchBody.MaxDecisions).Select(parts => new BatchEntry(parts[0], form["verdict"])
         {
             Reason = form["reason"].ToString().ReplaceLineEndings("\n").Trim() is { Length: > 0 } reason ? reason : null,
             Revision = int.TryParse(parts[1], System.Globalization.CultureInfo.InvariantCulture, out var revision) ? revision : null,
@@ -64,7 +65,7 @@ internal static class BatchForms
             {
                 var warning = isRejection ? null : AvailableActions.Of(approval, context.Person(), time.GetUtcNow()).Approve.Warning;
                 var view = ApprovalView.Of(approval);
-                found.Add(new BatchItem(view, $"{entry.Id}:{entry.Revision}", warning) { Obstacle = isRejection ? null : BatchItem.ObstacleOf(view) });
+                found.Add(new BatchItem(view, $"{entry.Id}:{entry.Revision}", warning) { Facts = BriefLine.Of(approval.Request), Obstacle = isRejection ? null : BatchItem.ObstacleOf(view) });
             }
         }
 

@@ -7,6 +7,9 @@ namespace Approvals.Host.Ui.Inbox;
 /// <param name="Warning">Said when an approval would end the request as rejected; otherwise null.</param>
 public sealed record BatchItem(ApprovalView View, string Ticket, string? Warning)
 {
+    /// <summary>The most important facts of the request in one line; null if there are none.</summary>
+    public string? Facts { get; init; }
+
     /// <summary>Why the request has to be decided by itself; null when it can be decided with the others.</summary>
     public string? Obstacle { get; init; }
 

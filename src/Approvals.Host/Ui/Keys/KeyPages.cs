@@ -22,7 +22,7 @@ internal static class KeyPages
     {
         pages.MapGet(Address, Show);
         var forms = pages.MapForms();
-        forms.MapPost(Address, Create);
+        forms.MapPost(Address, Create).WithListFields(field => field == "roles");
         forms.MapPost(Address + "/{id}/revoke", Revoke);
     }
 

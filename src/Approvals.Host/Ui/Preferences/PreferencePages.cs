@@ -19,7 +19,7 @@ internal static class PreferencePages
     {
         pages.MapGet("/settings", Show);
         var forms = pages.MapForms();
-        forms.MapPost("/settings", Save);
+        forms.MapPost("/settings", Save).WithListFields(field => field == "kinds" || field.StartsWith("channels.", StringComparison.Ordinal));
         forms.MapPost("/settings/sessions/end", EndSession);
     }
 
