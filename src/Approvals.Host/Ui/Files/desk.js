@@ -1,20 +1,23 @@
 // The desk: one request beside the queue. Shows requests, asks before a vote, sends the forms, and goes on to the next request after a decision.
 import { announce, at, fetchLong, fetchNow } from "./page.js";
 import { morphChildren, texts } from "./morph.js";
-import { current, more, next, remaining, renew, select } from "./list.js";
+import { clearSelection, current, hasSelection, more, next, remaining, renew, select } from "./list.js";
 
 const main = () => document.getElementById("main");
 const pane = () => document.getElementById("request");
 const slot = () => pane()?.querySelector("[data-slot]");
 const after = () => pane()?.querySelector("[data-after]");
 const voteForm = () => slot()?.querySelector("form.decide");
+const batchForm = () => slot()?.querySelector("form[data-batch]");
 const isAtRequest = () => main().classList.contains("at-request");
 const slotOf = (page) => page.querySelector("[data-slot]") ?? page;
 
 export const shown = () => slot()?.querySelector("[data-review]");
-export const isBusy = () => Boolean(pane()?.getAttribute("aria-busy") || document.querySelector("form [aria-busy=true]"));
+const isBusy = () => Boolean(pane()?.getAttribute("aria-busy") || document.querySelector("form [aria-busy=true]"));
 /** Whether the queue and the request stand side by side. */
 export const isWide = () => matchMedia("(min-width: 60rem)").matches;
+const isPaneVisible = () => isWide() || isAtRequest();
+const isQueueVisible = () => isWide() || !isAtRequest();
 
 /** Texts that the person typed and did not send, by form and field. They return with their form. */
 const drafts = new Map();
@@ -34,7 +37,9 @@ function returnDrafts(node) {
 
 function forgetDrafts(form) {
   for (const field of texts(form)) drafts.delete(keyOf(field));
-  form.reset();
+  // The checkboxes of the list belong to the bulk form. The selection stays until the bulk decision is confirmed.
+  if (!form.matches("[data-bulk]")) form.reset();
+  if (form.matches("[data-batch]")) clearSelection();
 }
 
 /** The newest request for the pane. On a slow network an older one may be answered later, and its answer must not replace the newer one. */
@@ -109,9 +114,10 @@ function showQueue() {
   if (current() && !isWide()) current().scrollIntoView({ block: "center" });
 }
 
-/** Shows the request that came into an empty queue, where there is room beside it. */
+/** Shows a request beside the queue when the pane is empty, or when the user has left the bulk confirmation. */
 async function fill() {
-  const card = slot().querySelector(":scope > .empty") && isWide() && next();
+  const isFree = slot().querySelector(":scope > .empty") || (batchForm() && !isAtRequest());
+  const card = isFree && isWide() && ((batchForm() && current()) || next());
   const part = card && (await load(card.querySelector("[data-title]").href));
   if (!part) return;
   show(part);
@@ -135,8 +141,22 @@ async function clearNotifications() {
   if (detail && clearing === call) document.dispatchEvent(new CustomEvent("unread:counted", { detail }));
 }
 
+/** Asks about what the user sees as chosen: the selected rows, or else the current request. Returns false when there is nothing to ask about. */
+export function askAboutTarget(verdict) {
+  if (!pane()) return false;
+  if (hasSelection() && isQueueVisible()) document.querySelector(`[data-bulk] [value=${verdict}]`).click();
+  // While the next request loads, the page still shows the one before.
+  else if (isBusy()) return true;
+  else if (isPaneVisible()) return ask(verdict);
+  else if (current()) {
+    const { id } = current().dataset;
+    open(current().querySelector("[data-title]").href).then(() => shown()?.dataset.review === id && ask(verdict));
+  } else return false;
+  return true;
+}
+
 /** Asks for the confirmation of a vote. The question takes the place of the buttons, so nothing covers what the vote is about. */
-export function ask(verdict) {
+function ask(verdict) {
   const form = voteForm();
   if (!form || (verdict !== "nothing" && isBusy())) return false;
   if (!form.querySelector(`[data-step=${verdict}]`)) {
@@ -156,17 +176,18 @@ export function ask(verdict) {
   return true;
 }
 
-/** Confirms the vote that is asked for. */
+/** Confirms the vote or the bulk decision that is asked for, unless the question is hidden or about to be replaced. */
 export function confirm() {
-  const form = voteForm();
-  const button = form?.querySelector(`[data-step="${form.dataset.asks}"] [data-confirm]`);
+  const form = voteForm() ?? batchForm();
+  if (!form || !isPaneVisible() || isBusy()) return false;
+  const button = form.querySelector(form === batchForm() ? "button[type=submit]" : `[data-step="${form.dataset.asks}"] [data-confirm]`);
   if (button) form.requestSubmit(button);
   return Boolean(button);
 }
 
 /** Leaves the question. Returns false when there is none. */
 export function stepBack() {
-  const back = slot()?.querySelector(".bar-buttons [data-bar]");
+  const back = slot()?.querySelector(".bar-buttons [data-bar]") ?? (isPaneVisible() && batchForm()?.querySelector("[data-back]"));
   if (back) back.click();
   else if (!voteForm() || voteForm().dataset.asks === "nothing") return false;
   else ask("nothing");
@@ -225,6 +246,7 @@ async function settle(form, part, hasLeft) {
   if (status < 400 || (form.matches("[data-vote]") && !page.querySelector("form.decide"))) forgetDrafts(form);
   const id = page.querySelector("[data-review]")?.dataset.review;
   if (form.matches("[data-vote]") && status < 400) return goOn(id, part, hasLeft);
+  if (page.querySelector("form[data-batch]")) return showBatch(part);
   if (form.closest("[data-after]")) {
     // The vote was taken back, so the request waits again.
     after().replaceChildren();
@@ -244,6 +266,16 @@ async function settle(form, part, hasLeft) {
   const said = page.querySelector("[data-result] p");
   if (said) announce(said.textContent);
   document.dispatchEvent(new CustomEvent("approval:moved", { detail: { id } }));
+}
+
+/** Shows the bulk confirmation. It gets an entry in the browser history, so that Back returns to the list and its selection. */
+function showBatch(part) {
+  cancelLoad();
+  show(part);
+  if (!history.state?.over) history.pushState({ over: true }, "");
+  const reason = slot().querySelector("[autofocus]");
+  if (reason) reason.focus();
+  else focusHeading();
 }
 
 /** The requests that the person decided since the page was opened. */
@@ -341,8 +373,10 @@ export function wire() {
     send(form, submitter);
   });
   addEventListener("popstate", () => {
-    if (!location.pathname.slice(at("").length).startsWith("/approvals/")) showQueue();
-    else if (location.pathname.includes(shown()?.dataset.review)) main().classList.add("at-request");
+    if (!location.pathname.slice(at("").length).startsWith("/approvals/")) {
+      showQueue();
+      fill();
+    } else if (location.pathname.includes(shown()?.dataset.review)) main().classList.add("at-request");
     else open(location.href, { isBack: true });
   });
   document.addEventListener("unread:told", clearNotifications);

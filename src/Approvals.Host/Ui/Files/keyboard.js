@@ -1,5 +1,5 @@
 // Keyboard shortcuts for frequent actions. No single key decides: "a" and "r" ask, and Ctrl+Enter confirms.
-import { ask, confirm, isBusy, isWide, open, stepBack, undo } from "./desk.js";
+import { askAboutTarget, confirm, isWide, open, stepBack, undo } from "./desk.js";
 import { at } from "./page.js";
 import { current, move, tick } from "./list.js";
 
@@ -29,7 +29,7 @@ const isTyping = (target) => target.closest("input:not([type=checkbox]):not([typ
 /** Sends the form in which the person types, and otherwise the vote that is asked for. */
 function confirmNow(event) {
   const form = event.target.closest("form.act, form.action-form, form.confirm");
-  if (form) form.requestSubmit(form.querySelector("button:not([name])"));
+  if (form && !form.matches("[data-batch]")) form.requestSubmit(form.querySelector("button:not([name])"));
   else if (!confirm()) return;
   event.preventDefault();
 }
@@ -46,8 +46,7 @@ function press(key) {
       return current() && document.activeElement.matches("body, main, .card *:not(input)") ? (open(titleOf(current()).href), true) : false;
     case "a":
     case "r":
-      // While the next request loads, the page still shows the one before.
-      return isBusy() || ask(key === "a" ? "approve" : "reject");
+      return askAboutTarget(key === "a" ? "approve" : "reject");
     case "u":
       return undo();
     case "x":

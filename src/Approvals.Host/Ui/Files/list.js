@@ -45,6 +45,13 @@ export function tick(card = current()) {
   if (box) box.click();
 }
 
+export const hasSelection = () => Boolean(document.querySelector("[data-select]:checked"));
+
+export function clearSelection() {
+  for (const box of document.querySelectorAll("[data-select]")) box.checked = false;
+  count();
+}
+
 function count() {
   const total = document.querySelector("[data-count]");
   // Rows that no longer belong to the list stay in sight until it is loaded again. The plus sign says that there is another page.
@@ -114,7 +121,7 @@ async function renewWhole(before) {
   if (status !== 200) return put(main);
   const fresh = new Map([...main.querySelectorAll("[data-id]")].map((row) => [row.dataset.id, row]));
   entering.clear();
-  for (const [id, row] of fresh) if (!before.has(id) && isFirstPage()) entering.add(id);
+  for (const id of fresh.keys()) if (!before.has(id) && isFirstPage()) entering.add(id);
   renewRows(fresh);
   const left = [...before.keys()].filter((id) => !fresh.has(id));
   for (let i = 0; i < left.length; i += most) await renewSome(left.slice(i, i + most));
