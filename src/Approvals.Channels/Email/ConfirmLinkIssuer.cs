@@ -4,6 +4,7 @@ using System.Text;
 using Approvals.Application.Keys;
 using Approvals.Channels.Templates.Model;
 using Approvals.Domain;
+using Approvals.Domain.Inputs;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Channels.Email;
@@ -14,8 +15,8 @@ public sealed class ConfirmLinkIssuer(EmailOptions options, PublicLinks links, I
     private const int TokenBytes = 32;
 
     /// <returns>
-    /// The links; null when links are not configured, when the mail does not ask one person for a vote, when the vote needs inputs, or when the
-    /// service has no public address.
+    /// The links; null when links are not configured, when the mail does not ask one person for a vote, when the vote needs other inputs than Yes or No,
+    /// or when the service has no public address.
     /// </returns>
     public async Task<ConfirmLinks?> IssueAsync(OutgoingMessage message, CancellationToken cancellationToken)
     {
@@ -42,6 +43,6 @@ public sealed class ConfirmLinkIssuer(EmailOptions options, PublicLinks links, I
     private static Principal? PersonOf(OutgoingMessage message) =>
         Principal.TryParse(message.Recipient, out var person) && person.IsUser && person.Name.Equals(message.Destination, StringComparison.OrdinalIgnoreCase) ? person : null;
 
-    /// <summary>Whether an approval needs inputs, for which the page of the link has no form.</summary>
-    private static bool NeedsInputs(Approval approval) => approval.Request.Inputs.Any(input => input.Required);
+    /// <summary>Whether an approval needs inputs for which the page of the link has no field. That page asks only for Yes or No.</summary>
+    private static bool NeedsInputs(Approval approval) => approval.Request.Inputs.Any(input => input.Required && !TypedInputs.NeedsYesOrNo(input));
 }

@@ -13,6 +13,10 @@ internal static class SlackInputs
 {
     private const string Prefix = "input.";
     private const string Action = "value";
+
+    /// <summary>The states of a checkbox in <see cref="Typed"/>. They differ from the values of radio buttons, because a checkbox has a state even if nobody chose it.</summary>
+    private const string Ticked = "ticked", Unticked = "unticked";
+
     private const int MaxText = 3000;
     private const int MaxLabel = 1900;
 
@@ -28,7 +32,7 @@ internal static class SlackInputs
     {
         ["type"] = "input",
         ["block_id"] = BlockOf(number),
-        ["optional"] = !input.Required || input.Type == InputType.Boolean,
+        ["optional"] = !input.Required,
         ["label"] = SlackDialog.Plain(SlackText.Of(input.Label ?? input.Name, MaxLabel)),
         ["element"] = ElementOf(input),
     });
@@ -38,18 +42,34 @@ internal static class SlackInputs
     {
         var numbers = inputs.Index().ToDictionary(pair => pair.Item.Name, pair => pair.Index, StringComparer.Ordinal);
         return TypedInputs.Read(inputs, input => typed.GetValueOrDefault(BlockOf(numbers[input.Name])) is not { } text ? null
+            : input.Type == InputType.Boolean ? BooleanOf(input, text)
             : input.Type != InputType.Choice ? text
             : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var choice) ? input.Choices!.ElementAtOrDefault(choice) : null);
     }
+
+    /// <summary>
+    /// True if the dialog has a checkbox for a required boolean, so that the approver cannot choose No. A node of an older version opened such a dialog.
+    /// </summary>
+    public static bool IsOutdated(InputDefinition input, string? typed) => TypedInputs.NeedsYesOrNo(input) && typed is Ticked or Unticked;
 
     /// <summary>What a submitted dialog contains, by the id of the block.</summary>
     /// <param name="values">The member <c>view.state.values</c> of the payload.</param>
     public static IReadOnlyDictionary<string, string> Typed(JsonObject? values) => (values ?? [])
         .Where(block => block.Key.StartsWith(Prefix, StringComparison.Ordinal))
         .Select(block => (block.Key, Value: (block.Value as JsonObject)?[Action] as JsonObject))
-        .Select(block => (block.Key, Text: TextIn(block.Value, "value") ?? TextIn(block.Value?["selected_option"], "value") ?? TextIn((block.Value?["selected_options"] as JsonArray)?.FirstOrDefault(), "value")))
+        .Select(block => (block.Key, Text: TextIn(block.Value, "value") ?? TextIn(block.Value?["selected_option"], "value") ?? CheckboxIn(block.Value)))
         .Where(block => block.Text is not null)
         .ToDictionary(block => block.Key, block => block.Text!, StringComparer.Ordinal);
+
+    private static string? CheckboxIn(JsonObject? state) => state?["selected_options"] is JsonArray ticked ? (ticked.Count > 0 ? Ticked : Unticked) : null;
+
+    /// <summary>The checkbox of an outdated dialog answers a required boolean only if the approver ticked it.</summary>
+    private static string? BooleanOf(InputDefinition input, string typed) => typed switch
+    {
+        Ticked => input is { Required: true, Default: "true" } ? null : "true",
+        Unticked => null,
+        _ => typed,
+    };
 
     private static JsonObject ElementOf(InputDefinition input)
     {
@@ -60,6 +80,9 @@ internal static class SlackInputs
                 field["initial_value"] = input.Default;
             return field;
         }
+
+        if (TypedInputs.NeedsYesOrNo(input))
+            return new JsonObject { ["type"] = "radio_buttons", ["action_id"] = Action, ["options"] = new JsonArray(Option("Yes", "true"), Option("No", "false")) };
 
         if (input.Type == InputType.Boolean)
         {

@@ -47,8 +47,9 @@ public abstract record SlackInteraction(string PayloadId, string User, Verdict V
                 var wrong = InputValidator.Validate(request.Inputs, SlackInputs.Read(request.Inputs, Typed), complete: true);
                 foreach (var (number, input) in request.Inputs.Index())
                 {
+                    var block = SlackInputs.BlockOf(number);
                     if (wrong.TryGetValue("inputs." + input.Name, out var messages))
-                        errors[SlackInputs.BlockOf(number)] = messages[0];
+                        errors[block] = SlackInputs.IsOutdated(input, Typed.GetValueOrDefault(block)) ? "Close this dialog and click Approve again to choose Yes or No." : messages[0];
                 }
             }
 

@@ -25,7 +25,7 @@ public sealed record InputDefinition
     /// <summary>True if an approval must have the value.</summary>
     public bool Required { get; init; }
 
-    /// <summary>The value with which the field of a form begins, as people would type it: <c>12.5</c>, <c>true</c>. Null: it begins empty.</summary>
+    /// <summary>The value with which the field of a form begins, as people would type it: <c>12.5</c>, <c>true</c>. Null: it begins empty, as a required boolean always does.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Default { get; init; }
 

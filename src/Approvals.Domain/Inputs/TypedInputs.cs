@@ -9,7 +9,12 @@ public static class TypedInputs
     /// <summary>True if people have to see a form before they approve: something is required, or has a default to which they would agree unseen.</summary>
     public static bool NeedForm(IReadOnlyList<InputDefinition> definitions) => definitions.Any(definition => definition.Required || definition.Default is not null);
 
-    /// <param name="typed">What a field contains; null or empty when it is blank. A box that is not ticked sends nothing.</param>
+    /// <summary>
+    /// True for a required boolean. Forms offer Yes and No for it and preselect neither, even if it has a default. An optional boolean is a checkbox.
+    /// </summary>
+    public static bool NeedsYesOrNo(InputDefinition definition) => definition is { Type: InputType.Boolean, Required: true };
+
+    /// <param name="typed">What a field contains; null or empty when it is blank. A checkbox that is not ticked sends nothing, and means false.</param>
     /// <returns>Null when there is no value.</returns>
     public static RawJson? Read(IReadOnlyList<InputDefinition> definitions, Func<InputDefinition, string?> typed)
     {
@@ -17,7 +22,7 @@ public static class TypedInputs
         foreach (var definition in definitions)
         {
             var text = typed(definition);
-            if (definition.Type == InputType.Boolean)
+            if (definition is { Type: InputType.Boolean, Required: false })
                 values[definition.Name] = text == "true";
             else if (!string.IsNullOrEmpty(text))
                 values[definition.Name] = definition.ValueOf(text);

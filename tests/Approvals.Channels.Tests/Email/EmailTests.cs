@@ -206,6 +206,16 @@ public sealed class EmailTests(MailServers servers) : IClassFixture<MailServers>
         result.ShouldBe(new SendResult.Delivered("<x@y>"));
     }
 
+    [Theory]
+    [InlineData(Domain.Inputs.InputType.Boolean, true)]
+    [InlineData(Domain.Inputs.InputType.Text, false)]
+    public async Task Confirm_link_is_issued_only_if_its_page_can_ask_for_the_required_inputs(Domain.Inputs.InputType type, bool isIssued)
+    {
+        var issuer = new ConfirmLinkIssuer(new EmailOptions { ConfirmLinks = true }, Messages.Links, new KeptTokens());
+        var approval = Messages.Pending(Messages.Request with { Inputs = [new() { Name = "backup", Type = type, Required = true }] });
+        (await issuer.IssueAsync(Messages.About(approval), default) is not null).ShouldBe(isIssued);
+    }
+
     [Fact]
     public async Task Confirm_link_is_for_one_person_and_only_its_digest_is_stored()
     {

@@ -83,6 +83,8 @@ internal static partial class SlackRules
         "plain_text_input" => Only(element, "type", "action_id", "initial_value", "multiline", "min_length", "max_length", "placeholder") ?? Length(element, "initial_value", 3000),
         "static_select" => Only(element, "type", "action_id", "options", "initial_option", "placeholder") ?? Each(element.GetProperty("options"), 100, Option)
             ?? (element.TryGetProperty("initial_option", out var chosen) ? Initial(element, [chosen]) : null),
+        "radio_buttons" => Only(element, "type", "action_id", "options", "initial_option") ?? Each(element.GetProperty("options"), 10, Option)
+            ?? (element.TryGetProperty("initial_option", out var selected) ? Initial(element, [selected]) : null),
         "checkboxes" => Only(element, "type", "action_id", "options", "initial_options") ?? Each(element.GetProperty("options"), 10, Option)
             ?? (element.TryGetProperty("initial_options", out var ticked) ? Initial(element, [.. ticked.EnumerateArray()]) : null),
         var type => $"input element {type}",

@@ -303,6 +303,43 @@ public sealed class ConfirmationTests(ConfirmationTests.Services services) : ICl
     }
 
     [Fact]
+    public async Task Confirm_form_with_a_repeated_field_is_refused_and_keeps_the_text_and_the_link()
+    {
+        var approval = await AskAsync(strict);
+        var token = await IssueAsync(strict, approval);
+        var refused = await PostAsync(strict, token, "verdict=approve&comment=first+draft&comment=second+draft", Ann);
+        refused.Status.ShouldBe(400);
+        var page = WebUtility.HtmlDecode(refused.Text);
+        page.ShouldContain("The form sent the field “comment” more than once.");
+        page.ShouldContain("first draft\n\nsecond draft</textarea>");
+        await ShouldBePendingAsync(approval);
+        (await PostAsync(strict, token, "verdict=approve&comment=second+draft", Ann)).Status.ShouldBe(200);
+    }
+
+    [Fact]
+    public async Task Confirm_page_asks_for_Yes_or_No_before_an_approval_but_not_before_a_rejection()
+    {
+        const string Body = """
+            {"title":"Deploy","approvers":["user:ann@example.com"],"inputs":[
+              {"name":"backup","label":"Backup verified","type":"boolean","required":true,"default":"true"},{"name":"night","type":"boolean","required":true}]}
+            """;
+        var approval = await AskAsync(strict, Body);
+        var token = await IssueAsync(strict, approval);
+        var page = (await GetAsync(strict, token, Ann)).Text;
+        page.ShouldContain("name=\"input.backup\" value=\"false\"");
+        page.ShouldNotMatch("<input[^>]* checked");
+
+        var refused = await PostAsync(strict, token, "verdict=approve&input.night=true", Ann);
+        refused.Status.ShouldBe(400);
+        WebUtility.HtmlDecode(refused.Text).ShouldContain("Choose Yes or No for “Backup verified”.");
+        refused.Text.ShouldMatch("name=\"input.night\" value=\"true\"[^>]* checked");
+        (await PostAsync(strict, token, "verdict=approve&input.night=true&input.backup=false", Ann)).Status.ShouldBe(200);
+        (await approval.Decided(Ci)).Decision.GetProperty("inputs").GetRawText().ShouldBe("""{"backup":false,"night":true}""");
+
+        (await PostAsync(strict, await IssueAsync(strict, await AskAsync(strict, Body)), "verdict=reject&comment=No+backup", Ann)).Status.ShouldBe(200);
+    }
+
+    [Fact]
     public async Task Confirm_page_has_no_scripts_and_forbids_framing_and_caching()
     {
         var approval = await AskAsync(strict);

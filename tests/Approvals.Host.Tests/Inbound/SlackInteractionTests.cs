@@ -417,6 +417,41 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         JsonElement.DeepEquals(vote.GetProperty("inputs"), JsonElement.Parse("""{"ticket":"INC-7","region":"us","share":12.5,"quiet":true}""")).ShouldBeTrue(vote.ToString());
     }
 
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(1, false)]
+    public async Task Slack_dialog_asks_for_Yes_or_No_and_preselects_neither(int option, bool expected)
+    {
+        var (approval, view) = await OpenDialogWithRequiredBooleanAsync("true");
+        var block = view.GetProperty("blocks")[1];
+        block.GetProperty("optional").GetBoolean().ShouldBeFalse();
+        var options = block.GetProperty("element").GetProperty("options");
+        options.EnumerateArray().Select(one => one.GetProperty("text").GetProperty("text").GetString()).ShouldBe(["Yes", "No"]);
+        (await SubmitAsync(view, ann, "", FilledIn(view))).Text.ShouldContain("This input is required.");
+
+        (await SubmitAsync(view, ann, "", ("input.0", new { type = "radio_buttons", selected_option = options[option] }))).Text.ShouldBeEmpty();
+        (await approval.Decided(Ci)).Decision.GetProperty("inputs").GetProperty("backup").GetBoolean().ShouldBe(expected);
+    }
+
+    /// <summary>A node of an older version shows a checkbox for a required boolean, which is ticked if the default is true.</summary>
+    [Theory]
+    [InlineData("false", false, false)]
+    [InlineData("true", true, false)]
+    [InlineData("false", true, true)]
+    public async Task Slack_dialog_with_a_checkbox_answers_a_required_boolean_only_if_the_approver_ticked_it(string initial, bool isTicked, bool isAccepted)
+    {
+        var (approval, view) = await OpenDialogWithRequiredBooleanAsync(initial);
+        var answer = await SubmitAsync(view, ann, "", ("input.0", new { type = "checkboxes", selected_options = isTicked ? new[] { new { value = "true" } } : [] }));
+        if (isAccepted)
+        {
+            (await approval.Decided(Ci)).Decision.GetProperty("inputs").GetProperty("backup").GetBoolean().ShouldBeTrue();
+            return;
+        }
+
+        answer.Text.ShouldContain("Close this dialog and click Approve again to choose Yes or No.");
+        await ShouldBeUndecidedAsync(approval);
+    }
+
     [Fact]
     public async Task Slack_approve_button_refers_to_the_page_if_a_default_is_too_long_for_Slack()
     {
@@ -541,6 +576,14 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         actions = new[] { new { action_id = action, block_id = "decide", type = "button", value = $"{approval.Id}.{revision}" } },
     });
 
+    private async Task<(Approval Approval, JsonElement View)> OpenDialogWithRequiredBooleanAsync(string initial)
+    {
+        var approval = await AskAsync($$"""{"title":"Deploy","approvers":["user:{{ann.Email}}"],"inputs":[{"name":"backup","type":"boolean","required":true,"default":"{{initial}}"}]}""");
+        await PressAsync("approve", approval, await PostAsync(approval), ann);
+        await Eventually.Async(() => ViewsOf(approval).Any());
+        return (approval, ViewsOf(approval).Single());
+    }
+
     /// <summary>The fields of a dialog as Slack sends them when nobody changed them.</summary>
     private static (string Block, object State)[] FilledIn(JsonElement view) =>
     [
@@ -549,7 +592,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
            let element = block.GetProperty("element")
            let state = element.GetProperty("type").GetString() switch
            {
-               "static_select" => element.TryGetProperty("initial_option", out var option) ? new { selected_option = option } : (object?)null,
+               "static_select" or "radio_buttons" => element.TryGetProperty("initial_option", out var option) ? new { selected_option = option } : (object?)null,
                "checkboxes" => new { selected_options = element.TryGetProperty("initial_options", out var options) ? options : JsonElement.Parse("[]") },
                _ => element.TryGetProperty("initial_value", out var text) ? new { value = text } : null,
            }

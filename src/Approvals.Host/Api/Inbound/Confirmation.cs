@@ -6,10 +6,12 @@ using Approvals.Application.Reading;
 using Approvals.Channels.Email;
 using Approvals.Channels.People;
 using Approvals.Domain;
+using Approvals.Domain.Json;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Voting;
+using Approvals.Host.Api.Binding;
 using Approvals.Host.Auth;
 using Approvals.Host.Auth.SignIn;
 using Approvals.Host.Ui.ConfirmLinks;
@@ -38,7 +40,7 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
         var link = await FindAsync(context, text);
         if (link is null or { View: not null })
             return link?.View;
-        if (ErrorIn(form) is not { } error)
+        if (ErrorIn(form, link.Approval!) is not { } error)
             return await VoteAsync(link.Token!, link.Approval!, link.Caller!, form, ConfirmLinkIssuer.DigestOf(text));
         var again = Ask(link, leansToReject: form.Verdict == "reject");
         return again.ShowsForm ? again with { Status = StatusCodes.Status400BadRequest, Fault = error } : again;
@@ -93,35 +95,43 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
     {
         // The vote is cast before the link is marked as used, because a link that is used without a vote would be lost. The idempotency key lets the
         // vote count only once.
-        var result = await approvals.SendAsync(token.ApprovalId, VoteOf(token, caller, form, digest), CancellationToken.None);
+        var result = await approvals.SendAsync(token.ApprovalId, VoteOf(token, caller, form, form.InputsFor(approval.Request.Inputs), digest), CancellationToken.None);
         if (result.Refusal is { } refusal)
             return refusal.Code == RefusalCode.IdempotencyKeyReused ? ConfirmLinkView.Used(approval) : ConfirmLinkView.Refused(approval, refusal);
         return await tokens.RedeemAsync(digest, CancellationToken.None) || result.Changed ? ConfirmLinkView.Done(result.Approval!, form.Verdict == "reject") : ConfirmLinkView.Used(approval);
     }
 
-    private static ApprovalCommand.CastVote VoteOf(ConfirmToken token, Caller caller, ConfirmForm form, string digest)
+    private static ApprovalCommand.CastVote VoteOf(ConfirmToken token, Caller caller, ConfirmForm form, RawJson? inputs, string digest)
     {
         var rejects = form.Verdict == "reject";
         return new ApprovalCommand.CastVote(caller, rejects ? Verdict.Reject : Verdict.Approve)
         {
             Reason = rejects ? Blank(form.Reason) : null,
             Comment = Blank(form.Comment),
+            Inputs = inputs,
             Revision = token.Revision,
-            Key = KeyOf(digest, form),
+            Key = KeyOf(digest, form, inputs),
         };
     }
 
-    private static string? ErrorIn(ConfirmForm form) => form.Verdict is "approve" or "reject"
-        ? TextRules.ErrorInRemark(form.Reason, isRejection: form.Verdict == "reject") ?? TextRules.ErrorInRemark(form.Comment, isRejection: false)
-        : "Choose whether to approve or to reject.";
+    private static string? ErrorIn(ConfirmForm form, Approval approval)
+    {
+        if (form.Repeated is { } repeated)
+            return RepeatedFields.Describe(repeated);
+        if (form.Verdict is not ("approve" or "reject"))
+            return "Choose whether to approve or to reject.";
+        if (form.FindUnanswered(approval.Request.Inputs) is { } input)
+            return $"Choose Yes or No for “{input.Label ?? input.Name}”.";
+        return TextRules.ErrorInRemark(form.Reason, isRejection: form.Verdict == "reject") ?? TextRules.ErrorInRemark(form.Comment, isRejection: false);
+    }
 
     /// <summary>
     /// This key is stored with the vote for as long as the approval exists. So the same token never counts twice, even when its own row is gone.
     /// </summary>
-    private static IdempotencyKey KeyOf(string digest, ConfirmForm form)
+    private static IdempotencyKey KeyOf(string digest, ConfirmForm form, RawJson? inputs)
     {
         var scope = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes("confirm|" + digest)))[..32];
-        var body = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{form.Verdict}|{form.Reason}|{form.Comment}")));
+        var body = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{form.Verdict}|{form.Reason}|{form.Comment}{inputs?.Text}")));
         return new IdempotencyKey(digest, scope, body);
     }
 

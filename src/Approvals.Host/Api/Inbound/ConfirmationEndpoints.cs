@@ -23,9 +23,9 @@ internal static class ConfirmationEndpoints
     private static async Task<IResult> Decide(HttpContext context, string token, Confirmation confirmation)
     {
         var fields = context.Request.HasFormContentType ? await BodyReader.ReadFormAsync(context) : FormCollection.Empty;
-        var form = ConfirmForm.Of(fields["verdict"], fields["reason"], fields["comment"]);
+        var form = new ConfirmForm(fields);
         var view = await confirmation.DecideAsync(context, token, form) ?? ConfirmLinkView.SignIn(Confirmation.SignInFor(context));
-        return Page(context, view.Status == StatusCodes.Status200OK ? view : view with { Typed = form.Text });
+        return Page(context, view.Status == StatusCodes.Status200OK ? view : view with { Typed = form.Text, Answers = form.Answers });
     }
 
     private static IResult ToSignIn(HttpContext context)

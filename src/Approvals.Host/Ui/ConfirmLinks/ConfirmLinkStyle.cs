@@ -33,6 +33,10 @@ public static class ConfirmLinkStyle
         .brief{margin:0 0 16px}
         .hidden-character{padding:0 .3em;border:1px dashed currentcolor;border-radius:4px;font-family:ui-monospace,monospace;font-size:.85em;direction:ltr;unicode-bidi:isolate}
         label{display:block;margin:0 0 4px;font-size:14px;color:var(--soft)}
+        .yes-or-no{display:flex;gap:0 24px;min-width:0;margin:0 0 12px;padding:0;border:0}
+        .yes-or-no legend{padding:0;font-size:14px;color:var(--soft);overflow-wrap:anywhere}
+        .yes-or-no label{display:flex;align-items:center;gap:8px;min-height:40px;margin:0;font-size:16px;color:inherit}
+        .yes-or-no input{width:18px;height:18px;margin:0}
         textarea{width:100%;min-height:72px;margin:0 0 16px;padding:10px 12px;font:inherit;color:inherit;background:var(--back);border:1px solid var(--soft);border-radius:7px}
         button,.go{display:inline-block;margin:0 10px 10px 0;padding:11px 22px;font:inherit;font-weight:600;border-radius:7px;border:1px solid transparent;cursor:pointer;text-decoration:none}
         .yes{background:var(--yes);color:#fff}

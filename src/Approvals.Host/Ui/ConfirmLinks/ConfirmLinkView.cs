@@ -33,6 +33,9 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
     /// <summary>The text that the person typed into a form that had no effect; the page shows it again.</summary>
     public string? Typed { get; init; }
 
+    /// <summary>The Yes or No answers of a form that had no effect, by the names of their fields.</summary>
+    public IReadOnlyDictionary<string, string> Answers { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
+
     public string? SignInUrl { get; init; }
 
     public string? Fault { get; init; }

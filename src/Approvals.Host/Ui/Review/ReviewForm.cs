@@ -14,8 +14,6 @@ namespace Approvals.Host.Ui.Review;
 /// <summary>Reads a posted form as a command. The request bodies of the API validate the fields, so that pages and API have the same rules.</summary>
 public sealed class ReviewForm(IFormCollection form)
 {
-    private const string InputPrefix = "input.";
-
     private static readonly string[] Kept = ["comment", "reason", "from", "to", "text", "outcome", "key", "uses"];
 
     public bool IsConfirmed => form["confirmed"] == "yes";
@@ -30,7 +28,7 @@ public sealed class ReviewForm(IFormCollection form)
 
     /// <summary>The values that the person typed, so that the page can show them again.</summary>
     public IReadOnlyDictionary<string, string> Typed => form
-        .Where(part => Kept.Contains(part.Key, StringComparer.Ordinal) || part.Key.StartsWith(InputPrefix, StringComparison.Ordinal))
+        .Where(part => Kept.Contains(part.Key, StringComparer.Ordinal) || part.Key.StartsWith(InputField.Prefix, StringComparison.Ordinal))
         .ToDictionary(part => part.Key, part => part.Value.ToString(), StringComparer.Ordinal);
 
     /// <summary>All texts that the person typed, one paragraph each; null when there are none.</summary>
@@ -76,9 +74,9 @@ public sealed class ReviewForm(IFormCollection form)
         return text.Length == 0 ? null : text;
     }
 
-    /// <summary>How many requests the person allows, for as long as the policy offers.</summary>
-    private RawJson? Inputs(Approval approval) => TypedInputs.Read(approval.Request.Inputs, input => form[InputPrefix + input.Name]);
+    private RawJson? Inputs(Approval approval) => TypedInputs.Read(approval.Request.Inputs, input => form[InputField.NameOf(input, approval.Request.Inputs)]);
 
+    /// <summary>How many requests the person allows, for as long as the policy offers.</summary>
     private AllowanceBody Allowance(Approval approval) =>
         new(int.TryParse(form["uses"], NumberStyles.None, CultureInfo.InvariantCulture, out var uses) ? uses : null, approval.Request.Allowance?.ForMs);
 
