@@ -81,6 +81,17 @@ public sealed class EmbedTests(BrowserTestSite site)
         ilse.Complaints.ShouldBeEmpty();
     }
 
+    /// <summary>The sample application sets light colors. A dark scheme would draw light facts and filled radio buttons on them.</summary>
+    [Fact]
+    public async Task Embedded_card_has_the_color_scheme_of_the_inbox_that_opened_it()
+    {
+        await site.AskAsync(new { title = "Portal in light colors", approvers = new[] { "user:lux@example.com" } });
+        await using var portal = await EmbeddingApplication.StartAsync(site, "lux@example.com");
+        await using var lux = await Person.VisitAsync(site, portal);
+        await lux.Page.Locator("approval-inbox button[data-open]").ClickAsync();
+        await Expect(lux.Page.Locator("approval-card dialog")).ToHaveCSSAsync("color-scheme", "light");
+    }
+
     [Fact]
     public async Task Embedded_card_refuses_a_decimal_comma()
     {

@@ -102,6 +102,36 @@ public sealed class EmbedTests : IClassFixture<EmbedTests.Portal>
     }
 
     [Fact]
+    public async Task Embedded_card_shows_the_newest_comments_and_counts_what_it_leaves_out()
+    {
+        string[] approvers = ["user:ann@company.com", "user:bob@company.com"];
+        var id = (await PostAsync(Ci, "/api/approvals", new { title = "Deploy", approvers, requireMinApprovers = 2 })).Json.GetProperty("id").GetString()!;
+        foreach (var text in Enumerable.Range(1, 10).Select(i => $"Remark {i}.").Append(new string('<', 1000)))
+            (await PostAsync(Ci, $"/api/approvals/{id}/comments", new { text })).Status.ShouldBeInRange(200, 201);
+        (await PostAsync(Ann, $"/api/approvals/{id}/approve", new { comment = "Only after <b>6 pm</b>" })).Status.ShouldBe(200);
+
+        var card = (await GetAsync(await TokenAsync(TrustedKey, new { user = "bob@company.com", approvalId = id }), "/embed/cards/" + id)).Text;
+        card.ShouldContain("2 earlier comments are on the request page.");
+        card.ShouldNotContain("Remark 2.");
+        card.ShouldContain("Remark 3.");
+        card.ShouldContain("250 more characters are on the request page.");
+        card.ShouldContain("Only after &lt;b&gt;6 pm&lt;/b&gt;");
+        var stranger = await GetAsync(await TokenAsync(TrustedKey, new { user = "eve@company.com" }), "/embed/cards/" + id);
+        stranger.Status.ShouldBe(404);
+        stranger.Text.ShouldNotContain("Remark");
+    }
+
+    [Fact]
+    public async Task Embedded_card_links_to_the_request_page_below_the_public_URL()
+    {
+        await using var site = BrowserTestHost.Start(("PublicUrl", "https://example.com/gate"));
+        using var person = site.Visitor();
+        var asked = await person.SendAsync(HttpMethod.Post, "/api/approvals", JsonContent.Create(new { title = "Deploy" }), ("Authorization", "Bearer " + Ci));
+        var id = asked.Json.GetProperty("id").GetString();
+        (await person.GetAsync("/embed/cards/" + id, ("Authorization", "Bearer " + Ann))).Text.ShouldContain($"href=\"https://example.com/gate/approvals/{id}\"");
+    }
+
+    [Fact]
     public async Task Embedded_card_needs_a_token_and_the_script_needs_none()
     {
         (await client.GetAsync("/embed/inbox")).Status.ShouldBe(401);

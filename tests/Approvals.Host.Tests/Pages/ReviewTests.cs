@@ -113,6 +113,87 @@ public sealed class ReviewTests(SharedBrowserTestHost shared)
         }
     }
 
+    [Theory]
+    [InlineData("approve", "input.ticket")]
+    [InlineData("approve", "INPUT.Ticket")]
+    [InlineData("approve", "comment")]
+    [InlineData("reject", "comment")]
+    [InlineData("comment", "text")]
+    [InlineData("batch", "reason")]
+    public async Task Form_with_a_repeated_field_is_refused_and_shows_what_was_typed(string action, string field)
+    {
+        using var ann = await site.SignedInAsync("ann-repeat@company.com", "approver");
+        var id = await AskAsync(new { title = "Deploy", approvers = new[] { "user:ann-repeat@company.com" }, inputs = new[] { new { name = "ticket", type = "string" } } });
+        var refused = await SendAsync(
+            ann, action == "batch" ? "/approvals/batch" : $"/approvals/{id}/{action}",
+            await ann.FormTokenAsync("/"), ("confirmed", "yes"), ("verdict", "reject"), ("ids", id + ":1"), (field.ToLowerInvariant(), "CHG-4711"), (field, "0815"));
+        refused.Status.ShouldBe(400);
+        var page = WebUtility.HtmlDecode(refused.Text);
+        page.ShouldContain($"The form sent the field “{field}” more than once. Nothing was done.");
+        page.ShouldContain($"{field}: CHG-4711");
+        page.ShouldContain($"{field}: 0815");
+        (await ann.GetAsync("/api/approvals/" + id)).Json.GetProperty("version").GetInt32().ShouldBe(1);
+    }
+
+    [Theory]
+    [InlineData("/views", "name")]
+    [InlineData("/settings", "standIn")]
+    [InlineData("/sign-in", "name")]
+    public async Task Forms_that_cast_no_vote_refuse_a_repeated_field_too(string path, string field)
+    {
+        using var ann = await site.SignedInAsync("ann-repeat@company.com", "approver");
+        var refused = await SendAsync(ann, path, await ann.FormTokenAsync("/"), (field, "one"), (field, "two"));
+        refused.Status.ShouldBe(400);
+        refused.Text.ShouldContain("more than once");
+    }
+
+    [Fact]
+    public async Task Inputs_whose_names_differ_only_in_case_get_different_fields()
+    {
+        using var ann = await site.SignedInAsync("ann-case@company.com", "approver");
+        var inputs = new[] { new { name = "id", type = "string", @default = "lower" }, new { name = "ID", type = "string", @default = "upper" } };
+        var id = await AskAsync(new { title = "Deploy", approvers = new[] { "user:ann-case@company.com" }, inputs });
+        (await VoteAsync(ann, id)).Status.ShouldBe(303);
+        (await ann.GetAsync("/api/approvals/" + id)).Json.GetProperty("decision").GetProperty("inputs").GetRawText().ShouldBe("""{"id":"lower","ID":"upper"}""");
+    }
+
+    [Fact]
+    public async Task Required_boolean_must_be_answered_even_if_it_has_a_default_while_an_unticked_optional_one_is_false()
+    {
+        using var ann = await site.SignedInAsync("ann-boolean@company.com", "approver");
+        object[] inputs = [new { name = "backup", type = "boolean", required = true, @default = "true" }, new { name = "notify", type = "boolean" }];
+        var id = await AskAsync(new { title = "Deploy", approvers = new[] { "user:ann-boolean@company.com" }, inputs });
+        var refused = await VoteAsync(ann, id);
+        refused.Status.ShouldBe(422);
+        refused.Text.ShouldContain("This input is required.");
+        (await VoteAsync(ann, id, ("input.backup", "false"))).Status.ShouldBe(303);
+        (await ann.GetAsync("/api/approvals/" + id)).Json.GetProperty("decision").GetProperty("inputs").GetRawText().ShouldBe("""{"backup":false,"notify":false}""");
+    }
+
+    [Fact]
+    public async Task Progress_names_the_stage_on_every_page()
+    {
+        using var ann = await site.SignedInAsync("ann-progress@company.com", "approver");
+        using var bob = await site.SignedInAsync("bob-progress@company.com", "approver");
+        string[] second = ["user:ann-progress@company.com", "user:cy-progress@company.com"];
+        var id = await AskAsync(new
+        {
+            title = "Deploy",
+            stages = new[]
+            {
+                new { name = "review", rules = new[] { new { from = new[] { "user:bob-progress@company.com" }, min = 1 } } },
+                new { name = "release", rules = new[] { new { from = second, min = 2 } } },
+            },
+        });
+        (await VoteAsync(bob, id)).Status.ShouldBe(303);
+        (await bob.GetAsync("/approvals/" + id)).Text.ShouldContain("<bdi>Stage 2 of 2 (release): 0 of 2</bdi>, waiting on");
+        foreach (var path in new[] { $"/approvals/{id}", $"/embed/cards/{id}", "/embed/inbox" })
+            (await ann.GetAsync(path)).Text.ShouldContain("Stage 2 of 2 (release): 0 of 2", customMessage: path);
+        var inbox = (await ann.GetAsync("/")).Text;
+        inbox.ShouldContain(">Stage 2: 0 of 2<");
+        inbox.ShouldContain("1 more is needed in stage 2 of 2 (release)");
+    }
+
     private static object TwoStages(string both, string first) => new
     {
         title = "Two stages",

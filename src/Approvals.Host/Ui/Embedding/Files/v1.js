@@ -39,6 +39,14 @@
   const pause = (ms) => new Promise((done) => setTimeout(done, ms));
   const keyOf = (element) => element.getToken ?? element.getAttribute("token-url");
 
+  const isBox = (field) => field.type === "checkbox" || field.type === "radio";
+
+  // A selector that finds the same field, button or link in new content. Null for other elements.
+  const selectorOf = (node) => {
+    const name = ["id", "name", "data-input", "data-verdict", "data-ask", "data-open", "data-close", "data-page"].find((attribute) => node.hasAttribute(attribute));
+    return name ? `[${name}="${CSS.escape(node.getAttribute(name))}"]` : null;
+  };
+
   // Elements with the same token source poll together for changes since they were rendered. At most 3 of these requests wait on the server for a
   // change, because browsers open few connections to one server. Further groups poll every 3 s.
   const groups = new Map();
@@ -147,9 +155,7 @@
     focused() {
       const node = this.shadowRoot.activeElement;
       if (!node || !this.place.contains(node)) return null;
-      if (node.name) return `[name="${node.name}"]`;
-      const name = ["data-input", "data-verdict", "data-ask", "data-open", "data-close"].find((attribute) => node.hasAttribute(attribute));
-      return name ? `[${name}="${CSS.escape(node.getAttribute(name))}"]` : "h2";
+      return selectorOf(node) ?? "h2";
     }
 
     async hear({ position, cursor = position, reset, moved }) {
@@ -238,19 +244,19 @@
 
     // Keeps the text that the person typed: in the new form, or, when there is no form any more, read-only so that it can be copied.
     keep(old, fresh) {
-      const isWritten = (field) => field.type === "checkbox" ? field.checked !== field.defaultChecked : field.value !== (field.defaultValue ?? "");
+      const isWritten = (field) => isBox(field) ? field.checked !== field.defaultChecked : field.value !== (field.defaultValue ?? "");
       const written = [...old.querySelectorAll("textarea, input, select")].filter(isWritten);
       const [before, after] = [old.querySelector("form"), fresh.querySelector("form")];
       if (before && after) {
         for (const field of written) {
-          const same = after.querySelector(field.name ? `[name="${field.name}"]` : `[data-input="${CSS.escape(field.dataset.input)}"]`);
+          const same = after.querySelector(selectorOf(field));
           if (same) [same.value, same.checked] = [field.value, field.checked];
         }
         const step = before.querySelector("[data-step]:not([hidden])")?.dataset.step;
         if (before.dataset.revision === after.dataset.revision) for (const part of after.querySelectorAll("[data-step]")) part.hidden = part.dataset.step !== step;
       } else if (before && written.length) {
-        for (const part of before.querySelectorAll("[data-step], label")) if (!written.some((field) => part.contains(field))) part.remove();
-        for (const field of written) [field.readOnly, field.disabled] = [true, !("readOnly" in field)];
+        for (const part of before.querySelectorAll("[data-step], fieldset, label")) if (!written.some((field) => part.contains(field))) part.remove();
+        for (const field of written) [field.readOnly, field.disabled] = [true, isBox(field) || !("readOnly" in field)];
         fresh.querySelector("[data-say]").before(before);
       }
     }
@@ -272,6 +278,7 @@
 
     // The first press of a button shows a question. Only the second press decides.
     ask(verdict) {
+      if (verdict === "approve" && !this.place.querySelector("form").reportValidity()) return;
       for (const part of this.place.querySelectorAll("[data-step]")) part.hidden = part.dataset.step !== verdict;
       this.place.querySelector(`[data-step="${verdict}"] [data-first]`)?.focus();
     }
@@ -280,7 +287,8 @@
       // A map, because the requester names the inputs, and a plain object already has members such as __proto__.
       const values = new Map();
       for (const field of this.place.querySelectorAll("[data-input]")) {
-        const value = field.type === "checkbox" ? field.checked !== field.defaultChecked : field.value;
+        if (field.type === "radio" && !field.checked) continue;
+        const value = field.type === "checkbox" ? field.checked : field.type === "radio" ? field.value === "true" : field.value;
         // A text that is no number is sent as it is, so that the service refuses it. In JSON, NaN would be null, which is no value.
         const isNumber = field.dataset.type === "number" && value.trim() && Number.isFinite(Number(value));
         if (value !== "") values.set(field.dataset.input, isNumber ? Number(value) : value);
