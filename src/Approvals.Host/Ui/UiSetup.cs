@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using Approvals.Host.Operations;
 using Approvals.Host.Ui.Allowances;
 using Approvals.Host.Ui.Assets;
@@ -15,6 +16,7 @@ using Approvals.Host.Ui.Preferences;
 using Approvals.Host.Ui.Rendering;
 using Approvals.Host.Ui.Review;
 using Approvals.Host.Ui.Statistics;
+using Microsoft.AspNetCore.ResponseCompression;
 
 namespace Approvals.Host.Ui;
 
@@ -27,6 +29,8 @@ public static class UiSetup
         services.AddSingleton<ReviewReader>();
         services.AddSingleton<DeskReader>();
         services.AddSingleton<GuideLibrary>();
+        // With the default level, which is the fastest, the first load of the inbox exceeds 60 KB.
+        services.Configure<BrotliCompressionProviderOptions>(brotli => brotli.Level = CompressionLevel.Optimal);
         services.AddResponseCompression(compression =>
         {
             // Compressed answers over HTTPS can reveal secrets in them (BREACH). A page contains only one secret, the antiforgery token, and that is
