@@ -23,6 +23,21 @@ public sealed partial class ServiceTests(RealService service) : IClassFixture<Re
     }
 
     [Fact]
+    public async Task Terraform_plan_arrives_with_the_hash_that_sha256sum_prints()
+    {
+        var run = await AsAsync(Requester, """
+            plan() { echo '{"format_version":"1.2","resource_changes":[{"address":"db.orders","change":{"actions":["create"],"after":{"password":"made-up"},"after_sensitive":{"password":true}}}]}'; }
+            plan | sha256sum | cut -d ' ' -f 1
+            plan | approvals request --title 'Apply 4730' --terraform-plan - --context sql=@<(printf 'SELECT 1;\r\n') -o json
+            """);
+        run.Exit.ShouldBe(0, run.Error);
+        var lines = run.Output.Split('\n');
+        var context = JsonNode.Parse(lines[1])!["context"]!;
+        ((string?)context["planSha256"], (string?)context["sql"]).ShouldBe((lines[0], "SELECT 1;\r\n"));
+        ((string?)context["plan"]!["resource_changes"]![0]!["change"]!["after"]!["password"]).ShouldBe("(sensitive)");
+    }
+
+    [Fact]
     public async Task Deployment_does_not_run_after_a_rejection()
     {
         using var shell = new Shell("""approvals request --title "Deploy 4712" --approver group:ops --wait && echo deployed; echo "exit code ${PIPESTATUS[0]}" """, As(Requester));

@@ -18,39 +18,66 @@ internal static class TextInput
     private static readonly Encoding[] Marked =
         [Utf8, new UnicodeEncoding(bigEndian: false, byteOrderMark: true, throwOnInvalidBytes: true), new UnicodeEncoding(bigEndian: true, byteOrderMark: true, throwOnInvalidBytes: true)];
 
-    /// <param name="name">What the text is called in an error.</param>
-    /// <exception cref="UsageException">It is too large, or has another encoding than UTF-8, or UTF-16 with a byte order mark.</exception>
-    public static string Read(Stream stream, string name)
+    /// <summary>The name of a file argument in errors.</summary>
+    public static string NameOf(string path) => path == "-" ? "Standard input" : path;
+
+    /// <param name="name">The name of the input in errors.</param>
+    /// <exception cref="UsageException">The input is larger than <paramref name="maxBytes"/>.</exception>
+    public static byte[] ReadBytes(Stream stream, string name, int maxBytes)
     {
         // A pipe has no length, and neither has a device.
-        if (stream.CanSeek && stream.Length > MaxBytes)
-            throw TooLarge(name, $"{Format(stream.Length)} bytes");
-        var buffer = new byte[MaxBytes + 1];
-        var length = stream.ReadAtLeast(buffer, buffer.Length, throwOnEndOfStream: false);
-        return length <= MaxBytes ? Decode(buffer.AsSpan(0, length), name) : throw TooLarge(name, "more than that");
+        if (stream.CanSeek && stream.Length > maxBytes)
+            throw TooLarge(name, maxBytes, $"{Format(stream.Length)} bytes");
+        using var bytes = new MemoryStream();
+        var buffer = new byte[64 * 1024];
+        while (stream.Read(buffer) is > 0 and var length)
+        {
+            if (bytes.Length + length > maxBytes)
+                throw TooLarge(name, maxBytes, "more than that");
+            bytes.Write(buffer, 0, length);
+        }
+
+        return bytes.ToArray();
     }
 
-    private static string Decode(ReadOnlySpan<byte> bytes, string name)
+    /// <summary>Returns the text without its byte order mark. Line endings are not changed.</summary>
+    /// <param name="name">The name of the input in errors.</param>
+    /// <exception cref="UsageException">The input is binary, or is neither UTF-8 nor UTF-16 with a byte order mark.</exception>
+    public static string Decode(byte[] bytes, string name)
     {
-        // A zero is a valid character, but only texts in UTF-16 have one.
-        var isUtf16 = bytes.Contains((byte)0);
+        var marked = Array.Find(Marked, encoding => bytes.AsSpan().StartsWith(encoding.Preamble));
         try
         {
-            foreach (var encoding in Marked)
-            {
-                if (bytes.StartsWith(encoding.Preamble))
-                    return encoding.GetString(bytes[encoding.Preamble.Length..]);
-            }
-
-            return isUtf16 ? throw new DecoderFallbackException() : Utf8.GetString(bytes);
+            var text = marked is null ? Utf8.GetString(bytes) : marked.GetString(bytes.AsSpan(marked.Preamble.Length));
+            // NUL is a valid character, but it appears only in binary data and in text that is read in the wrong encoding.
+            return text.Contains('\0', StringComparison.Ordinal) ? throw new DecoderFallbackException() : text;
         }
         catch (DecoderFallbackException)
         {
-            throw new UsageException($"{name} is not UTF-8. It seems to be {(isUtf16 ? "UTF-16" : "Windows-1252")}: save it as UTF-8.");
+            throw new UsageException(GuessEncoding(bytes) is { } guess
+                ? $"{name} is not UTF-8. It seems to be {guess}: save it as UTF-8."
+                : $"{name} is binary data, not text. Only UTF-8 and UTF-16 text can be read.");
         }
     }
 
-    private static UsageException TooLarge(string name, string size) => new($"{name} is too large: at most {Format(MaxBytes)} bytes are read, and it has {size}.");
+    /// <returns>Null for binary data.</returns>
+    private static string? GuessEncoding(byte[] bytes)
+    {
+        if (bytes is [0xFF, 0xFE, 0, 0, ..] or [0, 0, 0xFE, 0xFF, ..])
+            return "UTF-32";
+        if (bytes is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..])
+            return "damaged UTF-16";
+        if (!bytes.Any(value => IsBinary((char)value)))
+            return "Windows-1252";
+        // In UTF-16, every second byte of ASCII text is zero.
+        var isUtf16 = bytes.Length % 2 == 0 && !bytes.AsSpan().StartsWith(Utf8.Preamble) && bytes.AsSpan().Count((byte)0) >= bytes.Length / 4
+            && !(Encoding.Unicode.GetString(bytes).Any(IsBinary) && Encoding.BigEndianUnicode.GetString(bytes).Any(IsBinary));
+        return isUtf16 ? "UTF-16" : null;
+    }
+
+    private static bool IsBinary(char character) => character is < ' ' and not ('\t' or '\n' or '\f' or '\r' or '\e');
+
+    private static UsageException TooLarge(string name, int maxBytes, string size) => new($"{name} is too large: at most {Format(maxBytes)} bytes are read, and it has {size}.");
 
     private static string Format(long bytes) => bytes.ToString("N0", CultureInfo.InvariantCulture);
 }

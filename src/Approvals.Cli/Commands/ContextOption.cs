@@ -1,30 +1,80 @@
 using System.CommandLine;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Approvals.Cli.Output;
 
 namespace Approvals.Cli.Commands;
 
-/// <summary>The option <c>--context</c>: facts as a JSON object, in the argument, in a file or on standard input.</summary>
+/// <summary>The repeatable option <c>--context</c>. Each value is a JSON object, <c>@FILE</c> with a JSON object, or <c>KEY=@FILE</c> with any text.</summary>
 internal static class ContextOption
 {
-    /// <param name="facts">What the facts are for.</param>
-    public static Option<string?> Create(string facts) => new("--context") { Description = $"{facts}, as a JSON object; @FILE reads a file, @- standard input.", HelpName = "JSON" };
+    private const string Name = "--context";
 
-    /// <returns>Null when the option is not given.</returns>
-    /// <exception cref="UsageException">It is not a JSON object.</exception>
-    public static async Task<JsonElement?> ReadAsync(string? text, Terminal terminal, CancellationToken cancellationToken)
+    /// <param name="facts">What the facts are for.</param>
+    public static Option<string[]> Create(string facts) => new(Name)
     {
-        if (text is null)
-            return null;
-        var json = text.StartsWith('@') ? await terminal.ReadAsync(text[1..], cancellationToken) : text;
+        Description = $"{facts}: a JSON object, @FILE with a JSON object, or KEY=@FILE for any text file. @- reads standard input. Can be repeated.",
+        HelpName = "JSON|KEY=@FILE",
+    };
+
+    /// <summary>The file that each value reads, if any.</summary>
+    public static IEnumerable<(string Option, string? Path)> Files(IEnumerable<string> values) => values.Select(value => ($"{Name} {value}", Split(value).Path));
+
+    /// <param name="existing">The context of a request file. A JSON object replaces it; <c>KEY=@FILE</c> adds to it.</param>
+    /// <exception cref="UsageException">A value cannot be read, or a key appears twice.</exception>
+    public static async Task<JsonElement?> ReadAsync(IReadOnlyList<string> values, JsonElement? existing, Terminal terminal, CancellationToken cancellationToken)
+    {
+        if (values.Count == 0)
+            return existing;
+        var sources = values.Select(Split).ToList();
+        var context = new JsonObject();
+        if (existing is { ValueKind: not JsonValueKind.Null } initial && sources.TrueForAll(source => source.Key is not null))
+            AddMembers(context, initial, "The context in --file");
+        foreach (var (value, (key, path)) in values.Zip(sources))
+        {
+            var text = path is null ? value : await terminal.ReadAsync(path, cancellationToken);
+            if (key is null)
+                AddMembers(context, Parse(text, path), Name);
+            else
+                Add(context, key, text);
+        }
+
+        return JsonElement.Parse(JsonText.Of(context));
+    }
+
+    private static (string? Key, string? Path) Split(string value) => value.Split('=', 2) switch
+    {
+        _ when value.StartsWith('@') => (null, value[1..]),
+        // A JSON string can contain "=@" too.
+        _ when value.TrimStart() is ['{' or '[' or '"', ..] => (null, null),
+        [{ Length: > 0 } key, ['@', .. var path]] => (key, path),
+        [_, _] => throw new UsageException($"{Name} takes a JSON object, @FILE or KEY=@FILE. To add a text file, write a key and an @, as in sql=@migration.sql."),
+        _ => (null, null),
+    };
+
+    private static JsonElement Parse(string json, string? path)
+    {
         try
         {
-            var facts = JsonElement.Parse(json);
-            return facts.ValueKind == JsonValueKind.Object ? facts : throw new UsageException("--context is not a JSON object, such as {\"build\": 4711}.");
+            return JsonElement.Parse(json);
         }
         catch (JsonException fault)
         {
-            throw new UsageException($"--context is not JSON: {ErrorText.Of(fault)}");
+            throw new UsageException($"{Name} is not JSON: {ErrorText.Of(fault)}{(path is null ? "" : $" To add it as text, use {Name} KEY=@{path}.")}");
         }
+    }
+
+    private static void AddMembers(JsonObject context, JsonElement members, string source)
+    {
+        if (members.ValueKind != JsonValueKind.Object)
+            throw new UsageException($"{source} is not a JSON object, such as {{\"build\": 4711}}.");
+        foreach (var member in members.EnumerateObject())
+            Add(context, member.Name, JsonNode.Parse(member.Value.GetRawText()));
+    }
+
+    private static void Add(JsonObject context, string key, JsonNode? value)
+    {
+        if (!context.TryAdd(key, value))
+            throw new UsageException($"The context key '{key}' is given twice. Use a different key for each value.");
     }
 }

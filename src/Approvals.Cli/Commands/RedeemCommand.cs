@@ -14,7 +14,8 @@ internal static class RedeemCommand
         var command = new Command("redeem", "Exchange an approval for a token, and print the token alone.") { id, audience, context };
         command.SetAction(async (parsed, cancellationToken) =>
         {
-            var facts = await ContextOption.ReadAsync(parsed.GetValue(context), session.Terminal, cancellationToken);
+            StandardInputUse.RequireSingle(ContextOption.Files(parsed.GetValue(context) ?? []));
+            var facts = await ContextOption.ReadAsync(parsed.GetValue(context) ?? [], null, session.Terminal, cancellationToken);
             var token = await session.Client(parsed).RedeemAsync(parsed.GetValue(id), parsed.GetValue(audience)!, facts, cancellationToken);
             session.Print(parsed, token.Token);
             return ExitCodes.Ok;

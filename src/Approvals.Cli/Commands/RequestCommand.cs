@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
+using Approvals.Cli.Terraform;
 using Approvals.Client;
 using Approvals.Client.Contracts;
 
@@ -83,7 +84,9 @@ internal sealed class RequestOptions
 {
     private readonly Option<string?> title = new("--title") { Description = "What is asked, on one line.", HelpName = "TEXT" };
     private readonly Option<string?> description = new("--description") { Description = "What approvers need to know, in Markdown.", HelpName = "TEXT" };
-    private readonly Option<string?> context = ContextOption.Create("The facts to decide on");
+    private readonly Option<string?> descriptionFile = new("--description-file") { Description = "Read the description from a file; - reads standard input.", HelpName = "FILE" };
+    private readonly Option<string[]> context = ContextOption.Create("The facts to decide on");
+    private readonly Option<string?> terraformPlan = new("--terraform-plan") { Description = "Add the output of 'terraform show -json PLAN' to the context, without sensitive values; - reads standard input.", HelpName = "FILE" };
     private readonly Option<string?> policy = new("--policy") { Description = "The named policy to ask under. It says who decides and when.", HelpName = "NAME" };
     private readonly Option<string?> initiator = new("--initiator") { Description = "Who started the run, as user:NAME. They do not vote on it.", HelpName = "USER" };
     private readonly Option<string?> concurrency = new("--concurrency") { Description = "Replaces pending requests with the same text, such as those of older builds.", HelpName = "TEXT" };
@@ -110,21 +113,39 @@ internal sealed class RequestOptions
 
     public void AddTo(Command command)
     {
-        foreach (var option in (Option[])[title, description, context, highlights, link, policy, initiator, concurrency, approvers, min, timeout, onTimeout, validFor, priority, workflow, job, tags, notify, channels, file])
+        foreach (var option in (Option[])[title, description, descriptionFile, context, terraformPlan, highlights, link, policy, initiator, concurrency, approvers, min, timeout, onTimeout, validFor, priority, workflow, job, tags, notify, channels, file])
             command.Options.Add(option);
     }
 
     /// <exception cref="UsageException">The options make no request.</exception>
     public async Task<CreateApproval> ReadAsync(ParseResult parsed, Terminal terminal, CancellationToken cancellationToken)
     {
+        if (parsed.GetValue(description) is not null && parsed.GetValue(descriptionFile) is not null)
+            throw new UsageException("Use either --description or --description-file, not both.");
+        StandardInputUse.RequireSingle(
+        [
+            .. new[] { file, descriptionFile, terraformPlan }.Select(option => (option.Name, parsed.GetValue(option))),
+            (highlights.Name, parsed.GetValue(highlights) is ['@', .. var highlightsFile] ? highlightsFile : null),
+            .. ContextOption.Files(parsed.GetValue(context) ?? []),
+        ]);
+        var request = await ReadFieldsAsync(parsed, terminal, cancellationToken);
+        // The plan is added last, because it is reduced to the space that the other fields leave.
+        if (parsed.GetValue(terraformPlan) is { } plan)
+            request = await PlanContext.AddAsync(request, plan, terminal, cancellationToken);
+        RequestSize.Check(request);
+        return request;
+    }
+
+    private async Task<CreateApproval> ReadFieldsAsync(ParseResult parsed, Terminal terminal, CancellationToken cancellationToken)
+    {
         var request = parsed.GetValue(file) is { } path
-            ? RequestFile.Parse(await terminal.ReadAsync(path, cancellationToken), path == "-" ? "Standard input" : path)
+            ? RequestFile.Parse(await terminal.ReadAsync(path, cancellationToken), TextInput.NameOf(path))
             : new CreateApproval { Title = parsed.GetValue(title) ?? throw new UsageException("Say with --title what is asked, or name a request with --file.") };
         return request with
         {
             Title = parsed.GetValue(title) ?? request.Title,
-            Description = parsed.GetValue(description) ?? request.Description,
-            Context = await ContextOption.ReadAsync(parsed.GetValue(context), terminal, cancellationToken) ?? request.Context,
+            Description = parsed.GetValue(descriptionFile) is { } source ? await terminal.ReadAsync(source, cancellationToken) : parsed.GetValue(description) ?? request.Description,
+            Context = await ContextOption.ReadAsync(parsed.GetValue(context) ?? [], request.Context, terminal, cancellationToken),
             Highlights = await HighlightsAsync(parsed.GetValue(highlights), terminal, cancellationToken) ?? request.Highlights,
             Link = parsed.GetValue(link) ?? request.Link,
             Policy = parsed.GetValue(policy) ?? request.Policy,

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using System.Text;
 using Approvals.Cli.Arguments;
 using Spectre.Console;
 using Spectre.Console.Rendering;
@@ -87,16 +88,27 @@ internal sealed partial class Terminal
 
     /// <summary>Reads the text that an argument names: a file, or standard input for <c>-</c>.</summary>
     /// <exception cref="UsageException">The file cannot be read, is too large or is not UTF-8.</exception>
-    public async Task<string> ReadAsync(string path, CancellationToken cancellationToken)
+    public async Task<string> ReadAsync(string path, CancellationToken cancellationToken) =>
+        TextInput.Decode(await ReadBytesAsync(path, TextInput.MaxBytes, cancellationToken), TextInput.NameOf(path));
+
+    /// <summary>Reads a file, or standard input for <c>-</c>, without decoding it.</summary>
+    /// <exception cref="UsageException">The file cannot be read or is too large.</exception>
+    public async Task<byte[]> ReadBytesAsync(string path, int maxBytes, CancellationToken cancellationToken)
     {
         try
         {
             // Because a pipe blocks until its end, a signal would otherwise not end the command.
-            return await Task.Run(() => path == "-" ? ReadInput() : ReadFile(path), cancellationToken).WaitAsync(cancellationToken);
+            return await Task.Run(Read, cancellationToken).WaitAsync(cancellationToken);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
             throw new UsageException(fault.Message);
+        }
+
+        byte[] Read()
+        {
+            using var stream = path == "-" ? OpenInput() : OpenFile(path);
+            return TextInput.ReadBytes(stream, TextInput.NameOf(path), maxBytes);
         }
     }
 
@@ -115,20 +127,15 @@ internal sealed partial class Terminal
             writer.WriteLine(line.TrimEnd());
     }
 
-    private static string ReadFile(string path)
+    private static FileStream OpenFile(string path)
     {
-        using var file = File.OpenRead(path);
-        return TextInput.Read(file, path);
+        if (path.Length == 0)
+            throw new UsageException("A file name is empty.");
+        return Directory.Exists(path) ? throw new UsageException($"{path} is a directory, not a file.") : File.OpenRead(path);
     }
 
     /// <summary>The console would replace what is not UTF-8.</summary>
-    private string ReadInput()
-    {
-        if (!ReferenceEquals(input, Console.In))
-            return input.ReadToEnd();
-        using var bytes = Console.OpenStandardInput();
-        return TextInput.Read(bytes, "Standard input");
-    }
+    private Stream OpenInput() => ReferenceEquals(input, Console.In) ? Console.OpenStandardInput() : new MemoryStream(Encoding.UTF8.GetBytes(input.ReadToEnd()));
 
     private static IAnsiConsole ConsoleOf(TextWriter writer, bool isPlain)
     {

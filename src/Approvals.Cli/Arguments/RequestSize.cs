@@ -1,0 +1,36 @@
+using System.Globalization;
+using System.Text;
+using System.Text.Json;
+using Approvals.Client.Contracts;
+using Approvals.Client.Transport;
+
+namespace Approvals.Cli.Arguments;
+
+/// <summary>Checks the body limit of the API before a request is sent, because a 413 response does not say which input is too large.</summary>
+internal static class RequestSize
+{
+    public const int MaxBytes = 256 * 1024;
+
+    /// <summary>The size of the body as the client sends it.</summary>
+    public static int Of(CreateApproval request) => Call.Write(request, ClientJson.Default.CreateApproval).Length;
+
+    /// <exception cref="UsageException">The request is too large.</exception>
+    public static void Check(CreateApproval request)
+    {
+        var size = Of(request);
+        if (size <= MaxBytes)
+            return;
+        var (name, bytes) = Parts(request).MaxBy(part => part.Bytes);
+        var cause = bytes > size / 10 ? string.Create(CultureInfo.InvariantCulture, $" Its largest part is {name}, with {bytes:N0} bytes.") : "";
+        throw new UsageException(string.Create(CultureInfo.InvariantCulture, $"The request is too large: it has {size:N0} bytes as JSON, and the limit is {MaxBytes:N0} (256 KiB).{cause}"));
+    }
+
+    private static IEnumerable<(string Name, int Bytes)> Parts(CreateApproval request)
+    {
+        yield return ("the description", Encoding.UTF8.GetByteCount(request.Description ?? ""));
+        if (request.Context is not { ValueKind: JsonValueKind.Object } context)
+            yield break;
+        foreach (var member in context.EnumerateObject())
+            yield return ($"the context key '{member.Name}'", Encoding.UTF8.GetByteCount(member.Value.ToString()));
+    }
+}
