@@ -275,7 +275,7 @@ public sealed class EmailTests(MailServers servers) : IClassFixture<MailServers>
     private Task<SendResult> SendAsync(OutgoingMessage message) => Channel().SendAsync(message, CancellationToken.None);
 
     private EmailChannel Channel(SmtpTransport? transport = null, EmailOptions? options = null) =>
-        new(transport ?? servers.Transport, Templates, Messages.Links, new ConfirmLinkIssuer(new EmailOptions(), Messages.Links, new KeptTokens()), options ?? new EmailOptions());
+        new(transport ?? servers.Transport, Templates, Messages.Links, new ConfirmLinkIssuer(new EmailOptions(), Messages.Links, new KeptTokens()), options ?? new EmailOptions(), new ChannelsOptions());
 
     private static IReadOnlyDictionary<string, object?> ModelOf(OutgoingMessage message) => Channels.Templates.Model.MessageModel.Of(message, Messages.Links.Approval);
 

@@ -63,7 +63,7 @@ public sealed class StrictServerTests : IAsyncLifetime
 
     private static EmailChannel ChannelOver(SmtpTransport transport) => new(
         transport, new TemplateStore(null, TimeProvider.System, NullLogger<TemplateStore>.Instance), Messages.Links, new ConfirmLinkIssuer(new EmailOptions(), Messages.Links, new NoTokens()),
-        new EmailOptions());
+        new EmailOptions(), new ChannelsOptions());
 
     private Task<DeliveryNode> StartAsync(IChannel channel) => DeliveryNode.StartAsync(
         // The clock of the test jumps by more than the usual limits while a mail is sent.
