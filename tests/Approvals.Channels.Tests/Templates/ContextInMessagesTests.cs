@@ -69,9 +69,11 @@ public sealed class ContextInMessagesTests
     [InlineData("discord json")]
     public void Hidden_characters_are_marked_and_line_breaks_escaped_in_names_and_values(string part)
     {
-        var text = Render(part, "{\"v\":\"\u202egpj.exe\",\"env\u2066ironment\":\"a\\nb\",\"l\":[\"\u200b\"]}");
+        var text = Render(part, "{\"v\":\"\u202egpj.exe\",\"env\u2066ironment\":\"a\\rb\",\"m\u2066\\n\":\"c\u202e\\nd\",\"l\":[\"\u200b\"]}");
         text.ShouldContain("v: [U+202E]gpj.exe");
-        text.ShouldContain("env[U+2066]ironment: \"a\\nb\" (text)");
+        text.ShouldContain("env[U+2066]ironment: \"a\\rb\" (text)");
+        text.ShouldContain("Text · \"m[U+2066]\\u000a\"");
+        text.ShouldContain("c[U+202E]\n");
         text.ShouldContain("l: [\"[U+200B]\"]");
     }
 
@@ -159,7 +161,8 @@ public sealed class ContextInMessagesTests
 
     private static IEnumerable<string> FieldsIn(JsonElement message) => message.GetProperty("embeds")[0].GetProperty("fields").EnumerateArray()
         .Select(field => DiscordRules.Unescaped($"{field.GetProperty("name").GetString()}: {field.GetProperty("value").GetString()}"))
-        .Concat(message.GetProperty("embeds").EnumerateArray().Skip(1).SelectMany(TextsOf));
+        .Concat(message.GetProperty("embeds").EnumerateArray().Skip(1)
+            .Select(embed => $"{DiscordRules.Unescaped(embed.GetProperty("title").GetString()!)}\n{embed.GetProperty("description").GetString()}"));
 
     private static IEnumerable<string> TextsOf(JsonElement element) => element.ValueKind switch
     {

@@ -94,7 +94,7 @@ public sealed partial class HostileValueTests
             var message = JsonElement.Parse(Render(TemplatePart.Discord, template, value, Harmless));
             Shape(message).ShouldBe(Shape(plain), value);
             DiscordRules.FaultInTexts(message).ShouldBeNull(value);
-            Texts(message).Select(DiscordRules.SignsIn).ShouldBe(Texts(plain).Select(DiscordRules.SignsIn), value);
+            Texts(message).Select(SignsOutsideCode).ShouldBe(Texts(plain).Select(SignsOutsideCode), value);
             Texts(message).Select(DiscordRules.Unescaped).Where(text => text.Contains(SafeText.Lines(value).TrimEnd(), StringComparison.Ordinal)).ShouldNotBeEmpty(value);
         }
     }
@@ -123,7 +123,9 @@ public sealed partial class HostileValueTests
             Title = value,
             Description = description ?? value,
             WorkflowId = value,
-            Context = new RawJson(JsonSerializer.Serialize(new Dictionary<string, string>(StringComparer.Ordinal) { ["fact"] = value, [value] = "fact" })),
+            // A value with a line break is shown as an artifact, so the command puts every value through that path.
+            Context = new RawJson(JsonSerializer.Serialize(
+                new Dictionary<string, string>(StringComparer.Ordinal) { ["fact"] = value.Replace('\n', '\r'), [value] = "fact", ["command"] = value })),
         };
         var approval = template == MessageTemplates.Decided
             ? Messages.Rejected(request, value)
@@ -133,6 +135,9 @@ public sealed partial class HostileValueTests
             message = message with { Digest = [Messages.About(approval), Messages.About(approval, MessageTemplates.Progress)] };
         return Store.Render(part, template, Messages.ModelOf(message));
     }
+
+    /// <summary>Discord reads no markup in a code block, which ends at the first fence.</summary>
+    private static string SignsOutsideCode(string text) => text.Split("```") is ["", _, ""] ? "" : DiscordRules.SignsIn(text);
 
     /// <summary>All tags, without the ids in their links. The tags of the description come from Markdown, which MarkdownTests checks.</summary>
     private static List<string> Tags(string html) => [.. Tag().Matches(Description().Replace(html, "")).Select(tag => Id().Replace(tag.Value, "ID"))];

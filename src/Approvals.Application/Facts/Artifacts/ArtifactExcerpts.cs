@@ -48,22 +48,25 @@ public static class ArtifactExcerpts
 
     private static ArtifactBlock Cut(ArtifactBlock block, ref long space, DisplayCost cost)
     {
-        var spans = new List<ArtifactSpan>();
+        var end = 0;
         foreach (var span in block.Spans)
         {
             space -= cost.OfSpan;
-            var end = 0;
-            while (end < span.Text.Length && (space -= cost.OfCharacter(span.Text[end])) >= 0)
+            for (var at = 0; at < span.Text.Length && (space -= cost.OfCharacter(span.Text[at])) >= 0; at++)
                 end++;
-            if (end < span.Text.Length)
-                end = CleanEnd(span.Text, end);
-            if (end > 0)
-                spans.Add(span with { Text = span.Text[..end] });
-            if (end < span.Text.Length)
-                break;
         }
 
-        return block with { Spans = spans, OmittedCharacters = block.Length - spans.Sum(span => span.Text.Length) };
+        if (end == block.Length)
+            return block;
+        var remaining = end = CleanEnd(block.Text, end);
+        var spans = new List<ArtifactSpan>();
+        foreach (var span in block.Spans.TakeWhile(_ => remaining > 0))
+        {
+            spans.Add(span with { Text = span.Text[..Math.Min(remaining, span.Text.Length)] });
+            remaining -= span.Text.Length;
+        }
+
+        return block with { Spans = spans, OmittedCharacters = block.Length - end };
     }
 
     /// <summary>Prefers the end of a line, because part of a line can look like a different command.</summary>
