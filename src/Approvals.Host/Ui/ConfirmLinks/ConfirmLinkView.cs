@@ -1,6 +1,7 @@
 using Approvals.Channels.Templates;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Text;
 using Approvals.Host.Ui.Components;
 using Approvals.Host.Ui.Review;
 
@@ -55,7 +56,7 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
     {
         var (approve, view, names) = (AvailableActions.Of(approval, caller, now).Approve, ApprovalView.Of(approval), ShownNames.WholeOf(ShownNames.In(approval)));
         var deadline = approval.Deadline is { } end ? $" It is {OutcomePreview.AtDeadline(view, names)} in {DisplayText.Left(end, now)} if nobody decides." : "";
-        return new(200, approval.Request.Title, $"You decide as {ShownNames.Alone.Text(caller.Name)}. Nothing is decided before you press a button here.")
+        return new(200, Credentials.Mask(approval.Request.Title), $"You decide as {ShownNames.Alone.Text(caller.Name)}. Nothing is decided before you press a button here.")
         {
             Approval = approval,
             Address = AddressOf(approval),
@@ -70,7 +71,7 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
         new(401, "Sign in to decide", "Nothing was decided: sign in first, so that it is known who decides.") { SignInUrl = signInUrl };
 
     public static ConfirmLinkView Refused(Approval approval, Refusal refusal) =>
-        new(Api.Errors.Problems.Of(refusal, null).Status, approval.Request.Title, refusal.Detail)
+        new(Api.Errors.Problems.Of(refusal, null).Status, Credentials.Mask(approval.Request.Title), refusal.Detail)
         {
             Address = AddressOf(approval),
             NewerAddress = (approval as Approval.Decided)?.Decision.SupersededBy is { } newer ? $"/approvals/{newer}" : null,

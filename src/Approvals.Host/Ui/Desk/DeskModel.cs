@@ -1,3 +1,4 @@
+using Approvals.Domain.Text;
 using Approvals.Host.Ui.Inbox;
 using Approvals.Host.Ui.Rendering;
 using Approvals.Host.Ui.Review;
@@ -22,5 +23,5 @@ public sealed record DeskModel(Part<InboxModel>? Queue)
     public bool IsAtQueue { get; init; }
 
     /// <summary>The request that follows in the queue; null when there is none.</summary>
-    public ApprovalLink? Next => Queue?.Value?.After(Request?.Approval.Id) is { } next ? new ApprovalLink(next.Request.Title, Queue.Value.AddressOf(next.Id)) : null;
+    public ApprovalLink? Next => Queue?.Value?.After(Request?.Approval.Id) is { } next ? new ApprovalLink(Credentials.Mask(next.Request.Title), Queue.Value.AddressOf(next.Id)) : null;
 }
