@@ -29,7 +29,7 @@ internal sealed class ArtifactFinder
         cancellationToken.ThrowIfCancellationRequested();
         if (MemberNames.IsToolCall(name) && ToolCallReader.IsToolCall(value))
         {
-            AddToolCall(place, value);
+            Add(place, ToolCallReader.Read(value, cancellationToken));
         }
         else if (!place.MayOpen || value.ValueKind != JsonValueKind.Object && !value.Items().Any(item => item.IsContainer()))
         {
@@ -46,17 +46,19 @@ internal sealed class ArtifactFinder
 
     private bool Add(ContextPlace place, Artifact? artifact)
     {
-        if (artifact is not null)
-            found.Add(new ArtifactFact(place.Pointer, place.Name, artifact));
-        return artifact is not null;
-    }
-
-    private void AddToolCall(ContextPlace place, JsonElement value)
-    {
-        var call = ToolCallReader.Read(value, cancellationToken);
-        var targets = place.Depth > 1 ? [] : ToolCallReader.Targets.Select(target => (target.Member, target.Label, Value: context.Member(target.Member)))
-            .Where(target => target.Value.HasValue() && !target.Value.IsContainer() && ValueReader.IsShort(target.Value)).ToList();
-        call = call with { Fields = [.. call.Fields, .. targets.Select(target => KeyValuePair.Create(target.Label, FactText.Of(target.Value, isOneLine: true).InOneLine))] };
-        found.Add(new ArtifactFact(place.Pointer, place.Pointer == "/toolCall" ? "" : place.Name, call) { Includes = [.. targets.Select(target => "/" + target.Member)] });
+        if (artifact is null)
+            return false;
+        // These members of the context belong to the artifact beside them: where a tool call runs, and the file from which the CLI read a plan.
+        IReadOnlyList<(string Member, string Label)> companions = (artifact.Kind, place) switch
+        {
+            (ArtifactKind.ToolCall, { Depth: 1 }) => ToolCallReader.Targets,
+            (ArtifactKind.TerraformPlan, { Pointer: "/plan" }) => [("planSha256", "SHA-256")],
+            _ => [],
+        };
+        var fields = companions.Select(field => (field.Member, field.Label, Value: context.Member(field.Member)))
+            .Where(field => field.Value.HasValue() && !field.Value.IsContainer() && ValueReader.IsShort(field.Value)).ToList();
+        artifact = artifact with { Fields = [.. artifact.Fields, .. fields.Select(field => KeyValuePair.Create(field.Label, FactText.Of(field.Value, isOneLine: true).InOneLine))] };
+        found.Add(new ArtifactFact(place.Pointer, place.Pointer == "/toolCall" ? "" : place.Name, artifact) { Includes = [.. fields.Select(field => "/" + field.Member)] });
+        return true;
     }
 }

@@ -116,6 +116,14 @@ public sealed class PlanTests
     }
 
     [Fact]
+    public void The_hash_of_the_plan_file_is_shown_with_the_plan()
+    {
+        var facts = Read.Facts("""{"plan":{"resource_changes":[]},"planSha256":"c34fb3"}""");
+        facts.Values.ShouldBeEmpty();
+        facts.Artifacts.ShouldHaveSingleItem().Artifact.Fields.ShouldBe([KeyValuePair.Create("SHA-256", "c34fb3")]);
+    }
+
+    [Fact]
     public void A_plan_in_a_string_is_read_too() =>
         Read.Text($$"""{"resource_changes":[{{Change("a.b", "delete", "{}", "null")}}]}""").Summary.ShouldBe("1 to destroy");
 

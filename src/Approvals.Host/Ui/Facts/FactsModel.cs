@@ -34,7 +34,8 @@ public sealed record FactsModel
         var inArtifacts = new PointerSet(facts.AllArtifacts.Where(found => found.Artifact.Kind != ArtifactKind.Change).Select(found => found.Pointer));
         Details = [.. Context.All.Where(fact => !inArtifacts.Covers(fact.Pointer))];
 
-        var inActions = new PointerSet(facts.AllArtifacts.Where(found => DescribesAction(found.Artifact)).Select(found => found.Pointer));
+        var inActions = new PointerSet(facts.AllArtifacts.Where(found => DescribesAction(found.Artifact))
+            .SelectMany(found => found.Artifact.Kind == ArtifactKind.TerraformPlan ? found.Includes.Append(found.Pointer) : [found.Pointer]));
         Changed = [.. Context.All.Take(Context.Changed).Where(fact => !inActions.Covers(fact.Pointer))];
         ChangesInArtifacts = Context.Changed - Changed.Count;
         Comparison = Context.Since switch
