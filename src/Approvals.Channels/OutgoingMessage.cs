@@ -70,4 +70,10 @@ public sealed record OutgoingMessage
 
     /// <summary>The time zone that the recipient has saved; UTC for others, and for places that several people read.</summary>
     public TimeZoneInfo TimeZone { get; init; } = TimeZoneInfo.Utc;
+
+    /// <summary>
+    /// True when the full message crashed a node or could not be rendered. The channel must then send only the title and the link, without a way to vote.
+    /// Always false for a channel that is not <see cref="IChannel.IsForPeople"/>.
+    /// </summary>
+    public bool IsMinimal { get; init; }
 }

@@ -29,6 +29,17 @@ public interface IDeliveryQueue
     /// </summary>
     Task<IReadOnlyList<LeasedDelivery>> LeaseDigestAsync(LeasedDelivery first, LeaseTerms terms, int limit, CancellationToken cancellationToken);
 
+    /// <summary>
+    /// Records whether the leased deliveries of one message run alone, and renews their leases. The record is committed before the risky work starts, because a
+    /// node that crashes cannot write anything. An outcome removes the record.
+    /// </summary>
+    /// <param name="presumedCrashes">
+    /// The <see cref="CrashEvidence.Crashes"/> that the deliveries get if another process takes over their leases. Null when the deliveries do not run alone: then
+    /// a crash is not counted, and the attempt after it gets <see cref="Isolation.Full"/>.
+    /// </param>
+    /// <returns>The current state of the deliveries whose leases the owner still has.</returns>
+    Task<IReadOnlyList<LeasedDelivery>> MarkAloneAsync(IReadOnlyCollection<Guid> ids, int? presumedCrashes, LeaseTerms terms, CancellationToken cancellationToken);
+
     /// <summary>Writes the results of leased deliveries. A result has no effect if the lease was lost.</summary>
     /// <param name="owner">The <see cref="LeaseTerms.Owner"/> of the leases.</param>
     Task WriteOutcomesAsync(string owner, IReadOnlyList<DeliveryOutcome> outcomes, CancellationToken cancellationToken);

@@ -72,4 +72,6 @@ public sealed record LeasedDelivery
 
     /// <summary>The <see cref="DeliveryOutcome.DisabledAddress"/> with which the destination was disabled.</summary>
     public string? DisabledAddress { get; init; }
+
+    public CrashEvidence Evidence { get; init; } = CrashEvidence.None;
 }

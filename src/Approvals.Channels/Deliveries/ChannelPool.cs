@@ -10,7 +10,7 @@ namespace Approvals.Channels.Deliveries;
 /// <summary>
 /// Sends the deliveries of one channel. The pool leases due deliveries, but only as many as it can send at once, so that other nodes can send the
 /// rest. It starts one <see cref="DeliverySender"/> for each delivery. After a sender crashes, the pool leases nothing for a while, and longer after
-/// each further crash. The delivery of that sender is due again when its lease ends.
+/// each further crash. The delivery of that sender is due again when its lease ends. Every sender needs a pass from the node's <see cref="AttemptGate"/>.
 /// </summary>
 internal sealed class ChannelPool : ReceiveActor, IWithTimers
 {
@@ -51,6 +51,7 @@ internal sealed class ChannelPool : ReceiveActor, IWithTimers
     private bool isLeasing;
     private bool isPaused;
     private bool isDraining;
+    private bool isWaitingForGate;
     private int crashes;
 
     /// <param name="channel">
@@ -76,6 +77,12 @@ internal sealed class ChannelPool : ReceiveActor, IWithTimers
         Receive<DeliverySender.Answered>(OnAnswered);
         Receive<Terminated>(OnTerminated);
         Receive<Recovered>(_ => Poll());
+        Receive<PostponementEnded>(_ => Poll());
+        Receive<GateOpened>(_ =>
+        {
+            isWaitingForGate = false;
+            Lease();
+        });
         Receive<PauseEnded>(_ =>
         {
             isPaused = false;
@@ -134,8 +141,15 @@ internal sealed class ChannelPool : ReceiveActor, IWithTimers
     /// </summary>
     private void Lease()
     {
-        if (isLeasing || isPaused || isDraining)
+        if (isLeasing || isPaused || isDraining || isWaitingForGate)
             return;
+        if (services.Gate.Opened is { IsCompleted: false } opened)
+        {
+            isWaitingForGate = true;
+            _ = opened.PipeTo(Self, success: () => GateOpened.Instance);
+            return;
+        }
+
         var now = Now;
         // We reserve a quarter of the places for urgent deliveries. We reserve nothing of the rate, because urgent deliveries are leased first
         // anyway.
@@ -204,7 +218,8 @@ internal sealed class ChannelPool : ReceiveActor, IWithTimers
     private void OnLeased(Leased leased)
     {
         hasMore |= leased.IsFull;
-        var unsent = leased.Deliveries.Select(delivery => Send(delivery, leased.Terms)).OfType<DeliveryOutcome>().ToList();
+        // Suspects come last, because a suspect closes the gate.
+        var unsent = leased.Deliveries.OrderBy(IsSuspect).Select(delivery => Send(delivery, leased.Terms)).OfType<DeliveryOutcome>().ToList();
         if (unsent.Count == 0)
             OnWritten();
         else
@@ -225,23 +240,37 @@ internal sealed class ChannelPool : ReceiveActor, IWithTimers
     private DeliveryOutcome? Send(LeasedDelivery delivery, LeaseTerms terms)
     {
         var now = Now;
-        if (services.Rules.OutcomeWithoutSending(delivery, channel) is { } outcome)
+        if (services.OutcomeWithoutSending(delivery, channel, log) is { } outcome)
             return outcome;
+        if (delivery.Evidence.IsAloneElsewhere)
+            return CrashRules.Postponed(delivery);
+        if (services.Gate.TryEnter(IsSuspect(delivery)) is not { } pass)
+        {
+            // The turn is usually free again long before the next regular poll.
+            if (!Timers.IsTimerActive(nameof(PostponementEnded)))
+                Timers.StartSingleTimer(nameof(PostponementEnded), PostponementEnded.Instance, CrashRules.Postponement * 1.2);
+            return CrashRules.Postponed(delivery);
+        }
 
         var destination = StateOf(delivery.Destination, now);
         var permit = destination.TryAcquire(
             now, services.Rules.MayWait(delivery, channel!, now), isDecision: delivery.Event == NotificationKind.Decided, isUpdate: delivery.UpdateOnly);
         if (!permit.IsGranted)
+        {
+            pass.Dispose();
             return new DeliveryOutcome { Delivery = delivery, Status = DeliveryStatus.Pending, After = permit.Wait, Held = delivery.IsHeld || permit.IsHeld };
+        }
 
         rate?.TakeAt(now);
         if (delivery.Priority == IDeliveryQueue.UpdatePriority)
             updates.TakeAt(now);
-        var sender = Context.Watch(Context.ActorOf(Props.CreateBy(new ActorProducer<DeliverySender>(() => new DeliverySender(channel!, services, terms)))));
+        var sender = Context.Watch(Context.ActorOf(Props.CreateBy(new ActorProducer<DeliverySender>(() => new DeliverySender(channel!, services, terms, pass)))));
         senders.Add(sender, new Sending(delivery, destination, permit));
         sender.Tell(delivery);
         return null;
     }
+
+    private bool IsSuspect(LeasedDelivery delivery) => services.Crashes.IsolationOf(delivery) != Isolation.None;
 
     private DestinationState StateOf(string destination, DateTimeOffset now)
     {
@@ -323,5 +352,17 @@ internal sealed class ChannelPool : ReceiveActor, IWithTimers
     private sealed class PauseEnded
     {
         public static readonly PauseEnded Instance = new();
+    }
+
+    /// <summary>The deliveries that did not pass the gate are due again.</summary>
+    private sealed class PostponementEnded
+    {
+        public static readonly PostponementEnded Instance = new();
+    }
+
+    /// <summary>No suspect runs alone on this node any more.</summary>
+    private sealed class GateOpened
+    {
+        public static readonly GateOpened Instance = new();
     }
 }

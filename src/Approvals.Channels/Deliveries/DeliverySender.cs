@@ -1,7 +1,9 @@
 using System.Diagnostics;
 using Akka.Actor;
+using Akka.Event;
 using Approvals.Application.Deliveries;
 using Approvals.Application.Journal;
+using Approvals.Channels.Minimal;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
@@ -11,21 +13,25 @@ namespace Approvals.Channels.Deliveries;
 /// <summary>Sends one delivery once, together with the deliveries that are joined with it, writes the outcome and stops.</summary>
 internal sealed class DeliverySender : ReceiveActor
 {
+    private readonly ILoggingAdapter log = Context.GetLogger();
     private readonly IChannel channel;
     private readonly PoolServices services;
     private readonly LeaseTerms terms;
+    private readonly AttemptGate.Pass pass;
 
     /// <param name="terms">
     /// The terms with which the delivery was leased. The sender stops when the lease ends, because another node may send the delivery from then on.
     /// </param>
-    public DeliverySender(IChannel channel, PoolServices services, LeaseTerms terms)
+    /// <param name="pass">The sender disposes it when it stops.</param>
+    public DeliverySender(IChannel channel, PoolServices services, LeaseTerms terms, AttemptGate.Pass pass)
     {
-        (this.channel, this.services, this.terms) = (channel, services, terms);
+        (this.channel, this.services, this.terms, this.pass) = (channel, services, terms, pass);
         Receive<LeasedDelivery>(delivery =>
         {
             SetReceiveTimeout(terms.Lease);
             _ = SendAsync(delivery, Context.Parent, Self).PipeTo(Self, success: () => PoisonPill.Instance);
         });
+        Receive<LeaseRenewed>(_ => SetReceiveTimeout(terms.Lease));
         Receive<Status.Failure>(failure => throw new InvalidOperationException("The delivery was not carried out.", failure.Cause));
         Receive<ReceiveTimeout>(_ => throw new TimeoutException($"The delivery took more than {terms.Lease.TotalSeconds} s."));
     }
@@ -33,37 +39,88 @@ internal sealed class DeliverySender : ReceiveActor
     /// <summary>Tells the pool the result of the attempt.</summary>
     public sealed record Answered(SendResult Result);
 
+    /// <summary>Because a channel may ignore its token, we stop waiting for it some time after the token is cancelled.</summary>
+    private TimeSpan LongestAttempt => services.Options.Delivery.SendTimeout * 1.2;
+
+    protected override void PostStop() => pass.Dispose();
+
     private async Task SendAsync(LeasedDelivery first, IActorRef pool, IActorRef self)
     {
-        var others = first.IsHeld || first.Digest is not null ? await JoinedAsync(first) : [];
+        IReadOnlyList<LeasedDelivery> deliveries = [first, .. first.IsHeld || first.Digest is not null ? await JoinedAsync(first) : []];
+        // The first delivery was leased before it became part of the digest.
+        if (deliveries.Count > 1)
+            deliveries = [first with { Digest = first.Digest ?? first.Id }, .. deliveries.Skip(1)];
+        Attempt attempt;
+        if (deliveries.All(delivery => services.Crashes.IsolationOf(delivery) == Isolation.None))
+        {
+            attempt = await AttemptAsync(deliveries);
+        }
+        else
+        {
+            var suspect = new SuspectAttempt(services, terms, pass, deliveries);
+            if (await suspect.PrepareAsync(channel) is not { } isAlone)
+            {
+                await services.Outcomes.WriteAsync([.. suspect.Deliveries.Select(CrashRules.Postponed)]);
+                return;
+            }
+
+            self.Tell(LeaseRenewed.Instance);
+            log.Info("Delivery {0} of approval {1} over {2} is sent as a suspect, because a node may have crashed on it", first.Id, first.ApprovalId, channel.Name);
+            var prepared = suspect.Deliveries;
+            attempt = await suspect.RunAsync(() => AttemptAsync(prepared), isAlone, LongestAttempt);
+            deliveries = suspect.Deliveries;
+        }
+
+        pool.Tell(new Answered(attempt.Result), self);
+        var address = attempt.Result is SendResult.GiveUp { DisablesDestination: true } ? OutcomeRules.DigestOfAddress(channel, first.Destination) : null;
+        await services.Outcomes.WriteAsync(
+            [.. deliveries.Select(delivery => services.Rules.Of(delivery, attempt.Result, attempt.At, attempt.Duration, attempt.MinimalReason) with { DisabledAddress = address })]);
+    }
+
+    /// <summary>Sends the message. A renderer that throws would throw again at every retry, so the minimal message follows immediately.</summary>
+    private async Task<Attempt> AttemptAsync(IReadOnlyList<LeasedDelivery> deliveries)
+    {
+        var first = deliveries[0];
         var (at, started) = (services.Clock.Now, services.Time.GetTimestamp());
         using var span = DeliveryTraces.Start(first);
-        var result = await TryAsync(Compose(first, others) with { TimeZone = await TimeZoneOfAsync(first) });
+        var minimalReason = deliveries.Any(services.Crashes.NeedsMinimalMessage) ? CrashRules.MinimalReason : null;
+        var message = Compose(first, [.. deliveries.Skip(1)]) with { TimeZone = await TimeZoneOfAsync(first), IsMinimal = minimalReason is not null };
+        if (message.IsMinimal)
+            log.Warning("Delivery {0} of approval {1} over {2} is sent without details, because the full message crashed a node", first.Id, first.ApprovalId, channel.Name);
+        var result = await TryAsync(async cancellationToken =>
+        {
+            try
+            {
+                return await channel.SendAsync(message, cancellationToken);
+            }
+            catch (RenderingException failure)
+            {
+                log.Error(failure, "Delivery {0} of approval {1} over {2} is sent without details, because the full message could not be rendered", first.Id, first.ApprovalId, channel.Name);
+                minimalReason = $"The message was sent without details, because the full message could not be rendered: {failure.Message}";
+                return await channel.SendAsync(message with { IsMinimal = true }, cancellationToken);
+            }
+        });
         span?.SetTag("delivery.result", result.GetType().Name);
-        var duration = services.Time.GetElapsedTime(started);
-        pool.Tell(new Answered(result), self);
-        var address = result is SendResult.GiveUp { DisablesDestination: true } ? OutcomeRules.DigestOfAddress(channel, first.Destination) : null;
-        await services.Outcomes.WriteAsync([.. others.Prepend(first).Select(delivery => services.Rules.Of(delivery, result, at, duration) with { DisabledAddress = address })]);
+        return new Attempt(result, at, services.Time.GetElapsedTime(started), minimalReason);
     }
 
     /// <summary>Leases the other deliveries for the same message and drops those that became obsolete.</summary>
     private async Task<IReadOnlyList<LeasedDelivery>> JoinedAsync(LeasedDelivery first)
     {
         var joined = await services.Queue.LeaseDigestAsync(first, terms, services.Options.Digest.Most - 1, CancellationToken.None);
-        var outcomes = joined.Select(delivery => services.Rules.OutcomeWithoutSending(delivery, channel)).OfType<DeliveryOutcome>().ToList();
+        var outcomes = joined.Select(delivery => services.OutcomeWithoutSending(delivery, channel, log)).OfType<DeliveryOutcome>().ToList();
         if (outcomes.Count > 0)
             await services.Outcomes.WriteAsync(outcomes);
         return [.. joined.ExceptBy(outcomes.Select(outcome => outcome.Delivery.Id), delivery => delivery.Id)];
     }
 
-    private async Task<SendResult> TryAsync(OutgoingMessage message)
+    private async Task<SendResult> TryAsync(Func<CancellationToken, Task<SendResult>> send)
     {
         var limit = services.Options.Delivery.SendTimeout;
         using var timeout = new CancellationTokenSource(limit, services.Time);
         try
         {
-            // Because a channel may ignore its token, we stop waiting for it some time after the token is cancelled.
-            return await channel.SendAsync(message, timeout.Token).WaitAsync(limit * 1.2, services.Time);
+            return await send(timeout.Token).WaitAsync(LongestAttempt, services.Time);
         }
         catch (Exception failure) when (timeout.IsCancellationRequested || failure is TimeoutException)
         {
@@ -116,6 +173,15 @@ internal sealed class DeliverySender : ReceiveActor
         Resend = delivery.AttemptsBefore,
         EventAt = delivery.UpdateOnly ? null : delivery.CreatedAt,
     };
+
+    /// <param name="MinimalReason">Why the minimal message was sent; null for the full message.</param>
+    private sealed record Attempt(SendResult Result, DateTimeOffset At, TimeSpan Duration, string? MinimalReason);
+
+    /// <summary>The lease starts again, because the delivery had to wait until it could run alone.</summary>
+    private sealed class LeaseRenewed
+    {
+        public static readonly LeaseRenewed Instance = new();
+    }
 }
 
 /// <summary>The spans of attempts to send.</summary>

@@ -72,6 +72,7 @@ internal sealed class Dispatcher : BackgroundService
     /// </summary>
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
+        services.Gate.Stop();
         await base.StopAsync(cancellationToken);
         Task stopping = supervisor.GracefulStop(options.Delivery.Lease, ChannelSupervisor.Drain.Instance).WaitAsync(cancellationToken);
         await stopping.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -91,7 +91,8 @@ internal sealed class OutcomeRules(DeliveryPlanner planner, ChannelsOptions opti
     }
 
     /// <summary>The outcome after one attempt.</summary>
-    public DeliveryOutcome Of(LeasedDelivery delivery, SendResult result, DateTimeOffset at, TimeSpan took)
+    /// <param name="minimalReason">Why the minimal message was sent, for the history of the delivery; null for the full message.</param>
+    public DeliveryOutcome Of(LeasedDelivery delivery, SendResult result, DateTimeOffset at, TimeSpan took, string? minimalReason = null)
     {
         DeliveryAttempt Attempt(DeliveryStatus status, int? code = null, string? error = null) => new(at, status) { Code = code, Error = error, DurationMs = (long)took.TotalMilliseconds };
         switch (result)
@@ -101,7 +102,7 @@ internal sealed class OutcomeRules(DeliveryPlanner planner, ChannelsOptions opti
                 {
                     Delivery = delivery,
                     Status = DeliveryStatus.Sent,
-                    Attempt = Attempt(DeliveryStatus.Sent, delivered.Code),
+                    Attempt = Attempt(DeliveryStatus.Sent, delivered.Code, minimalReason is null ? null : Shown(minimalReason)),
                     Reference = delivered.Reference,
                 };
             case SendResult.TryLater later:

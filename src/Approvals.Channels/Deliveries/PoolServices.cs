@@ -1,3 +1,4 @@
+using Akka.Event;
 using Approvals.Application.Cluster;
 using Approvals.Application.Deliveries;
 using Approvals.Application.Preferences;
@@ -18,6 +19,10 @@ internal sealed record PoolServices
 
     public required OutcomeRules Rules { get; init; }
 
+    public required CrashRules Crashes { get; init; }
+
+    public required AttemptGate Gate { get; init; }
+
     public required OutcomeWriter Outcomes { get; init; }
 
     public required IShards Shards { get; init; }
@@ -30,12 +35,24 @@ internal sealed record PoolServices
 
     public required IPreferenceStore Preferences { get; init; }
 
+    /// <summary>The outcome of a delivery that is obsolete, cannot be sent, or has crashed a node too often; null when it must be sent.</summary>
+    public DeliveryOutcome? OutcomeWithoutSending(LeasedDelivery delivery, IChannel? channel, ILoggingAdapter log)
+    {
+        var outcome = Rules.OutcomeWithoutSending(delivery, channel);
+        if (outcome is not null || !Crashes.MustFail(delivery))
+            return outcome;
+        log.Error("Delivery {0} of approval {1} over {2} failed. {3}", delivery.Id, delivery.ApprovalId, delivery.Channel, CrashRules.FailureReason);
+        return Rules.Of(delivery, new SendResult.GiveUp(CrashRules.FailureReason), delivery.DatabaseTime, TimeSpan.Zero);
+    }
+
     public static PoolServices From(IServiceProvider provider, string owner) => new()
     {
         Owner = owner,
         Options = provider.GetRequiredService<ChannelsOptions>(),
         Queue = provider.GetRequiredService<IDeliveryQueue>(),
         Rules = provider.GetRequiredService<OutcomeRules>(),
+        Crashes = new CrashRules(provider.GetRequiredService<ChannelDirectory>()),
+        Gate = new AttemptGate(provider.GetRequiredService<TimeProvider>(), provider.GetRequiredService<ChannelsOptions>().Delivery.Lease),
         Outcomes = provider.GetRequiredService<OutcomeWriter>(),
         Shards = provider.GetRequiredService<IShards>(),
         Clock = provider.GetRequiredService<DatabaseClock>(),

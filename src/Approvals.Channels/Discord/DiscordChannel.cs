@@ -2,6 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using Approvals.Channels.Minimal;
 using Approvals.Channels.Templates;
 using Approvals.Channels.Templates.Model;
 using Approvals.Domain;
@@ -69,12 +70,14 @@ public sealed class DiscordChannel(DiscordOptions options, TemplateStore templat
     private static bool IsOutdatedByDecision(OutgoingMessage message) =>
         message.Template is MessageTemplates.Requested or MessageTemplates.Reminder or MessageTemplates.Escalated;
 
+    private JsonObject WriteFull(OutgoingMessage message, CancellationToken cancellationToken) => ArtifactLimit.For(Name).Fit(
+        limit => JsonNode.Parse(templates.Render(
+            TemplatePart.Discord, message.Template, MessageModel.Of(message, links.Approval, mostItems: MaxItems, limit: limit, cancellationToken: cancellationToken)))!.AsObject(),
+        DiscordMessageSize.Fits);
+
     private JsonObject Write(OutgoingMessage message, CancellationToken cancellationToken)
     {
-        var body = ArtifactLimit.For(Name).Fit(
-            limit => JsonNode.Parse(templates.Render(
-                TemplatePart.Discord, message.Template, MessageModel.Of(message, links.Approval, mostItems: MaxItems, limit: limit, cancellationToken: cancellationToken)))!.AsObject(),
-            DiscordMessageSize.Fits);
+        var body = MinimalMessage.Render(message, links, DiscordMinimalMessage.Write, () => WriteFull(message, cancellationToken));
         // Because an operator can replace the templates, we forbid mentions here and not in a template.
         body["allowed_mentions"] = new JsonObject { ["parse"] = new JsonArray() };
         foreach (var embed in (body["embeds"] as JsonArray ?? []).OfType<JsonObject>())

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Approvals.Channels.Minimal;
 using Approvals.Channels.Templates;
 using Approvals.Channels.Templates.Model;
 
@@ -39,19 +40,24 @@ public sealed class EmailChannel(
 
     private async Task<Mail> MailOfAsync(OutgoingMessage message, CancellationToken cancellationToken)
     {
-        var model = MessageModel.Of(
-            message, links.Approval, await confirming.IssueAsync(message, cancellationToken),
-            limit: ArtifactLimit.For(Name, channels.ApproveWhenTruncated), cancellationToken: cancellationToken);
-        string Render(TemplatePart part) => templates.Render(part, message.Template, model);
+        var confirm = message.IsMinimal ? null : await confirming.IssueAsync(message, cancellationToken);
+        var (subject, text, html) = MinimalMessage.Render(message, links, EmailMinimalMessage.Write, () => WriteFull(message, confirm, cancellationToken));
         // Because many mail servers drop a mail whose Message-Id they have seen, only automatic repeats keep it.
         var resend = message.Resend > 0 ? $".{message.Resend}" : "";
-        return new Mail($"<{message.Id:N}{resend}@{links.Domain}>", message.Destination, Render(TemplatePart.EmailSubject))
+        return new Mail($"<{message.Id:N}{resend}@{links.Domain}>", message.Destination, subject)
         {
-            Text = Render(TemplatePart.EmailText),
-            Html = Render(TemplatePart.EmailHtml),
+            Text = text,
+            Html = html,
             References = ThreadOf(message),
             Preferences = links.Preferences,
         };
+    }
+
+    private (string Subject, string Text, string Html) WriteFull(OutgoingMessage message, ConfirmLinks? confirm, CancellationToken cancellationToken)
+    {
+        var model = MessageModel.Of(message, links.Approval, confirm, limit: ArtifactLimit.For(Name, channels.ApproveWhenTruncated), cancellationToken: cancellationToken);
+        string Render(TemplatePart part) => templates.Render(part, message.Template, model);
+        return (Render(TemplatePart.EmailSubject), Render(TemplatePart.EmailText), Render(TemplatePart.EmailHtml));
     }
 
     /// <summary>

@@ -1,3 +1,4 @@
+using Approvals.Channels.Minimal;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
 
@@ -98,7 +99,7 @@ public sealed class SlackChannel(SlackOptions options, SlackUserDirectory direct
             {
                 await messenger.UpdateAsync(card, SlackMessenger.NewsOf(message), buttons: false, cancellationToken);
             }
-            catch (Exception failure) when (failure is SlackException or HttpRequestException or OperationCanceledException)
+            catch (Exception failure) when (failure is SlackException or HttpRequestException or OperationCanceledException or RenderingException)
             {
                 // The new message is posted, and a repeat would post it again.
                 if (failure is not SlackException refused || refused.ToResult() is SendResult.TryLater)

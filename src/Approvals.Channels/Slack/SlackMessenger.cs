@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Approvals.Channels.Minimal;
 using Approvals.Channels.Templates;
 using Approvals.Channels.Templates.Model;
 using Approvals.Domain;
@@ -40,7 +41,10 @@ public sealed class SlackMessenger(SlackOptions options, ChannelsOptions channel
     /// <summary>Writes the JSON of a message.</summary>
     /// <param name="buttons">True when the message may have buttons; they appear only when somebody who reads it can vote.</param>
     /// <param name="isBuiltIn">Whether to use the built-in template also where the operator has another.</param>
-    public string Write(OutgoingMessage message, bool buttons, bool isBuiltIn = false, CancellationToken cancellationToken = default)
+    public string Write(OutgoingMessage message, bool buttons, bool isBuiltIn = false, CancellationToken cancellationToken = default) =>
+        MinimalMessage.Render(message, links, SlackMinimalMessage.Write, () => WriteFull(message, buttons, isBuiltIn, cancellationToken));
+
+    private string WriteFull(OutgoingMessage message, bool buttons, bool isBuiltIn, CancellationToken cancellationToken)
     {
         buttons = buttons && options.TakesDecisions && MayDecide(message);
         return ArtifactLimit.For("slack", channels.ApproveWhenTruncated).Fit(

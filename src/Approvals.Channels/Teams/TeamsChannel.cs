@@ -1,4 +1,5 @@
 using System.Text;
+using Approvals.Channels.Minimal;
 using Approvals.Channels.Templates;
 using Approvals.Channels.Templates.Model;
 
@@ -26,7 +27,8 @@ public sealed class TeamsChannel(TeamsOptions options, TemplateStore templates, 
     {
         if (message.UpdateOnly)
             return new SendResult.Delivered();
-        using var content = new StringContent(Write(message, cancellationToken), Encoding.UTF8, "application/json");
+        var card = MinimalMessage.Render(message, links, TeamsMinimalMessage.Write, () => Write(message, cancellationToken));
+        using var content = new StringContent(card, Encoding.UTF8, "application/json");
         using var response = await client.PostAsync(options.WebhookUrl, content, cancellationToken);
         return TeamsStatusClassifier.Classify((int)response.StatusCode, HttpRetry.DelayOf(response, time.GetUtcNow()));
     }

@@ -9,6 +9,8 @@ internal sealed class DeliveryLog(SqlDatabase database) : IDeliveryLog
 {
     private const string Columns = "id, approval_id, channel, recipient, event, template, status, attempts, last_error, history, created_at, sent_at, read_at";
 
+    private const string HasCrashed = "(crashes > 0 OR presumed_crashes IS NOT NULL) AND (lease_until IS NULL OR lease_until <= clock_timestamp())";
+
     private readonly UsedKeys keys = new(database.Dialect, "retry_key");
 
     public Task<IReadOnlyList<DeliveryRecord>> OfApprovalAsync(Guid approvalId, CancellationToken cancellationToken) => database.Requests.QueryAsync(
@@ -20,11 +22,18 @@ internal sealed class DeliveryLog(SqlDatabase database) : IDeliveryLog
 
     public async Task<DeliveryRecord?> RetryAsync(Guid id, string? key, CancellationToken cancellationToken) => (await database.Requests.WriteAsync(
         // A leased delivery is being sent at this moment, so it is not changed. The lock makes a repeat, which changes nothing, wait for a synchronous standby too.
+        // The operator may have removed the cause of earlier crashes, so the approval's count starts again, and the delivery runs alone.
         $"""
         DELETE FROM disabled_destinations WHERE EXISTS (
           SELECT 1 FROM approval_notifications n
           WHERE n.id = @id AND n.channel = disabled_destinations.channel AND n.destination = disabled_destinations.destination AND {keys.IsNew}
             AND (n.lease_until IS NULL OR n.lease_until <= clock_timestamp()));
+        UPDATE approval_notifications AS n SET isolation = 2
+        WHERE id = @id AND {keys.IsNew} AND (lease_until IS NULL OR lease_until <= clock_timestamp())
+          AND EXISTS (SELECT 1 FROM approval_notifications s WHERE s.approval_id = n.approval_id AND {HasCrashed});
+        UPDATE approval_notifications SET crashes = 0, presumed_crashes = NULL
+        WHERE {HasCrashed} AND approval_id = (
+          SELECT approval_id FROM approval_notifications WHERE id = @id AND {keys.IsNew} AND (lease_until IS NULL OR lease_until <= clock_timestamp()));
         UPDATE approval_notifications SET status = 'pending', next_attempt_at = clock_timestamp(), schedule_from = attempts, held = false, digest_id = NULL,
           lease_owner = NULL, lease_until = NULL, retry_key = {keys.WithKey}
         WHERE id = @id AND {keys.IsNew} AND (lease_until IS NULL OR lease_until <= clock_timestamp());

@@ -10,7 +10,7 @@ namespace Approvals.Storage.Deliveries;
 internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) : IDeliveryQueue
 {
     /// <summary>What <see cref="ReadLeasedAsync"/> reads of a delivery <c>n</c> and its approval <c>r</c>.</summary>
-    protected const string LeasedColumns = """
+    protected string LeasedColumns { get; } = $"""
         n.id, n.approval_id, n.version, n.event, n.recipient, n.channel, n.destination, n.template, n.priority, n.attempts - n.schedule_from AS attempts,
           n.asks, n.update_only, n.held, n.digest_id, n.note, n.lease_until,
           (SELECT e.remote_reference FROM approval_notifications e
@@ -18,7 +18,8 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
            ORDER BY e.sent_at DESC, e.version DESC LIMIT 1) AS remote_reference,
           (SELECT d.reason FROM disabled_destinations d WHERE d.channel = n.channel AND d.destination = n.destination) AS disabled_reason,
           n.fallbacks, n.created_at, clock_timestamp() AS now, n.schedule_from, r.request, r.state, r.comments, r.remarks,
-          (SELECT d.address FROM disabled_destinations d WHERE d.channel = n.channel AND d.destination = n.destination) AS disabled_address
+          (SELECT d.address FROM disabled_destinations d WHERE d.channel = n.channel AND d.destination = n.destination) AS disabled_address,
+          {new CrashStatements(database.Dialect).Columns}
         """;
 
     private readonly SqlDialect dialect = database.Dialect;
@@ -78,6 +79,24 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
         },
         cancellationToken);
 
+    public Task<IReadOnlyList<LeasedDelivery>> MarkAloneAsync(IReadOnlyCollection<Guid> ids, int? presumedCrashes, LeaseTerms terms, CancellationToken cancellationToken) =>
+        // IS TRUE makes the planner use the primary key instead of an index of all pending deliveries.
+        Pool.WriteAsync(
+            connection => ReadLeasedAsync(
+                connection,
+                $"""
+                {Statements.Change(
+                    """
+                    lease_until = clock_timestamp() + @Lease, next_attempt_at = clock_timestamp() + @Lease, presumed_crashes = CAST(@presumedCrashes AS integer),
+                      isolation = CASE WHEN CAST(@presumedCrashes AS integer) IS NULL THEN 2 ELSE n.isolation END
+                    """,
+                    $"id {dialect.In("@ids")} AND lease_owner = @Owner AND (status = 'pending') IS TRUE")};
+                SELECT {LeasedColumns} FROM approval_notifications n JOIN approval_requests r ON r.id = n.approval_id
+                WHERE n.id {dialect.In("@ids")} AND n.lease_owner = @Owner AND (n.status = 'pending') IS TRUE
+                """,
+                new { ids = ids.ToArray(), presumedCrashes, terms.Owner, terms.Lease }, cancellationToken),
+            cancellationToken);
+
     public Task WriteOutcomesAsync(string owner, IReadOnlyList<DeliveryOutcome> outcomes, CancellationToken cancellationToken) =>
         starts.ScheduleDeliveriesAsync(() => outcomeStore.WriteAsync(owner, outcomes, cancellationToken));
 
@@ -103,7 +122,8 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
         ids.Count == 0 ? [] : await ReadLeasedAsync(
             connection,
             $"""
-            UPDATE approval_notifications SET lease_owner = @Owner, lease_until = clock_timestamp() + @Lease, next_attempt_at = clock_timestamp() + @Lease
+            UPDATE approval_notifications AS n
+            SET lease_owner = @Owner, lease_until = clock_timestamp() + @Lease, next_attempt_at = clock_timestamp() + @Lease, {CrashStatements.TakeOver}
             WHERE id {dialect.In("@ids")};
             SELECT {LeasedColumns} FROM approval_notifications n JOIN approval_requests r ON r.id = n.approval_id WHERE n.id {dialect.In("@ids")}
             """,
@@ -140,6 +160,7 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
                 Approval = approval,
                 AttemptsBefore = row.GetInt32("schedule_from"),
                 DisabledAddress = row.TextOrNull("disabled_address"),
+                Evidence = CrashStatements.Read(row),
             },
             cancellationToken);
         return [.. leased.OfType<LeasedDelivery>()

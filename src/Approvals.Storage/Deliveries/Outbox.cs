@@ -164,9 +164,11 @@ internal sealed class Outbox(SqlDatabase database, QueueStarts starts) : IOutbox
                 "status = 'dropped', last_error = 'The approval is decided.', next_attempt_at = NULL",
                 $"id {dialect.In("@obsolete")} AND status = 'pending' AND (lease_until IS NULL OR lease_until <= now())"),
             resolved.Length == 0 ? null : statements.Change("resolved_at = now()", $"id {dialect.In("@resolved")} AND resolved_at IS NULL"),
+            // An update that crashed a node is kept, because the next update would otherwise crash a node too.
             replaced.Length == 0 ? null : "DELETE FROM approval_notifications WHERE id " + dialect.InQuery(
                 $"""
                 SELECT id FROM approval_notifications WHERE id {dialect.In("@replaced")} AND (lease_until IS NULL OR lease_until <= now())
+                  AND crashes = 0 AND presumed_crashes IS NULL
                 ORDER BY id {dialect.Lock("FOR UPDATE")}
                 """),
             $"DELETE FROM approval_intents WHERE {isGiven}",

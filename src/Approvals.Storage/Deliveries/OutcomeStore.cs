@@ -25,7 +25,7 @@ internal sealed class OutcomeStore(SqlDatabase database)
 
     /// <summary>
     /// Changes nothing for a delivery whose lease was lost. "Try again" needs the very lease that it came from, because a repeat of it would end the next
-    /// lease of this node, whose message would then be sent once more.
+    /// lease of this node, whose message would then be sent once more. A suspect that is only postponed, and therefore has no error, remains a suspect.
     /// </summary>
     private Task<int> SettleAsync(
         DbConnection connection, string owner, IEnumerable<DeliveryOutcome> outcomes, CancellationToken cancellationToken) => connection.ExecuteAsync(
@@ -38,7 +38,8 @@ internal sealed class OutcomeStore(SqlDatabase database)
               remote_reference = coalesce(result.reference, n.remote_reference),
               sent_at = CASE WHEN result.status = 'sent' THEN clock_timestamp() ELSE n.sent_at END,
               next_attempt_at = CASE WHEN result.status = 'pending' THEN clock_timestamp() + result.after_ms {dialect.Either("* interval '1 millisecond'", "")} END,
-              held = result.held, lease_owner = NULL, lease_until = NULL
+              held = result.held, lease_owner = NULL, lease_until = NULL,
+              presumed_crashes = NULL, isolation = CASE WHEN result.status = 'pending' AND result.error IS NULL THEN n.isolation ELSE 0 END
             """,
             $"id {dialect.In("@ids")} AND lease_owner = @owner",
             $"""

@@ -22,6 +22,8 @@ namespace Approvals.Channels.Tests.Deliveries;
 /// <summary>What happens to the pools of the channels when something crashes, hangs or is slow, in virtual time.</summary>
 public sealed class ChannelPoolTests : TestKit
 {
+    private static readonly CrashEvidence Suspect = new() { Isolation = Isolation.Brief };
+
     private readonly FakeTimeProvider time = new(DateTimeOffset.UnixEpoch);
     private readonly DeliveryMetrics metrics = new();
     private readonly ScriptedQueue queue = new();
@@ -45,6 +47,8 @@ public sealed class ChannelPoolTests : TestKit
             Options = options,
             Queue = queue,
             Rules = new OutcomeRules(planner, options, new Random(1)),
+            Crashes = new CrashRules(new ChannelDirectory([email, slack], options)),
+            Gate = new AttemptGate(time, options.Delivery.Lease),
             Outcomes = outcomes,
             Shards = new AllShards(),
             Clock = new DatabaseClock(time),
@@ -67,6 +71,125 @@ public sealed class ChannelPoolTests : TestKit
         Post(email, 10);
         await Eventually.Async(() => queue.Outcomes.Count == 10);
         queue.Outcomes.ShouldAllBe(outcome => outcome.Status == DeliveryStatus.Sent);
+    }
+
+    [Fact]
+    public async Task Suspect_is_marked_after_other_attempts_have_ended_and_is_sent_after_the_mark_is_stored()
+    {
+        var (neighbor, suspect, stored) = (Hold(email), Hold(slack), new TaskCompletionSource());
+        queue.Marking = stored.Task;
+        Post(email, 1);
+        await Eventually.Async(() => email.Messages.Count == 1);
+        Post(slack, 1, evidence: Suspect);
+        await Eventually.Async(() => !services.Gate.Opened.IsCompleted);
+        Post(email, 1);
+        queue.Marks.ShouldBeEmpty();
+
+        neighbor.SetResult(new SendResult.Delivered());
+        await Eventually.Async(() => !queue.Marks.IsEmpty);
+        (queue.Outcomes.Count, slack.Messages.Count).ShouldBe((1, 0));
+        stored.SetResult();
+        await Eventually.Async(() => slack.Messages.Count == 1);
+        await CountPollsAsync();
+        email.Messages.Count.ShouldBe(1, "the suspect runs alone");
+
+        suspect.SetResult(new SendResult.Delivered());
+        await Eventually.Async(() => email.Messages.Count == 2);
+        queue.Marks.ShouldBe([1]);
+    }
+
+    [Fact]
+    public async Task Suspects_take_turns_and_those_that_wait_use_up_no_attempt()
+    {
+        Hold(slack);
+        Post(slack, 3, evidence: Suspect);
+        await Eventually.Async(() => queue.Outcomes.Count == 2 && slack.Messages.Count == 1);
+        queue.Outcomes.ShouldAllBe(outcome => outcome.Status == DeliveryStatus.Pending && outcome.Attempt == null && outcome.Error == null);
+    }
+
+    [Fact]
+    public async Task Suspect_with_a_hanging_receiver_loses_its_mark_and_lets_other_deliveries_continue()
+    {
+        Hold(slack);
+        Post(slack, 1, evidence: Suspect);
+        await Eventually.Async(() => slack.Messages.Count == 1);
+        Post(email, 1);
+
+        time.Advance(SuspectAttempt.BriefLimit);
+
+        await Eventually.Async(() => queue.Outcomes.Count == 1);
+        queue.Outcomes.Single().Delivery.Channel.ShouldBe("email");
+        queue.Marks.ShouldBe([1, null]);
+    }
+
+    [Fact]
+    public async Task Suspect_that_was_interrupted_again_waits_for_a_slow_attempt_and_runs_alone_until_its_end()
+    {
+        var (neighbor, suspect) = (Hold(email), Hold(slack));
+        Post(email, 1);
+        await Eventually.Async(() => email.Messages.Count == 1);
+        time.Advance(SuspectAttempt.BriefLimit * 2);
+        Post(slack, 1, evidence: new CrashEvidence { Isolation = Isolation.Full });
+        await Eventually.Async(() => !services.Gate.Opened.IsCompleted);
+
+        neighbor.SetResult(new SendResult.Delivered());
+        await Eventually.Async(() => slack.Messages.Count == 1);
+        time.Advance(SuspectAttempt.BriefLimit * 2);
+        await CountPollsAsync();
+        suspect.SetResult(new SendResult.Delivered());
+
+        await Eventually.Async(() => queue.Outcomes.Count == 2);
+        queue.Marks.ShouldBe([1]);
+    }
+
+    [Fact]
+    public async Task Suspect_is_not_marked_while_another_attempt_hangs()
+    {
+        Hold(email);
+        Post(email, 1);
+        await Eventually.Async(() => email.Messages.Count == 1);
+        time.Advance(SuspectAttempt.BriefLimit);
+
+        Post(slack, 1, evidence: Suspect);
+
+        await Eventually.Async(() => queue.Outcomes.Count == 1);
+        queue.Outcomes.Single().Status.ShouldBe(DeliveryStatus.Sent);
+        queue.Marks.ShouldBe([null]);
+    }
+
+    [Fact]
+    public async Task Shutdown_removes_the_mark_of_a_suspect_that_is_still_being_sent()
+    {
+        Hold(slack);
+        Post(slack, 1, evidence: Suspect);
+        await Eventually.Async(() => slack.Messages.Count == 1);
+        services.Gate.Stop();
+        await Eventually.Async(() => queue.Marks.Count == 2);
+        queue.Marks.ShouldBe([1, null]);
+    }
+
+    [Fact]
+    public async Task Delivery_waits_while_another_node_runs_its_approval_alone()
+    {
+        Post(slack, 1, evidence: Suspect with { IsAloneElsewhere = true });
+        await Eventually.Async(() => queue.Outcomes.Count == 1);
+        (queue.Outcomes.Single().Status, slack.Messages.Count, queue.Marks.Count).ShouldBe((DeliveryStatus.Pending, 0, 0));
+    }
+
+    [Fact]
+    public async Task Gate_stays_open_for_as_long_as_it_was_closed_before_the_next_suspect_has_its_turn()
+    {
+        using (var first = services.Gate.TryEnter(isSuspect: true).ShouldNotBeNull())
+        {
+            (await first.TryRunAloneAsync(SuspectAttempt.BriefLimit)).ShouldBeTrue();
+            services.Gate.TryEnter(isSuspect: false).ShouldBeNull();
+            time.Advance(TimeSpan.FromSeconds(1));
+        }
+
+        services.Gate.TryEnter(isSuspect: false).ShouldNotBeNull().Dispose();
+        services.Gate.TryEnter(isSuspect: true).ShouldBeNull();
+        time.Advance(TimeSpan.FromSeconds(1));
+        services.Gate.TryEnter(isSuspect: true).ShouldNotBeNull().Dispose();
     }
 
     [Fact]
@@ -301,6 +424,14 @@ public sealed class ChannelPoolTests : TestKit
         return queue.CountPolls("email");
     }
 
+    /// <summary>Makes the channel answer when the test sets the result.</summary>
+    private static TaskCompletionSource<SendResult> Hold(FakeChannel channel)
+    {
+        var answer = new TaskCompletionSource<SendResult>();
+        channel.Answer = (_, _) => answer.Task;
+        return answer;
+    }
+
     private void SignalDue(FakeChannel channel) => supervisor.Tell(new ChannelSupervisor.DeliveriesDue(channel.Name));
 
     private IActorRef PoolOf(FakeChannel channel, DeliveryOptions delivery, ChannelLimits? limits = null)
@@ -311,7 +442,7 @@ public sealed class ChannelPoolTests : TestKit
 
     private void Post(
         FakeChannel channel, int count, Priority priority = Priority.Normal, bool isHeld = false, string? disabledBecause = null, IActorRef? to = null,
-        bool isUpdate = false)
+        bool isUpdate = false, CrashEvidence? evidence = null)
     {
         for (var i = 0; i < count; i++)
         {
@@ -341,6 +472,7 @@ public sealed class ChannelPoolTests : TestKit
                 DatabaseTime = time.GetUtcNow(),
                 LeasedUntil = time.GetUtcNow().AddMinutes(1),
                 Approval = approval,
+                Evidence = evidence ?? CrashEvidence.None,
             });
         }
 

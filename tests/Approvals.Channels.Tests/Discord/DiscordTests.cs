@@ -34,6 +34,19 @@ public sealed class DiscordTests : IAsyncLifetime
         card.GetProperty("description").GetString().ShouldBe("All checks are green.\nThe migration can be rolled back.");
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(12)]
+    public async Task Minimal_message_has_the_escaped_title_and_a_link(int digestOf)
+    {
+        var message = Messages.Minimal(digestOf);
+        (await SendAsync(message)).ShouldBeOfType<SendResult.Delivered>();
+
+        var posted = discord.Messages.Values.Single();
+        Messages.ShouldBeMinimal(posted.ToString(), message);
+        posted.GetProperty("embeds")[0].GetProperty("title").GetString().ShouldStartWith(digestOf == 0 ? @"Deploy \<b\>&\</b\> \*now\*" : @"\*\*");
+    }
+
     [Fact]
     public async Task Decision_is_shown_in_every_earlier_message_that_asked_for_a_vote()
     {

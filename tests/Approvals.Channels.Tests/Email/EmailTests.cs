@@ -41,6 +41,24 @@ public sealed class EmailTests(MailServers servers) : IClassFixture<MailServers>
         Normal(mail.Part("text/html")).ShouldBe(Normal(Templates.Render(TemplatePart.EmailHtml, message.Template, ModelOf(message))));
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(12)]
+    public async Task Minimal_message_has_the_escaped_title_and_a_link_and_issues_no_confirmation_links(int digestOf)
+    {
+        var (message, tokens, options) = (Messages.Minimal(digestOf), new KeptTokens(), new EmailOptions { ConfirmLinks = true });
+        var channel = new EmailChannel(servers.Transport, Templates, Messages.Links, new ConfirmLinkIssuer(options, Messages.Links, tokens), options);
+
+        (await channel.SendAsync(message, CancellationToken.None)).ShouldBeOfType<SendResult.Delivered>();
+
+        var mail = await servers.Mail.NextAsync();
+        mail["Subject"].ShouldBe(digestOf == 0 ? "Approval needed: Deploy <b>&</b> *now*" : "12 notifications");
+        Messages.ShouldBeMinimal(mail.Part("text/plain"), message);
+        Messages.ShouldBeMinimal(mail.Part("text/html"), message);
+        mail.Part("text/html").ShouldNotContain("<b>");
+        tokens.Kept.ShouldBeEmpty();
+    }
+
     [Fact]
     public async Task Mails_about_one_approval_are_one_thread_and_are_marked_as_automatic()
     {

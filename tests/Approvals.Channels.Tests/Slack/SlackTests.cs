@@ -45,6 +45,45 @@ public sealed class SlackTests : IAsyncLifetime
     }
 
     [Theory]
+    [InlineData(0)]
+    [InlineData(12)]
+    public async Task Minimal_message_has_a_link_and_no_buttons(int digestOf)
+    {
+        var message = Messages.Minimal(digestOf, "dm:ann@example.com");
+        var sent = await SendAsync(message);
+
+        sent.ShouldBeOfType<SendResult.Delivered>();
+        var posted = slack.Messages.Values.Single();
+        Messages.ShouldBeMinimal(posted.ToString(), message);
+        ButtonsIn(posted).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Minimal_update_replaces_a_card_and_its_buttons_with_the_outcome()
+    {
+        var sent = (await SendAsync(Messages.About(Messages.Pending(), destination: "dm:ann@example.com"))).ShouldBeOfType<SendResult.Delivered>();
+        var update = Messages.About(Messages.Rejected(), MessageTemplates.Decided, sent.Reference, "dm:ann@example.com") with { UpdateOnly = true, IsMinimal = true };
+
+        (await SendAsync(update)).ShouldBeOfType<SendResult.Delivered>();
+
+        slack.Messages[sent.Reference!].GetProperty("text").GetString().ShouldBe("Request rejected: Deploy payments 4.7.11 to production");
+        ButtonsIn(slack.Messages[sent.Reference!]).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Template_that_throws_is_reported_as_a_rendering_failure_and_is_not_used_for_the_minimal_message()
+    {
+        using var templates = new TemporaryDirectory();
+        templates.Write("slack/approval-requested.json.hbs", """{{#is approval.workflow "broken"}}{{missing}}{{/is}}{ "text": "Custom" }""");
+        var message = Messages.About(Messages.Pending(Messages.Request with { WorkflowId = "broken" }), destination: "dm:ann@example.com");
+
+        await Should.ThrowAsync<Minimal.RenderingException>(() => SendAsync(message, templates: templates.Path));
+
+        (await SendAsync(message with { IsMinimal = true }, templates: templates.Path)).ShouldBeOfType<SendResult.Delivered>();
+        slack.Messages.Count.ShouldBe(1);
+    }
+
+    [Theory]
     [InlineData(false, true)]
     [InlineData(true, false)]
     public async Task Approve_button_asks_once_more_unless_a_form_follows(bool hasForm, bool asks)

@@ -6,8 +6,8 @@ using Approvals.Domain.Notifications;
 namespace Approvals.Channels.Tests.Support;
 
 /// <summary>
-/// Every method except <see cref="BacklogAsync"/> throws twice: once before it calls the real queue or outbox, and once after that has done its work,
-/// so that only the answer is lost.
+/// Every method except <see cref="BacklogAsync"/> and <see cref="MarkAloneAsync"/> throws twice: once before it calls the real queue or outbox, and once after
+/// that has done its work, so that only the answer is lost.
 /// </summary>
 internal sealed class FaultyQueue(IDeliveryQueue inner, IOutbox outbox) : IDeliveryQueue, IOutbox
 {
@@ -41,6 +41,9 @@ internal sealed class FaultyQueue(IDeliveryQueue inner, IOutbox outbox) : IDeliv
         await inner.RescheduleNowAsync(channel, destination, cancellationToken);
         return true;
     });
+
+    public Task<IReadOnlyList<LeasedDelivery>> MarkAloneAsync(IReadOnlyCollection<Guid> ids, int? presumedCrashes, LeaseTerms terms, CancellationToken cancellationToken) =>
+        inner.MarkAloneAsync(ids, presumedCrashes, terms, cancellationToken);
 
     public Task<long> BacklogAsync(int limit, CancellationToken cancellationToken) => inner.BacklogAsync(limit, cancellationToken);
 

@@ -65,6 +65,26 @@ internal static class Messages
             Digest = [],
         };
 
+    /// <summary>A minimal vote request whose title contains markup; or a digest of so many of them, with the longest titles.</summary>
+    public static OutgoingMessage Minimal(int digestOf = 0, string destination = "ann@example.com")
+    {
+        OutgoingMessage One(string title) => About(Pending(Request with { Title = title }), destination: destination) with { IsMinimal = true, IsVoteRequest = true };
+        var message = One("Deploy <b>&</b> *now*");
+        return digestOf == 0 ? message : message with { Template = MessageTemplates.Digest, Digest = [.. Enumerable.Range(0, digestOf).Select(_ => One(new string('*', 200)))] };
+    }
+
+    /// <summary>Checks that a minimal message has its notice and its link, and nothing of the request's details.</summary>
+    public static void ShouldBeMinimal(string sent, OutgoingMessage message)
+    {
+        sent.ShouldContain("The details could not be shown in this message.");
+        sent.ShouldContain(Links.Approval((message.Digest is [.., var newest] ? newest : message).ApprovalId)!);
+        sent.ShouldNotContain("All checks are green");
+        sent.ShouldNotContain("production");
+        sent.ShouldNotContain("approve");
+        if (message.Digest.Count > 10)
+            sent.ShouldContain($"Requests not listed here: {message.Digest.Count - 10}.");
+    }
+
     public static IReadOnlyDictionary<string, object?> ModelOf(OutgoingMessage message) =>
         MessageModel.Of(message, Links.Approval, new ConfirmLinks(Page + "/r/t?verdict=approve", Page + "/r/t?verdict=reject"), buttons: true);
 

@@ -8,6 +8,13 @@ internal sealed class ScriptedQueue : IDeliveryQueue
 {
     private readonly List<LeasedDelivery> due = [];
     private readonly ConcurrentQueue<string> polls = new();
+    private readonly ConcurrentDictionary<Guid, LeasedDelivery> added = new();
+
+    /// <summary>The presumed crashes of each call of <see cref="MarkAloneAsync"/>.</summary>
+    public ConcurrentQueue<int?> Marks { get; } = new();
+
+    /// <summary><see cref="MarkAloneAsync"/> returns when this task has completed.</summary>
+    public Task Marking { get; set; } = Task.CompletedTask;
 
     public ConcurrentQueue<DeliveryOutcome> Outcomes { get; } = new();
 
@@ -23,6 +30,7 @@ internal sealed class ScriptedQueue : IDeliveryQueue
 
     public void Add(LeasedDelivery delivery)
     {
+        added[delivery.Id] = delivery;
         lock (due)
             due.Add(delivery);
     }
@@ -48,6 +56,13 @@ internal sealed class ScriptedQueue : IDeliveryQueue
 
     public Task<IReadOnlyList<LeasedDelivery>> LeaseDigestAsync(LeasedDelivery first, LeaseTerms terms, int limit, CancellationToken cancellationToken) =>
         IsBroken ? Task.FromException<IReadOnlyList<LeasedDelivery>>(new InvalidOperationException("broken")) : Task.FromResult<IReadOnlyList<LeasedDelivery>>([]);
+
+    public async Task<IReadOnlyList<LeasedDelivery>> MarkAloneAsync(IReadOnlyCollection<Guid> ids, int? presumedCrashes, LeaseTerms terms, CancellationToken cancellationToken)
+    {
+        Marks.Enqueue(presumedCrashes);
+        await Marking;
+        return [.. ids.Select(id => added[id])];
+    }
 
     public async Task WriteOutcomesAsync(string owner, IReadOnlyList<DeliveryOutcome> outcomes, CancellationToken cancellationToken)
     {

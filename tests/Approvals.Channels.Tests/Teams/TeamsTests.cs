@@ -40,6 +40,19 @@ public sealed class TeamsTests : IAsyncLifetime
         workflow.Calls.Single().Body.Length.ShouldBeLessThan(28 * 1024, "Teams takes no more");
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(12)]
+    public async Task Minimal_message_has_the_title_as_plain_text_and_a_link(int digestOf)
+    {
+        var message = Messages.Minimal(digestOf);
+        (await SendAsync(message)).ShouldBeOfType<SendResult.Delivered>();
+
+        Messages.ShouldBeMinimal(workflow.Calls.Single().Text, message);
+        var title = JsonElement.Parse(workflow.Calls.Single().Text).GetProperty("attachments")[0].GetProperty("content").GetProperty("body")[1].GetProperty("inlines")[0];
+        title.GetProperty("text").GetString().ShouldBe((digestOf == 0 ? message : message.Digest[^1]).Approval.Request.Title);
+    }
+
     [Fact]
     public async Task Digest_of_long_texts_stays_within_the_limit_of_Teams()
     {

@@ -15,6 +15,9 @@ public abstract class DeliveryContract : JournalContract
 {
     private static readonly IReadOnlyList<short> Everywhere = new AllShards().Hosted;
 
+    /// <summary>A lease that expires immediately, as if its node had crashed.</summary>
+    private static readonly TimeSpan Instant = TimeSpan.FromMilliseconds(1);
+
     private IOutbox Outbox => Services.GetRequiredService<IOutbox>();
 
     private IDeliveryQueue Queue => Services.GetRequiredService<IDeliveryQueue>();
@@ -88,6 +91,99 @@ public abstract class DeliveryContract : JournalContract
         (await StatusAsync(delivery)).ShouldBe(DeliveryStatus.Pending);
         await Queue.WriteOutcomesAsync("right", [Sent(delivery)], default);
         (await StatusAsync(delivery)).ShouldBe(DeliveryStatus.Sent);
+    }
+
+    [Theory]
+    [InlineData("left", Isolation.None)]
+    [InlineData("right", Isolation.Brief)]
+    public async Task Expired_lease_makes_a_suspect_only_for_another_process_and_counts_no_crash(string next, Isolation isolation)
+    {
+        await CreatedAsync();
+        var first = (await PlanAsync("left", Instant, places: 1)).Leased.ShouldHaveSingleItem();
+        first.Evidence.ShouldBe(CrashEvidence.None);
+        var again = await TakeOverAsync(next, first);
+        (again.Evidence.Isolation, again.Evidence.Crashes).ShouldBe((isolation, 0));
+    }
+
+    [Fact]
+    public async Task Suspect_remains_one_when_it_is_postponed_and_is_cleared_by_an_attempt()
+    {
+        var suspect = await SuspectAsync();
+        await Queue.WriteOutcomesAsync("right", [new DeliveryOutcome { Delivery = suspect, Status = DeliveryStatus.Pending }], default);
+        (await TakeOverAsync("right", suspect)).Evidence.Isolation.ShouldBe(Isolation.Brief);
+
+        var marked = await MarkAsync("right", suspect, 1);
+        await Queue.WriteOutcomesAsync("right", [Failed(marked) with { Status = DeliveryStatus.Pending, After = TimeSpan.Zero }], default);
+
+        (await TakeOverAsync("third", suspect)).Evidence.ShouldBe(CrashEvidence.None);
+    }
+
+    [Theory]
+    [InlineData("third", 1)]
+    [InlineData("right", 0)]
+    public async Task Crash_is_counted_when_another_process_takes_over_a_delivery_that_ran_alone(string next, int crashes)
+    {
+        var suspect = await SuspectAsync();
+        await MarkAsync("right", suspect, 1, Instant);
+        (await TakeOverAsync(next, suspect, Instant)).Evidence.Crashes.ShouldBe(crashes);
+        (await TakeOverAsync("fourth", suspect)).Evidence.Crashes.ShouldBe(crashes, "it did not run alone the second time");
+    }
+
+    [Fact]
+    public async Task Crash_after_the_mark_was_removed_is_not_counted_and_leads_to_full_isolation()
+    {
+        var suspect = await SuspectAsync();
+        await MarkAsync("right", suspect, 1);
+        await MarkAsync("right", suspect, null, Instant);
+        var again = await TakeOverAsync("third", suspect);
+        (again.Evidence.Isolation, again.Evidence.Crashes).ShouldBe((Isolation.Full, 0));
+        (await Queue.MarkAloneAsync([suspect.Id], 1, Terms("right", null, 1), default)).ShouldBeEmpty("the lease was lost");
+    }
+
+    [Fact]
+    public async Task Delivery_knows_the_lease_the_mark_and_the_crash_of_another_delivery_of_its_approval()
+    {
+        await CreatedAsync();
+        var first = (await PlanAsync("left", places: 1)).Leased.ShouldHaveSingleItem();
+        var second = (await LeaseAsync("right")).ShouldHaveSingleItem();
+        (second.Evidence.Isolation, second.Evidence.IsAloneElsewhere).ShouldBe((Isolation.Brief, false));
+
+        await MarkAsync("left", first, 1);
+        var waiting = (await MarkAsync("right", second, null)).Evidence;
+        (waiting.IsAloneElsewhere, waiting.OtherCrashes.Count).ShouldBe((true, 0));
+
+        await MarkAsync("left", first, 1, Instant);
+        await Eventually.Async(async () => !(second = await MarkAsync("right", second, null)).Evidence.IsAloneElsewhere);
+        second.Evidence.OtherCrashes.ShouldBe([new DeliveryCrash("email", first.Destination, InDigest: false, 1)]);
+    }
+
+    [Fact]
+    public async Task Crash_of_an_update_is_remembered_when_a_newer_update_replaces_it()
+    {
+        var (older, newer) = (UpdateForAnn(), UpdateForAnn());
+        var approval = await CommentAsync(await AskedAsync(), older);
+        var update = (await LeaseAsync("left")).ShouldHaveSingleItem();
+        await MarkAsync("left", update, 1, Instant);
+        await Queue.WriteOutcomesAsync("right", [Sent(await TakeOverAsync("right", update))], default);
+
+        await CommentAsync(approval, newer, older.Id);
+
+        (await LeaseAsync("right")).ShouldHaveSingleItem().Evidence.OtherCrashes.ShouldHaveSingleItem().Count.ShouldBe(1);
+    }
+
+    [Fact]
+    public async Task Retry_by_an_operator_clears_the_crashes_of_the_approval_and_runs_alone()
+    {
+        await CreatedAsync();
+        var both = (await PlanAsync("left")).Leased;
+        await MarkAsync("left", both[0], 2, Instant);
+        await Queue.WriteOutcomesAsync("left", [Failed(both[1])], default);
+        await Queue.WriteOutcomesAsync("right", [Failed(await TakeOverAsync("right", both[0]))], default);
+
+        await Services.GetRequiredService<IDeliveryLog>().RetryAsync(both[1].Id, null, default);
+
+        var evidence = (await TakeOverAsync("right", both[1])).Evidence;
+        (evidence.Isolation, evidence.Crashes, evidence.OtherCrashes.Count).ShouldBe((Isolation.Full, 0, 0));
     }
 
     [Fact]
@@ -389,6 +485,27 @@ public abstract class DeliveryContract : JournalContract
     };
 
     private static NewDelivery UpdateForAnn() => MailTo("user:ann", NotificationKind.Requested) with { UpdateOnly = true };
+
+    /// <summary>A delivery that "right" has taken over from "left". The other delivery of its approval was sent.</summary>
+    private async Task<LeasedDelivery> SuspectAsync()
+    {
+        await CreatedAsync();
+        var both = (await PlanAsync("left", Instant)).Leased;
+        await Queue.WriteOutcomesAsync("left", [Sent(both[1])], default);
+        return await TakeOverAsync("right", both[0]);
+    }
+
+    /// <summary>Leases the delivery as soon as it is due.</summary>
+    private async Task<LeasedDelivery> TakeOverAsync(string owner, LeasedDelivery delivery, TimeSpan? lease = null)
+    {
+        IReadOnlyList<LeasedDelivery> leased = [];
+        await Eventually.Async(async () =>
+            (leased = await Queue.LeaseAsync(WorkQuery.Of([delivery.ApprovalId], 100), Terms(owner, lease, 10), default)).Any(taken => taken.Id == delivery.Id));
+        return leased.Single(taken => taken.Id == delivery.Id);
+    }
+
+    private async Task<LeasedDelivery> MarkAsync(string owner, LeasedDelivery delivery, int? presumedCrashes, TimeSpan? lease = null) =>
+        (await Queue.MarkAloneAsync([delivery.Id], presumedCrashes, Terms(owner, lease, 1), default)).ShouldHaveSingleItem();
 
     /// <summary>An approval whose requests were sent.</summary>
     private async Task<Approval> AskedAsync()

@@ -1,0 +1,67 @@
+using Approvals.Channels.Templates;
+using Approvals.Domain;
+using Approvals.Domain.Notifications;
+using Approvals.Domain.Text;
+
+namespace Approvals.Channels.Minimal;
+
+/// <summary>
+/// The content of a message whose full form crashed a node or could not be rendered. The request's description, its context or a template may be the cause, so
+/// a minimal message uses none of them. Its reader has not seen the details, so it offers no way to vote.
+/// </summary>
+/// <param name="Headline">A fixed text that says what the message is about.</param>
+/// <param name="Requests">One request, or the newest requests of a digest.</param>
+/// <param name="Notice">A fixed text that says what is missing.</param>
+internal sealed record MinimalMessage(string Headline, IReadOnlyList<MinimalMessage.Request> Requests, string Notice)
+{
+    public const string LinkText = "Review";
+
+    /// <summary>The most requests of a digest, so that the message fits every channel.</summary>
+    private const int MostRequests = 10;
+
+    /// <summary>The longest title, including the marks of hidden characters.</summary>
+    private const int LongestTitle = 250;
+
+    /// <param name="Title">One line of plain text, not escaped.</param>
+    /// <param name="Link">Null when the service has no public URL.</param>
+    public sealed record Request(string Title, string? Link);
+
+    /// <summary>Renders a message in the form that <see cref="OutgoingMessage.IsMinimal"/> selects.</summary>
+    /// <exception cref="RenderingException"><paramref name="full"/> threw.</exception>
+    public static T Render<T>(OutgoingMessage message, PublicLinks links, Func<MinimalMessage, T> minimal, Func<T> full)
+    {
+        if (message.IsMinimal)
+            return minimal(Of(message, links));
+        try
+        {
+            return full();
+        }
+        catch (Exception failure) when (failure is not OperationCanceledException)
+        {
+            throw new RenderingException(failure);
+        }
+    }
+
+    private static MinimalMessage Of(OutgoingMessage message, PublicLinks links)
+    {
+        Request RequestOf(OutgoingMessage item) => new(TitleOf(item.Approval), links.Approval(item.ApprovalId));
+        if (message.Digest.Count == 0)
+            return new(HeadlineOf(message), [RequestOf(message)], "The details could not be shown in this message. Review the request on its page.");
+        var requests = message.Digest.DistinctBy(item => item.ApprovalId).ToList();
+        var omitted = requests.Count > MostRequests ? $" Requests not listed here: {requests.Count - MostRequests}." : "";
+        return new(
+            $"{message.Digest.Count} notifications", [.. requests.TakeLast(MostRequests).Select(RequestOf)],
+            $"The details could not be shown in this message. Review each request on its page.{omitted}");
+    }
+
+    /// <summary>The title is the only text of the request that a minimal message reads.</summary>
+    private static string TitleOf(Approval approval) => TextLimit.Cut(SafeText.Line(Credentials.Mask(approval.Request.Title)), LongestTitle);
+
+    private static string HeadlineOf(OutgoingMessage message) => message switch
+    {
+        { Event: NotificationKind.Undelivered } => "A notification could not be delivered",
+        { Approval: Approval.Decided decided } => $"Request {decided.Decision.Outcome.ToString().ToLowerInvariant()}",
+        { IsVoteRequest: true } => "Approval needed",
+        _ => "Request pending",
+    };
+}

@@ -1,0 +1,1 @@
+ALTER TABLE approval_notifications DROP COLUMN isolation, DROP COLUMN crashes, DROP COLUMN presumed_crashes;

@@ -1,0 +1,5 @@
+using Approvals.Storage;
+
+namespace Approvals.Channels.Tests.Deliveries;
+
+public sealed class PostgresCrashTests() : CrashTests(DatabaseOptions.Postgres);
