@@ -23,6 +23,9 @@ internal sealed class Receiver : IAsyncDisposable
     /// <summary>The approval id and the message id of each received message, including repetitions.</summary>
     public ConcurrentQueue<(string Approval, string Message)> Messages { get; } = new();
 
+    /// <summary>The bodies of the received messages that are not CloudEvents, such as chat messages.</summary>
+    public ConcurrentQueue<string> ChatMessages { get; } = new();
+
     /// <summary>Runs before the response is sent. Its argument is the number of the message, beginning with 1.</summary>
     public Func<int, Task> BeforeAnswer { get; set; } = _ => Task.CompletedTask;
 
@@ -48,7 +51,10 @@ internal sealed class Receiver : IAsyncDisposable
     {
         var body = await JsonDocument.ParseAsync(context.Request.Body);
         var number = Interlocked.Increment(ref arrivals);
-        Messages.Enqueue((body.RootElement.GetProperty("data").GetProperty("id").GetString()!, context.Request.Headers["webhook-id"].ToString()));
+        if (body.RootElement.TryGetProperty("data", out var data))
+            Messages.Enqueue((data.GetProperty("id").GetString()!, context.Request.Headers["webhook-id"].ToString()));
+        else
+            ChatMessages.Enqueue(body.RootElement.GetRawText());
         await BeforeAnswer(number);
         context.Response.StatusCode = StatusCodes.Status204NoContent;
         await context.Response.CompleteAsync();
