@@ -47,7 +47,7 @@ public sealed class EmailTests(MailServers servers) : IClassFixture<MailServers>
     public async Task Minimal_message_has_the_escaped_title_and_a_link_and_issues_no_confirmation_links(int digestOf)
     {
         var (message, tokens, options) = (Messages.Minimal(digestOf), new KeptTokens(), new EmailOptions { ConfirmLinks = true });
-        var channel = new EmailChannel(servers.Transport, Templates, Messages.Links, new ConfirmLinkIssuer(options, Messages.Links, tokens), options);
+        var channel = new EmailChannel(servers.Transport, Templates, Messages.Links, new ConfirmLinkIssuer(options, Messages.Links, tokens), options, new ChannelsOptions());
 
         (await channel.SendAsync(message, CancellationToken.None)).ShouldBeOfType<SendResult.Delivered>();
 
