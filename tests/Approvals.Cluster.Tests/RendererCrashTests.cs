@@ -47,7 +47,7 @@ public sealed class RendererCrashTests(ITestOutputHelper output)
             },
             TimeSpan.FromSeconds(120),
             "not every message was sent");
-        var crashes = nodes.Sum(node => node.Output.Split("Stack overflow.").Length - 1);
+        var crashes = nodes.Sum(node => node.StackOverflows);
         output.WriteLine($"{crashes} crashes");
         // The first crash makes suspects, and the second identifies the request. A third happens only if the machine is too slow to crash within the brief isolation.
         crashes.ShouldBeInRange(2, 3);

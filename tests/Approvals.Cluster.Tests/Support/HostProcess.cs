@@ -41,6 +41,7 @@ internal sealed class HostProcess : IAsyncDisposable
     /// <summary>False from the time when a test ends the process until the test starts it again.</summary>
     private bool isWanted;
     private int starts;
+    private int stackOverflows;
     private string? endingReason;
 
     /// <param name="network">The network namespace of the process; null for the namespace of the tests.</param>
@@ -69,6 +70,9 @@ internal sealed class HostProcess : IAsyncDisposable
     public bool IsRunning => process is { HasExited: false };
 
     public int Starts => Volatile.Read(ref starts);
+
+    /// <summary>How often the process died of a stack overflow. <see cref="Output"/> cannot tell, because it may keep only the end of such a long trace.</summary>
+    public int StackOverflows => Volatile.Read(ref stackOverflows);
 
     /// <summary>The reasons for which the node ended itself.</summary>
     public IReadOnlyCollection<string> Endings => endings;
@@ -257,6 +261,8 @@ internal sealed class HostProcess : IAsyncDisposable
     {
         if (line.Data is null)
             return;
+        if (line.Data.StartsWith("Stack overflow.", StringComparison.Ordinal))
+            Interlocked.Increment(ref stackOverflows);
         if (line.Data.Contains(EndingText, StringComparison.Ordinal))
             endingReason = JsonElement.Parse(line.Data).GetProperty("Properties").GetProperty("Reason").GetString();
         lock (output)
