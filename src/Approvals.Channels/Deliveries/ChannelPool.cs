@@ -219,13 +219,33 @@ internal sealed class ChannelPool : ReceiveActor, IWithTimers
     {
         hasMore |= leased.IsFull;
         // Suspects come last, because a suspect closes the gate.
-        var unsent = leased.Deliveries.OrderBy(IsSuspect).Select(delivery => Send(delivery, leased.Terms)).OfType<DeliveryOutcome>().ToList();
+        var unsent = leased.Deliveries.OrderBy(IsSuspect).GroupBy(delivery => delivery.Digest ?? delivery.Id).SelectMany(parts => SendAsOne(parts, leased.Terms)).ToList();
         if (unsent.Count == 0)
             OnWritten();
         else
             // Deliveries without sending take no place, so many of them could fill the writer's queue, and the outcomes of sent messages would be
             // written after their leases end. So we lease no more before these outcomes are written.
             _ = services.Outcomes.WriteAsync(unsent).PipeTo(Self, success: () => Written.Instance);
+    }
+
+    /// <summary>
+    /// Starts one sender for the parts of a retried digest. That sender collects the other parts. Separate messages would all have the digest's id, and
+    /// receivers would drop them as duplicates.
+    /// </summary>
+    /// <returns>The outcomes of the parts that are not sent.</returns>
+    private List<DeliveryOutcome> SendAsOne(IEnumerable<LeasedDelivery> parts, LeaseTerms terms)
+    {
+        var outcomes = new List<DeliveryOutcome>();
+        foreach (var part in parts)
+        {
+            // Once a part has to wait, the rest waits with it.
+            var outcome = outcomes is [.., { Status: DeliveryStatus.Pending } waiting] ? waiting with { Delivery = part } : Send(part, terms);
+            if (outcome is null)
+                break;
+            outcomes.Add(outcome);
+        }
+
+        return outcomes;
     }
 
     private void OnWritten()

@@ -57,17 +57,17 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
             // Deliveries that were collected before stay together. A decision that does not wait for a digest is sent by itself.
             var belongs = first.Digest is null
                 ? """
-                    channel = @Channel AND destination = @Destination AND digest_id IS NULL AND priority < 2 AND NOT update_only
+                    channel = @Channel AND destination = @Destination AND digest_id IS NULL AND priority < 2 AND NOT update_only AND (lease_until IS NULL OR lease_until <= now())
                       AND (held OR attempts = schedule_from AND event <> 'decided')
                     """
-                : "digest_id = @Digest";
+                : "digest_id = @Digest AND (lease_until IS NULL OR lease_until <= now() OR lease_owner = @Owner)";
             var others = await connection.QueryAsync(
                 $"""
                 SELECT id FROM approval_notifications
-                WHERE status = 'pending' AND id <> @Id AND (lease_until IS NULL OR lease_until <= now()) AND {belongs}
+                WHERE status = 'pending' AND id <> @Id AND {belongs}
                 ORDER BY created_at, id LIMIT @limit {dialect.Lock("FOR UPDATE SKIP LOCKED")}
                 """,
-                new { first.Id, first.Digest, first.Channel, first.Destination, limit }, row => row.GetGuid(0), cancellationToken);
+                new { first.Id, first.Digest, first.Channel, first.Destination, terms.Owner, limit }, row => row.GetGuid(0), cancellationToken);
             if (first.Digest is null && others.Count > 0)
             {
                 await connection.ExecuteAsync(
@@ -75,7 +75,9 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
                     new { first.Id, joined = others.Append(first.Id).ToArray() }, cancellationToken);
             }
 
-            return await LeaseAsync(connection, others, terms, cancellationToken);
+            // The first part's lease is renewed too, so that all parts become due together if this node dies.
+            var leased = await LeaseAsync(connection, others.Count == 0 ? [] : [.. others, first.Id], terms, cancellationToken);
+            return (IReadOnlyList<LeasedDelivery>)[.. leased.Where(delivery => delivery.Id != first.Id)];
         },
         cancellationToken);
 
