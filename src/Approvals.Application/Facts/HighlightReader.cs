@@ -65,8 +65,11 @@ public static class HighlightReader
         var (old, present) = (before is { } was ? FactText.Of(was) : null, after is { } now ? FactText.Of(now) : null);
         if (new[] { old, present }.All(value => value is null || value.Text.Length <= MaxInPair && ValueReader.IsShort(value.Text)))
         {
-            var isEqual = before is not null && after is not null && CanonicalJson.Write(before.Value) == CanonicalJson.Write(after.Value);
-            return isEqual ? new BriefValue.Unchanged(present!) : new BriefValue.Replaced(old, present);
+            if (before is not null && after is not null && JsonElement.DeepEquals(before.Value, after.Value))
+                return new BriefValue.Unchanged(present!);
+            // Different numbers in a list or object can be rounded to the same text.
+            if (old?.Text != present?.Text)
+                return new BriefValue.Replaced(old, present);
         }
 
         var (left, right) = (before ?? default, after ?? default);

@@ -14,19 +14,20 @@ public static partial class Credentials
     /// <summary>No credential, together with the text that identifies it, is shorter.</summary>
     private const int MinLength = 10;
 
+    /// <summary>A token starts a word. The letter of an escape such as <c>\n</c> is not part of that word.</summary>
     private const string Tokens =
-        @"(?<![A-Za-z0-9_])(gh[pousr]_(?<secret>[A-Za-z0-9]{30,255})|github_pat_(?<secret>[A-Za-z0-9_]{22,255})|glpat-(?<secret>[A-Za-z0-9_-]{20,255})"
+        @"(?<![A-Za-z0-9_](?<!\\[nrt]))(gh[pousr]_(?<secret>[A-Za-z0-9]{30,255})|github_pat_(?<secret>[A-Za-z0-9_]{22,255})|glpat-(?<secret>[A-Za-z0-9_-]{20,255})"
         + @"|(AKIA|ASIA)(?<secret>[A-Z0-9]{16})|AIza(?<secret>[A-Za-z0-9_-]{35})|(xox[abeprs]|xapp)-(?<secret>[A-Za-z0-9-]{10,255})"
         + @"|([sr]k_(live|test)|npm|hf|dop_v1)_(?<secret>[A-Za-z0-9]{24,255})|whsec_(?<random>[A-Za-z0-9+/]{24,255}={0,2})"
         + @"|(sk-|ak_|pypi-|hv[sbr]\.)(?<random>[A-Za-z0-9_-]{20,255})|SG\.(?<secret>[A-Za-z0-9_-]{22}\.[A-Za-z0-9_-]{43}))";
 
-    private const string JsonWebToken = @"(?<![A-Za-z0-9_-])eyJ(?<secret>(?>[A-Za-z0-9_-]{8,})\.eyJ(?>[A-Za-z0-9_-]{8,})\.[A-Za-z0-9_-]{8,})";
+    private const string JsonWebToken = @"(?<![A-Za-z0-9_-](?<!\\[nrt]))eyJ(?<secret>(?>[A-Za-z0-9_-]{8,})\.eyJ(?>[A-Za-z0-9_-]{8,})\.[A-Za-z0-9_-]{8,})";
 
     private const string Labeled =
         @"(?i:Authorization""?: ?""?(Bearer|Basic|token) )(?<random>[A-Za-z0-9][A-Za-z0-9+/._-]{11,}={0,2})"
         + @"|(?i:secret_?access_?key)[""']?[ ]{0,20}[=:][ ]{0,3}[""']?(?<random>[A-Za-z0-9+/]{40})"
         + @"|hooks\.slack\.com/services/T[A-Z0-9]{6,20}/B[A-Z0-9]{6,20}/(?<secret>[A-Za-z0-9]{20,40})"
-        + @"|(?<=[A-Za-z])://[A-Za-z0-9._%+-]{0,100}:(?<secret>[A-Za-z0-9+=._-]{1,255})@";
+        + @"|(?<=[A-Za-z])://[A-Za-z0-9._%+-]{0,100}:(?<secret>[A-Za-z0-9+=._-]{1,255})@(?!sha256:)";
 
     /// <summary>The lines can be indented, have the sign of a diff, or be separated by escaped line breaks.</summary>
     private const string PrivateKey = @"-----BEGIN [A-Z ]{0,20}PRIVATE KEY( BLOCK)?-----(?>((\s|\\[nr]){1,80}[-+]?[ ]{0,80}(?<line>[A-Za-z0-9+/]{16,}={0,2}))+)";
@@ -63,12 +64,14 @@ public static partial class Credentials
         return masked.Append(text, next, text.Length - next).ToString();
     }
 
-    /// <summary>Tells a generated token from a name with the same prefix, such as <c>sk-production-database-cluster-2</c>.</summary>
-    private static bool IsRandom(string text) =>
-        text.Any(char.IsAsciiLetterUpper) && text.Any(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c)) || text.Split('-', '_', '.', '/').Any(word => word.Length >= 20);
+    /// <summary>Tells a generated token from a name with the same prefix, such as <c>sk-production-database-cluster-2</c>, and from a path.</summary>
+    private static bool IsRandom(string text) => text.Contains('/', StringComparison.Ordinal)
+        ? IsKeyMaterial(text)
+        : text.Any(char.IsAsciiLetterUpper) && text.Any(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c)) || text.Split('-', '_', '.').Any(word => word.Length >= 20);
 
-    /// <summary>A line between the boundaries of a key could also be the path of a program, which a shell would run.</summary>
-    private static bool IsKeyMaterial(string line) => line.Count(char.IsAsciiLetterUpper) * 8 >= line.Length && !line.Contains("////", StringComparison.Ordinal);
+    /// <summary>Text after a label or between the boundaries of a key could also be the path of a program, which a shell would run.</summary>
+    private static bool IsKeyMaterial(string text) =>
+        text.Count(char.IsAsciiLetterUpper) * 8 >= text.Length && !text.Contains("////", StringComparison.Ordinal) && !text.Contains("./", StringComparison.Ordinal);
 
     /// <summary>Every repetition is bounded or starts only once in a run of characters, so matching takes linear time.</summary>
     [GeneratedRegex($"{Tokens}|{JsonWebToken}|{Labeled}|{PrivateKey}", RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant, Timeout.Infinite)]

@@ -69,4 +69,19 @@ public sealed class ManifestTests
         foreach (var text in new[] { aliases, Head + "  a: " + new string('[', 100_000) })
             Read.Text(text).ShouldSatisfyAllConditions(artifact => artifact.Kind.ShouldBe(ArtifactKind.Text), artifact => artifact.Content().ShouldBe(text));
     }
+
+    [Fact]
+    public void An_object_with_items_has_no_summary_because_kubectl_applies_the_items() =>
+        Read.Text("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\nitems: [{apiVersion: v1, kind: Pod, metadata: {name: b}}]\n").Summary.ShouldBeNull();
+
+    [Fact]
+    public void The_summary_has_the_images_inside_lists() =>
+        Read.Text("apiVersion: v1\nkind: Fleet\nmetadata: {name: a}\nspec: {containers: [{image: x}], groups: [{containers: [{image: y}]}]}\n").Summary.ShouldBe("Fleet a: x, y");
+
+    [Fact]
+    public void The_summary_is_one_line() => Read.Text("apiVersion: v1\nkind: Pod\nmetadata: {name: \"a\\nb\"}\n").Summary.ShouldBe("Pod a[U+000A]b");
+
+    [Fact]
+    public void A_manifest_that_contains_SQL_is_a_manifest() =>
+        Read.Text("---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n  init.sql: |\n    CREATE TABLE a (b int);\n").Kind.ShouldBe(ArtifactKind.Manifest);
 }

@@ -89,4 +89,21 @@ public sealed class OtherValueTests
     }
 
     private static string Compare(object before, object after) => Read.Artifact(JsonSerializer.Serialize(new { old = before, @new = after }), Pair).Content();
+
+    [Theory]
+    [InlineData("""{"a":1,"b":1.00000000000000000001}""")]
+    [InlineData("""{"a":[1.00000000000000000002],"b":[1.00000000000000000001]}""")]
+    public void Numbers_that_round_to_the_same_double_are_different(string context)
+    {
+        var pair = Read.Facts(context, new Highlight { Kind = HighlightKind.Diff, Before = "/a", After = "/b" }).Highlights[0].Value;
+        (pair is BriefValue.Known known ? known.Artifact.Content() : pair.ShouldBeOfType<BriefValue.Replaced>().Now!.Text).ShouldContain("1.00000000000000000001");
+    }
+
+    [Fact]
+    public void An_excerpt_of_an_excerpt_counts_everything_that_is_left_out()
+    {
+        var cost = new DisplayCost(_ => 1, 0, 0, 0);
+        var excerpt = ArtifactExcerpts.Fit(ArtifactExcerpts.Fit([Read.Text(new string('x', 300))], 100, cost), 10, cost);
+        excerpt[0].Blocks[0].OmittedCharacters.ShouldBe(290);
+    }
 }

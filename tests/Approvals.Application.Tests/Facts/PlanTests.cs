@@ -134,4 +134,19 @@ public sealed class PlanTests
 
     private static string Policy(string principal, string action) =>
         JsonSerializer.Serialize(new { policy = $$"""{"Statement":[{"Effect":"Allow","Principal":{{principal}},"Action":"{{action}}"}]}""" });
+
+    [Theory]
+    [InlineData("""{"resource_changes":[],"errored":"true"}""")]
+    [InlineData("""{"resource_changes":[],"timestamp":{"run":"rm -rf /"}}""")]
+    public void A_plan_with_metadata_in_an_unknown_form_is_shown_verbatim(string plan) => Read.Artifact(plan).Kind.ShouldBe(ArtifactKind.Json);
+
+    [Fact]
+    public void A_null_in_a_JSON_string_is_a_change() => Read.Artifact("""
+        {"resource_changes":[{"address":"a.b","change":{"actions":["update"],"before":{"values":"{\"a\":1}"},"after":{"values":"{\"a\":1,\"limits\":null}"}}}]}
+        """).Content().ShouldContain("+ values.limits: null");
+
+    [Fact]
+    public void A_replace_path_that_is_a_string_is_shown() => Read.Artifact("""
+        {"resource_changes":[{"address":"a.b","change":{"actions":["delete","create"],"replace_paths":["zone"]}}]}
+        """).Content().ShouldContain("replacement forced by zone");
 }

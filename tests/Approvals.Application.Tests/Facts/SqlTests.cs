@@ -43,4 +43,13 @@ public sealed class SqlTests
         artifact.Blocks.Select(block => block.Text).ShouldBe(["SELECT 1", "DROP TABLE a"]);
         artifact.Warnings.ShouldBe(["Contains DROP"]);
     }
+
+    [Theory]
+    [InlineData("IF object_id('a') IS NOT NULL DROP TABLE a")]
+    [InlineData("if(not exists(select 1 from b))\n  drop table a")]
+    [InlineData("GO\nDROP TABLE a")]
+    [InlineData("set lock_timeout = '1s';\ndrop table a;")]
+    [InlineData("use shop;\ndrop table a;")]
+    [InlineData("\uFEFFDROP TABLE a;")]
+    public void A_script_that_starts_with_a_guard_or_a_setting_is_SQL(string sql) => Read.Text(sql).Warnings.ShouldBe(["Contains DROP"]);
 }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Approvals.Domain.Text;
 
 namespace Approvals.Application.Facts.Artifacts;
 
@@ -9,10 +10,10 @@ namespace Approvals.Application.Facts.Artifacts;
 public sealed record Artifact(ArtifactKind Kind, IReadOnlyList<ArtifactBlock> Blocks)
 {
     /// <summary>One line that accounts for the whole artifact; null if there is no such line.</summary>
-    public string? Summary { get; init; }
+    public string? Summary { get; init => field = HiddenCharacters.MarkLine(value); }
 
     /// <summary>Short sentences about dangerous content. An empty list does not mean that the artifact is harmless.</summary>
-    public IReadOnlyList<string> Warnings { get; init; } = [];
+    public IReadOnlyList<string> Warnings { get; init => field = [.. value.Select(warning => HiddenCharacters.MarkLine(warning))]; } = [];
 
     /// <summary>Single-line values above the blocks, such as a tool's name or an email's subject.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Fields { get; init; } = [];

@@ -43,7 +43,7 @@ public static class ArtifactExcerpts
 
         for (var index = 0; index < blocks.Count; index++)
             blocks[index] = Cut(blocks[index], ref space, cost);
-        return artifact with { Blocks = blocks, OmittedBlocks = artifact.Blocks.Count - blocks.Count };
+        return artifact with { Blocks = blocks, OmittedBlocks = artifact.OmittedBlocks + artifact.Blocks.Count - blocks.Count };
     }
 
     private static ArtifactBlock Cut(ArtifactBlock block, ref long space, DisplayCost cost)
@@ -66,7 +66,7 @@ public static class ArtifactExcerpts
             remaining -= span.Text.Length;
         }
 
-        return block with { Spans = spans, OmittedCharacters = block.Length - end };
+        return block with { Spans = spans, OmittedCharacters = block.OmittedCharacters + block.Length - end };
     }
 
     /// <summary>Prefers the end of a line, because part of a line can look like a different command.</summary>

@@ -12,6 +12,9 @@ internal sealed class ValueDiff(SpanWriter output, bool treatsNullAsUnset, WorkB
     private readonly List<string> unknown = [];
     private int unchanged;
 
+    /// <summary>How many strings with JSON enclose the current value. In such a string, a null is never the same as a missing value.</summary>
+    private int openStrings;
+
     /// <param name="before">Null if the value is new.</param>
     /// <param name="after">Null if the value is removed.</param>
     public void Write(ValueNode? before, ValueNode? after)
@@ -27,7 +30,7 @@ internal sealed class ValueDiff(SpanWriter output, bool treatsNullAsUnset, WorkB
     {
         budget.Descend(place.Depth);
         budget.Spend(place.Name.Length + place.Pointer.Length);
-        if (treatsNullAsUnset && !place.Name.EndsWith(']'))
+        if (treatsNullAsUnset && openStrings == 0 && !place.Name.EndsWith(']'))
             (before, after) = (before is { IsNull: true } ? null : before, after is { IsNull: true } ? null : after);
         if (before?.Identity == after?.Identity)
             unchanged += after?.Leaves ?? 1;
@@ -84,7 +87,9 @@ internal sealed class ValueDiff(SpanWriter output, bool treatsNullAsUnset, WorkB
             if (old is null == before is null && present is null == after is null && old?.Identity != present?.Identity)
             {
                 output.WriteLine(kind, label + "(JSON in a string)");
+                openStrings++;
                 Compare(place with { Depth = place.Depth + (place.Depth > 0 ? 1 : 0) }, old, present);
+                openStrings--;
                 return;
             }
 

@@ -46,6 +46,9 @@ internal static class ManifestReader
     {
         var metadata = node["metadata"];
         budget.Spend(node.Members.Count + (metadata?.Members.Count ?? 0) + (node["spec"]?.Members.Count ?? 0));
+        // kubectl applies the items of any object that has them, whatever its kind says.
+        if (node.Members.Exists(member => member.Key == "items"))
+            return null;
         if (node["apiVersion"]?.Scalar is null || node["kind"]?.Scalar is not { } kind || (metadata?["name"] ?? metadata?["generateName"])?.Scalar is not { Length: > 0 } name)
             return null;
         var images = new List<string?>();
@@ -66,6 +69,8 @@ internal static class ManifestReader
     private static void AddImages(List<string?> images, ManifestNode node, int depth, WorkBudget budget)
     {
         budget.Descend(depth);
+        foreach (var item in node.Items)
+            AddImages(images, item, depth + 1, budget);
         foreach (var (key, value) in node.Members)
         {
             if (key is not ("containers" or "initContainers" or "ephemeralContainers"))

@@ -18,6 +18,8 @@ internal static class MemberNames
 
     public static bool IsFileContent(string name) => name is "content" or "contents" or "file_text" or "new_source";
 
+    public static bool IsEditText(string name) => Edits.Any(edit => edit.Old == name || edit.New == name);
+
     /// <summary>True for the arguments in which an agent describes its own command or edit.</summary>
     public static bool IsAgentDescription(string name) => name is "description" or "explanation" or "justification" or "instruction";
 }

@@ -17,6 +17,7 @@ internal static partial class SqlReader
     private const string Statement =
         $@"((?i:(CREATE|ALTER|DROP)\s+((OR|REPLACE|ALTER|UNIQUE|TEMP|TEMPORARY|MATERIALIZED|UNLOGGED|VIRTUAL|CLUSTERED|NONCLUSTERED)\s+){{0,3}}({Objects})\s"
         + @"|(INSERT|MERGE|REPLACE)\s+INTO\s|DELETE\s+FROM\s|UPDATE\s+\S{1,200}\s+SET\s|TRUNCATE\s+(TABLE\s|\S{1,200};)|SELECT\s[^;]{0,500}(\bFROM\s|;)"
+        + @"|IF[\s(]{1,9}(NOT\s+)?(EXISTS\s*\(\s*SELECT\s|OBJECT_ID\s*\()|GO\r?\n|DECLARE\s+@|EXEC(UTE)?\s+(dbo\.|sp_)|LOCK\s+TABLES?\s|USE\s+\S{1,200};|SET\s+[@\w.]{1,200}\s*(=|TO\s)[^;\n]{1,200};"
         + @"|(GRANT|REVOKE)\s+(ALL|SELECT|INSERT|UPDATE|DELETE|USAGE|EXECUTE)\b|BEGIN\s*(;|TRAN)|START\s+TRANSACTION|DO\s+\$|PRAGMA\s|WITH\s+\w{1,200}\s+AS\s*\()"
         + @"|(SELECT|INSERT|UPDATE|DELETE|CREATE|ALTER|DROP|TRUNCATE|GRANT|REVOKE|SET|USE|EXEC|EXECUTE|CALL|DECLARE|BEGIN|WITH|VACUUM|RENAME|COMMENT ON|IF (NOT )?EXISTS|IF OBJECT_ID)\b)";
 
@@ -28,7 +29,7 @@ internal static partial class SqlReader
         + "RETURNING RETURNS RIGHT ROLLBACK SCHEMA SELECT SEQUENCE SET TABLE THEN TO TRANSACTION TRIGGER TYPE UNION UNIQUE USING VALUES VIEW WHEN WHERE WITH");
 
     /// <summary>Whether the text starts with a statement, or with a SQL comment that a statement follows.</summary>
-    public static bool LooksLikeSql(string text) => text.AsSpan().TrimStart() is var start
+    public static bool LooksLikeSql(string text) => text.AsSpan().TrimStart('\uFEFF').TrimStart() is var start
         && (start is ['-', '-', ..] or ['/', '*', ..] ? StatementAtAnyLine().IsMatch(start) : StatementAtStart().IsMatch(start));
 
     public static Artifact Read(string text, WorkBudget budget)

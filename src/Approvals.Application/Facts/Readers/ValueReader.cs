@@ -58,7 +58,11 @@ internal static class ValueReader
         var isSql = MemberNames.IsSql(name) || SqlReader.LooksLikeSql(text);
         if (!isSql && IsShort(text))
             return null;
-        return Try(budget => PatchReader.Read(text, budget)) ?? Try(budget => isSql ? SqlReader.Read(text, budget) : ManifestReader.Read(text, budget))
+        // The line that starts a YAML document is also a SQL comment, and a manifest can contain statements.
+        var mayBeManifest = !isSql || !MemberNames.IsSql(name) && text.AsSpan().TrimStart().StartsWith("---");
+        return Try(budget => PatchReader.Read(text, budget))
+            ?? Try(budget => mayBeManifest ? ManifestReader.Read(text, budget) : null)
+            ?? Try(budget => isSql ? SqlReader.Read(text, budget) : null)
             ?? Artifact.Verbatim(ArtifactKind.Text, text);
 
         Artifact? Try(Func<WorkBudget, Artifact?> read) => WorkBudget.Run(text.Length, read, () => null, cancellationToken);

@@ -27,8 +27,12 @@ internal static class ManifestSecrets
         }
     }
 
-    /// <summary>Masks the Secrets in YAML, up to the first syntax error. All other text stays unchanged.</summary>
-    public static string Mask(string yaml, SecretMarkers markers, CancellationToken cancellationToken)
+    /// <summary>Masks the Secrets in a text. All other text stays unchanged.</summary>
+    public static string Mask(string text, SecretMarkers markers, CancellationToken cancellationToken) =>
+        text.Contains("Secret", StringComparison.Ordinal) ? SecretLines.Mask(MaskYaml(text, markers, cancellationToken), markers) : text;
+
+    /// <summary>Masks whole values, up to the first syntax error or the first document that can be code.</summary>
+    private static string MaskYaml(string yaml, SecretMarkers markers, CancellationToken cancellationToken)
     {
         var secrets = new List<ManifestNode>();
         WorkBudget.Run(yaml.Length, budget => Collect(yaml, secrets, budget), () => false, cancellationToken);
@@ -47,10 +51,14 @@ internal static class ManifestSecrets
 
     private static bool Collect(string yaml, List<ManifestNode> secrets, WorkBudget budget)
     {
-        foreach (var (_, root) in ManifestNode.Parse(yaml, budget))
+        foreach (var (_, root) in ManifestNode.Parse(yaml, budget).TakeWhile(document => IsData(document.Root)))
             Collect(root, isSecret: false, secrets, 0, budget);
         return true;
     }
+
+    /// <summary>A script with a here-document can be valid YAML. Its commands are then a document without keys, or part of a key.</summary>
+    private static bool IsData(ManifestNode root) =>
+        root.Scalar is null or "" && root.Members.TrueForAll(member => member.Key is "<<" || member.Key?.All(c => char.IsAsciiLetterOrDigit(c) || c is '_' or '-' or '.') == true);
 
     /// <summary>Skips nodes that an alias repeats, because the alias can use the same text as a command.</summary>
     private static void Collect(ManifestNode node, bool isSecret, List<ManifestNode> secrets, int depth, WorkBudget budget)

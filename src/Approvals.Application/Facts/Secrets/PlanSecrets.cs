@@ -1,9 +1,10 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 
 namespace Approvals.Application.Facts.Secrets;
 
 /// <summary>Masks the values that a Terraform plan marks as sensitive, and their unmarked copies elsewhere in the plan.</summary>
-internal sealed class PlanSecrets
+internal sealed partial class PlanSecrets
 {
     /// <summary>A shorter secret, such as <c>true</c> or <c>admin</c>, is too likely to equal an unrelated value.</summary>
     private const int MinCopyLength = 8;
@@ -13,6 +14,13 @@ internal sealed class PlanSecrets
 
     /// <summary>Approvers need these members to tell what a change does, even if a secret happens to be equal to one of them.</summary>
     private static readonly string[] Structure = ["address", "previous_address", "actions"];
+
+    /// <summary>The members of a plan or state that hold values. Any other member of the same object can be a command, which masking must not hide.</summary>
+    private static readonly string[] Sections =
+    [
+        "variables", "configuration", "prior_state", "planned_values", "values", "resource_changes", "resource_drift", "output_changes", "deferred_changes",
+        "action_invocations", "deferred_action_invocations", "checks",
+    ];
 
     private readonly SecretMarkers markers;
     private readonly WorkBudget budget;
@@ -37,6 +45,10 @@ internal sealed class PlanSecrets
                 MaskMember(variable, "value", JsonValue.Create(true), 0);
         }
 
+        // Without a configuration, most of these are ordinary values, such as 0.0.0.0/0, which approvers must see in the resources.
+        if (module is null)
+            secrets.Clear();
+
         foreach (var (name, output) in plan["output_changes"] as JsonObject ?? [])
         {
             // Format 0.1 marks an output only outside its change.
@@ -45,9 +57,10 @@ internal sealed class PlanSecrets
                 change["after_sensitive"] = true;
         }
 
-        MaskMarked(plan, 0);
+        var sections = Sections.Select(name => plan[name]).OfType<JsonNode>().ToList();
+        sections.ForEach(section => MaskMarked(section, 1));
         if (secrets.Count > 0)
-            MaskCopies(plan, 0);
+            sections.ForEach(section => MaskCopies(section, 1));
     }
 
     private void MaskMarked(JsonNode node, int depth)
@@ -137,7 +150,7 @@ internal sealed class PlanSecrets
             Remember(part, depth + 1);
     }
 
-    /// <returns>The marker that replaces the node; null if the node stays.</returns>
+    /// <returns>The string that replaces the node; null if the node stays.</returns>
     private string? MaskCopies(JsonNode? node, int depth)
     {
         budget.Descend(depth);
@@ -158,6 +171,14 @@ internal sealed class PlanSecrets
             }
         }
 
-        return node.AsString() is { } text && secrets.Contains(text) ? markers.For(text) : null;
+        if (node.AsString() is not { } text)
+            return null;
+        budget.Spend(text.Length);
+        var masked = secrets.Contains(text) ? markers.For(text) : Word().Replace(text, word => secrets.Contains(word.Value) ? markers.For(word.Value) : word.Value);
+        return masked == text ? null : masked;
     }
+
+    /// <summary>Inside a longer string, such as a URL or a script, only a whole word is masked, so that masking cannot hide code.</summary>
+    [GeneratedRegex("[A-Za-z0-9+._-]{8,}", RegexOptions.None, Timeout.Infinite)]
+    private static partial Regex Word();
 }

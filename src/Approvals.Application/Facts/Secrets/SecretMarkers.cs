@@ -6,17 +6,28 @@ namespace Approvals.Application.Facts.Secrets;
 /// <summary>Numbers distinct secrets in the order in which they are found. A number reveals nothing about the value, as a hash would.</summary>
 internal sealed class SecretMarkers
 {
-    private readonly Dictionary<string, int> numbers = new(StringComparer.Ordinal);
+    private readonly Dictionary<(bool IsString, string Text), string> markers = [];
+    private readonly HashSet<string> reserved = new(StringComparer.Ordinal);
+    private int lastNumber;
 
     /// <summary>How many markers have been handed out, including repeats.</summary>
     public int Uses { get; private set; }
 
-    public string For(string secret)
+    /// <summary>Skips the markers that a text already contains, so that no secret looks equal to one of them.</summary>
+    public void Reserve(string text) => reserved.UnionWith(Credentials.Markers().Matches(text).Select(marker => marker.Value));
+
+    public string For(string secret) => For(isString: true, secret);
+
+    public string For(JsonNode secret) => secret.AsString() is { } text ? For(text) : For(isString: false, secret.ToJsonString());
+
+    private string For(bool isString, string text)
     {
         Uses++;
-        numbers.TryAdd(secret, numbers.Count + 1);
-        return Credentials.Marker(numbers[secret]);
+        if (markers.TryGetValue((isString, text), out var marker))
+            return marker;
+        do
+            marker = Credentials.Marker(++lastNumber);
+        while (reserved.Contains(marker));
+        return markers[(isString, text)] = marker;
     }
-
-    public string For(JsonNode secret) => For(secret.AsString() ?? secret.ToJsonString());
 }

@@ -16,6 +16,9 @@ namespace Approvals.Application.Facts.Secrets;
 /// </summary>
 public sealed class SecretMasker(CancellationToken cancellationToken)
 {
+    /// <summary>A string without any of these words contains neither a Kubernetes Secret nor a plan.</summary>
+    private static readonly string[] Clues = ["Secret", "format_version", "resource_changes"];
+
     private readonly SecretMarkers markers = new();
 
     /// <summary>Masks the context. The context hash stays that of the stored context.</summary>
@@ -28,11 +31,14 @@ public sealed class SecretMasker(CancellationToken cancellationToken)
     private RawJson Mask(RawJson context, IReadOnlyList<Highlight> highlights)
     {
         var commands = highlights.Where(highlight => highlight.Kind == HighlightKind.Command).Select(highlight => highlight.Path).OfType<string>().ToList();
-        return WorkBudget.Run(
-            context.Text.Length,
-            budget => new Walk(markers, commands, budget, cancellationToken).MaskJson(context.Text, ContextPlace.Root) is { } masked ? new RawJson(masked) : context,
-            () => context,
-            cancellationToken);
+        // A marker needs no escaping, so credentials can also be masked in the JSON text.
+        return WorkBudget.Run(context.Text.Length, MaskValues, () => new RawJson(Credentials.Mask(context.Text, markers.For)), cancellationToken);
+
+        RawJson MaskValues(WorkBudget budget)
+        {
+            markers.Reserve(context.Text.Contains("\\u", StringComparison.Ordinal) ? EmbeddedJson.Literal(context.Parse()) : context.Text);
+            return new Walk(markers, commands, budget, cancellationToken).MaskJson(context.Text, ContextPlace.Root) is { } masked ? new RawJson(masked) : context;
+        }
     }
 
     /// <summary>In code, only credentials in a known format are masked. Code that merely looks like a plan or a Secret could otherwise hide any text.</summary>
@@ -87,7 +93,7 @@ public sealed class SecretMasker(CancellationToken cancellationToken)
             {
                 // Any argument of a tool call can be code, except for a manifest and the content of a data file.
                 var holdsCode = MemberNames.IsCommand(name) || MemberNames.IsSql(name) || MemberNames.IsToolCall(name)
-                    || isCode && !(name is "manifest" or "yaml" || isDataFile && MemberNames.IsFileContent(name));
+                    || isCode && !(name is "manifest" or "yaml" || isDataFile && (MemberNames.IsFileContent(name) || MemberNames.IsEditText(name)));
                 if (Visit(value, IsTracked(place) ? place.Member(name) : Deeper(place), holdsCode) is { } masked)
                     members[name] = masked;
             }
@@ -96,7 +102,7 @@ public sealed class SecretMasker(CancellationToken cancellationToken)
         private string MaskString(string text, ContextPlace place, bool isCode)
         {
             budget.Spend(text.Length);
-            if (!isCode && (text.Contains("Secret", StringComparison.Ordinal) || text.Contains("sensitive", StringComparison.Ordinal)))
+            if (!isCode && !text.StartsWith("#!", StringComparison.Ordinal) && Clues.Any(clue => text.Contains(clue, StringComparison.Ordinal)))
             {
                 text = EmbeddedJson.Parse(text) is not null
                     ? WorkBudget.Run(text.Length, _ => MaskJson(text, Deeper(place)) ?? text, () => text, cancellationToken)

@@ -8,13 +8,19 @@ namespace Approvals.Application.Facts.Terraform;
 internal static class PlanReader
 {
     private const int MaxNamedInWarning = 200;
+    private const int MaxOriginLength = 64;
 
     /// <summary>Members that describe the input of a plan and not what it does.</summary>
     private static readonly string[] Background = ["variables", "prior_state", "configuration", "planned_values", "relevant_attributes", "checks"];
 
     private static readonly string[] Lists = ["resource_changes", "resource_drift", "deferred_changes", "action_invocations"];
 
-    private static readonly string[] Known = [.. Background, .. Lists, "output_changes", "format_version", "terraform_version", "timestamp", "errored", "complete", "applyable"];
+    private static readonly string[] Flags = ["errored", "complete", "applyable"];
+
+    /// <summary>Members that say which program wrote the plan, and when.</summary>
+    private static readonly string[] Origin = ["format_version", "terraform_version", "timestamp"];
+
+    private static readonly string[] Known = [.. Background, .. Lists, .. Flags, .. Origin, "output_changes"];
 
     public static bool IsPlan(JsonElement value) =>
         value.Member("resource_changes").ValueKind == JsonValueKind.Array
@@ -63,6 +69,8 @@ internal static class PlanReader
     /// <summary>Minor versions of the format only add members.</summary>
     private static bool HasKnownForm(JsonElement plan) =>
         (!plan.Member("format_version").HasValue() || plan.Member("format_version").AsString() is ['0' or '1', '.', ..])
+        && Flags.All(name => !plan.Member(name).HasValue() || plan.Member(name).ValueKind is JsonValueKind.True or JsonValueKind.False)
+        && Origin.All(name => !plan.Member(name).HasValue() || plan.Member(name).AsString() is { Length: <= MaxOriginLength })
         && Lists.All(name => !plan.Member(name).HasValue() || plan.Member(name).ValueKind == JsonValueKind.Array)
         && (!plan.Member("output_changes").HasValue() || plan.Member("output_changes").ValueKind == JsonValueKind.Object);
 

@@ -105,7 +105,7 @@ internal sealed class PlannedChange
         if (resource.Member("action_reason").AsString() is { } reason)
             output.WriteLine(SpanKind.Note, $"# reason: {EmbeddedJson.Literal(reason).Trim('"').Replace('_', ' ')}");
         foreach (var path in change.Member("replace_paths").Items())
-            output.WriteLine(SpanKind.Note, $"# replacement forced by {string.Join('.', path.Items().Select(step => EmbeddedJson.Literal(step).Trim('"')))}");
+            output.WriteLine(SpanKind.Note, $"# replacement forced by {string.Join('.', (path.IsContainer() ? path.Items() : [path]).Select(step => EmbeddedJson.Literal(step).Trim('"')))}");
         if (IsImported)
             output.WriteLine(SpanKind.Note, $"# imported from {EmbeddedJson.Literal(change.Member("importing"))}");
         var others = resource.Members().Where(member => !ResourceMembers.Contains(member.Name)).Concat(change.Members().Where(member => !ChangeMembers.Contains(member.Name)));
