@@ -116,6 +116,11 @@ public sealed class PlanTests
     }
 
     [Fact]
+    public void A_value_that_the_CLI_redacted_is_sensitive_on_both_sides() =>
+        Plan(Change("a.b", "update", """{"p":"(sensitive)","q":"(sensitive)"}""", """{"p":"(sensitive)","q":"(sensitive, changed)"}""", "\"before_sensitive\":{\"p\":true},"))
+            .Content().ShouldBe("~ q: (sensitive value, changed)\n… 1 unchanged or unset value\n");
+
+    [Fact]
     public void The_hash_of_the_plan_file_is_shown_with_the_plan()
     {
         var facts = Read.Facts("""{"plan":{"resource_changes":[]},"planSha256":"c34fb3"}""");

@@ -46,6 +46,11 @@ public sealed class ToolCallTests
     public void Every_argument_is_shown(string arguments, string text) => ArtifactText.Of(Call(arguments)).ShouldContain(text);
 
     [Fact]
+    public void A_call_that_the_proxy_shortened_says_so() =>
+        Read.Artifact("""{"toolCall":{"name":"write","arguments":{"content":{"beginning":"a","bytes":300000}}},"shortenedFrom":{"bytes":300100}}""")
+            .Warnings.ShouldHaveSingleItem().ShouldContain("only their beginning");
+
+    [Fact]
     public void A_query_keeps_its_warning() => Call("""{"query":"TRUNCATE orders"}""").Warnings.ShouldBe(["Contains TRUNCATE"]);
 
     [Theory]

@@ -7,6 +7,9 @@ internal sealed class ValueNode
 {
     private static readonly ValueNode Unknown = new() { Text = "(known after apply)", Identity = "?", IsUnknown = true };
 
+    /// <summary>The strings with which the CLI replaces the sensitive values of a plan.</summary>
+    public static IReadOnlyList<string?> Redacted { get; } = ["(sensitive)", "(sensitive, changed)"];
+
     /// <summary>Equal for equal values.</summary>
     public required string Identity { get; init; }
 
@@ -37,7 +40,7 @@ internal sealed class ValueNode
         budget.Descend(depth);
         if (unknown.IsTrue())
             return Unknown;
-        if (sensitive.IsTrue() && value.HasValue())
+        if (sensitive.IsTrue() && value.HasValue() || Redacted.Contains(value.AsString()))
             return new ValueNode { Text = "(sensitive value)", Identity = "!" + value.GetRawText(), IsSensitive = true };
         var shape = value.HasValue() || !HasMark(unknown, depth, budget) ? value.ValueKind : unknown.ValueKind;
         var node = shape switch

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Approvals.Application.Facts.Diffs;
 
 namespace Approvals.Application.Facts.Secrets;
 
@@ -8,9 +9,6 @@ internal sealed partial class PlanSecrets
 {
     /// <summary>A shorter secret, such as <c>true</c> or <c>admin</c>, is too likely to equal an unrelated value.</summary>
     private const int MinCopyLength = 8;
-
-    /// <summary>The command line has already replaced sensitive values with these markers.</summary>
-    private static readonly string[] Redacted = ["(sensitive)", "(sensitive, changed)"];
 
     /// <summary>Approvers need these members to tell what a change does, even if a secret happens to be equal to one of them.</summary>
     private static readonly string[] Structure = ["address", "previous_address", "actions"];
@@ -119,7 +117,7 @@ internal sealed partial class PlanSecrets
     private string? MaskValue(JsonNode? value, JsonNode? marks, int depth)
     {
         budget.Descend(depth);
-        if (value is null || Redacted.Contains(value.AsString()))
+        if (value is null || ValueNode.Redacted.Contains(value.AsString()))
             return null;
         if (marks.IsTrue())
         {
