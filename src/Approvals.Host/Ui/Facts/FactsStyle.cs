@@ -6,7 +6,7 @@ public static class FactsStyle
     /// <summary>What the parts take from the other style sheets.</summary>
     private const string Base = """
         .brief,.changes{color:var(--ink)}
-        :where(.brief,.changes) :is(p,dl,dd,ul,pre){margin:0;padding:0}
+        :is(.brief,.changes) :is(p,dl,dd,ul,pre){margin:0}
         :is(.brief,.changes) table{font:inherit;color:inherit;border-collapse:collapse}
         :is(.brief,.changes) :is(small,.muted){font-size:var(--text-s);color:var(--ink-soft);font-weight:400}
         :is(.brief,.changes) .sr{position:absolute;width:1px;height:1px;overflow:hidden;clip-path:inset(50%);white-space:nowrap}
