@@ -25,6 +25,9 @@ public static class Markdown
     /// <summary>Characters. Markdig's time for a text full of asterisks grows with the square of its length.</summary>
     private const int MaxFormatted = 64 * 1024;
 
+    /// <summary>Markdig's time for a paragraph grows with its length times the number of its characters that can start emphasis or a link.</summary>
+    private const long MaxInlineWork = 50_000_000;
+
     /// <summary>Markdig writes no HTML of what is nested more than 128 times.</summary>
     private const int MaxDepth = 100;
 
@@ -39,6 +42,7 @@ public static class Markdown
 
     private static readonly MarkdownPipeline WithoutTables = new MarkdownPipelineBuilder().DisableHtml().UseAutoLinks().UseTaskLists().UseEmphasisExtras().Build();
     private static readonly MarkdownPipeline WithTables = new MarkdownPipelineBuilder().DisableHtml().UsePipeTables().UseAutoLinks().UseTaskLists().UseEmphasisExtras().Build();
+    private static readonly MarkdownPipeline OnlyBlocks = WithoutInlines();
 
     /// <summary>
     /// Converts a text to HTML for a page. Of a long text the page shows the start, however the text is built, and the reader can open the whole. The whole is
@@ -142,13 +146,13 @@ public static class Markdown
     }
 
     /// <summary>
-    /// Reads a text that is too long or nested too deeply as code. An error instead would let a requester keep everybody from the page on which they vote.
+    /// Reads a text that is too long, too intricate or nested too deeply as code. An error would let a requester keep everybody from the page on which they vote.
     /// </summary>
     private static MarkdownDocument Read(string text, MarkdownPipeline pipeline)
     {
         try
         {
-            if (text.Length <= MaxFormatted && Markdig.Markdown.Parse(text, pipeline) is { } document && IsWithin(MaxDepth, document))
+            if (text.Length <= MaxFormatted && HasFewDelimiters(text) && Markdig.Markdown.Parse(text, pipeline) is { } document && IsWithin(MaxDepth, document))
                 return document;
         }
         catch (ArgumentException)
@@ -157,6 +161,22 @@ public static class Markdown
         }
 
         return new MarkdownDocument { new CodeBlock(new IndentedCodeBlockParser()) { Lines = new StringLineGroup(text), Span = new SourceSpan(0, text.Length - 1) } };
+    }
+
+    /// <summary>Finding the paragraphs takes little time. Code blocks have no inline content, so they cost nothing.</summary>
+    private static bool HasFewDelimiters(string text)
+    {
+        return WorkFor(text) <= MaxInlineWork || Markdig.Markdown.Parse(text, OnlyBlocks).Descendants<LeafBlock>()
+            .Sum(block => WorkFor(string.Concat(block.Inline?.OfType<LiteralInline>().Select(literal => literal.Content.ToString()) ?? []))) <= MaxInlineWork;
+
+        static long WorkFor(string part) => (long)part.Length * part.Count(character => character is '*' or '_' or '~' or '^' or '=' or '+' or '[' or '(');
+    }
+
+    private static MarkdownPipeline WithoutInlines()
+    {
+        var builder = new MarkdownPipelineBuilder().DisableHtml();
+        builder.InlineParsers.Clear();
+        return builder.Build();
     }
 
     private static bool IsWithin(int depth, ContainerBlock blocks) => depth > 0 && blocks.All(block => block switch

@@ -152,6 +152,17 @@ public sealed partial class MarkdownTests
         Markdown.ToText(text, Most).ShouldContain("**Deploy**");
     }
 
+    [Theory]
+    [InlineData("", "*a* ", false)]
+    [InlineData("", "[](", false)]
+    [InlineData("", "- *a*\n", true)]
+    [InlineData("```\n", "a_b = 1\n", true)]
+    public void Only_a_paragraph_with_thousands_of_delimiters_prevents_formatting(string start, string part, bool isFormatted)
+    {
+        var (shown, _) = Markdown.Fold("**Deploy**\n\n" + start + string.Concat(Enumerable.Repeat(part, 4_000)), 25);
+        shown.Contains("<strong>Deploy</strong>", StringComparison.Ordinal).ShouldBe(isFormatted);
+    }
+
     [Fact]
     public void Hostile_text_adds_no_active_markup_hidden_characters_or_mentions()
     {
