@@ -62,18 +62,23 @@ public static class HighlightReader
     {
         if (before is null && after is null)
             return new BriefValue.Missing();
-        var (old, present) = (before is { } was ? FactText.Of(was) : null, after is { } now ? FactText.Of(now) : null);
-        if (new[] { old, present }.All(value => value is null || value.Text.Length <= MaxInPair && ValueReader.IsShort(value.Text)))
-        {
-            if (before is not null && after is not null && JsonElement.DeepEquals(before.Value, after.Value))
-                return new BriefValue.Unchanged(present!);
-            // Different numbers in a list or object can be rounded to the same text.
-            if (old?.Text != present?.Text)
-                return new BriefValue.Replaced(old, present);
-        }
-
         var (left, right) = (before ?? default, after ?? default);
-        return new BriefValue.Known(WorkBudget.Run(left.Size() + right.Size(), budget => Compare(left, right, budget), () => SideBySide(left, right), cancellationToken));
+        return ShortPairOf(before, after)
+            ?? new BriefValue.Known(WorkBudget.Run(left.Size() + right.Size(), budget => Compare(left, right, budget), () => SideBySide(left, right), cancellationToken));
+    }
+
+    /// <returns>Null if the values cannot be displayed as old → new.</returns>
+    private static BriefValue? ShortPairOf(JsonElement? before, JsonElement? after)
+    {
+        if (before is { } first && !ValueReader.IsShort(first) || after is { } second && !ValueReader.IsShort(second))
+            return null;
+        var (old, present) = (before is { } was ? FactText.Of(was) : null, after is { } now ? FactText.Of(now) : null);
+        if (old?.Text.Length > MaxInPair || present?.Text.Length > MaxInPair)
+            return null;
+        if (before is not null && after is not null && JsonElement.DeepEquals(before.Value, after.Value))
+            return new BriefValue.Unchanged(present!);
+        // Different numbers in a list or object can be rounded to the same text.
+        return old?.Text == present?.Text ? null : new BriefValue.Replaced(old, present);
     }
 
     private static Artifact Compare(JsonElement before, JsonElement after, WorkBudget budget)

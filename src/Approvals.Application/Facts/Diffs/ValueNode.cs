@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json;
 
 namespace Approvals.Application.Facts.Diffs;
@@ -5,13 +7,19 @@ namespace Approvals.Application.Facts.Diffs;
 /// <summary>A JSON value prepared for comparison, in which parts can be unknown or sensitive, as in a Terraform plan.</summary>
 internal sealed class ValueNode
 {
+    private const int MaxIdentityLength = 200;
+
     private static readonly ValueNode Unknown = new() { Text = "(known after apply)", Identity = "?", IsUnknown = true };
 
     /// <summary>The strings with which the CLI replaces the sensitive values of a plan.</summary>
     public static IReadOnlyList<string?> Redacted { get; } = ["(sensitive)", "(sensitive, changed)"];
 
-    /// <summary>Equal for equal values.</summary>
-    public required string Identity { get; init; }
+    /// <summary>Equal for equal values. A long identity is replaced by its hash, because every enclosing value would repeat it.</summary>
+    public required string Identity
+    {
+        get;
+        init => field = value.Length <= MaxIdentityLength ? value : "#" + Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(value)));
+    }
 
     /// <summary>How a value without parts is displayed; null for an object or list that has parts.</summary>
     public string? Text { get; private init; }
@@ -64,7 +72,7 @@ internal sealed class ValueNode
 
     private static ValueNode OfScalar(JsonElement value)
     {
-        var text = EmbeddedJson.Literal(value);
+        var text = value.ValueKind == JsonValueKind.String ? EmbeddedJson.Literal(value) : value.GetRawText();
         return new ValueNode { Text = text, Identity = text, String = value.AsString() };
     }
 
@@ -90,18 +98,24 @@ internal sealed class ValueNode
 
     private static ValueNode OfList(JsonElement value, JsonElement unknown, JsonElement sensitive, int depth, WorkBudget budget)
     {
-        var (values, unknowns, sensitives) = (value.Items().ToList(), unknown.Items().ToList(), sensitive.Items().ToList());
-        var items = Enumerable.Range(0, Math.Max(values.Count, unknowns.Count))
-            .Select(index => Of(values.ElementAtOrDefault(index), unknowns.ElementAtOrDefault(index), sensitives.ElementAtOrDefault(index), depth + 1, budget))
-            .OfType<ValueNode>().ToList();
+        var (values, unknowns, sensitives) = (ByIndex(value), ByIndex(unknown), ByIndex(sensitive));
+        var items = new List<ValueNode>(values.Length);
+        for (var index = 0; index < Math.Max(values.Length, unknowns.Length); index++)
+        {
+            if (Of(values.ElementAtOrDefault(index), unknowns.ElementAtOrDefault(index), sensitives.ElementAtOrDefault(index), depth + 1, budget) is { } item)
+                items.Add(item);
+        }
+
         return new ValueNode
         {
-            Items = items,
+            Items = items.ToArray(),
             Text = items.Count == 0 ? "[]" : null,
             Identity = $"[{string.Join(',', items.Select(item => item.Identity))}]",
             Leaves = Math.Max(1, items.Sum(item => item.Leaves)),
         };
     }
+
+    private static JsonElement[] ByIndex(JsonElement value) => value.ValueKind == JsonValueKind.Array ? [.. value.EnumerateArray()] : [];
 
     private static Dictionary<string, JsonElement> ByName(JsonElement value) => value.Members().ToDictionary(member => member.Name, member => member.Value, StringComparer.Ordinal);
 }

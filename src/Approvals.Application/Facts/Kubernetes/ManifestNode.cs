@@ -12,9 +12,9 @@ internal sealed class ManifestNode
     /// <summary>Null for a mapping or sequence.</summary>
     public string? Scalar { get; private init; }
 
-    public List<(string? Key, ManifestNode Value)> Members { get; } = [];
+    public (string? Key, ManifestNode Value)[] Members { get; private init; } = [];
 
-    public List<ManifestNode> Items { get; } = [];
+    public ManifestNode[] Items { get; private init; } = [];
 
     /// <summary>The position of the node in the text. Only a scalar has an end.</summary>
     public (int Start, int End) Position { get; private init; }
@@ -52,11 +52,13 @@ internal sealed class ManifestNode
         }
 
         var start = parser.Consume<NodeEvent>();
-        var node = new ManifestNode { Scalar = (start as Scalar)?.Value, Position = ((int)start.Start.Index, (int)start.End.Index) };
+        var (items, members) = (new List<ManifestNode>(), new List<(string?, ManifestNode)>());
         while (start is SequenceStart && !parser.TryConsume<SequenceEnd>(out _))
-            node.Items.Add(Read(parser, anchors, depth + 1, budget));
+            items.Add(Read(parser, anchors, depth + 1, budget));
         while (start is MappingStart && !parser.TryConsume<MappingEnd>(out _))
-            node.Members.Add((Read(parser, anchors, depth + 1, budget).Scalar, Read(parser, anchors, depth + 1, budget)));
+            members.Add((Read(parser, anchors, depth + 1, budget).Scalar, Read(parser, anchors, depth + 1, budget)));
+        // A text can have a node for every other character, and arrays keep each node small.
+        var node = new ManifestNode { Scalar = (start as Scalar)?.Value, Items = [.. items], Members = [.. members], Position = ((int)start.Start.Index, (int)start.End.Index) };
         if (!start.Anchor.IsEmpty)
             anchors[start.Anchor] = node;
         return node;

@@ -45,9 +45,9 @@ internal static class ManifestReader
     private static KubernetesObject? Describe(ManifestNode node, WorkBudget budget)
     {
         var metadata = node["metadata"];
-        budget.Spend(node.Members.Count + (metadata?.Members.Count ?? 0) + (node["spec"]?.Members.Count ?? 0));
+        budget.Spend(node.Members.Length + (metadata?.Members.Length ?? 0) + (node["spec"]?.Members.Length ?? 0));
         // kubectl applies the items of any object that has them, whatever its kind says.
-        if (node.Members.Exists(member => member.Key == "items"))
+        if (node.Members.Any(member => member.Key == "items"))
             return null;
         if (node["apiVersion"]?.Scalar is null || node["kind"]?.Scalar is not { } kind || (metadata?["name"] ?? metadata?["generateName"])?.Scalar is not { Length: > 0 } name)
             return null;
@@ -82,7 +82,7 @@ internal static class ManifestReader
             foreach (var container in value.Items)
             {
                 images.Add(container["image"]?.Scalar);
-                budget.Spend(1 + container.Members.Count + (images[^1]?.Length ?? 0));
+                budget.Spend(1 + container.Members.Length + (images[^1]?.Length ?? 0));
             }
         }
     }

@@ -58,7 +58,7 @@ internal static class ManifestSecrets
 
     /// <summary>A script with a here-document can be valid YAML. Its commands are then a document without keys, or part of a key.</summary>
     private static bool IsData(ManifestNode root) =>
-        root.Scalar is null or "" && root.Members.TrueForAll(member => member.Key is "<<" || member.Key?.All(c => char.IsAsciiLetterOrDigit(c) || c is '_' or '-' or '.') == true);
+        root.Scalar is null or "" && root.Members.All(member => member.Key is "<<" || member.Key?.All(c => char.IsAsciiLetterOrDigit(c) || c is '_' or '-' or '.') == true);
 
     /// <summary>Skips nodes that an alias repeats, because the alias can use the same text as a command.</summary>
     private static void Collect(ManifestNode node, bool isSecret, List<ManifestNode> secrets, int depth, WorkBudget budget)
