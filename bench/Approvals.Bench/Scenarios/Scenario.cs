@@ -29,5 +29,6 @@ internal static class Scenario
         ["outages"] = OutagesScenario.RunAsync,
         ["overdue"] = OverdueScenario.RunAsync,
         ["snapshot"] = SnapshotScenario.RunAsync,
+        ["artifacts"] = ArtifactsScenario.RunAsync,
     };
 }
