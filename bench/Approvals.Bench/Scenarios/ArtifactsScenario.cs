@@ -30,7 +30,7 @@ internal static class ArtifactsScenario
         var (worstTime, worstMemory, slowest) = (0.0, 0.0, 0.0);
         foreach (var (name, smallRequest, largeRequest) in shapes)
         {
-            var pairs = Enumerable.Range(0, options.Quick ? 1 : 9)
+            var pairs = Enumerable.Range(0, options.Quick ? 1 : 21)
                 .Select(_ => (Small: Measure(smallRequest, Factor, cancellationToken), Large: Measure(largeRequest, 1, cancellationToken))).ToList();
             var (small, large) = (pairs.Select(pair => pair.Small).Min(), pairs.Select(pair => pair.Large).Min());
             var (time, memory) = (large.Milliseconds / small.Milliseconds, large.Megabytes / small.Megabytes);

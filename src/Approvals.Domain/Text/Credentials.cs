@@ -41,6 +41,9 @@ public static partial class Credentials
     public static string? Mask(string? text, Func<string, string>? markerOf = null) =>
         text is null || text.Length < MinLength ? text : Credential().Replace(text, match => Mask(match, markerOf));
 
+    /// <summary>False if <see cref="Mask(string?, Func{string, string}?)"/> would leave the text unchanged.</summary>
+    public static bool AreIn(string text) => Credential().IsMatch(text);
+
     /// <summary>Matches the markers in masked text.</summary>
     [GeneratedRegex(@"\[masked secret( [0-9]{1,6})?\]", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     public static partial Regex Markers();

@@ -26,7 +26,7 @@ internal static class SequenceDiff
         var entries = removed.Length + added.Length;
         if (entries == 0)
             return [];
-        if (removed.Length == 0 || added.Length == 0 || entries > MaxEntries || !budget.TrySpend((long)entries * entries / ComparisonsPerStep))
+        if (removed.Length == 0 || added.Length == 0 || entries == 2 || entries > MaxEntries || !budget.TrySpend((long)entries * entries / ComparisonsPerStep))
             return [new DiffBlock(start, removed.Length, start, added.Length)];
 
         // Entries can contain any separator, so DiffPlex compares their numbers instead.

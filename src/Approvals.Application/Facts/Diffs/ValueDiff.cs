@@ -7,6 +7,7 @@ namespace Approvals.Application.Facts.Diffs;
 /// <param name="treatsNullAsUnset">True for Terraform, where a null attribute and a missing one are the same.</param>
 internal sealed class ValueDiff(SpanWriter output, bool treatsNullAsUnset, WorkBudget budget)
 {
+    private const int MaxNameLength = 2_000;
     private const string Indent = "     ";
 
     private readonly List<string> unknown = [];
@@ -29,7 +30,9 @@ internal sealed class ValueDiff(SpanWriter output, bool treatsNullAsUnset, WorkB
     private void Compare(ContextPlace place, ValueNode? before, ValueNode? after)
     {
         budget.Descend(place.Depth);
-        budget.Spend(place.Name.Length + place.Pointer.Length);
+        // Every line repeats the name, so content with a longer name is better shown verbatim.
+        budget.Spend(place.Name.Length <= MaxNameLength ? place.Name.Length : long.MaxValue);
+        place = place with { Pointer = "" };
         if (treatsNullAsUnset && openStrings == 0 && !place.Name.EndsWith(']'))
             (before, after) = (before is { IsNull: true } ? null : before, after is { IsNull: true } ? null : after);
         if (before?.Identity == after?.Identity)

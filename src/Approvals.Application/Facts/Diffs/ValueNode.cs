@@ -67,7 +67,7 @@ internal sealed class ValueNode
     private static bool HasMark(JsonElement marks, int depth, WorkBudget budget)
     {
         budget.Descend(depth);
-        return marks.IsTrue() || marks.Items().Concat(marks.Members().Select(member => member.Value)).Any(part => HasMark(part, depth + 1, budget));
+        return marks.IsTrue() || marks.IsContainer() && marks.Items().Concat(marks.Members().Select(member => member.Value)).Any(part => HasMark(part, depth + 1, budget));
     }
 
     private static ValueNode OfScalar(JsonElement value)
@@ -86,7 +86,7 @@ internal sealed class ValueNode
                 members.Add(name, member);
         }
 
-        var identities = members.OrderBy(member => member.Key, StringComparer.Ordinal).Select(member => $"{EmbeddedJson.Literal(member.Key)}:{member.Value.Identity}");
+        var identities = members.OrderBy(member => member.Key, StringComparer.Ordinal).Select(member => $"{member.Key.Length}:{member.Key}{member.Value.Identity}");
         return new ValueNode
         {
             Members = members,
@@ -100,22 +100,30 @@ internal sealed class ValueNode
     {
         var (values, unknowns, sensitives) = (ByIndex(value), ByIndex(unknown), ByIndex(sensitive));
         var items = new List<ValueNode>(values.Length);
+        var (identity, leaves) = (new StringBuilder("["), 0);
         for (var index = 0; index < Math.Max(values.Length, unknowns.Length); index++)
         {
-            if (Of(values.ElementAtOrDefault(index), unknowns.ElementAtOrDefault(index), sensitives.ElementAtOrDefault(index), depth + 1, budget) is { } item)
-                items.Add(item);
+            if (Of(At(values, index), At(unknowns, index), At(sensitives, index), depth + 1, budget) is not { } item)
+                continue;
+            items.Add(item);
+            identity.Append(item.Identity).Append(',');
+            leaves += item.Leaves;
         }
 
-        return new ValueNode
-        {
-            Items = items.ToArray(),
-            Text = items.Count == 0 ? "[]" : null,
-            Identity = $"[{string.Join(',', items.Select(item => item.Identity))}]",
-            Leaves = Math.Max(1, items.Sum(item => item.Leaves)),
-        };
+        return new ValueNode { Items = items, Text = items.Count == 0 ? "[]" : null, Identity = identity.Append(']').ToString(), Leaves = Math.Max(1, leaves) };
+
+        static JsonElement At(JsonElement[] list, int index) => index < list.Length ? list[index] : default;
     }
 
-    private static JsonElement[] ByIndex(JsonElement value) => value.ValueKind == JsonValueKind.Array ? [.. value.EnumerateArray()] : [];
+    private static JsonElement[] ByIndex(JsonElement value)
+    {
+        if (value.ValueKind != JsonValueKind.Array)
+            return [];
+        var (items, count) = (new JsonElement[value.GetArrayLength()], 0);
+        foreach (var item in value.EnumerateArray())
+            items[count++] = item;
+        return items;
+    }
 
     private static Dictionary<string, JsonElement> ByName(JsonElement value) => value.Members().ToDictionary(member => member.Name, member => member.Value, StringComparer.Ordinal);
 }

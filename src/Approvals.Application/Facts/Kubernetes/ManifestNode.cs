@@ -23,7 +23,7 @@ internal sealed class ManifestNode
     public bool IsAliased { get; private set; }
 
     /// <summary>The value of a key; null if the key is missing or repeated, or if a merge key could override it.</summary>
-    public ManifestNode? this[string key] => Members.Where(member => member.Key == key || member.Key == "<<").ToList() is [var only] && only.Key == key ? only.Value : null;
+    public ManifestNode? this[string key] => Members.Length > 0 && Find(key) is [var only] && only.Key == key ? only.Value : null;
 
     /// <summary>Parses one document at a time, so that the documents before a syntax error are still returned.</summary>
     /// <exception cref="YamlException">The text is not valid YAML.</exception>
@@ -40,6 +40,8 @@ internal sealed class ManifestNode
             yield return ((int)document.Start.Index, root);
         }
     }
+
+    private (string? Key, ManifestNode Value)[] Find(string key) => Array.FindAll(Members, member => member.Key == key || member.Key == "<<");
 
     private static ManifestNode Read(Parser parser, Dictionary<AnchorName, ManifestNode> anchors, int depth, WorkBudget budget)
     {

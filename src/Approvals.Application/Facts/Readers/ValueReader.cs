@@ -21,6 +21,8 @@ internal static class ValueReader
     /// <returns>Null if the members of the object are separate values.</returns>
     public static Artifact? ReadObject(JsonElement value, CancellationToken cancellationToken)
     {
+        if (value.ValueKind != JsonValueKind.Object || value.GetPropertyCount() == 0)
+            return null;
         if (PlanReader.IsPlan(value))
             return Guarded(value, budget => PlanReader.Read(value, budget), cancellationToken);
         return ManifestReader.IsManifest(value) ? Guarded(value, budget => ManifestReader.Read(EmbeddedJson.LayOut(value), budget), cancellationToken) : MessageReader.Read(value);

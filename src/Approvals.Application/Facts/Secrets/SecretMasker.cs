@@ -30,6 +30,9 @@ public sealed class SecretMasker(CancellationToken cancellationToken)
 
     private RawJson Mask(RawJson context, IReadOnlyList<Highlight> highlights)
     {
+        // Most contexts have no secrets, and need not be parsed. An escape could hide a clue from this check.
+        if (!context.Text.Contains('\\', StringComparison.Ordinal) && !HasClue(context.Text) && !Credentials.AreIn(context.Text) && !Credentials.Markers().IsMatch(context.Text))
+            return context;
         var commands = highlights.Where(highlight => highlight.Kind == HighlightKind.Command).Select(highlight => highlight.Path).OfType<string>().ToList();
         // A marker needs no escaping, so credentials can also be masked in the JSON text.
         return WorkBudget.Run(context.Text.Length, MaskValues, () => new RawJson(Credentials.Mask(context.Text, markers.For)), cancellationToken);
@@ -40,6 +43,8 @@ public sealed class SecretMasker(CancellationToken cancellationToken)
             return new Walk(markers, commands, budget, cancellationToken).MaskJson(context.Text, ContextPlace.Root) is { } masked ? new RawJson(masked) : context;
         }
     }
+
+    private static bool HasClue(string text) => Clues.Any(clue => text.Contains(clue, StringComparison.Ordinal));
 
     /// <summary>In code, only credentials in a known format are masked. Code that merely looks like a plan or a Secret could otherwise hide any text.</summary>
     private sealed class Walk(SecretMarkers markers, List<string> commands, WorkBudget budget, CancellationToken cancellationToken)
@@ -102,7 +107,7 @@ public sealed class SecretMasker(CancellationToken cancellationToken)
         private string MaskString(string text, ContextPlace place, bool isCode)
         {
             budget.Spend(text.Length);
-            if (!isCode && !text.StartsWith("#!", StringComparison.Ordinal) && Clues.Any(clue => text.Contains(clue, StringComparison.Ordinal)))
+            if (!isCode && !text.StartsWith("#!", StringComparison.Ordinal) && HasClue(text))
             {
                 text = EmbeddedJson.Parse(text) is not null
                     ? WorkBudget.Run(text.Length, _ => MaskJson(text, Deeper(place)) ?? text, () => text, cancellationToken)
