@@ -163,7 +163,7 @@ public static class Markdown
         return new MarkdownDocument { new CodeBlock(new IndentedCodeBlockParser()) { Lines = new StringLineGroup(text), Span = new SourceSpan(0, text.Length - 1) } };
     }
 
-    /// <summary>Finding the paragraphs takes little time. Code blocks have no inline content, so they cost nothing.</summary>
+    /// <summary>It takes little time to find the paragraphs. Code blocks have no inline content, so they cost nothing.</summary>
     private static bool HasFewDelimiters(string text)
     {
         return WorkFor(text) <= MaxInlineWork || Markdig.Markdown.Parse(text, OnlyBlocks).Descendants<LeafBlock>()
