@@ -80,6 +80,8 @@ public sealed class BalancerTests(BalancerTests.SharedCluster shared, ITestOutpu
     [Fact]
     public async Task Wait_for_a_decision_survives_the_kill_of_its_node_with_one_reconnect()
     {
+        // The previous test may have just restarted a node. If the other node is killed before the balancer sees that one, no node is left.
+        await balancer.AllNodesUpAsync();
         using var http = new HttpClient(new SocketsHttpHandler()) { BaseAddress = balancer.Address, Timeout = Timeout.InfiniteTimeSpan };
         var ci = Person.Of("ci@example.com", "requester");
         var worker = new ApprovalsClient(http, new ApprovalsClientOptions { Token = _ => ValueTask.FromResult(ci.Token), PollWait = TimeSpan.FromSeconds(60) });

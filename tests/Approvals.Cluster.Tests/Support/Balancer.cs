@@ -48,6 +48,11 @@ internal sealed class Balancer : IAsyncDisposable
 
     public HttpClient NewClient() => new(new ConnectionResetHandler(new SocketsHttpHandler())) { BaseAddress = Address, Timeout = TimeSpan.FromSeconds(70) };
 
+    /// <summary>Waits until the health checks have seen every node ready. A restarted node gets no requests before its next check.</summary>
+    public Task AllNodesUpAsync() => Eventually.Async(
+        async () => (await StatisticsAsync("nodes", 4)).Where(row => row["svname"].StartsWith("node", StringComparison.Ordinal)).All(row => row["status"] == "UP"),
+        because: "the balancer does not see all nodes");
+
     /// <summary>The number of open requests at each node, by the number of the node.</summary>
     public async Task<IReadOnlyDictionary<int, int>> SessionsAsync() => (await StatisticsAsync("nodes", 4))
         .Where(row => row["svname"].StartsWith("node", StringComparison.Ordinal))
