@@ -139,6 +139,9 @@ public abstract record ApprovalCommand
     /// <param name="Call">The <see cref="CoveredCall"/> of the request.</param>
     public sealed record UseAllowance(Caller Caller, Guid By, string Call) : ApprovalCommand
     {
+        /// <summary>The <see cref="CallTarget"/> of the request.</summary>
+        public string? Target { get; init; }
+
         /// <summary>Every name of the person who started what asks; empty if nobody is known.</summary>
         public IReadOnlyList<Principal> StarterNames { get; init; } = [];
 

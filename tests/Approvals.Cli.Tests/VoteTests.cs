@@ -39,7 +39,7 @@ public sealed class VoteTests
         var offered = FakeService.Approval().Replace("\"votes\":[]", """ "votes":[],"allowance":{"sameAs":["/build"],"uses":20,"forMs":7200000,"used":0,"until":null}""", StringComparison.Ordinal);
         var run = await Run.Async(new FakeService().On($"GET {Path}", offered), "show", FakeService.Id);
         string.Join(' ', run.Output.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))
-            .ShouldContain("May allow up to 20 more for 2h, with the same requester, workflow and /build. All else is free");
+            .ShouldContain("May allow up to 20 more for 2h, with the same requester, workflow, server, sandbox setting and /build. All else is free");
     }
 
     [Fact]

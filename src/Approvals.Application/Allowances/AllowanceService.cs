@@ -24,10 +24,14 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
         if (CoveredCall.Of(create.Request) is not { } call)
             return null;
         var starter = await StarterOfAsync(create.Request, create.Caller, cancellationToken).ConfigureAwait(false);
-        foreach (var approval in await allowances.CoveringAsync(call, create.Key?.Scope, cancellationToken).ConfigureAwait(false))
+        var target = CallTarget.Of(create.Request);
+        var candidates = await allowances.CoveringAsync(call, create.Key?.Scope, cancellationToken).ConfigureAwait(false);
+        // The entity compares the targets too, but during a rolling upgrade it may run on a node that does not.
+        foreach (var approval in candidates.Where(candidate => CallTarget.Of(candidate.Request) == target))
         {
             var use = new ApprovalCommand.UseAllowance(create.Caller, id, call)
             {
+                Target = target,
                 Key = create.Key,
                 StarterNames = NamesOf(create.Request.StartedBy, starter),
                 Starter = starter,
@@ -51,6 +55,7 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
         {
             var use = new ApprovalCommand.UseAllowance(new Caller(request.Requester, [], Roles.Requester), Guid.Empty, call)
             {
+                Target = CallTarget.Of(request),
                 StarterNames = NamesOf(request.StartedBy, starter),
                 Starter = starter,
                 WithoutSay = await WithoutSayAsync(approval, cancellationToken).ConfigureAwait(false),

@@ -82,7 +82,7 @@ internal static class ApprovalView
     private static string? OfferOf(Allowance? offer) => offer is null ? null : $"up to {offer.Uses} more for {Format.Exactly(offer.ForMs)}, {LikeThis(offer)}";
 
     private static string LikeThis(Allowance allowance) =>
-        $"with the same requester, workflow and {string.Join(", ", allowance.SameAs)}. All else is free, also what this request does not have.";
+        $"with the same requester, workflow, server, sandbox setting and {string.Join(", ", allowance.SameAs)}. All else is free, also what this request does not have.";
 
     public static string ProgressOf(Approval approval) => approval.Progress is { } progress ? $"{StageOf(approval)}{progress.Approved} of {progress.Required}" : "";
 

@@ -32,7 +32,7 @@ internal static class AllowanceRules
     {
         if (context.Approval is not Approval.Decided { Allowance: { Ended: null } allowance } approval)
             return GuardResult.Refused(RefusalCode.Expired, "There is no such allowance, or it has ended.");
-        if (allowance.Call != command.Call)
+        if (allowance.Call != command.Call || CallTarget.Of(approval.Request) != command.Target)
             return GuardResult.Refused(RefusalCode.Forbidden, "The allowance covers other requests.");
         if (command.WithoutSay.Any(approval.Decision.By.Contains))
         {

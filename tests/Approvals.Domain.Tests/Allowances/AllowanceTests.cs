@@ -95,6 +95,32 @@ public sealed class AllowanceTests
         Given(Asked(Request), Allowed(Ann, 1)).When(Use(1, Request with { WorkflowId = "other" })).ThenRefused(RefusalCode.Forbidden);
     }
 
+    [Theory]
+    [InlineData("""{"server":"staging"}""", """{"server":"staging"}""", true)]
+    [InlineData("""{"server":{"a":1,"b":2},"sandbox":true}""", """{"sandbox":true,"server":{"b":2.0,"a":1}}""", true)]
+    [InlineData("""{"server":"staging"}""", """{"server":"production"}""", false)]
+    [InlineData("""{"server":"staging"}""", """{"other":1}""", false)]
+    [InlineData("""{"other":1}""", """{"server":"production"}""", false)]
+    [InlineData("""{"other":1}""", """{"server":null}""", false)]
+    [InlineData("""{"sandbox":true}""", """{"sandbox":false}""", false)]
+    [InlineData("""{"sandbox":true}""", """{"other":1}""", false)]
+    [InlineData("""{"sandbox":true}""", """{"server":true}""", false)]
+    public void Server_and_sandbox_must_match_even_if_the_policy_does_not_list_them(string granted, string requested, bool isCovered)
+    {
+        var scenario = Given(Asked(WriteWith(granted)), Allowed(Ann, 1)).When(Use(1, WriteWith(requested)));
+        if (isCovered)
+            scenario.Then(AllowanceUsed(Ci));
+        else
+            scenario.ThenRefused(RefusalCode.Forbidden);
+
+        static ApprovalRequest WriteWith(string members) => Asking("""{"tool":"write","path":"/a",""" + members[1..]);
+    }
+
+    [Fact]
+    public void Stored_digest_keeps_its_released_format() =>
+        CoveredCall.Of(Asking("""{"tool":"write","path":"/a","server":"staging","sandbox":true}"""))
+            .ShouldBe(Domain.Audit.HashChain.Sha256("service:ci\nfiles 1\n=agent\n\"write\"\n\"/a\""));
+
     [Fact]
     public void Request_that_needs_an_input_is_never_covered()
     {
@@ -196,7 +222,8 @@ public sealed class AllowanceTests
 
     private static PastStep Allowed(Caller by, int uses) => Done(Approve(by) with { Allowance = new AllowanceGrant(uses, Hour) });
 
-    private static ApprovalCommand.UseAllowance Use(int number, ApprovalRequest? request = null) => new(Ci, Id(number), CoveredCall.Of(request ?? Request)!);
+    private static ApprovalCommand.UseAllowance Use(int number, ApprovalRequest? request = null) =>
+        new(Ci, Id(number), CoveredCall.Of(request ?? Request)!) { Target = CallTarget.Of(request ?? Request) };
 
     private static ApprovalCommand.EndAllowance End(Caller caller) => new(caller);
 

@@ -43,6 +43,20 @@ public abstract class AllowanceTests(SharedServices services)
     }
 
     [Fact]
+    public async Task Allowance_never_crosses_to_another_server_or_out_of_the_sandbox()
+    {
+        var agent = await AgentAsync();
+        var granting = new Approval(services.One, (await CreateAsync(new { tool = "sql", path = "/a", server = "staging", sandbox = true })).String("id"));
+        await AllowAsync(granting, 1);
+        (await CreateAsync(new { tool = "sql", path = "/a", server = "production", sandbox = true })).String("status").ShouldBe("pending");
+        (await CreateAsync(new { tool = "sql", path = "/a", server = "staging", sandbox = false })).String("status").ShouldBe("pending");
+        (await CreateAsync(new { tool = "sql", path = "/a" })).String("status").ShouldBe("pending");
+        (await CreateAsync(new { tool = "sql", path = "/a", server = "staging", sandbox = true })).Cause.ShouldBe("allowance");
+
+        async Task<Reply> CreateAsync(object context) => (await services.Two.PostAsync(agent, "/api/approvals", new { title = "Run sql", context })).Expect(201);
+    }
+
+    [Fact]
     public async Task Who_granted_it_the_requester_and_operators_end_it()
     {
         var agent = await AgentAsync();

@@ -30,7 +30,8 @@ public sealed class AllowancePageTests(SharedBrowserTestHost shared)
 
         (await TextAsync(ann, $"/approvals/{first}")).ShouldContain("Approve and allow 10 more like this for 2 h");
         var question = await TextAsync(ann, $"/approvals/{first}/allow");
-        question.ShouldMatch("The same: asked by .*agent-allow.*, tool write_file, path /srv/a. Free: text, and anything that this one does not have.");
+        question.ShouldMatch("The same: asked by .*agent-allow.*, tool write_file, path /srv/a, server staging. Free: text, and anything that this one does not have.");
+        question.ShouldContain("A request with a different server or sandbox setting is never covered.");
         (await SendAsync(ann, first, "allow", ("uses", "11"))).Status.ShouldBe(400);
         (await SendAsync(ann, first, "allow", ("uses", "3"))).Status.ShouldBe(303);
 
@@ -50,7 +51,7 @@ public sealed class AllowancePageTests(SharedBrowserTestHost shared)
 
     private static async Task<string> AskAsync(BrowserClient agent, string text)
     {
-        var asked = await agent.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Write a file", context = new { tool = "write_file", path = "/srv/a", text } });
+        var asked = await agent.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Write a file", context = new { tool = "write_file", path = "/srv/a", server = "staging", text } });
         asked.Status.ShouldBe(201, asked.Text);
         return JsonElement.Parse(asked.Text).GetProperty("id").GetString()!;
     }

@@ -1,4 +1,5 @@
 using Approvals.Application.Facts.Secrets;
+using Approvals.Domain.Allowances;
 using Approvals.Domain.Conditions;
 using Approvals.Domain.Context;
 using Approvals.Domain.Requests;
@@ -13,10 +14,10 @@ internal sealed record LikeThisModel(IReadOnlyList<(string Name, FactText Value)
     public static LikeThisModel Of(ApprovalRequest stored, CancellationToken cancellationToken)
     {
         var request = new SecretMasker(cancellationToken).Mask(stored);
-        var (context, pointers) = (request.Context.Parse(), request.Allowance!.SameAs);
+        var (context, pointers) = (request.Context.Parse(), request.Allowance!.SameAs.Union(CallTarget.Pointers, StringComparer.Ordinal).ToList());
         return new LikeThisModel(
             [.. pointers.Select(pointer => (NameOf(pointer), Value: JsonPointer.Find(context, pointer))).Where(one => one.Value is not null).Select(one => (one.Item1, FactText.Of(one.Value!.Value, isOneLine: true)))],
-            [.. ContextFacts.Of(request.Context).All.Where(fact => !pointers.Any(pointer => fact.Pointer == pointer || fact.Pointer.StartsWith(pointer + "/", StringComparison.Ordinal))).Select(fact => fact.Name)]);
+            [.. ContextFacts.Of(request.Context).All.Where(fact => !pointers.Exists(pointer => fact.Pointer == pointer || fact.Pointer.StartsWith(pointer + "/", StringComparison.Ordinal))).Select(fact => fact.Name)]);
     }
 
     private static string NameOf(string pointer)

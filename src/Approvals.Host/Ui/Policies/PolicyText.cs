@@ -89,7 +89,7 @@ internal static class PolicyText
     }
 
     private static string Allowance(AllowanceOffer offer) =>
-        $"up to {Number(offer.Uses)} more for up to {Duration(offer.ForMs)}, of the same requester and workflow, where {All(offer.SameAs.Select(Name))} {(offer.SameAs.Count == 1 ? "is" : "are")} the same";
+        $"up to {Number(offer.Uses)} more for up to {Duration(offer.ForMs)}, of the same requester and workflow, where {All(offer.SameAs.Select(Name))} {(offer.SameAs.Count == 1 ? "is" : "are")} the same, and never for a different server or sandbox setting";
 
     private static string Stages(ApprovalRequest terms) => string.Join(", then ", terms.Stages.Select(stage => All(stage.Rules.Select(Rule))));
 
