@@ -18,20 +18,25 @@ internal static class McpCommand
     public static Command Build(Session session)
     {
         var proxy = new Option<string?>("--proxy") { Description = "Command line or address of another MCP server: pass its tools on, and ask for approval before the required ones.", HelpName = "COMMAND|URL" };
+        var name = new Option<string?>("--name") { Description = "With --proxy: the server name that approvers see. Use a different name for each server. Default: derived from --proxy.", HelpName = "NAME" };
         var required = new Option<string[]>("--require") { Description = "With --proxy: a tool that needs approval; * stands for any text. Repeat it. Default: every tool.", HelpName = "TOOL" };
         var approvers = new Option<string[]>("--approver") { Description = "With --proxy: user:NAME, group:NAME or service:NAME; repeat it. Default: every approver.", HelpName = "PRINCIPAL" };
         var policy = new Option<string?>("--policy") { Description = "With --proxy: the named policy to ask under.", HelpName = "NAME" };
         var wait = Duration.Option("--wait", "With --proxy: how long a call waits before it says that nobody has decided yet. Default: 45s.");
         var inputs = new Option<string?>("--inputs") { Description = "With --proxy: the values that people fill in, as a JSON array; @FILE reads a file.", HelpName = "JSON" };
-        var command = new Command("mcp", "Let an agent ask for approvals over the Model Context Protocol (stdio).") { proxy, required, approvers, policy, wait, inputs };
+        var command = new Command("mcp", "Let an agent ask for approvals over the Model Context Protocol (stdio).") { proxy, name, required, approvers, policy, wait, inputs };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             if (parsed.GetValue(proxy) is null && command.Options.FirstOrDefault(option => option != proxy && parsed.GetResult(option) is { Implicit: false }) is { } alone)
                 throw new UsageException($"{alone.Name} needs --proxy.");
+            if (parsed.GetValue(name) is { } given && !ToolGate.IsName(given))
+                throw new UsageException("--name must be one line of 1 to 200 visible characters, without leading or trailing spaces.");
             var api = ApiOf(session, parsed);
             if (parsed.GetValue(proxy) is { } other)
             {
-                var options = new ToolGateOptions(parsed.GetValue(required) is { Length: > 0 } tools ? tools : ["*"], parsed.GetValue(approvers) ?? [])
+                var token = session.Environment("APPROVALS_PROXY_TOKEN");
+                var target = parsed.GetValue(name) ?? ProxyTarget.NameOf(other, token, Environment.CurrentDirectory);
+                var options = new ToolGateOptions(target, parsed.GetValue(required) is { Length: > 0 } tools ? tools : ["*"], parsed.GetValue(approvers) ?? [])
                 {
                     Policy = parsed.GetValue(policy),
                     Inputs = await ReadInputsAsync(parsed.GetValue(inputs), session, cancellationToken),
@@ -39,7 +44,7 @@ internal static class McpCommand
                 if (parsed.GetValue(wait) is { } limit)
                     options = options with { Wait = limit };
                 var gate = new ToolGate(api, options, TimeProvider.System);
-                await McpProxy.RunAsync(gate, other, session.Environment("APPROVALS_PROXY_TOKEN"), parsed.InvocationConfiguration.Error, cancellationToken);
+                await McpProxy.RunAsync(gate, other, token, parsed.InvocationConfiguration.Error, cancellationToken);
             }
             else
             {

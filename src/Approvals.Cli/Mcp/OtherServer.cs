@@ -15,9 +15,10 @@ internal static class OtherServer
     /// <param name="error">Gets what the command writes to its standard error, and messages that an address does not take.</param>
     /// <exception cref="UsageException">It is neither.</exception>
     public static Task<ITransport> ConnectAsync(string target, string? token, TextWriter error, CancellationToken cancellationToken) =>
-        target.StartsWith("https://", StringComparison.OrdinalIgnoreCase) || target.StartsWith("http://", StringComparison.OrdinalIgnoreCase)
-            ? ConnectAsync(AddressOf(target), token, error, cancellationToken)
-            : StartAsync(target, error, cancellationToken);
+        IsUrl(target) ? ConnectAsync(AddressOf(target), token, error, cancellationToken) : StartAsync(target, error, cancellationToken);
+
+    /// <summary>False if the target is a command line.</summary>
+    public static bool IsUrl(string target) => target.StartsWith("https://", StringComparison.OrdinalIgnoreCase) || target.StartsWith("http://", StringComparison.OrdinalIgnoreCase);
 
     private static Task<ITransport> StartAsync(string commandLine, TextWriter error, CancellationToken cancellationToken)
     {

@@ -82,8 +82,11 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
 
     private JsonObject BodyOf(Question question)
     {
+        var context = ShortenedContext.Of(question.Context).DeepClone();
+        // The idempotency key and the context hash both cover it, so an approval for one server never applies to another.
+        context["server"] = options.Target;
         // The service's default at the time-out may be to approve.
-        var body = new JsonObject { ["title"] = question.Title, ["context"] = ShortenedContext.Of(question.Context).DeepClone(), ["timeoutAction"] = "reject" };
+        var body = new JsonObject { ["title"] = question.Title, ["context"] = context, ["timeoutAction"] = "reject" };
         if (HiddenCharacters.HasVisible(question.Reason))
             body["description"] = AgentReason.Quote(question.Reason);
         if (IsName(question.Server))
@@ -100,7 +103,7 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
     }
 
     /// <summary>Whether the service takes it as a name. The other server chooses its own, and those of its tools.</summary>
-    private static bool IsName(string? text) =>
+    public static bool IsName(string? text) =>
         text is { Length: <= LongestName } && HiddenCharacters.HasVisible(text) && HiddenCharacters.MarkLine(text) == text && text.Trim() == text;
 
     private Task WithdrawAsync(Task<JsonElement> request, CancellationToken cancellationToken) => TryAsync(async () =>

@@ -2,9 +2,10 @@ using System.Text.Json.Nodes;
 
 namespace Approvals.Cli.Mcp;
 
+/// <param name="Target">Identifies the server behind the proxy. It is written to <c>/server</c> in every context.</param>
 /// <param name="Tools">Names of the tools that need approval; <c>*</c> stands for any text.</param>
 /// <param name="Approvers">Principals; empty: every approver of the service.</param>
-internal sealed record ToolGateOptions(IReadOnlyList<string> Tools, IReadOnlyList<string> Approvers)
+internal sealed record ToolGateOptions(string Target, IReadOnlyList<string> Tools, IReadOnlyList<string> Approvers)
 {
     /// <summary>The named policy to ask under; null: the only one that is meant for this key, if there is one.</summary>
     public string? Policy { get; init; }

@@ -36,6 +36,7 @@ public sealed class AskingBackTests : IAsyncDisposable
         var fault = await Record.ExceptionAsync(async () => (await agent.CallToolAsync("deploy")).IsError.ShouldNotBe(true));
         var asked = api.Approvals.Select(approval => approval["context"]!.ToJsonString()).ToList();
         asked.Count.ShouldBe(2);
+        api.Approvals.Select(approval => (string?)approval["context"]!["server"]).ShouldBe(["files", "files"]);
         asked[0].ShouldNotContain(target);
         asked[1].ShouldContain(Question);
         asked[1].ShouldContain($"\"target\":\"{target}\"");
@@ -62,7 +63,7 @@ public sealed class AskingBackTests : IAsyncDisposable
         var options = new McpServerOptions { ServerInfo = new Implementation { Name = "deployments", Version = "1" }, ToolCollection = [McpServerTool.Create(DeployAsync, new() { Name = "deploy" }), McpServerTool.Create(() => "done", new() { Name = "other" })] };
         var server = McpServer.Create(new StreamServerTransport(toServer.Reader.AsStream(), fromServer.Writer.AsStream(), "deployments"), options);
         running.Add(server.RunAsync(end.Token));
-        var gate = new ToolGate(api, new ToolGateOptions([required], []) { Wait = TimeSpan.FromMilliseconds(1) }, TimeProvider.System);
+        var gate = new ToolGate(api, new ToolGateOptions("files", [required], []) { Wait = TimeSpan.FromMilliseconds(1) }, TimeProvider.System);
         var behind = await new StreamClientTransport(toServer.Writer.AsStream(), fromServer.Reader.AsStream()).ConnectAsync();
         running.Add(new McpProxy(gate, new StreamServerTransport(toProxy.Reader.AsStream(), fromProxy.Writer.AsStream(), "approvals"), behind, TimeProvider.System).RunAsync(end.Token));
         return await McpClient.CreateAsync(new StreamClientTransport(toProxy.Writer.AsStream(), fromProxy.Reader.AsStream()), new McpClientOptions

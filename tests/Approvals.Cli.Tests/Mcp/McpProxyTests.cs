@@ -106,8 +106,8 @@ public sealed class McpProxyTests : IAsyncLifetime
         foreach (var target in (string[])["staging", "production", "staging"])
             (await agent.CallAsync("delete_file", more: ("inputResponses", new JsonObject { ["target"] = target }))).ShouldContain("nobody has decided yet");
         api.Approvals.Select(approval => approval["context"]!.ToJsonString()).ShouldBe([
-            """{"callWithAnswers":{"name":"delete_file","arguments":{},"inputResponses":{"target":"staging"}}}""",
-            """{"callWithAnswers":{"name":"delete_file","arguments":{},"inputResponses":{"target":"production"}}}"""]);
+            """{"callWithAnswers":{"name":"delete_file","arguments":{},"inputResponses":{"target":"staging"}},"server":"files"}""",
+            """{"callWithAnswers":{"name":"delete_file","arguments":{},"inputResponses":{"target":"production"}},"server":"files"}"""]);
         (await agent.CallAsync("delete_file", more: ("requestState", "s1"))).ShouldContain("nobody has decided yet");
         api.Approvals.Count.ShouldBe(3);
         api.Approvals[2]["context"]!["toolCall"].ShouldBeNull("an allowance for the call would cover it");
@@ -312,7 +312,7 @@ public sealed class McpProxyTests : IAsyncLifetime
     }
 
     private void Start(params string[] required) =>
-        running = new McpProxy(new ToolGate(api, new ToolGateOptions(required, []) { Wait = TimeSpan.FromMilliseconds(1) }, TimeProvider.System), agent, server, time).RunAsync(end.Token);
+        running = new McpProxy(new ToolGate(api, new ToolGateOptions("files", required, []) { Wait = TimeSpan.FromMilliseconds(1) }, TimeProvider.System), agent, server, time).RunAsync(end.Token);
 
     private sealed class StoppedTime : TimeProvider
     {

@@ -52,6 +52,17 @@ public sealed class ToolGateTests
     }
 
     [Fact]
+    public async Task Approval_for_one_server_does_not_apply_to_another()
+    {
+        var (staging, production) = (Gate(target: "staging"), Gate(target: "production"));
+        await staging.AskAsync(Call);
+        api.Decide("approved");
+        (await production.AskAsync(Call)).ShouldNotBeNull().ShouldContain("nobody has decided yet");
+        (await staging.AskAsync(Call)).ShouldBeNull();
+        api.Approvals.Select(approval => (string?)approval["context"]!["server"]).ShouldBe(["staging", "production"]);
+    }
+
+    [Fact]
     public async Task Approval_that_no_call_used_by_its_deadline_counts_no_more()
     {
         var gate = Gate();
@@ -65,7 +76,7 @@ public sealed class ToolGateTests
     [Fact]
     public async Task Approval_that_has_expired_is_asked_for_anew_under_the_policy_of_the_gate()
     {
-        var gate = new ToolGate(api, new ToolGateOptions(["*"], []) { Policy = "tools", Wait = TimeSpan.FromMilliseconds(1) }, TimeProvider.System);
+        var gate = new ToolGate(api, new ToolGateOptions("files", ["*"], []) { Policy = "tools", Wait = TimeSpan.FromMilliseconds(1) }, TimeProvider.System);
         await gate.AskAsync(Call);
         api.ValidUntil = DateTimeOffset.UnixEpoch;
         api.Decide("approved");
@@ -251,7 +262,7 @@ public sealed class ToolGateTests
         Arguments = new Dictionary<string, JsonElement>(StringComparer.Ordinal) { ["path"] = JsonSerializer.SerializeToElement("/srv/a"), ["content"] = JsonSerializer.SerializeToElement(content) },
     };
 
-    private ToolGate Gate(string pattern = "*") => new(api, new ToolGateOptions([pattern], []) { Wait = TimeSpan.FromMilliseconds(1) }, TimeProvider.System);
+    private ToolGate Gate(string pattern = "*", string target = "files") => new(api, new ToolGateOptions(target, [pattern], []) { Wait = TimeSpan.FromMilliseconds(1) }, TimeProvider.System);
 
     private static ToolCall CallOf(string arguments) => new() { Name = "delete_file", Arguments = JsonSerializer.Deserialize<Dictionary<string, JsonElement>>(arguments) };
 }

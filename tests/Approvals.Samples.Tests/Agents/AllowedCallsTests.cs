@@ -45,6 +45,35 @@ public sealed class AllowedCallsTests(LiveService service) : IDisposable
         (await service.GetAsync(id)).GetProperty("comments")[0].GetProperty("text").GetString().ShouldNotBeNull().ShouldStartWith("It ran in ");
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Allowance_granted_through_one_proxy_does_not_cover_another_server(bool isNamed)
+    {
+        await service.PutPolicyAsync(Policy, new { approvers = new[] { "group:ops" }, allowance = new { sameAs = new[] { "/toolCall/name" }, uses = 10, forMs = 600_000 } });
+        await using var staging = await ConnectAsync("staging");
+        await using var production = await ConnectAsync("production");
+        var title = $"Run write_file: {PathOf(0)}";
+        var arguments = new Dictionary<string, object?>(StringComparer.Ordinal) { ["path"] = PathOf(0), ["content"] = "text" };
+
+        var allowed = staging.CallToolAsync("write_file", arguments).AsTask();
+        var granting = await service.AllowAsync(title, uses: 10);
+        granting.GetProperty("context").GetProperty("server").GetString().ShouldNotBeNull().ShouldMatch(isNamed ? "^staging$" : @"^node .*/staging \([0-9a-f]{16}\)$");
+        (await allowed).IsError.ShouldNotBe(true);
+        (await staging.CallToolAsync("write_file", arguments)).IsError.ShouldNotBe(true);
+
+        var refused = production.CallToolAsync("write_file", arguments).AsTask();
+        var rejected = await service.RejectAsync(title, "not in production");
+        rejected.GetProperty("context").GetProperty("server").GetString().ShouldNotBeNull().ShouldContain("production");
+        (await refused).IsError.ShouldBe(true);
+
+        Task<McpClient> ConnectAsync(string stage)
+        {
+            string[] options = ["--proxy", $"node \"{Server}\" \"{folder}\" \"{Directory.CreateDirectory(Path.Combine(folder, stage)).FullName}\"", "--policy", Policy];
+            return McpClient.CreateAsync(Tool.Transport(service, isNamed ? [.. options, "--name", stage] : options));
+        }
+    }
+
     private string PathOf(int number) => $"{folder}/{number}.html";
 
     private async Task<string[]> RunAsync(string sdk, string calls)
