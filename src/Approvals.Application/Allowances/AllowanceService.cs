@@ -4,13 +4,14 @@ using Approvals.Application.People;
 using Approvals.Domain;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.People;
+using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 
 namespace Approvals.Application.Allowances;
 
 /// <summary>What people allow when they approve: finds it for a new request and counts the use, and lists what is in force.</summary>
-public sealed class AllowanceService(IAllowances allowances, IApprovalGateway gateway, IStandingRights rights, NamedPolicyService policies, PersonDirectory people)
+public sealed class AllowanceService(IAllowances allowances, IApprovalGateway gateway, IStandingRights rights, NamedPolicyService policies, PersonDirectory people, MinimumPolicy minimum)
 {
     /// <summary>
     /// Counts a use for a request that asks nobody then. The use is committed before the approval is created, because after a crash in between a use that is missing is better than one
@@ -48,7 +49,7 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
     /// <summary>Whether <see cref="UseAsync"/> would find an allowance now, by the same rules. Another request may take its last use first.</summary>
     public async Task<bool> CoversAsync(ApprovalRequest request, CancellationToken cancellationToken)
     {
-        if (CoveredCall.Of(request) is not { } call)
+        if (CoveredCall.Of(minimum.Restrict(request)) is not { } call)
             return false;
         var starter = await StarterOfAsync(request, null, cancellationToken).ConfigureAwait(false);
         foreach (var approval in await allowances.CoveringAsync(call, null, cancellationToken).ConfigureAwait(false))
@@ -104,6 +105,7 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
     /// <summary>Whether an allowance serves until its time is over. What ends it from outside, the policy or the rights of people, counts before its end is recorded.</summary>
     public async Task<bool> IsInForceAsync(Approval approval, CancellationToken cancellationToken) =>
         approval is Approval.Decided { Allowance: { Ended: null, Left: > 0 } }
+        && !minimum.ForbidsAllowances(approval.Request)
         && (await policies.CurrentAsync().ConfigureAwait(false)).IsInForce(approval.Request.Policy!)
         && (await WithoutSayAsync(approval, cancellationToken).ConfigureAwait(false)).Count == 0;
 

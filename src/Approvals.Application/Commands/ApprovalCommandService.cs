@@ -43,10 +43,10 @@ public sealed class ApprovalCommandService(
             key = new IdempotencyKey(ScopeOf(id), ScopeOf(id), key.BodyHash);
         }
 
-        var create = new ApprovalCommand.Create(caller, request with { TraceParent = traceParent }, minimum) { Key = key, PolicyChanges = admission.PolicyChanges };
+        var create = new ApprovalCommand.Create(caller, minimum.Restrict(request) with { TraceParent = traceParent }, minimum) { Key = key, PolicyChanges = admission.PolicyChanges };
         var result = await SendAsync(id, create, cancellationToken);
         // The database refuses a create that asks people for what they allow already, so that all others cost no look for allowances.
-        if (result.Refusal == Refusal.JudgedBefore && request.Allowance is not null)
+        if (result.Refusal == Refusal.JudgedBefore && create.Request.Allowance is not null)
         {
             result = await allowances.UseAsync(id, create, cancellationToken) is var (chosen, allowance)
                 ? await SendAsync(chosen, create with { Allowance = allowance }, cancellationToken)

@@ -8,7 +8,7 @@ namespace Approvals.Domain.Policy;
 
 /// <summary>
 /// One entry of <c>Approvals:Policies</c>. A flag that is not set forbids, because an operator who limits a workflow should not leave a way around
-/// the limit by accident.
+/// the limit by accident. The exception is <see cref="AllowAllowances"/>, because an approver has to grant each allowance.
 /// </summary>
 public sealed record MinimumPolicyRule
 {
@@ -41,6 +41,11 @@ public sealed record MinimumPolicyRule
 
     /// <summary>Allows a timeout that approves.</summary>
     public bool AllowTimeoutApprove { get; init; }
+
+    /// <summary>Allows approvers to grant allowances, and existing allowances to approve requests.</summary>
+    /// <remarks>It is not sent to other nodes, because the node that receives a request applies it before creating the approval.</remarks>
+    [JsonIgnore]
+    public bool AllowAllowances { get; init; } = true;
 
     /// <summary>True if the rule applies to this request.</summary>
     /// <remarks>The names of workflows are compared in the form NFC, because some systems write an accented letter as two characters.</remarks>

@@ -62,6 +62,7 @@ public sealed class ApprovalsOptions
             AllowSelfApproval = section.Flag(nameof(MinimumPolicyRule.AllowSelfApproval)) ?? false,
             AllowAutoApprove = section.Flag(nameof(MinimumPolicyRule.AllowAutoApprove)) ?? false,
             AllowTimeoutApprove = section.Flag(nameof(MinimumPolicyRule.AllowTimeoutApprove)) ?? false,
+            AllowAllowances = section.Flag(nameof(MinimumPolicyRule.AllowAllowances)) ?? true,
         };
         if (rule.Policy is not null && section.Text(nameof(MinimumPolicyRule.WorkflowId)) is not null)
             section.AddError(nameof(MinimumPolicyRule.Policy), "and WorkflowId exclude each other: an entry is for the requests of a named policy, or for those of a workflow");

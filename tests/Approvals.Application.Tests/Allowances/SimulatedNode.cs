@@ -41,7 +41,7 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
         policies = database.PolicySet;
         var people = new PersonDirectory(new MemoryPersonStore(() => database.Now), new NoSignals());
         // The policies are for lists only.
-        var allowances = new AllowanceService(this, this, this, null!, people);
+        var allowances = new AllowanceService(this, this, this, null!, people, MinimumPolicy.None);
         approvals = new ApprovalCommandService(this, this, this, null!, null!, allowances, people, MinimumPolicy.None, new DatabaseClock(TimeProvider.System));
     }
 

@@ -199,6 +199,16 @@ public sealed class DoctorCommandTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Minimum_policy_that_forbids_auto_approval_but_permits_allowances_is_reported()
+    {
+        const string finding = "the minimum policy for policy 'prod-*' forbids auto-approval but permits allowances";
+        var entry = ("Approvals:Policies:0:Policy", "prod-*");
+        (await RunAsync([.. Healthy, entry])).Text.ShouldContain(finding);
+        (await RunAsync([.. Healthy, entry, ("Approvals:Policies:0:AllowAllowances", "false")])).Text.ShouldNotContain(finding);
+        (await RunAsync([.. Healthy, entry, ("Approvals:Policies:0:AllowAutoApprove", "true")])).Text.ShouldNotContain(finding);
+    }
+
+    [Fact]
     public async Task Requesters_that_no_policy_binds_are_named()
     {
         (string, string)[] settings =

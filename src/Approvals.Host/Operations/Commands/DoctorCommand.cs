@@ -145,6 +145,7 @@ internal static class DoctorChecks
         yield return new("templates", "correct the files in Templates:Directory: the service does not start with them", _ => Task.FromResult(Templates(settings.Templates.Directory)));
         yield return new("sign-in", "set Auth:Oidc", _ => Task.FromResult(SignIn(settings.Auth)));
         yield return new("policies", "set Approvals:Policies", _ => Task.FromResult(Policies(settings.Approvals)));
+        yield return new("allowances", "set Approvals:Policies", _ => Task.FromResult(Allowances(settings.Approvals)));
         yield return new("tokens", "set PublicUrl", _ => Task.FromResult<IReadOnlyList<Finding>>([Tokens(settings)]));
         yield return new("database", "check Database:Provider and Database:ConnectionString, and that the server runs", token => DatabaseAsync(settings, token));
         foreach (var directory in DirectoriesOf(settings))
@@ -221,6 +222,15 @@ internal static class DoctorChecks
         : [Finding.Notice(
             "policies", "whom no named policy binds also chooses who decides, and whether a timeout approves",
             "set Approvals:PolicyRequired, or a minimum policy for every workflow: Approvals:Policies with WorkflowId *")];
+
+    /// <summary>An operator who forbids auto-approval probably expects that an approver sees every request.</summary>
+    private static IReadOnlyList<Finding> Allowances(ApprovalsOptions approvals) =>
+    [
+        .. approvals.Policies.Rules.Where(rule => rule is { AllowAutoApprove: false, AllowAllowances: true }).Select(rule => Finding.Notice(
+            "allowances",
+            $"the minimum policy for {(rule.Policy is null ? $"workflow '{rule.WorkflowId}'" : $"policy '{rule.Policy}'")} forbids auto-approval but permits allowances, which approve later requests without review",
+            "to have every request reviewed, set AllowAllowances to false in that entry of Approvals:Policies")),
+    ];
 
     private static Finding Tokens(ServiceSettings settings) => settings switch
     {
