@@ -112,7 +112,7 @@ internal sealed class CommandLine(
     private int WriteUsageErrors(ParseResult parsed, Session session)
     {
         var command = parsed.CommandResult.Command;
-        if (command.Subcommands.Count > 0 && parsed.UnmatchedTokens.Count == 0)
+        if (command.Subcommands.Count > 0 && command.Action is null && parsed.UnmatchedTokens.Count == 0)
         {
             Parse(Commands(session), [.. parsed.Tokens.Select(token => token.Value), "--help"]).Invoke(new InvocationConfiguration { Output = error });
             return ExitCodes.Usage;

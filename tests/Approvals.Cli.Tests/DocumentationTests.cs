@@ -53,9 +53,9 @@ public sealed partial class DocumentationTests
             Page.ShouldContain($"`{option.Name}");
     }
 
-    private static IEnumerable<(string Usage, Command Command)> Leaves(Command command, string path) => command.Subcommands.Count > 0
-        ? command.Subcommands.SelectMany(child => Leaves(child, $"{path} {child.Name}"))
-        : [(string.Join(' ', command.Arguments.Select(UsageOf).Prepend(path)), command)];
+    private static IEnumerable<(string Usage, Command Command)> Leaves(Command command, string path) =>
+        command.Subcommands.SelectMany(child => Leaves(child, $"{path} {child.Name}"))
+            .Concat(command.Action is null ? [] : [(string.Join(' ', command.Arguments.Select(UsageOf).Prepend(path)), command)]);
 
     private static string UsageOf(Argument argument) => argument.Arity.MinimumNumberOfValues == 0 || argument.HasDefaultValue ? $"[{argument.Name}]" : argument.Name;
 

@@ -3,6 +3,7 @@ using System.CommandLine.Parsing;
 using System.Text.Json;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Hooks.Calls;
+using Approvals.Cli.Hooks.Settings;
 using Approvals.Cli.Mcp;
 using Approvals.Cli.Mcp.Tools;
 using Approvals.Cli.Output;
@@ -26,20 +27,24 @@ internal static class HookCommand
         late.AcceptOnlyFromAmong("refuse", "ask");
         var policy = new Option<string?>("--policy") { Description = "The named policy to ask under.", HelpName = "NAME" };
         var approvers = new Option<string[]>("--approver") { Description = "Who may approve: user:NAME, group:NAME or service:NAME. Can be repeated. Default: any approver.", HelpName = "PRINCIPAL" };
-        var command = new Command(Name, "Ask for approval of the tool call that an agent's hook describes on standard input.") { agent, wait, late, policy, approvers };
+        var skip = new Option<bool>("--skip-read-only") { Description = "Leave tools that are known to be read-only to the agent's own permissions." };
+        var command = new Command(Name, "Ask for approval of the tool call that an agent's hook describes on standard input.") { agent, wait, late, policy, approvers, skip };
+        command.Subcommands.Add(SettingsCommands.Install(session));
+        command.Subcommands.Add(SettingsCommands.Check(session));
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var name = parsed.GetValue(agent)!;
             var format = HookFormat.Find(name)!;
-            var options = new HookOptions(parsed.GetValue(wait) ?? format.Patience - Reserve, parsed.GetValue(late) == "ask" ? HookVerdict.AskThere : HookVerdict.Refuse)
+            HookOptions OptionsFor(JsonElement input) => new(parsed.GetValue(wait) ?? format.PatienceFor(input) - Reserve, parsed.GetValue(late) == "ask" ? HookVerdict.AskThere : HookVerdict.Refuse)
             {
                 Policy = parsed.GetValue(policy),
                 Approvers = parsed.GetValue(approvers) ?? [],
+                SkipsReadOnly = parsed.GetValue(skip),
             };
             // An agent that is killed takes no hook with it.
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
             await using var parent = ParentProcess.OnEnd(stop.Cancel);
-            return Write(session, await AnswerAsync(session, name, format, () => McpCommand.ApiOf(session, parsed), options, stop.Token));
+            return Write(session, await AnswerAsync(session, name, format, () => McpCommand.ApiOf(session, parsed), OptionsFor, stop.Token));
         });
         return command;
     }
@@ -64,12 +69,12 @@ internal static class HookCommand
         return reply.ExitCode;
     }
 
-    private static async Task<HookReply> AnswerAsync(Session session, string agent, HookFormat format, Func<IApprovalApi> api, HookOptions options, CancellationToken cancellationToken)
+    private static async Task<HookReply> AnswerAsync(Session session, string agent, HookFormat format, Func<IApprovalApi> api, Func<JsonElement, HookOptions> options, CancellationToken cancellationToken)
     {
         try
         {
             var input = HookFormat.Parse(await session.Terminal.ReadAsync("-", cancellationToken));
-            return await new HookGate(agent, format, api(), options, TimeProvider.System).AnswerAsync(input, Report, cancellationToken);
+            return await new HookGate(agent, format, api(), options(input), TimeProvider.System).AnswerAsync(input, text => Report(input, text), cancellationToken);
         }
         catch (OperationCanceledException)
         {
@@ -81,9 +86,9 @@ internal static class HookCommand
             return format.Fail($"This call is refused, because nobody could be asked about it: {(failure is JsonException wrong ? ErrorText.Of(wrong) : ErrorText.OnOneLine(failure.Message))}");
         }
 
-        void Report(string text)
+        void Report(JsonElement input, string text)
         {
-            if (format.Progress(text) is { } line)
+            if (format.Progress(input, text) is { } line)
                 session.Output.WriteLine(line);
         }
     }

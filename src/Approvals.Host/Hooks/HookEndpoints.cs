@@ -8,7 +8,6 @@ using Approvals.Host.Api.Queries;
 using Approvals.Host.Auth;
 using Approvals.Host.Mcp;
 using Approvals.Host.Operations;
-using Microsoft.AspNetCore.Http.Features;
 
 namespace Approvals.Host.Hooks;
 
@@ -20,9 +19,6 @@ public static class HookEndpoints
 {
     private const int LongestWait = 24 * 60 * 60;
 
-    /// <summary>More than people could be shown is refused, but read.</summary>
-    private const long MostBytes = 32 * 1024 * 1024;
-
     /// <summary>An agent that gives a hook up runs the tool, so the answer comes before that.</summary>
     private static readonly TimeSpan Reserve = TimeSpan.FromSeconds(5);
 
@@ -33,7 +29,7 @@ public static class HookEndpoints
         .WithQuery("wait", "Seconds that people have to decide.").WithQuery("onTimeout", "What happens then: refuse or ask.", Lates.Keys).WithQuery("policy", "The named policy to ask under.");
 
     /// <summary>Refuses the call of a hook that has a wrong address or key, or comes past a limit.</summary>
-    private static ReplyResult Refuse(HttpContext context, Problem problem)
+    private static DenialResult Refuse(HttpContext context, Problem problem)
     {
         var document = problem.Document(context);
         context.RequestServices.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(HookEndpoints))
@@ -42,7 +38,7 @@ public static class HookEndpoints
             context.Response.Headers.RetryAfter = seconds.ToString(CultureInfo.InvariantCulture);
         var faults = string.Concat((document.Errors ?? new Dictionary<string, string[]>(StringComparer.Ordinal)).Select(fault => $" {fault.Key}: {string.Join(' ', fault.Value)}"));
         var reason = $"The tool call is refused, because nobody could be asked about it: {document.Detail}{faults}";
-        return new ReplyResult(FormatOf(context.GetRouteValue("agent") as string)?.Block(reason) ?? HookFormat.BlockUnknown(reason));
+        return new DenialResult(reason);
     }
 
     private static HookFormat? FormatOf(string? agent) => agent is not null && HookFormat.Find(agent) is { ReadsOutput: true } format ? format : null;
@@ -55,29 +51,21 @@ public static class HookEndpoints
         var wait = TimeSpan.FromSeconds(query.Number("wait", 1, LongestWait, (int)(format.Patience - Reserve).TotalSeconds));
         var options = new HookOptions(wait, query.Word("onTimeout", Lates, HookVerdict.Refuse)) { Policy = query.Text("policy") };
         query.ThrowIfInvalid();
-        var reply = await AnswerAsync(context, new HookGate(agent!, format, McpSetup.ApiOf(context), options, time), format, drain, time);
-        return new ReplyResult(reply);
+        return await AnswerAsync(context, new HookGate(agent!, format, McpSetup.ApiOf(context), options, time), drain, time);
     }
 
-    private static async Task<HookReply> AnswerAsync(HttpContext context, HookGate gate, HookFormat format, DrainState drain, TimeProvider time)
+    private static async Task<IResult> AnswerAsync(HttpContext context, HookGate gate, DrainState drain, TimeProvider time)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, drain.Ending);
-        if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
-            size.MaxRequestBodySize = MostBytes;
+        await HookBody.ReceiveAsync(context);
         try
         {
             var reply = await KeepOpenAsync(context, gate.AnswerAsync(await BodyReader.ReadAsync(context), report: null, stop.Token), time);
-            return reply.ExitCode == 0 ? reply : format.Block(reply.Error);
-        }
-        catch (ProblemException) when (context.Request.ContentLength > BodyReader.MaxBytes)
-        {
-            // An agent that cannot send its body to the end sees a broken connection and no refusal.
-            await context.Request.Body.CopyToAsync(Stream.Null, context.RequestAborted);
-            throw;
+            return reply.ExitCode == 0 ? new ReplyResult(reply) : new DenialResult(reply.Error);
         }
         catch (OperationCanceledException) when (!context.RequestAborted.IsCancellationRequested)
         {
-            return format.Block("The tool call is refused, because the approval service restarts. Try again in a minute.");
+            return new DenialResult("The tool call is refused, because the approval service restarts. Try again in a minute.");
         }
     }
 
@@ -104,6 +92,18 @@ public static class HookEndpoints
         }
 
         return response.WriteAsync(text, CancellationToken.None);
+    }
+
+    /// <summary>Denies the call in the format of the event that the agent sent, because Claude Code ignores an answer that names another event.</summary>
+    private sealed class DenialResult(string reason) : IResult
+    {
+        public async Task ExecuteAsync(HttpContext httpContext)
+        {
+            var eventName = await HookBody.EventNameAsync(httpContext);
+            var format = FormatOf(httpContext.GetRouteValue("agent") as string);
+            var denial = format?.Sends(eventName) == true ? format.Block(reason, eventName) : HookFormat.BlockUnknown(reason, eventName);
+            await WriteAsync(httpContext.Response, denial.Output);
+        }
     }
 
     /// <summary>The whole answer, or the end of one that has begun.</summary>

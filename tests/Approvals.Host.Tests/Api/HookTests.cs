@@ -14,7 +14,7 @@ public sealed class HookTests : IDisposable
     public void Dispose() => host.Dispose();
 
     [Theory]
-    [InlineData("approve", "{}", "allow")]
+    [InlineData("approve", """{"comment":"Not today."}""", "allow")]
     [InlineData("reject", """{"reason":"Not today."}""", "deny")]
     public async Task Answer_says_what_people_decided(string verdict, string body, string expected)
     {
@@ -26,7 +26,9 @@ public sealed class HookTests : IDisposable
         question.GetProperty("title").GetString().ShouldBe("Run Bash: npm test");
         (question.GetProperty("deadline").GetDateTimeOffset() - question.GetProperty("createdAt").GetDateTimeOffset()).ShouldBe(TimeSpan.FromSeconds(595), "people see for how long the agent waits");
         (await ann.PostAsync($"/api/approvals/{question.GetProperty("id").GetString()}/{verdict}", Json(body))).EnsureSuccessStatusCode();
-        (await asking).GetProperty("hookSpecificOutput").GetProperty("permissionDecision").GetString().ShouldBe(expected);
+        var output = (await asking).GetProperty("hookSpecificOutput");
+        output.GetProperty("permissionDecision").GetString().ShouldBe(expected);
+        output.GetProperty("permissionDecisionReason").GetString()!.ShouldContain("Not today.");
     }
 
     [Theory]
@@ -36,7 +38,7 @@ public sealed class HookTests : IDisposable
     public async Task Call_that_cannot_be_read_is_refused_with_an_answer_because_an_error_lets_it_through(string body)
     {
         using var agent = host.As("service:agent", "Requester");
-        (await PostAsync(agent, "/api/hooks/claude-code", body)).GetProperty("continue").GetBoolean().ShouldBeFalse();
+        DenialIn(await PostAsync(agent, "/api/hooks/claude-code", body)).ShouldContain("refused");
         (await PostAsync(agent, "/api/hooks/copilot", body.Length == 0 ? "[" : body)).GetProperty("permissionDecision").GetString().ShouldBe("deny");
     }
 
@@ -46,7 +48,7 @@ public sealed class HookTests : IDisposable
     public async Task Wrong_address_refuses_the_call(string query, string words)
     {
         using var agent = host.As("service:agent", "Requester");
-        (await PostAsync(agent, "/api/hooks/claude-code?" + query, Call)).GetProperty("stopReason").GetString()!.ShouldContain(words);
+        DenialIn(await PostAsync(agent, "/api/hooks/claude-code?" + query, Call)).ShouldContain(words);
     }
 
     /// <summary>Whichever agent it is finds its own refusal.</summary>
@@ -59,10 +61,12 @@ public sealed class HookTests : IDisposable
     {
         using var agent = host.As("service:agent", "Requester");
         var answer = await PostAsync(agent, path, Call);
-        answer.GetProperty("continue").GetBoolean().ShouldBeFalse();
-        answer.GetProperty("stopReason").GetString()!.ShouldContain("/api/hooks/claude-code");
+        answer.GetProperty("decision").GetString().ShouldBe("block");
+        answer.GetProperty("permission").GetString().ShouldBe("deny");
+        answer.GetProperty("cancel").GetBoolean().ShouldBeTrue();
+        DenialIn(answer).ShouldContain("/api/hooks/claude-code");
         answer.GetProperty("permissionDecision").GetString().ShouldBe("deny");
-        answer.GetProperty("permissionDecisionReason").GetString().ShouldBe(answer.GetProperty("stopReason").GetString());
+        answer.GetProperty("permissionDecisionReason").GetString().ShouldBe(DenialIn(answer));
         host.Log.Lines.Select(line => line.Text).ShouldContain("The hook of an agent could not ask for approval, so its tool call was refused: not-found, caller service:agent");
     }
 
@@ -70,7 +74,39 @@ public sealed class HookTests : IDisposable
     public async Task Call_without_a_valid_key_is_refused()
     {
         using var stranger = host.Anonymous();
-        (await PostAsync(stranger, "/api/hooks/claude-code", Call)).GetProperty("stopReason").GetString()!.ShouldContain("API key");
+        DenialIn(await PostAsync(stranger, "/api/hooks/claude-code", Call)).ShouldContain("API key");
+    }
+
+    [Theory]
+    [InlineData("claude-code", 10)]
+    [InlineData("claude-code", 300 * 1024)]
+    [InlineData("claude", 10)]
+    public async Task Permission_request_is_denied_under_its_own_event_name(string name, int size)
+    {
+        using var stranger = host.Anonymous();
+        var call = Call.Replace("PreToolUse", "PermissionRequest", StringComparison.Ordinal).Replace("npm test", new string('x', size), StringComparison.Ordinal);
+        var output = (await PostAsync(stranger, "/api/hooks/" + name, call)).GetProperty("hookSpecificOutput");
+        output.GetProperty("hookEventName").GetString().ShouldBe("PermissionRequest");
+        output.GetProperty("decision").GetProperty("behavior").GetString().ShouldBe("deny");
+    }
+
+    [Theory]
+    [InlineData("gemini")]
+    [InlineData("cursor")]
+    [InlineData("cline")]
+    public async Task Claude_Code_is_denied_at_the_URL_of_another_agent(string name)
+    {
+        using var agent = host.As("service:agent", "Requester");
+        using var stranger = host.Anonymous();
+        DenialIn(await PostAsync(agent, "/api/hooks/" + name, Call)).ShouldContain("hook of claude-code");
+        DenialIn(await PostAsync(stranger, "/api/hooks/" + name, Call)).ShouldContain("API key");
+    }
+
+    [Fact]
+    public async Task Tool_call_under_an_unknown_event_is_denied()
+    {
+        using var agent = host.As("service:agent", "Requester");
+        DenialIn(await PostAsync(agent, "/api/hooks/claude-code", Call.Replace("PreToolUse", "BeforeToolUse", StringComparison.Ordinal))).ShouldContain("unknown event");
     }
 
     [Fact]
@@ -78,7 +114,7 @@ public sealed class HookTests : IDisposable
     {
         using var agent = host.As("service:agent", "Requester");
         var call = Call.Replace("npm test", new string('x', 300 * 1024), StringComparison.Ordinal);
-        (await PostAsync(agent, "/api/hooks/claude-code", call)).GetProperty("stopReason").GetString()!.ShouldContain("refused");
+        DenialIn(await PostAsync(agent, "/api/hooks/claude-code", call)).ShouldContain("refused");
     }
 
     [Fact]
@@ -89,7 +125,7 @@ public sealed class HookTests : IDisposable
         using var ann = host.As("ann");
         await Eventually.Async(async () => (await FirstPendingAsync(ann)).ValueKind == JsonValueKind.Object);
         host.Drain.End();
-        (await asking).GetProperty("stopReason").GetString()!.ShouldContain("restarts");
+        DenialIn(await asking).ShouldContain("restarts");
         (await FirstPendingAsync(ann)).ValueKind.ShouldBe(JsonValueKind.Undefined, "the question was withdrawn");
     }
 
@@ -97,7 +133,7 @@ public sealed class HookTests : IDisposable
     [Theory]
     [InlineData("approval", "\"permissionDecision\":\"allow\"")]
     [InlineData("restart", "restarts")]
-    [InlineData("fault", "\"continue\":false")]
+    [InlineData("fault", "\"permissionDecision\":\"deny\"")]
     public async Task Long_wait_is_never_silent_and_ends_with_an_answer(string end, string words)
     {
         using var agent = host.As("service:agent", "Requester");
@@ -130,6 +166,14 @@ public sealed class HookTests : IDisposable
             return task.IsCompleted;
         });
         return await task;
+    }
+
+    /// <summary>The reason of the only denial that Claude Code obeys. It runs the tool after <c>continue: false</c>.</summary>
+    private static string DenialIn(JsonElement answer)
+    {
+        var output = answer.GetProperty("hookSpecificOutput");
+        (output.GetProperty("hookEventName").GetString(), output.GetProperty("permissionDecision").GetString()).ShouldBe(("PreToolUse", "deny"));
+        return output.GetProperty("permissionDecisionReason").GetString()!;
     }
 
     private static async Task<JsonElement> FirstPendingAsync(HttpClient client) =>

@@ -97,7 +97,9 @@ public abstract class AgentTests(SharedServices services)
     {
         var (agent, _) = await AgentAsync(new { owner = "user:olga@company.com" });
         (await StopAsync(services.One, Olga, agent)).Expect(200);
-        (await services.One.PostAsync(agent, "/api/hooks/claude-code", new { })).Expect(200).String("stopReason").ShouldContain("revoked");
+        var output = (await services.One.PostAsync(agent, "/api/hooks/claude-code", new { })).Expect(200).Json.GetProperty("hookSpecificOutput");
+        output.GetProperty("permissionDecision").GetString().ShouldBe("deny");
+        output.GetProperty("permissionDecisionReason").GetString()!.ShouldContain("revoked");
         (await services.One.PostAsync(agent, "/api/hooks/copilot", new { })).Expect(200).String("permissionDecision").ShouldBe("deny");
     }
 

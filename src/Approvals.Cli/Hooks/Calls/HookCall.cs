@@ -18,4 +18,7 @@ internal sealed record HookCall(string Event, string Tool, JsonElement Arguments
 
     /// <summary>The MCP server that has the tool, where the agent says it apart from the tool's name.</summary>
     public string? Server { get; init; }
+
+    /// <summary>Whether the call runs in the agent's sandbox. Null if the agent does not say.</summary>
+    public bool? Sandbox { get; init; }
 }

@@ -38,6 +38,8 @@ internal sealed class HookGate(string agent, HookFormat format, IApprovalApi api
             return RefuseOther(input) ?? Unreadable(format, unknown.Message);
         }
 
+        if (options.SkipsReadOnly && call is not null && format.IsReadOnly(call))
+            return format.Skip;
         if (call is not null)
             return format.Write(call, await AskInTimeAsync(call, report, cancellationToken).ConfigureAwait(false));
         return input.ValueKind == JsonValueKind.Object && input.EnumerateObject().Any() ? RefuseOther(input) ?? HookReply.Nothing : Unreadable(format, "The hook's input says nothing.");
@@ -60,6 +62,15 @@ internal sealed class HookGate(string agent, HookFormat format, IApprovalApi api
 
     private static string? DecisionText(JsonElement decided, string name) =>
         decided.GetProperty("decision").TryGetProperty(name, out var value) && value.ValueKind == JsonValueKind.String ? value.GetString() : null;
+
+    /// <summary>The reasons and comments of the votes with this verdict, as a sentence for the model. Null if there are none.</summary>
+    private static string? CommentsOf(JsonElement decided, string verdict, string? except)
+    {
+        var texts = decided.GetProperty("votes").EnumerateArray().Where(vote => vote.GetProperty("verdict").ValueEquals(verdict))
+            .SelectMany(vote => vote.EnumerateObject()).Where(member => member.Name is "reason" or "comment" && member.Value.ValueKind == JsonValueKind.String)
+            .Select(member => member.Value.GetString()).Where(text => !string.IsNullOrWhiteSpace(text) && text != except).Distinct(StringComparer.Ordinal).ToList();
+        return texts.Count > 0 ? $"Approver's comment: {string.Join('\n', texts)}" : null;
+    }
 
     private static HookAnswer Away(string detail) =>
         new(HookVerdict.Refuse, $"The approval service does not answer, so this call is refused: nobody could be asked. Try again when the service is back. ({detail})");
@@ -177,8 +188,10 @@ internal sealed class HookGate(string agent, HookFormat format, IApprovalApi api
         var context = tool.AddTo([]);
         if (call.Server is not null)
             context["server"] = call.Server;
-        if (call.Folder is not null)
+        if (!string.IsNullOrWhiteSpace(call.Folder))
             context["folder"] = call.Folder;
+        if (call.Sandbox is { } sandbox)
+            context["sandbox"] = sandbox;
         var body = new JsonObject { ["title"] = CallTitle.Of(tool), ["workflowId"] = agent, ["context"] = context, ["timeoutAction"] = "reject" };
         if (options.Policy is not null)
             body["policy"] = options.Policy;
@@ -196,12 +209,14 @@ internal sealed class HookGate(string agent, HookFormat format, IApprovalApi api
         var page = api.PageOf(IdOf(approval));
         if (StatusOf(approval) == "approved")
         {
+            var comment = CommentsOf(approval, "approve", except: null);
             return approval.GetProperty("contextHash").ValueEquals("sha256:" + HashOf(body["context"]!))
-                ? new HookAnswer(HookVerdict.Allow, $"Approved: {page}")
+                ? new HookAnswer(HookVerdict.Allow, $"Approved: {page} {comment}".TrimEnd()) { Comment = comment }
                 : new HookAnswer(HookVerdict.Refuse, $"This call is refused: {page} is about another one.");
         }
 
-        var reason = DecisionText(approval, "reason") is { } given ? $" Reason: {given}" : "";
+        var given = DecisionText(approval, "reason");
+        var reason = (given is null ? "" : $" Reason: {given}") + (CommentsOf(approval, "reject", except: given) is { } comments ? $" {comments}" : "");
         return new HookAnswer(HookVerdict.Refuse, $"This call is refused: it was {StatusOf(approval)}.{reason} ({page}) Do not try it again unless the user says so.");
     }
 }

@@ -9,4 +9,7 @@ internal sealed record HookOptions(TimeSpan Wait, HookVerdict WhenLate)
 
     /// <summary>Principals; empty: every approver of the service.</summary>
     public IReadOnlyList<string> Approvers { get; init; } = [];
+
+    /// <summary>Whether tools that are known to be read-only are left to the agent's own permissions.</summary>
+    public bool SkipsReadOnly { get; init; }
 }

@@ -11,7 +11,7 @@ internal sealed class Windsurf : HookFormat
     {
         var action = RequiredText(input, "agent_action_name");
         if (action is not ("pre_run_command" or "pre_mcp_tool_use" or "pre_write_code" or "pre_read_code"))
-            return null;
+            return action.StartsWith("post_", StringComparison.Ordinal) ? null : NoCall(input, action, "pre_user_prompt");
         var info = Required(input, "tool_info");
         var call = action switch
         {
@@ -24,5 +24,5 @@ internal sealed class Windsurf : HookFormat
 
     public override bool CanAskThere(HookCall call) => false;
 
-    public override HookReply Write(HookCall call, HookAnswer answer) => answer.Verdict == HookVerdict.Allow ? new HookReply("") : new HookReply("", HookReply.Blocked, answer.Reason);
+    public override HookReply Write(HookCall call, HookAnswer answer) => answer.Verdict == HookVerdict.Allow ? new HookReply(answer.Comment ?? "") : new HookReply("", HookReply.Blocked, answer.Reason);
 }

@@ -1,0 +1,47 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Approvals.Cli.Arguments;
+
+namespace Approvals.Cli.Hooks.Settings;
+
+/// <summary>A shell command that calls <c>approvals hook AGENT</c>. Changes keep the path, the variables and the options that the user wrote.</summary>
+internal sealed partial record HookLine(string Text)
+{
+    private const string SkipReadOnly = "--skip-read-only";
+
+    /// <summary>The value of <c>--wait</c>, or null without that option.</summary>
+    public TimeSpan? Wait => WaitOption().Match(Text) is { Success: true } option ? Duration.Parse(option.Groups["value"].Value, out _) : null;
+
+    /// <summary>Whether the shell must find the binary in <c>PATH</c>.</summary>
+    public bool UsesPath => Call().Match(Text).Index is var start && (start == 0 || Text[start - 1] is not ('/' or '\\'));
+
+    /// <summary>The pipes, redirections and further commands after the call.</summary>
+    public string Tail => Text[EndOfCall..].Trim();
+
+    private int EndOfCall => Call().Match(Text) is var call ? call.Index + call.Length : 0;
+
+    public static HookLine Of(string agent) => new($"approvals hook {agent} {SkipReadOnly}");
+
+    /// <returns>Null if the command does not call the hook of this agent.</returns>
+    public static HookLine? Find(string? text, string agent) =>
+        text is not null && !text.TrimStart().StartsWith('#') && Call().Match(text).Groups["words"].Value.Split(' ').Contains(agent, StringComparer.Ordinal) ? new HookLine(text) : null;
+
+    public HookLine SkippingReadOnly() => Text.Contains(SkipReadOnly, StringComparison.Ordinal) ? this : Adding(SkipReadOnly);
+
+    public HookLine Waiting(TimeSpan? wait)
+    {
+        if (wait is not { } time || time == Wait)
+            return this;
+        var seconds = (long)Math.Ceiling(time.TotalSeconds);
+        var value = seconds % 60 == 0 ? string.Create(CultureInfo.InvariantCulture, $"{seconds / 60}m") : string.Create(CultureInfo.InvariantCulture, $"{seconds}s");
+        return new HookLine(WaitOption().Replace(Text, "")).Adding($"--wait {value}");
+    }
+
+    private HookLine Adding(string option) => new(Text.Insert(EndOfCall, " " + option));
+
+    [GeneratedRegex("""(?<![\w.-])approvals(\.exe|\.dll)?["']? +hook(?<words>( +([^\s|&;<>()#"']|"[^"]*"|'[^']*')+(?![^\s|&;)]))+)""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    private static partial Regex Call();
+
+    [GeneratedRegex(""" +--wait[ =:]+["']?(?<value>[\w.:]+)["']?""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    private static partial Regex WaitOption();
+}

@@ -1,0 +1,228 @@
+using System.Globalization;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Web;
+
+namespace Approvals.Cli.Hooks.Settings;
+
+/// <summary>A JSON file that lists hooks by event under <c>hooks</c>, as all agents but Cline have it.</summary>
+internal sealed class JsonSettings(string agent, string path, params HookEvent[] events) : AgentSettings(agent, path)
+{
+    private const string ExitBlocking = "|| exit 2";
+
+    /// <summary>Stands for the tools that a later version of the agent or an MCP server adds.</summary>
+    private const string UnknownTool = "any unknown tool";
+
+    private static readonly TimeSpan DefaultWait = TimeSpan.FromMinutes(9);
+
+    /// <summary>The agent's timeout exceeds <c>--wait</c> by this much, so that the hook answers first even on a busy machine.</summary>
+    private static readonly TimeSpan Margin = TimeSpan.FromMinutes(1);
+
+    private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
+    /// <summary>Whether handlers are nested in groups that have the matcher.</summary>
+    public bool HasGroups { get; init; }
+
+    public bool HasVersion { get; init; }
+
+    public bool HasType { get; init; } = true;
+
+    /// <summary>Whether a handler of the type <c>http</c> can fail closed.</summary>
+    public bool AcceptsHttp { get; init; }
+
+    /// <summary>The members that have the command. The first is for a POSIX shell.</summary>
+    public IReadOnlyList<string> CommandMembers { get; init; } = ["command"];
+
+    /// <summary>The member for the timeout, and its unit. Null if the agent has no such setting.</summary>
+    public (string Name, TimeSpan Unit)? Timeout { get; init; }
+
+    /// <summary>The agent's option that blocks a call when the hook fails.</summary>
+    public (string Name, JsonNode Value)? FailClosed { get; init; }
+
+    /// <summary>Whether the agent blocks only on exit code 2, so that the shell must convert other failures.</summary>
+    public bool NeedsExitCode { get; init; }
+
+    /// <summary>Further members of a new handler.</summary>
+    public JsonObject Extras { get; init; } = [];
+
+    public override string Merge(string? content, TimeSpan? wait)
+    {
+        var root = Parse(content, JsonCommentHandling.Disallow);
+        if (HasVersion)
+            root.TryAdd("version", 1);
+        root["hooks"] ??= new JsonObject();
+        foreach (var hookEvent in events)
+        {
+            var list = ListOf(root, hookEvent) ?? [];
+            if (list.Parent is null)
+                root["hooks"]![hookEvent.Name] = list;
+            // Several hooks may send different tools to different policies. They keep their matchers, and a new hook covers the rest.
+            if (EntriesOf(root, hookEvent) is [var only] && Ungated(root, hookEvent).Count > 0)
+                Widen(list, only, hookEvent);
+            if (Ungated(root, hookEvent).Count > 0)
+                Add(list, NewHandler(), hookEvent);
+            foreach (var entry in EntriesOf(root, hookEvent))
+                Harden(entry.Handler, wait);
+        }
+
+        return root.ToJsonString(Indented) + "\n";
+    }
+
+    public override IEnumerable<string> Gaps(string content)
+    {
+        var root = Parse(content, JsonCommentHandling.Skip);
+        var switches = root["hooksConfig"] as JsonObject;
+        if (IsTrue(root["disableAllHooks"]) || switches?["enabled"]?.GetValueKind() == JsonValueKind.False)
+            yield return "All tools run without approval, because the file disables hooks.";
+        foreach (var hookEvent in events)
+        {
+            var entries = EntriesOf(root, hookEvent);
+            if (entries.Count == 0)
+                yield return $"Calls run without approval, because {hookEvent.Name} has no approval hook.";
+            else if (Ungated(root, hookEvent) is { Count: > 0 } tools)
+                yield return $"The {hookEvent.Name} hook is not always called for: {string.Join(", ", tools)}.";
+            foreach (var handler in entries.Select(entry => entry.Handler))
+            {
+                if (switches?["disabled"] is JsonArray names && names.Any(name => JsonNode.DeepEquals(name, handler["name"] ?? handler["command"])))
+                    yield return $"Calls run without approval, because hooksConfig.disabled lists the {hookEvent.Name} hook.";
+                foreach (var gap in GapsOf(handler, hookEvent.Name))
+                    yield return gap;
+            }
+        }
+    }
+
+    public override IEnumerable<HookLine> Lines(string content)
+    {
+        var root = Parse(content, JsonCommentHandling.Skip);
+        return events.SelectMany(hookEvent => EntriesOf(root, hookEvent)).Select(entry => LineOf(entry.Handler)).OfType<HookLine>();
+    }
+
+    private static bool IsTrue(JsonNode? value) => value?.GetValueKind() == JsonValueKind.True;
+
+    private static JsonObject Parse(string? content, JsonCommentHandling comments)
+    {
+        try
+        {
+            var options = new JsonDocumentOptions { CommentHandling = comments, AllowDuplicateProperties = false };
+            return JsonNode.Parse(string.IsNullOrWhiteSpace(content) ? "{}" : content, documentOptions: options) as JsonObject ?? throw new FormatException("The file is not a JSON object.");
+        }
+        catch (JsonException invalid)
+        {
+            throw new FormatException("The file is not plain JSON. Check it for syntax errors, comments and duplicate keys.", invalid);
+        }
+    }
+
+    private static JsonArray? ListOf(JsonObject root, HookEvent hookEvent) => root["hooks"] switch
+    {
+        null => null,
+        JsonObject hooks when hooks[hookEvent.Name] is null or JsonArray => hooks[hookEvent.Name] as JsonArray,
+        _ => throw new FormatException($"hooks.{hookEvent.Name} is not a list."),
+    };
+
+    private IEnumerable<string> GapsOf(JsonObject handler, string eventName)
+    {
+        if (IsTrue(handler["async"]))
+            yield return $"The agent does not wait for the {eventName} hook, because async is set.";
+        if (FailClosed is { } option && !JsonNode.DeepEquals(handler[option.Name], option.Value))
+            yield return $"The tool runs if the {eventName} hook fails, because {option.Name} is not {option.Value.ToJsonString()}.";
+        if (LineOf(handler)?.Tail is { Length: > 0 } and not ExitBlocking)
+            yield return $"The {eventName} hook is followed by shell code that can hide its denial.";
+        else if (NeedsExitCode && LineOf(handler)?.Tail == "")
+            yield return $"The tool runs if the {eventName} hook cannot start or crashes, because the command does not end with '{ExitBlocking}'.";
+        if (WaitOf(handler) + Reserve > TimeoutOf(handler))
+            yield return $"The agent gives up on the {eventName} hook before the hook answers, because the timeout is not at least 5 s longer than --wait.";
+    }
+
+    private HookLine? LineOf(JsonObject handler) => HookLine.Find(handler[CommandMembers[0]]?.ToString(), Agent);
+
+    private Uri? UrlOf(JsonObject handler) =>
+        AcceptsHttp && Uri.TryCreate(handler["url"]?.ToString(), UriKind.Absolute, out var url) && url.AbsolutePath.EndsWith($"/api/hooks/{Agent}", StringComparison.Ordinal) ? url : null;
+
+    private TimeSpan WaitOf(JsonObject handler) =>
+        UrlOf(handler) is { } url && int.TryParse(HttpUtility.ParseQueryString(url.Query)["wait"], CultureInfo.InvariantCulture, out var seconds)
+            ? TimeSpan.FromSeconds(seconds)
+            : LineOf(handler)?.Wait ?? Format.Patience - Reserve;
+
+    private TimeSpan TimeoutOf(JsonObject handler) =>
+        Timeout is { } timeout && handler[timeout.Name] is JsonValue value && value.TryGetValue<double>(out var count) ? timeout.Unit * Math.Clamp(count, 0, int.MaxValue) : Format.Patience;
+
+    private List<HookEntry> EntriesOf(JsonObject root, HookEvent hookEvent) =>
+    [
+        .. from item in (ListOf(root, hookEvent) ?? []).OfType<JsonObject>()
+           from handler in HasGroups ? (item["hooks"] as JsonArray ?? []).OfType<JsonObject>() : [item]
+           where LineOf(handler) is not null || UrlOf(handler) is not null
+           select new HookEntry(item, handler),
+    ];
+
+    private List<string> Ungated(JsonObject root, HookEvent hookEvent)
+    {
+        var entries = EntriesOf(root, hookEvent);
+        if (entries.Exists(entry => entry.MatchesAll))
+            return [];
+        return hookEvent.Tools.Length == 0 ? ["calls that its matcher does not select"] : [.. hookEvent.Tools.Append(UnknownTool).Where(tool => !entries.Exists(entry => entry.Matches(tool)))];
+    }
+
+    private JsonObject NewHandler()
+    {
+        var handler = HasType ? new JsonObject { ["type"] = "command" } : [];
+        foreach (var member in CommandMembers)
+            handler[member] = HookLine.Of(Agent).Text;
+        foreach (var (name, value) in Extras)
+            handler[name] = value?.DeepClone();
+        return handler;
+    }
+
+    private void Add(JsonArray list, JsonObject handler, HookEvent hookEvent)
+    {
+        var group = HasGroups ? new JsonObject { ["hooks"] = new JsonArray(handler) } : handler;
+        list.Add(group);
+        SetMatcher(group, hookEvent);
+    }
+
+    private static void SetMatcher(JsonObject group, HookEvent hookEvent)
+    {
+        if (hookEvent.Matcher is null)
+            group.Remove("matcher");
+        else
+            group["matcher"] = hookEvent.Matcher;
+    }
+
+    /// <summary>Makes an existing hook apply to all tools. Other hooks in its group keep their matcher.</summary>
+    private void Widen(JsonArray list, HookEntry entry, HookEvent hookEvent)
+    {
+        if (!Format.ReadOnlyTools.Any(entry.Matches))
+            ChangeLines(entry.Handler, line => line.SkippingReadOnly());
+        entry.Handler.Remove("if");
+        if (HasGroups && entry.Group["hooks"] is JsonArray { Count: > 1 } shared)
+        {
+            shared.Remove(entry.Handler);
+            Add(list, entry.Handler, hookEvent);
+        }
+        else
+        {
+            SetMatcher(entry.Group, hookEvent);
+        }
+    }
+
+    private void Harden(JsonObject handler, TimeSpan? wait)
+    {
+        handler.Remove("async");
+        ChangeLines(handler, line => line.Waiting(wait ?? line.Wait ?? (Timeout is null ? null : DefaultWait)));
+        if (NeedsExitCode && LineOf(handler) is { Tail: "" } bare)
+            handler[CommandMembers[0]] = $"{bare.Text.TrimEnd()} {ExitBlocking}";
+        if (Timeout is { } timeout && (handler[timeout.Name] is null || TimeoutOf(handler) < WaitOf(handler) + Margin))
+            handler[timeout.Name] = Math.Ceiling((WaitOf(handler) + Margin) / timeout.Unit);
+        if (FailClosed is { } option)
+            handler[option.Name] = option.Value.DeepClone();
+    }
+
+    private void ChangeLines(JsonObject handler, Func<HookLine, HookLine> change)
+    {
+        foreach (var member in CommandMembers)
+        {
+            if (HookLine.Find(handler[member]?.ToString(), Agent) is { } line)
+                handler[member] = change(line).Text;
+        }
+    }
+}
