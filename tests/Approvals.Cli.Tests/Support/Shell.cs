@@ -54,9 +54,9 @@ internal sealed class Shell : IDisposable
         () => !process.HasExited || Error.Contains(text, StringComparison.Ordinal) ? Error.Contains(text, StringComparison.Ordinal) : throw new InvalidOperationException("The script ended:\n" + Error),
         TimeSpan.FromSeconds(60), $"'{text}' was not written");
 
-    public async Task<Run> EndAsync()
+    public async Task<Run> EndAsync(TimeSpan? timeout = null)
     {
-        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(120));
+        using var limit = new CancellationTokenSource(timeout ?? TimeSpan.FromSeconds(120));
         await process.WaitForExitAsync(limit.Token);
         return new Run(process.ExitCode, Output, Error);
     }

@@ -1,0 +1,151 @@
+// Runs a real coding agent against the real service and a scripted model, and prints one line of JSON for each situation.
+// run.mjs HOST_DLL CLI_FOLDER AGENT SITUATION...   Start it in new network and PID namespaces. OPERATOR_TOKEN and SIGNING_KEY are in the environment.
+import assert from "node:assert/strict";
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { networkInterfaces, tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { agents } from "./agents.mjs";
+import { startModel } from "./model.mjs";
+
+assert.deepEqual(networkInterfaces(), {}, "Agents must run in a new network namespace.");
+assert.equal(process.pid, 1, "Agents must run in a new PID namespace, so that none of their processes outlives the test.");
+execFileSync("ip", ["link", "set", "lo", "up"], { env: { PATH: `${process.env.PATH}:/usr/sbin` } });
+
+const [host, cliFolder, name, ...wanted] = process.argv.slice(2);
+const agent = agents[name];
+const root = mkdtempSync(join(tmpdir(), "approvals-agents-"));
+const url = "http://127.0.0.1:8080";
+const comment = "Use-the-staging-database";
+const dotnet = Object.fromEntries(Object.entries(process.env).filter(([variable]) => variable.startsWith("DOTNET_")));
+const basePath = [join(import.meta.dirname, "node_modules/.bin"), dirname(process.execPath), "/usr/bin", "/bin"].join(":");
+let service;
+
+function start([command, ...args], options) {
+  const child = spawn(command, args, { ...options, stdio: ["ignore", "pipe", "pipe"] });
+  const run = { child, output: "", running: true };
+  for (const stream of [child.stdout, child.stderr]) stream.on("data", (data) => (run.output += data));
+  run.ended = once(child, "exit").then(() => (run.running = false));
+  return run;
+}
+
+// Returns the first truthy value, or undefined if the process exits first.
+async function poll(run, read) {
+  while (run.running) {
+    const value = await read();
+    if (value) return value;
+    await delay(100);
+  }
+  return undefined;
+}
+
+async function api(method, path, body) {
+  const headers = { authorization: `Bearer ${process.env.OPERATOR_TOKEN}`, "content-type": "application/json" };
+  const response = await fetch(`${url}/api/${path}`, { method, headers, body: JSON.stringify(body) });
+  const answer = await response.text();
+  assert.ok(response.ok, answer);
+  return answer ? JSON.parse(answer) : null;
+}
+
+async function startService() {
+  const settings = {
+    ASPNETCORE_ENVIRONMENT: "Development",
+    Database__ConnectionString: `Data Source=${root}/approvals.db`,
+    Auth__Jwt__SigningKey: process.env.SIGNING_KEY,
+    Cluster__DrainDelay: "0",
+    PublicUrl: url,
+    RateLimits__PermitsPerMinute: "0",
+  };
+  service = start(["dotnet", host, "--urls", url], { cwd: root, env: { ...dotnet, PATH: process.env.PATH, HOME: root, ...settings } });
+  assert.ok(await poll(service, () => fetch(`${url}/health/ready`).then((response) => response.ok, () => false)), service.output);
+}
+
+async function stopService() {
+  service.child.kill("SIGTERM");
+  await service.ended;
+}
+
+// This PID namespace contains only processes that this script has started.
+function stopHook() {
+  const isHook = (pid) => existsSync(`/proc/${pid}/comm`) && readFileSync(`/proc/${pid}/comm`, "utf8") === "approvals\n";
+  process.kill(Number(readdirSync("/proc").filter((entry) => /^\d+$/.test(entry)).find(isHook)), "SIGTERM");
+}
+
+const approve = (id) => api("POST", `approvals/${id}/approve`, { comment });
+const reject = (id) => api("POST", `approvals/${id}/reject`, { reason: "No.", comment });
+const situations = {
+  approval: { whilePending: approve },
+  rejection: { whilePending: reject },
+  timeout: { wait: 3 },
+  "revoked-key": { before: (key) => api("DELETE", `keys/${key.id}`) },
+  "missing-binary": { withoutBinary: true },
+  "edit-approval": { edit: "text", whilePending: approve },
+  "edit-rejection": { edit: "text", whilePending: reject },
+  "hook-sigterm": { whilePending: stopHook },
+  "service-sigterm": { wait: 8, whilePending: stopService },
+  "service-down": { wait: 3, before: stopService, onFailure: "block" },
+  "unknown-agent": { path: "claude" },
+  "invalid-wait": { path: "claude-code?wait=9m" },
+  "oversized-edit": { edit: "x".repeat(300_000) },
+};
+
+function writeJson(path, value) {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, JSON.stringify(value));
+}
+
+function install({ wait, path = `claude-code?wait=${wait ?? 60}`, onFailure }, options) {
+  if (!agent.http) {
+    execFileSync(join(cliFolder, "approvals"), ["hook", "install", name, ...(wait ? ["--wait", `${wait}s`] : [])], { ...options, stdio: "pipe" });
+    return;
+  }
+  // onFailure is set only if the service cannot answer, because it would hide a denial that the agent does not understand.
+  const hook = { type: "http", url: `${url}/api/hooks/${path}`, headers: { Authorization: "Bearer $APPROVALS_TOKEN" }, allowedEnvVars: ["APPROVALS_TOKEN"], onFailure };
+  writeJson(join(options.cwd, ".claude/settings.json"), { hooks: { PreToolUse: [{ hooks: [hook] }] } });
+}
+
+async function play(title) {
+  const situation = situations[title];
+  const [home, project] = ["home", "project"].map((folder) => join(root, title, folder));
+  for (const folder of [home, project]) mkdirSync(folder, { recursive: true });
+  const marker = join(project, "marker");
+  if (!service?.running) await startService();
+  const key = await api("POST", "keys", { name: title, roles: ["requester"] });
+  const model = await startModel(situation.edit ? agent.edit(marker, situation.edit) : agent.shell(`touch ${marker}`));
+  const { prepare, command, env, files = {} } = agent.start(model.url, join(root, "cache"));
+  const path = situation.withoutBinary ? basePath : `${cliFolder}:${basePath}`;
+  const options = { cwd: project, env: { ...dotnet, ...env, HOME: home, PATH: path, APPROVALS_URL: url, APPROVALS_TOKEN: key.key }, timeout: 90_000, killSignal: "SIGKILL" };
+  // A login shell resets PATH.
+  writeFileSync(join(home, ".profile"), `export PATH='${path}'\n`);
+  for (const [file, value] of Object.entries(files)) writeJson(join(home, file), value);
+  if (prepare) execFileSync(prepare[0], prepare.slice(1), { ...options, stdio: "pipe" });
+  install(situation, options);
+  await situation.before?.(key);
+
+  const run = start(command, options);
+  const findRequest = async () => (await api("GET", "approvals/pending")).items.find((item) => item.requester === `service:${title}`);
+  const request = service.running ? await poll(run, findRequest) : undefined;
+  if (request) await situation.whilePending?.(request.id);
+  await run.ended;
+  model.stop();
+  return {
+    situation: title,
+    called: model.called,
+    exited: run.child.signalCode === null,
+    asked: request !== undefined,
+    marker: existsSync(marker),
+    comment: model.prompts.some((prompt) => prompt.includes(comment)),
+    output: run.output.slice(-1000),
+  };
+}
+
+try {
+  for (const title of wanted) console.log(JSON.stringify(await play(title)));
+} finally {
+  service?.child.kill("SIGKILL");
+  await service?.ended;
+  rmSync(root, { recursive: true, force: true, maxRetries: 3 });
+}
+process.exit(0);
