@@ -11,7 +11,7 @@ using Approvals.Domain.Requests;
 namespace Approvals.Application.Allowances;
 
 /// <summary>What people allow when they approve: finds it for a new request and counts the use, and lists what is in force.</summary>
-public sealed class AllowanceService(IAllowances allowances, IApprovalGateway gateway, IStandingRights rights, NamedPolicyService policies, PersonDirectory people, MinimumPolicy minimum)
+public sealed class AllowanceService(IAllowances allowances, IApprovalGateway gateway, IStandingRights rights, ICurrentPolicies policies, PersonDirectory people, MinimumPolicy minimum)
 {
     /// <summary>
     /// Counts a use for a request that asks nobody then. The use is committed before the approval is created, because after a crash in between a use that is missing is better than one
@@ -39,7 +39,9 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
                 WithoutSay = await WithoutSayAsync(approval, cancellationToken).ConfigureAwait(false),
             };
             // One that another request has used up meanwhile refuses, and the next one is asked.
-            if (await gateway.AskAsync(approval.Id, use, cancellationToken).ConfigureAwait(false) is { Refusal: null, Approval: Approval.Decided { Allowance: { } allowance } after })
+            // The command is not canceled with the caller, because it could still commit a use for which no approval would be created.
+            cancellationToken.ThrowIfCancellationRequested();
+            if (await gateway.AskAsync(approval.Id, use, CancellationToken.None).ConfigureAwait(false) is { Refusal: null, Approval: Approval.Decided { Allowance: { } allowance } after })
                 return (allowance.UseFor(id, create.Key?.Scope)!.Approval, new AllowanceReference(after.Id, after.Decision.By));
         }
 

@@ -24,7 +24,7 @@ namespace Approvals.Application.Commands;
 /// <remarks>All methods throw what <see cref="IApprovalGateway.AskAsync"/> throws, unless they say otherwise.</remarks>
 public sealed class ApprovalCommandService(
     IApprovalGateway gateway, IApprovalReader reader, IJournal journal, IDeliveryLog deliveries, ICollectedDecisions collected, AllowanceService allowances, PersonDirectory people,
-    MinimumPolicy minimum, DatabaseClock clock)
+    MinimumPolicy minimum, ICurrentPolicies policies, DatabaseClock clock)
 {
     /// <summary>Asks for a decision.</summary>
     /// <param name="admission">What <see cref="AdmissionService"/> says of the request.</param>
@@ -47,11 +47,7 @@ public sealed class ApprovalCommandService(
         var result = await SendAsync(id, create, cancellationToken);
         // The database refuses a create that asks people for what they allow already, so that all others cost no look for allowances.
         if (result.Refusal == Refusal.JudgedBefore && create.Request.Allowance is not null)
-        {
-            result = await allowances.UseAsync(id, create, cancellationToken) is var (chosen, allowance)
-                ? await SendAsync(chosen, create with { Allowance = allowance }, cancellationToken)
-                : await SendAsync(id, create with { AsksPeople = true }, cancellationToken);
-        }
+            result = await CreateWithAllowanceAsync(id, create, cancellationToken);
 
         // Keys belong to names, so this one may have led to the request of somebody who had the name before.
         return result is { Changed: false, Approval: { } found } && caller.Person is not null && !found.IsRequester(caller)
@@ -123,6 +119,31 @@ public sealed class ApprovalCommandService(
     /// <summary>Whether a rule or an allowance would approve the request now, so that it asks nobody.</summary>
     public async Task<bool> NeedsNobodyAsync(ApprovalRequest request, CancellationToken cancellationToken) =>
         (request.AutoApprove is { } condition && ConditionEvaluator.Evaluate(condition, request.Context).Held) || await allowances.CoversAsync(request, cancellationToken);
+
+    /// <summary>Continues a create that the database refused, either because an allowance may cover it or because a policy changed.</summary>
+    /// <returns><see cref="Refusal.JudgedBefore"/> if the request must be admitted again.</returns>
+    private async Task<CommandResult> CreateWithAllowanceAsync(Guid id, ApprovalCommand.Create create, CancellationToken cancellationToken)
+    {
+        // A request admitted under outdated policies must not take a use: it may be refused, approved automatically, or exist already.
+        if ((await policies.CurrentAsync()).Changes != create.PolicyChanges)
+            return new CommandResult(null, Refusal.JudgedBefore, Changed: false);
+        if (await allowances.UseAsync(id, create, cancellationToken) is not var (chosen, allowance))
+            return await SendAsync(id, create with { AsksPeople = true }, cancellationToken);
+
+        var covered = create with { Allowance = allowance };
+        while (true)
+        {
+            // The use is counted, so the approval is created even if the caller disconnects.
+            var result = await SendAsync(chosen, covered, CancellationToken.None);
+            if (result.Refusal != Refusal.JudgedBefore)
+                return result;
+            // The admission was confirmed after the request arrived, so a later change to another policy does not affect it. Admitting it again would lose the use.
+            var current = await policies.CurrentAsync();
+            if (current.Changes == covered.PolicyChanges || !current.IsInForce(covered.Request.Policy!))
+                return result;
+            covered = covered with { PolicyChanges = current.Changes };
+        }
+    }
 
     private static string ScopeOf(Guid id) => $"{id:N}";
 

@@ -8,7 +8,7 @@ using Approvals.Domain.Requests;
 namespace Approvals.Application.NamedPolicies;
 
 /// <summary>The named policies. A change holds for every request that is made after it was acknowledged, on every node.</summary>
-public sealed class NamedPolicyService
+public sealed class NamedPolicyService : ICurrentPolicies
 {
     private readonly INamedPolicyStore store;
     private readonly RequestDefaults defaults;

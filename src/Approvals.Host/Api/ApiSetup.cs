@@ -50,6 +50,7 @@ public static class ApiSetup
         CallerAuthorization.AddTo(services);
         services.AddSingleton<InFlightRequests>();
         services.AddSingleton<AllowanceService>().AddSingleton<ApprovalCommandService>().AddSingleton<HttpCommands>().AddSingleton<NamedPolicyService>().AddSingleton<AdmissionService>();
+        services.AddSingleton<ICurrentPolicies>(provider => provider.GetRequiredService<NamedPolicyService>());
         services.AddMemoryCache();
         services.AddSingleton<CreateCounts>().AddSingleton<CreateLimit>().AddSingleton<AgentGuard>();
         services.AddSingleton<ClusterReader>();

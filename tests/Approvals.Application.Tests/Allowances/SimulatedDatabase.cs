@@ -21,7 +21,10 @@ internal sealed class SimulatedDatabase
     /// <summary>Every version of the only policy.</summary>
     public List<NamedPolicy> Policies { get; } = [];
 
-    public PolicySet PolicySet => new([Policies[^1]], Policies.Count);
+    /// <summary>The number of changes to policies that do not apply to any request.</summary>
+    public int OtherPolicyChanges { get; set; }
+
+    public PolicySet PolicySet => new([Policies[^1]], Policies.Count + OtherPolicyChanges);
 
     /// <summary>The people who may not decide any more.</summary>
     public HashSet<Principal> WithoutRights { get; } = [];
@@ -31,7 +34,7 @@ internal sealed class SimulatedDatabase
 
     public Rejection? Append(JournalEntry entry)
     {
-        if (entry.IsCreate && (entry.PolicyChanges != Policies.Count || IsJudgedBefore(entry)) && Store.Find(entry.Id) is null)
+        if (entry.IsCreate && (entry.PolicyChanges != Policies.Count + OtherPolicyChanges || IsJudgedBefore(entry)) && Store.Find(entry.Id) is null)
             return Rejection.Judgement;
         if (Store.Append(entry).Rejection is { } rejection)
             return rejection;

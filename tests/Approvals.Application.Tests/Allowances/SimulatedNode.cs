@@ -21,7 +21,7 @@ namespace Approvals.Application.Tests.Allowances;
 /// <summary>
 /// One node: the real services over entities that remember what they saw last, as two that run at once do. Every way to the database takes a turn.
 /// </summary>
-internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, IStandingRights, IApprovalReader
+internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, IStandingRights, IApprovalReader, ICurrentPolicies
 {
     private readonly Dictionary<Guid, Approval> memory = [];
     private readonly SimulatedDatabase database;
@@ -40,9 +40,8 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
         (this.database, this.turns, this.newId, this.offset) = (database, turns, newId, offset);
         policies = database.PolicySet;
         var people = new PersonDirectory(new MemoryPersonStore(() => database.Now), new NoSignals());
-        // The policies are for lists only.
-        var allowances = new AllowanceService(this, this, this, null!, people, MinimumPolicy.None);
-        approvals = new ApprovalCommandService(this, this, this, null!, null!, allowances, people, MinimumPolicy.None, new DatabaseClock(TimeProvider.System));
+        var allowances = new AllowanceService(this, this, this, this, people, MinimumPolicy.None);
+        approvals = new ApprovalCommandService(this, this, this, null!, null!, allowances, people, MinimumPolicy.None, this, new DatabaseClock(TimeProvider.System));
     }
 
     public Guid NewId() => newId();
@@ -50,12 +49,18 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
     /// <summary>A node hears of other policies a moment after they were written.</summary>
     public void ReadPolicies() => policies = database.PolicySet;
 
+    public async Task<PolicySet> CurrentAsync()
+    {
+        await turns.NextAsync(this);
+        return policies = database.PolicySet;
+    }
+
     /// <summary>Judges the request by what this node knows, and again when the database knows better, as <see cref="AdmissionService"/> does.</summary>
-    public async Task<CommandResult> CreateAsync(Caller caller, CreateApprovalRequest draft, IdempotencyKey? key)
+    public async Task<CommandResult> CreateAsync(Caller caller, CreateApprovalRequest draft, IdempotencyKey? key, CancellationToken cancellationToken = default)
     {
         while (true)
         {
-            var result = await approvals.CreateAsync(caller, Admission.Of(draft, caller, policies, new RequestDefaults()), key, untilCollected: false, null, default);
+            var result = await approvals.CreateAsync(caller, Admission.Of(draft, caller, policies, new RequestDefaults()), key, untilCollected: false, null, cancellationToken);
             if (result.Refusal != Refusal.JudgedBefore)
                 return result;
             await turns.NextAsync(this);
@@ -67,6 +72,7 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
 
     public async Task<CommandResult> AskAsync(Guid id, ApprovalCommand command, CancellationToken cancellationToken)
     {
+        cancellationToken.ThrowIfCancellationRequested();
         var commandId = Guid.NewGuid();
         if (!memory.TryGetValue(id, out var state))
         {

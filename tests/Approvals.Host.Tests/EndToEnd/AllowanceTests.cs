@@ -1,4 +1,6 @@
 using System.Text.Json;
+using Approvals.Domain.NamedPolicies;
+using Approvals.Host.Tests.Redeeming;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.EndToEnd;
@@ -54,6 +56,18 @@ public abstract class AllowanceTests(SharedServices services)
         (await CreateAsync(new { tool = "sql", path = "/a", server = "staging", sandbox = true })).Cause.ShouldBe("allowance");
 
         async Task<Reply> CreateAsync(object context) => (await services.Two.PostAsync(agent, "/api/approvals", new { title = "Run sql", context })).Expect(201);
+    }
+
+    [Fact]
+    public async Task Last_use_approves_a_request_without_a_key_after_another_policy_changed_on_another_node()
+    {
+        var agent = await AgentAsync();
+        var granting = await AskAsync(agent, "/a");
+        await AllowAsync(granting, 1);
+        // Unlike the endpoint, the service does not refresh this node's policies, so they are also outdated when there is only one node.
+        await Policies.PutAsync(services.One.Services, "other-" + agent.Name, new PolicyDocument { Requesters = ["service:other-" + agent.Name], Approvers = ["user:ann@company.com"] });
+        (await (await AskAsync(agent, "/a")).Get(agent)).String("status").ShouldBe("approved");
+        TypesOf(await granting.Get(agent, "/audit")).ShouldBe(["requested", "vote-cast", "decided", "allowance-used"]);
     }
 
     [Fact]

@@ -1,0 +1,10 @@
+using Approvals.Domain.NamedPolicies;
+
+namespace Approvals.Application.NamedPolicies;
+
+/// <summary>Reads the named policies from the database.</summary>
+public interface ICurrentPolicies
+{
+    /// <summary>The newest versions, including every change that was acknowledged before this call.</summary>
+    Task<PolicySet> CurrentAsync();
+}
