@@ -45,7 +45,8 @@ public sealed class AdmissionService(
     /// </summary>
     private async Task<Caller> WithKnownGroupsAsync(Caller caller, PolicySet known, CancellationToken cancellationToken)
     {
-        if (caller.ShownGroups == ShownGroups.All || !known.NamesGroups)
+        var showsAllGroups = caller.Claimed?.AreComplete ?? caller.ShownGroups == ShownGroups.All;
+        if (showsAllGroups || !known.NamesGroups)
             return caller;
         var groups = caller.Groups.ToHashSet();
         foreach (var name in caller.Person?.NamesNow ?? [caller.Self])

@@ -25,10 +25,10 @@ public sealed record NamedPolicy(string Name, int Version, PolicyDocument Docume
     public PolicyReference Reference => new(Name, Version);
 
     /// <summary>True if the policy names this caller as a requester.</summary>
-    public bool Binds(Caller caller) => Array.Exists(requesters, pattern => pattern.Matches(caller));
+    public bool Binds(Caller caller) => Array.Exists(requesters, pattern => Matches(pattern, caller));
 
     /// <summary>The <see cref="PrincipalPattern.Exactness"/> with which the policy names this caller; -1 if it does not.</summary>
-    public int ExactnessFor(Caller caller) => requesters.Where(pattern => pattern.Matches(caller)).Select(pattern => pattern.Exactness).DefaultIfEmpty(-1).Max();
+    public int ExactnessFor(Caller caller) => requesters.Where(pattern => Matches(pattern, caller)).Select(pattern => pattern.Exactness).DefaultIfEmpty(-1).Max();
 
     /// <summary>True if the policy names a group as a requester.</summary>
     public bool NamesGroups => Array.Exists(requesters, pattern => pattern.NamesGroups);
@@ -41,4 +41,6 @@ public sealed record NamedPolicy(string Name, int Version, PolicyDocument Docume
 
     /// <summary>The document as it is answered, which says where it comes from.</summary>
     public PolicyDocument ToDocument() => Document with { Name = Name, Version = Version, UpdatedAt = UpdatedAt, UpdatedBy = UpdatedBy.Text };
+
+    private static bool Matches(PrincipalPattern pattern, Caller caller) => pattern.Matches(caller) || caller.Claimed?.Groups.Any(pattern.Matches) == true;
 }

@@ -15,6 +15,13 @@ public sealed record Caller(Principal Self, IReadOnlyCollection<Principal> Group
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public ShownGroups ShownGroups { get; init; }
 
+    /// <summary>
+    /// Set if <see cref="Groups"/> comes from the directory. Named policies also bind the caller by these groups, because a group that the directory lacks must
+    /// not release its members. Only admission reads them, so commands do not carry them.
+    /// </summary>
+    [JsonIgnore]
+    public ClaimedGroups? Claimed { get; init; }
+
     /// <summary>Who the caller is under all their names. Null for a service, and for a person of whom only this name is known.</summary>
     public Person? Person { get; init; }
 

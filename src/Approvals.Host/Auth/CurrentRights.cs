@@ -23,7 +23,12 @@ public sealed class CurrentRights(KnownPeople people, PersonDirectory directory,
     public Identity WithCurrentGroups(Identity identity)
     {
         if (identity.PersonId is { } person && groups.Of(person) is { } current)
-            return identity.ShowsGroups && current.SetEquals(identity.Groups) ? identity : identity with { Groups = current, ShownGroups = ShownGroups.All };
+        {
+            return identity.ShowsGroups && current.SetEquals(identity.Groups)
+                ? identity
+                : identity with { Groups = current, ShownGroups = ShownGroups.All, Claimed = identity.Claimed ?? new ClaimedGroups(identity.Groups, identity.ShowsGroups) };
+        }
+
         var left = people.WithoutLostGroups(identity.Self, identity.Groups, identity.AsOf);
         return ReferenceEquals(left, identity.Groups) ? identity : identity with { Groups = [.. left] };
     }

@@ -37,6 +37,9 @@ public sealed record Identity(Principal Self, FrozenSet<Principal> Groups, Roles
     /// <summary>False when the credential does not say that the person has left any group.</summary>
     public bool ShowsGroups => ShownGroups == ShownGroups.All;
 
+    /// <inheritdoc cref="Caller.Claimed"/>
+    public ClaimedGroups? Claimed { get; init; }
+
     /// <summary>Groups in the credential that are ignored, because no principal can have such a name.</summary>
     public IReadOnlyList<string> DroppedGroups { get; init; } = [];
 
@@ -58,5 +61,5 @@ public sealed record Identity(Principal Self, FrozenSet<Principal> Groups, Roles
     /// <summary>Whether the operator trusts the holder to say which person uses its pages.</summary>
     public bool MayEmbed { get; init; }
 
-    public Caller ToCaller(Channel channel, string? address) => new(Self, Groups, Roles, channel) { Address = address, ShownGroups = ShownGroups };
+    public Caller ToCaller(Channel channel, string? address) => new(Self, Groups, Roles, channel) { Address = address, ShownGroups = ShownGroups, Claimed = Claimed };
 }
