@@ -89,8 +89,17 @@ public sealed record Admission
 
         return policy.Document.RequireInitiator == true && request.StartedBy is null
             ? Refuse(caller, $"The policy {policy.Name} asks who started the run.", new Dictionary<string, string[]>(StringComparer.Ordinal) { ["initiator"] = ["Name the person who started the run, user:NAME."] })
-            : new Admission { Request = request };
+            : new Admission { Request = WithVetoChannels(request, policy, defaults) };
     }
+
+    /// <summary>
+    /// Keeps the default channels on a request that a timeout approves, because approvers can veto only a request that they were notified of. Channels that
+    /// the policy sets are the operator's choice and stay as they are.
+    /// </summary>
+    private static ApprovalRequest WithVetoChannels(ApprovalRequest request, NamedPolicy policy, RequestDefaults defaults) =>
+        request is { TimeoutAction: TimeoutAction.Approve, TimeoutMs: not null } && policy.Document.NotifyChannels is null
+            ? request with { NotifyChannels = [.. defaults.DefaultChannels.Union(request.NotifyChannels, StringComparer.Ordinal)] }
+            : request;
 
     /// <summary>Who may not ask at all learns nothing of the policies.</summary>
     private static Admission Refuse(Caller caller, string message, IReadOnlyDictionary<string, string[]> errors) =>
