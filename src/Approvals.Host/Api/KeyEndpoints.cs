@@ -16,10 +16,10 @@ internal static class KeyEndpoints
     public static void MapKeys(this RouteGroupBuilder operators)
     {
         var keys = operators.MapGroup("/keys");
-        keys.MapPost("", Create).WithName("CreateKey").WithSummary("Makes an API key, which is shown this once; operators. A repeat with the same Idempotency-Key answers 200 without it.")
+        keys.MapPost("", Create).RequireRecentSignIn().WithName("CreateKey").WithSummary("Makes an API key, which is shown this once; operators. A repeat with the same Idempotency-Key answers 200 without it.")
             .Accepts<KeyBody>(JsonAnswer.ContentType).Produces<CreatedKeyView>(201);
         keys.MapGet("", List).WithName("Keys").WithSummary("The API keys that were made and not revoked, oldest first; operators. Those of the configuration are not among them.");
-        keys.MapDelete("/{id}", Revoke).WithName("RevokeKey").WithSummary("Revokes an API key: at once on this node, within 5 seconds on the others; operators.")
+        keys.MapDelete("/{id}", Revoke).RequireRecentSignIn().WithName("RevokeKey").WithSummary("Revokes an API key: at once on this node, within 5 seconds on the others; operators.")
             .Produces(204, "The key is revoked.");
     }
 

@@ -71,6 +71,19 @@ public sealed partial class KeyPageTests(SharedBrowserTestHost shared)
         (await root.GetAsync("/api/keys")).Json.GetProperty("items").EnumerateArray().Select(key => key.GetProperty("name").GetString()).ShouldBe(["early"]);
     }
 
+    [Fact]
+    public async Task Session_older_than_ten_minutes_cannot_create_or_revoke_keys_through_the_API()
+    {
+        await using var own = BrowserTestHost.Start();
+        using var root = await own.SignedInAsync("root@company.com", "operator");
+        var id = (await root.CallAsync(HttpMethod.Post, "/api/keys", new { name = "early", roles = new[] { "requester" } })).Json.GetProperty("id").GetString();
+        own.AdvanceClock(TimeSpan.FromMinutes(11));
+
+        (await root.CallAsync(HttpMethod.Post, "/api/keys", new { name = "late", roles = new[] { "operator" } })).Status.ShouldBe(403);
+        (await root.CallAsync(HttpMethod.Delete, $"/api/keys/{id}")).Status.ShouldBe(403);
+        (await root.GetAsync("/api/keys")).Json.GetProperty("items").EnumerateArray().Select(key => key.GetProperty("name").GetString()).ShouldBe(["early"]);
+    }
+
     private static Task<BrowserResponse> SendAsync(BrowserClient client, string path, (string Name, string Value)[] fields) =>
         client.PostFormAsync(path, fields, ("Sec-Fetch-Site", "same-origin"));
 
