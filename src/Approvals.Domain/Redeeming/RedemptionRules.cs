@@ -1,4 +1,5 @@
 using Approvals.Domain.People;
+using Approvals.Domain.Principals;
 
 namespace Approvals.Domain.Redeeming;
 
@@ -8,6 +9,7 @@ internal static class RedemptionRules
     public static GuardResult Redeem(DecisionContext context, ApprovalCommand.Redeem command) =>
         Guard.MustBeVisible(context, command.Caller)
         ?? OnlyRequester(context, command)
+        ?? Guard.MustHaveRole(command.Caller, Roles.Requester)
         ?? UnderPolicy(context, command)
         ?? KeyReused(context, command)
         ?? Guard.MustMatchVersion(context, command)

@@ -47,6 +47,16 @@ public sealed class RedemptionTests
         Given(Asked(Request), Approved(Ann), Done(Erase(Some.Operator))).When(Redeem("vault")).ThenRefused(RefusalCode.Erased);
     }
 
+    [Theory]
+    [InlineData(Roles.None)]
+    [InlineData(Roles.Approver | Roles.Auditor | Roles.Operator)]
+    public void Key_with_the_name_of_the_requester_cannot_redeem_without_the_requester_role(Roles roles)
+    {
+        var command = Redeem("vault") with { Caller = Ci with { Roles = roles } };
+        Given(Asked(Request), Approved(Ann)).When(command).ThenRefused(RefusalCode.Forbidden);
+        Given(Asked(Request), Approved(Ann), Done(Redeem("vault"))).When(command).ThenRefused(RefusalCode.Forbidden);
+    }
+
     [Fact]
     public void Newer_request_ends_a_pending_one_and_no_decided_one()
     {
