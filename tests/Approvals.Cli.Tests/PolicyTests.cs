@@ -74,6 +74,8 @@ public sealed class PolicyTests : IDisposable
     [InlineData("production.JSON", "utf-8", Written)]
     [InlineData("production.jsonc", "utf-8", "// Two of release.\n{\"approvers\": [\"group:release\"], /* both */ \"requireMinApprovers\": 2,}")]
     [InlineData("Production Deploy.Json", "utf-8", """{"name":"production","approvers":["group:release"],"requireMinApprovers":2}""")]
+    [InlineData("production.yaml", "utf-8", "# Two of release.\r\napprovers:\r\n  - group:release\r\nrequireMinApprovers: 2\r\n")]
+    [InlineData("production.YML", "utf-16", "approvers: ['group:release']\nrequireMinApprovers: 2\n")]
     public async Task File_means_the_same_however_it_was_saved(string name, string encoding, string text)
     {
         await File.WriteAllTextAsync(Path.Combine(folder.FullName, name), text, Encoding.GetEncoding(encoding));
@@ -91,7 +93,15 @@ public sealed class PolicyTests : IDisposable
     [InlineData("production.json", "[]", "production.json is not a policy: it is not a JSON object.")]
     [InlineData("production.json", "{\n \"approvers\": group:release}", "production.json is not JSON: line 2: ")]
     [InlineData("Production.json", "{}", "Production.json: 'Production' is not the name of a policy. Give it a 'name' of 1 to 100 of a-z, 0-9, '.', '_' and '-'.")]
-    [InlineData("production.txt", "{}", " has no file that ends with .json or .jsonc.")]
+    [InlineData("production.txt", "{}", " has no file that ends with .json, .jsonc, .yaml or .yml.")]
+    [InlineData("production.yaml", "# later\n", "production.yaml is not valid YAML: line 1: The file is empty.")]
+    [InlineData("production.yaml", "- group:release\n", "production.yaml is not a policy: it is not a YAML mapping.")]
+    [InlineData("production.yaml", "approvers: [a\nrequireMinApprovers: 2\n", "production.yaml is not valid YAML: line ")]
+    [InlineData("production.yaml", "timeoutMs: 1\ntimeoutMs: 2\n", "production.yaml is not valid YAML: line 2: ")]
+    [InlineData("production.yaml", "name: a\n---\nname: b\n", "line 3: A file can contain only one document.")]
+    [InlineData("production.yaml", "description: !!str 5\n", "line 1: Tags are not supported.")]
+    [InlineData("production.yaml", "[a]: 1\n", "line 1: A key must be a string.")]
+    [InlineData("production.yaml", "autoApprove: &self\n  not: *self\n", "The document is nested too deeply.")]
     public async Task File_that_is_no_policy_is_named_with_the_cause_before_anything_is_sent(string name, string text, string message)
     {
         FileOf(name, text);
@@ -100,6 +110,37 @@ public sealed class PolicyTests : IDisposable
         run.Exit.ShouldBe(2);
         run.Error.ShouldContain(message);
         service.Calls.ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Prune_keeps_a_policy_whose_file_is_YAML_and_ignores_other_extensions()
+    {
+        FileOf("production.json", Written);
+        FileOf("refunds.yaml", "approvers: [group:release]\nrequireMinApprovers: 2\n");
+        FileOf("README.md", "# Policies");
+        var service = new FakeService().On(List, Items(Stored(), Stored(name: "refunds"))).On(Put, Stored()).On("PUT /api/policies/refunds", Stored(name: "refunds"));
+
+        (await Run.Async(service, "policy", "apply", folder.FullName, "--prune")).ShouldBe(new Run(0, "production: unchanged\nrefunds: unchanged\n", ""));
+        service.Has("DELETE").ShouldBeFalse();
+    }
+
+    [Theory]
+    [InlineData("1234567.89", "1234567.89")]
+    [InlineData("9007199254740993", "9007199254740993")]
+    [InlineData("'1000'", "\"1000\"")]
+    [InlineData("007", "\"007\"")]
+    [InlineData("True", "true")]
+    [InlineData("no", "\"no\"")]
+    [InlineData("", "null")]
+    [InlineData("~", "null")]
+    [InlineData("'null'", "\"null\"")]
+    [InlineData("[&limit 5, *limit]", "[5,5]")]
+    public async Task Yaml_value_keeps_its_type_and_digits(string yaml, string json)
+    {
+        var service = new FakeService().On(List, """{"items":[]}""").On(Put, Stored());
+        var run = await Run.Async(service, "policy", "apply", FileOf("production.yaml", $"autoApprove:\n  value: {yaml}\n"));
+        run.Exit.ShouldBe(0, run.Error);
+        service.Calls[^1].Body.ShouldBe("""{"autoApprove":{"value":""" + json + "}}");
     }
 
     [Fact]

@@ -58,7 +58,7 @@ internal static class PolicyCommands
 
     private static Command Apply(Session session)
     {
-        var paths = new Argument<string[]>("FILE") { Description = "A policy as JSON, or a folder of them; - reads standard input. Can be repeated.", Arity = ArgumentArity.OneOrMore };
+        var paths = new Argument<string[]>("FILE") { Description = "A policy as JSON or YAML, or a folder of them; - reads JSON from standard input. Can be repeated.", Arity = ArgumentArity.OneOrMore };
         var check = new Option<bool>("--check") { Description = "Change nothing, and end with exit code 1 if something would change." };
         var prune = new Option<bool>("--prune") { Description = "Delete the policies that no file has." };
         var command = new Command("apply", "Make the policies what the files say, and print what changes.") { paths, check, prune };

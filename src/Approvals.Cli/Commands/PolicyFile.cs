@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
+using YamlDotNet.Core;
 
 namespace Approvals.Cli.Commands;
 
@@ -9,7 +10,9 @@ namespace Approvals.Cli.Commands;
 /// <param name="Name">What <c>name</c> in the file says, else the name of the file.</param>
 internal sealed record PolicyFile(string Path, string Name, JsonElement Document)
 {
-    private static readonly string[] Endings = [".json", ".jsonc"];
+    private static readonly string[] YamlEndings = [".yaml", ".yml"];
+
+    private static readonly string[] Endings = [".json", ".jsonc", .. YamlEndings];
 
     /// <summary>With comments and commas at the end, because people write it.</summary>
     private static readonly JsonDocumentOptions Format = new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true, AllowDuplicateProperties = false };
@@ -36,18 +39,21 @@ internal sealed record PolicyFile(string Path, string Name, JsonElement Document
     {
         if (!Directory.Exists(path))
             return [path];
-        string[] files = [.. Directory.EnumerateFiles(path, "*", Everywhere).Where(file => Endings.Contains(System.IO.Path.GetExtension(file), StringComparer.OrdinalIgnoreCase)).Order(StringComparer.Ordinal)];
-        return files.Length > 0 ? files : throw new UsageException($"{path} has no file that ends with {string.Join(" or ", Endings)}.");
+        string[] files = [.. Directory.EnumerateFiles(path, "*", Everywhere).Where(file => HasEnding(file, Endings)).Order(StringComparer.Ordinal)];
+        return files.Length > 0 ? files : throw new UsageException($"{path} has no file that ends with {string.Join(", ", Endings[..^1])} or {Endings[^1]}.");
     }
+
+    private static bool HasEnding(string path, string[] endings) => endings.Contains(System.IO.Path.GetExtension(path), StringComparer.OrdinalIgnoreCase);
 
     private static PolicyFile Parse(string path, string text)
     {
         var source = path == "-" ? "Standard input" : path;
         try
         {
-            var document = JsonElement.Parse(text, Format);
+            var isYaml = HasEnding(path, YamlEndings);
+            var document = JsonElement.Parse(isYaml ? YamlToJson.Convert(text) : text, Format);
             if (document.ValueKind != JsonValueKind.Object)
-                throw new UsageException($"{source} is not a policy: it is not a JSON object.");
+                throw new UsageException($"{source} is not a policy: it is not a {(isYaml ? "YAML mapping" : "JSON object")}.");
             var name = document.TryGetProperty("name", out var written) && written.ValueKind != JsonValueKind.Null ? written.ToString() : System.IO.Path.GetFileNameWithoutExtension(path);
             return name != "-" && PolicyName.IsValid(name)
                 ? new PolicyFile(source, name, document)
@@ -56,6 +62,10 @@ internal sealed record PolicyFile(string Path, string Name, JsonElement Document
         catch (JsonException fault)
         {
             throw new UsageException($"{source} is not JSON: {ErrorText.Of(fault)}");
+        }
+        catch (YamlException fault)
+        {
+            throw new UsageException($"{source} is not valid YAML: line {fault.Start.Line}: {fault.Message}");
         }
     }
 }
