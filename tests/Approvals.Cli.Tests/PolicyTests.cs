@@ -143,6 +143,26 @@ public sealed class PolicyTests : IDisposable
         service.Calls[^1].Body.ShouldBe("""{"autoApprove":{"value":""" + json + "}}");
     }
 
+    [Theory]
+    [InlineData("staging.json")]
+    [InlineData("staging.yaml")]
+    public async Task Exported_policy_under_another_file_name_does_not_overwrite_the_original(string name)
+    {
+        var service = new FakeService().On(List, Items(Stored())).On(Put, Stored(min: 1));
+        var run = await Run.Async(service, "policy", "apply", FileOf(name, Stored(min: 1)));
+        run.Exit.ShouldBe(2);
+        run.Error.ShouldContain($"{name} was exported from the policy 'production' and would overwrite it.");
+        service.Calls.ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Exported_policy_is_applied_from_a_file_with_its_name_and_from_standard_input()
+    {
+        static FakeService Service() => new FakeService().On(List, Items(Stored())).On(Put, Stored(min: 1));
+        (await Run.Async(Service(), "policy", "apply", FileOf("production.json", Stored(min: 1)))).Output.ShouldStartWith("production: changed");
+        (await Run.Async(Service(), Stored(min: 1), CancellationToken.None, "policy", "apply", "-")).Output.ShouldStartWith("production: changed");
+    }
+
     [Fact]
     public async Task Two_files_of_one_policy_are_refused()
     {

@@ -45,6 +45,9 @@ internal sealed record PolicyFile(string Path, string Name, JsonElement Document
 
     private static bool HasEnding(string path, string[] endings) => endings.Contains(System.IO.Path.GetExtension(path), StringComparer.OrdinalIgnoreCase);
 
+    private static string? FieldOf(JsonElement document, string field) =>
+        document.TryGetProperty(field, out var value) && value.ValueKind != JsonValueKind.Null ? value.ToString() : null;
+
     private static PolicyFile Parse(string path, string text)
     {
         var source = path == "-" ? "Standard input" : path;
@@ -54,7 +57,15 @@ internal sealed record PolicyFile(string Path, string Name, JsonElement Document
             var document = JsonElement.Parse(isYaml ? YamlToJson.Convert(text) : text, Format);
             if (document.ValueKind != JsonValueKind.Object)
                 throw new UsageException($"{source} is not a policy: it is not a {(isYaml ? "YAML mapping" : "JSON object")}.");
-            var name = document.TryGetProperty("name", out var written) && written.ValueKind != JsonValueKind.Null ? written.ToString() : System.IO.Path.GetFileNameWithoutExtension(path);
+            var fileName = System.IO.Path.GetFileNameWithoutExtension(path);
+            var name = FieldOf(document, "name") ?? fileName;
+            // Only an exported policy has a version. Under another file name it is a copy, which would overwrite the original.
+            if (path != "-" && FieldOf(document, "version") is not null && !name.Equals(fileName, StringComparison.OrdinalIgnoreCase))
+            {
+                throw new UsageException(
+                    $"{source} was exported from the policy '{name}' and would overwrite it. To apply the file as '{fileName}', remove 'name'. To change '{name}', remove 'version'.");
+            }
+
             return name != "-" && PolicyName.IsValid(name)
                 ? new PolicyFile(source, name, document)
                 : throw new UsageException($"{source}: '{name}' is not the name of a policy. Give it a 'name' of {PolicyName.Rule}.");
