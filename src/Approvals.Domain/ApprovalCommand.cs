@@ -124,6 +124,10 @@ public abstract record ApprovalCommand
         /// <summary>Whether the policy of the approval names the audience, in the version of the approval and in the newest.</summary>
         public required bool IsAudienceAllowed { get; init; }
 
+        /// <summary>The causes that both of those policy versions allow; null if neither version restricts them.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public IReadOnlyList<Cause>? AllowedCauses { get; init; }
+
         /// <summary>The id of the token, if this command makes one.</summary>
         public required Guid TokenId { get; init; }
 

@@ -8,4 +8,7 @@ public enum NewFeature
 
     /// <summary>What people allow for later requests.</summary>
     Allowances,
+
+    /// <summary>Policies that limit which decision causes can be redeemed.</summary>
+    RedeemCauses,
 }

@@ -55,12 +55,12 @@ public sealed class NamedPolicyService : ICurrentPolicies
     public async Task<NamedPolicy?> FindVersionAsync(string name, int version, CancellationToken cancellationToken) =>
         (await store.HistoryAsync(name, cancellationToken).ConfigureAwait(false)).FirstOrDefault(change => change.PolicyVersion == version && change.Row.Type == PolicyChange.Put)?.ToPolicy();
 
-    /// <summary>
-    /// True if an approval under this version of a policy can be exchanged for a token for this audience: that version names it, and the newest still does.
-    /// </summary>
-    public async Task<bool> AllowsAsync(PolicyReference policy, string audience, CancellationToken cancellationToken) =>
-        (await CurrentAsync().ConfigureAwait(false)).Find(policy.Name)?.Allows(audience) == true
-        && (await FindVersionAsync(policy.Name, policy.Version, cancellationToken).ConfigureAwait(false))?.Allows(audience) == true;
+    /// <summary>The limits on redeeming an approval under this version of a policy; null if the policy or the version does not exist.</summary>
+    public async Task<RedemptionTerms?> RedemptionTermsAsync(PolicyReference policy, CancellationToken cancellationToken) =>
+        (await CurrentAsync().ConfigureAwait(false)).Find(policy.Name) is { } newest
+        && await FindVersionAsync(policy.Name, policy.Version, cancellationToken).ConfigureAwait(false) is { } original
+            ? new RedemptionTerms(original, newest)
+            : null;
 
     /// <summary>Writes the next version of a policy.</summary>
     /// <param name="versions">The versions of which the policy must have one, 0 for a policy that there is not; null: any.</param>

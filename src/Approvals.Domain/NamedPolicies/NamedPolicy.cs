@@ -36,6 +36,9 @@ public sealed record NamedPolicy(string Name, int Version, PolicyDocument Docume
     /// <summary>True if a token for this audience may be made.</summary>
     public bool Allows(string audience) => !IsDeleted && Document.Audiences?.Contains(audience, StringComparer.Ordinal) == true;
 
+    /// <summary>True if <c>redeemCauses</c> is absent or lists the cause with this JSON name.</summary>
+    public bool AllowsCause(string cause) => Document.RedeemCauses?.Contains(cause, StringComparer.Ordinal) ?? true;
+
     /// <summary>What holds for a request under this policy, for people to read. Title, context and requester are those of no request.</summary>
     public ApprovalRequest Terms() => CreateRequestValidator.Read(new ValidationErrors(), PolicyTerms.RequestOf(Document), UpdatedBy, new RequestDefaults());
 

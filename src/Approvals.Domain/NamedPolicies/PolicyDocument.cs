@@ -31,6 +31,9 @@ public sealed record PolicyDocument : RequestTerms
     /// <summary>Whom a token may be for that an approval is exchanged for; null or empty: none.</summary>
     public IReadOnlyList<string?>? Audiences { get; init; }
 
+    /// <summary>The decision causes that can be redeemed, such as <c>votes</c>; null: all causes.</summary>
+    public IReadOnlyList<string?>? RedeemCauses { get; init; }
+
     /// <summary>True if a request must say who started it.</summary>
     public bool? RequireInitiator { get; init; }
 }

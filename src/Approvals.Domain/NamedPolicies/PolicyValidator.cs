@@ -32,6 +32,7 @@ public static class PolicyValidator
         CheckAutoApprove(errors, draft);
         var requesters = Requesters(errors, draft.Requesters ?? []);
         CheckAudiences(errors, draft.Audiences ?? []);
+        CheckRedeemCauses(errors, draft.RedeemCauses);
         TextRules.OneLine(errors, "callback", draft.Callback, TextRules.MaxId);
         // Nobody is kept from deciding here, because each request has another requester.
         var request = CreateRequestValidator.Read(errors, PolicyTerms.RequestOf(draft), Nobody, defaults) with { AllowSelfApproval = true };
@@ -46,6 +47,7 @@ public static class PolicyValidator
                 UpdatedAt = null,
                 UpdatedBy = null,
                 Requesters = requesters,
+                RedeemCauses = draft.RedeemCauses?.Distinct(StringComparer.Ordinal).ToList(),
                 Approvers = Folded(draft.Approvers),
                 Stages = draft.Stages?.Select(stage => stage! with { Rules = [.. stage.Rules!.Select(rule => rule! with { From = Folded(rule.From) })] }).ToList(),
                 Escalation = draft.Escalation?.Select(level => level! with { To = Folded(level.To) }).ToList(),
@@ -84,6 +86,16 @@ public static class PolicyValidator
             errors.Add($"audiences[{i}]", "An audience is a text.", when: audiences[i] is null);
             TextRules.OneLine(errors, $"audiences[{i}]", audiences[i], TextRules.MaxId);
         }
+    }
+
+    private static void CheckRedeemCauses(ValidationErrors errors, IReadOnlyList<string?>? causes)
+    {
+        if (causes is null)
+            return;
+        errors.Add("redeemCauses", "List at least one cause, or omit the field to allow all causes. To stop redeeming, remove the audiences.", when: causes.Count == 0);
+        errors.Add("redeemCauses", $"At most {MaxEntries} causes.", when: causes.Count > MaxEntries);
+        for (var i = 0; i < Math.Min(causes.Count, MaxEntries); i++)
+            _ = EnumParser.Read(errors, $"redeemCauses[{i}]", causes[i] ?? "", EnumParser.ApprovingCauses, Cause.Votes);
     }
 
     private static List<string>? Folded(IReadOnlyList<string?>? names) => names?.Select(name => Principal.Parse(name!).Text).Distinct(StringComparer.Ordinal).ToList();

@@ -14,6 +14,7 @@ internal static class RedemptionRules
         ?? KeyReused(context, command)
         ?? Guard.MustMatchVersion(context, command)
         ?? Approved(context, command)
+        ?? CauseAllowed((Approval.Decided)context.Approval!, command)
         ?? RedeemedBefore(context, command)
         ?? context.Accept(command, command.Caller, new ApprovalEvent.Redeemed(RedemptionOf((Approval.Decided)context.Approval!, command, context.Now)));
 
@@ -45,6 +46,12 @@ internal static class RedemptionRules
         Approval.Decided => null,
         _ => GuardResult.Refused(RefusalCode.NotDecided, "The request is still pending."),
     };
+
+    private static GuardResult? CauseAllowed(Approval.Decided approval, ApprovalCommand.Redeem command) => command.AllowedCauses?.Contains(approval.Decision.Cause) == false
+        ? GuardResult.Refused(
+            RefusalCode.PolicyViolation,
+            $"This approval has the cause {approval.Decision.Cause.ToString().ToLowerInvariant()}, which the policy {approval.Request.Policy!.Name} does not list in redeemCauses.")
+        : null;
 
     private static GuardResult? RedeemedBefore(DecisionContext context, ApprovalCommand.Redeem command) =>
         ((Approval.Decided)context.Approval!).RedemptionFor(command.Audience) switch

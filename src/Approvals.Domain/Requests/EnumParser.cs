@@ -11,6 +11,10 @@ public static class EnumParser
     public static IReadOnlyDictionary<string, TimeoutAction> TimeoutActions { get; } = Words(
         ("approve", TimeoutAction.Approve), ("reject", TimeoutAction.Reject), ("escalate", TimeoutAction.Escalate));
 
+    /// <summary>The causes that can approve a request, by their JSON names.</summary>
+    public static IReadOnlyDictionary<string, Cause> ApprovingCauses { get; } = Words(
+        ("votes", Cause.Votes), ("timeout", Cause.Timeout), ("auto", Cause.Auto), ("override", Cause.Override), ("allowance", Cause.Allowance));
+
     /// <summary>The types of inputs by their JSON names.</summary>
     public static IReadOnlyDictionary<string, Inputs.InputType> InputTypes { get; } = Words(
         ("string", Inputs.InputType.Text), ("number", Inputs.InputType.Number),

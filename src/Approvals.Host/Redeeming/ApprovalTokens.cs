@@ -22,12 +22,14 @@ public sealed class ApprovalTokens(
             return Problems.NotFound;
         if (options.Obstacle is { } obstacle)
             return new Problem(ErrorKind.PolicyViolation, $"This service gives no tokens, because {obstacle}. An operator can change that.");
+        var terms = approval.Request.Policy is { } policy ? await policies.RedemptionTermsAsync(policy, cancellationToken) : null;
         var command = new ApprovalCommand.Redeem(caller, body.Audience!)
         {
             Key = request.Key,
             IfMatch = request.IfMatch,
             ContextHash = body.ContextHash,
-            IsAudienceAllowed = approval.Request.Policy is { } policy && await policies.AllowsAsync(policy, body.Audience!, cancellationToken),
+            IsAudienceAllowed = terms?.Allows(body.Audience!) == true,
+            AllowedCauses = terms?.AllowedCauses(),
             TokenId = Guid.NewGuid(),
             KeyId = (await keys.SignerAsync(cancellationToken)).Public.Kid,
             LifetimeMs = (long)options.Lifetime.TotalMilliseconds,

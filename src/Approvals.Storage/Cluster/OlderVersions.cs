@@ -5,12 +5,16 @@ namespace Approvals.Storage.Cluster;
 /// <summary>Asks the database at most once a second, and all callers together, because every create under a named policy needs the answer.</summary>
 internal sealed class OlderVersions(SqlDatabase database, TimeProvider time) : IOlderVersions
 {
-    private readonly Question namedPolicies = new(database, time, since: 20);
-    private readonly Question allowances = new(database, time, since: 26);
+    private readonly Dictionary<NewFeature, Question> questions = new()
+    {
+        [NewFeature.NamedPolicies] = new(database, time, since: 20),
+        [NewFeature.Allowances] = new(database, time, since: 26),
+        [NewFeature.RedeemCauses] = new(database, time, since: 29),
+    };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)
     {
-        if (await (feature == NewFeature.Allowances ? allowances : namedPolicies).IsOneUpAsync().WaitAsync(cancellationToken))
+        if (await questions[feature].IsOneUpAsync().WaitAsync(cancellationToken))
             throw new OlderVersionException();
     }
 

@@ -28,8 +28,8 @@ internal sealed class NamedPolicyStore(SqlDatabase database, IOlderVersions olde
 
     public async Task<bool> AppendAsync(PolicyChange change, CancellationToken cancellationToken)
     {
-        // An older version would let everybody ask by their own rules.
-        await older.ShutOutAsync(NewFeature.NamedPolicies, cancellationToken);
+        // An older version would let requesters choose their own rules, or would redeem approvals of any cause.
+        await older.ShutOutAsync(change.ToPolicy().Document.RedeemCauses is null ? NewFeature.NamedPolicies : NewFeature.RedeemCauses, cancellationToken);
         return (await database.Requests.WriteAsync(
             // A repeat after a broken connection finds its own row.
             """

@@ -58,6 +58,16 @@ public sealed class RedemptionTests
     }
 
     [Fact]
+    public void Cause_is_checked_only_after_the_request_was_approved()
+    {
+        var command = Redeem("vault") with { AllowedCauses = [Cause.Override] };
+        Given(Asked(Request)).When(command).ThenRefused(RefusalCode.NotDecided);
+        Given(Asked(Request), Rejected(Ann)).When(command).ThenRefused(RefusalCode.NotApproved);
+        Given(Asked(Request), Approved(Ann)).When(command).ThenRefused(RefusalCode.PolicyViolation);
+        Given(Asked(Request), Approved(Ann)).When(command with { AllowedCauses = [Cause.Votes] }).Last!.Refusal.ShouldBeNull();
+    }
+
+    [Fact]
     public void Newer_request_ends_a_pending_one_and_no_decided_one()
     {
         var newer = new Guid(7, 7, 7, new byte[8]);

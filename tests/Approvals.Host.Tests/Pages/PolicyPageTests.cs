@@ -30,6 +30,7 @@ public sealed class PolicyPageTests(SharedBrowserTestHost shared)
             stages = new[] { new { rules = new[] { new { from = new[] { "group:security" }, min = 2 }, new { from = new[] { "group:legal" }, min = 1 } } } },
             timeoutMs = 1_800_000,
             audiences = new[] { "vault" },
+            redeemCauses = new[] { "votes", "override" },
         })).Status.ShouldBe(201);
         (await PutAsync(root, new { requesters = new[] { "service:words" }, approvers = new[] { "user:ann@company.com" }, timeoutMs = (long?)null })).Status.ShouldBe(200);
 
@@ -37,6 +38,7 @@ public sealed class PolicyPageTests(SharedBrowserTestHost shared)
         first.ShouldContain("Needs two of security (group) and one of legal (group), within 30 min, else rejected.");
         first.ShouldContain("Binds service:words and group:words-*.");
         first.ShouldContain("An approval can be redeemed for vault.");
+        first.ShouldContain("An approval can be redeemed only if its cause is votes or override.");
         first.ShouldContain("This is not the newest version.");
         var newest = await TextAsync(root, "/policies/words");
         newest.ShouldContain("Needs ann@company.com, without a time limit.");

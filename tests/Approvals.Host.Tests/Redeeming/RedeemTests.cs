@@ -121,6 +121,63 @@ public sealed class RedeemTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemT
     }
 
     [Fact]
+    public async Task Only_the_causes_in_redeemCauses_are_redeemed_on_every_node()
+    {
+        var policy = new
+        {
+            requesters = Document.Requesters,
+            approvers = Document.Approvers,
+            audiences = Document.Audiences,
+            autoApprove = new { path = "/small", op = "eq", value = true },
+            redeemCauses = new[] { "votes" },
+        };
+        (await nodes.One.SendAsync(Root, HttpMethod.Put, "/api/policies/causes", policy)).Expect(201).Json.GetProperty("redeemCauses")[0].GetString().ShouldBe("votes");
+        var automatic = await nodes.One.CreateAsync(Ci, new { title = "Deploy", policy = "causes", context = new { small = true } });
+        var (overridden, voted) = (await OverriddenAsync("causes"), await ApprovedAsync("causes"));
+
+        foreach (var node in new[] { nodes.One, nodes.Two })
+        {
+            (await RedeemAsync(node, automatic, new { audience = "aws" })).ExpectProblem(403, "policy-violation");
+            (await RedeemAsync(node, overridden, new { audience = "aws" })).ExpectProblem(403, "policy-violation");
+            (await RedeemAsync(node, voted, new { audience = "aws" })).Expect(200);
+        }
+    }
+
+    [Fact]
+    public async Task Cause_must_be_allowed_by_the_version_of_the_approval_and_by_the_newest_version()
+    {
+        await Policies.PutAsync(nodes.One.Services, "tightened", Document);
+        var unrestricted = await OverriddenAsync("tightened");
+        (await RedeemAsync(nodes.Two, unrestricted, new { audience = "aws" })).Expect(200);
+
+        await Policies.PutAsync(nodes.One.Services, "tightened", Document with { RedeemCauses = ["votes"] });
+        (await RedeemAsync(nodes.Two, unrestricted, new { audience = "aws" })).ExpectProblem(403, "policy-violation");
+        var restricted = await OverriddenAsync("tightened");
+
+        await Policies.PutAsync(nodes.One.Services, "tightened", Document);
+        (await RedeemAsync(nodes.Two, restricted, new { audience = "aws" })).ExpectProblem(403, "policy-violation");
+    }
+
+    [Fact]
+    public async Task Policy_with_redeemCauses_is_not_saved_while_a_node_that_would_ignore_the_field_is_running()
+    {
+        var database = await SharedPostgres.CreateDatabaseAsync();
+        await using var service = new Service("postgres", database);
+        _ = service.Client;
+        await PostgresServer.ExecuteAsync(database, """
+            INSERT INTO cluster_nodes (id, state, version, started_at, heartbeat_at, armed, akka_address, akka_uid, schema_version)
+            VALUES ('older', 'up', '0.1.0', now(), now() + interval '1 hour', 0, 'akka.tcp://approvals@127.0.0.1:1', 1, 28)
+            """);
+        Task<Reply> PutAsync(string[]? redeemCauses) => service.SendAsync(Root, HttpMethod.Put, "/api/policies/mixed", new { audiences = Document.Audiences, redeemCauses });
+
+        (await PutAsync(["votes"])).Expect(503);
+        (await PutAsync(null)).Expect(201);
+
+        await PostgresServer.ExecuteAsync(database, "DELETE FROM cluster_nodes WHERE id = 'older'");
+        await Eventually.Async(async () => (await PutAsync(["votes"])).Status == 200, because: "the older node still blocks the policy");
+    }
+
+    [Fact]
     public async Task Discovery_document_has_what_OpenID_Connect_requires_below_the_path_of_PublicUrl()
     {
         using var answer = await nodes.One.Client.GetAsync("/gate/.well-known/openid-configuration");
@@ -184,6 +241,13 @@ public sealed class RedeemTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemT
     {
         var approval = await AskAsync(policy);
         (await approval.Approve(Ann)).Expect(200);
+        return approval;
+    }
+
+    private async Task<Approval> OverriddenAsync(string policy)
+    {
+        var approval = await AskAsync(policy);
+        (await approval.Post(Root, "/override", new { outcome = "approved", reason = "Incident" })).Expect(200);
         return approval;
     }
 

@@ -110,6 +110,7 @@ internal static class OpenApiFields
     private static readonly FrozenDictionary<(Type, string), IReadOnlyList<string>> Words = new Dictionary<(Type, string), IReadOnlyList<string>>
     {
         [(typeof(RequestTerms), "notifyChannels")] = [.. new RequestDefaults().KnownChannels],
+        [(typeof(PolicyDocument), "redeemCauses")] = [.. EnumParser.ApprovingCauses.Keys],
         [(typeof(BatchEntry), "verdict")] = Of<Verdict>(),
         [(typeof(OverrideBody), "outcome")] = ["approved", "rejected"],
         [(typeof(AuditEntry), "type")] = [.. EventTypes.Names, PolicyChange.Put, PolicyChange.Delete],

@@ -58,6 +58,8 @@ internal static class PolicyText
             yield return $"An approval counts for {Duration(valid)}.";
         if (policy.Document.Audiences is { Count: > 0 } audiences)
             yield return $"An approval can be redeemed for {All(audiences)}.";
+        if (policy.Document.RedeemCauses is { } causes)
+            yield return $"An approval can be redeemed only if its cause is {All(causes, "or")}.";
         if (policy.Document.NotifyUsers is { Count: > 0 } told)
             yield return $"Also notified: {All(told)}.";
         if (policy.Document.NotifyChannels is { Count: > 0 } channels)
