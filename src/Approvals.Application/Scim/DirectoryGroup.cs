@@ -20,4 +20,8 @@ public sealed record DirectoryGroup : IDirectoryEntry
 
     /// <summary>Also counts the changes of the members.</summary>
     public required long? Version { get; init; }
+
+    /// <summary>The principals that refer to a group. Entra's tokens name groups by their external id, so requests and policies can use that id too.</summary>
+    public static Principal[] NamesOf(Principal name, string? externalId) =>
+        Guid.TryParseExact(externalId, "D", out var id) ? [name, Principal.Group(id.ToString())] : [name];
 }

@@ -116,8 +116,7 @@ public sealed class DirectoryGroups(IDirectoryChanges store, DirectoryOptions op
             var hasRenamed = false;
             foreach (var (group, name, externalId) in changes.Groups)
             {
-                // Entra's tokens name groups by this id, and requests that were made with it must still find their approvers.
-                Principal[] names = Guid.TryParseExact(externalId, "D", out var id) ? [name, Principal.Group(id.ToString())] : [name];
+                var names = DirectoryGroup.NamesOf(name, externalId);
                 // Also when the group is new, because its members may have been read before it.
                 hasRenamed |= !groups.TryGetValue(group, out var before) || !before.SequenceEqual(names);
                 groups[group] = names;

@@ -270,6 +270,8 @@ internal static class DoctorChecks
                 : Finding.Wrong(
                     "clock", $"the database's clock differs by {Text(offset.TotalSeconds)} s",
                     "synchronise both machines with NTP; deadlines go by the database's clock, tokens by this one"),
+            .. (await PolicyWarningCheck.RunAsync(services, settings.Auth, cancellationToken))
+                .Select(warning => Finding.Notice("policies", $"{warning.Policy}: {warning.Problem}", warning.Remedy)),
             .. await UnboundRequestersAsync(services, settings.Auth.ApiKeys, databaseTime, cancellationToken),
         ];
     }

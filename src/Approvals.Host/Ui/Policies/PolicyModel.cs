@@ -1,3 +1,4 @@
+using Approvals.Application.NamedPolicies;
 using Approvals.Domain.NamedPolicies;
 
 namespace Approvals.Host.Ui.Policies;
@@ -6,6 +7,9 @@ namespace Approvals.Host.Ui.Policies;
 /// <param name="Changes">All changes of the policy, newest first.</param>
 public sealed record PolicyModel(NamedPolicy Policy, IReadOnlyList<NamedPolicy> Changes)
 {
+    /// <summary>The warnings about the version that is shown.</summary>
+    public IReadOnlyList<PolicyWarning> Warnings { get; init; } = [];
+
     /// <summary>The version before a change; null if there was none.</summary>
     /// <param name="index">That of the change.</param>
     public NamedPolicy? WrittenBefore(int index) => Changes.Skip(index + 1).FirstOrDefault(change => !change.IsDeleted);

@@ -1,0 +1,18 @@
+using Approvals.Application.NamedPolicies;
+using Approvals.Application.Scim;
+using Approvals.Domain.NamedPolicies;
+using Approvals.Host.Configuration;
+
+namespace Approvals.Host.Operations.Commands;
+
+/// <summary>Reads the <see cref="PolicyWarnings"/> of all policies in force for <c>doctor</c>.</summary>
+internal static class PolicyWarningCheck
+{
+    /// <param name="storage">The storage services of a database whose schema is up to date.</param>
+    public static async Task<IReadOnlyList<PolicyWarning>> RunAsync(IServiceProvider storage, AuthOptions auth, CancellationToken cancellationToken)
+    {
+        var changes = await storage.GetRequiredService<INamedPolicyStore>().NewestAsync(cancellationToken);
+        var directory = auth.Scim is null ? null : storage.GetRequiredService<IDirectoryGroupStore>();
+        return await PolicyWarnings.FindAsync([.. new PolicySet(changes.Select(change => change.ToPolicy())).InForce], directory, cancellationToken);
+    }
+}

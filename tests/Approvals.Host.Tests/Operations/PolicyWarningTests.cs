@@ -1,0 +1,97 @@
+using System.Net;
+using Approvals.Application.NamedPolicies;
+using Approvals.Domain.Conditions;
+using Approvals.Domain.Json;
+using Approvals.Domain.NamedPolicies;
+using Approvals.Host.Configuration;
+using Approvals.Host.Operations.Commands;
+using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Scim;
+using Approvals.Host.Tests.Support;
+using Approvals.Testing;
+
+namespace Approvals.Host.Tests.Operations;
+
+/// <summary>The warnings about named policies, in <c>doctor</c> and on the policy page.</summary>
+public sealed class PolicyWarningTests : IDisposable
+{
+    private const string ObjectId = "0f8fad5b-d9cb-469f-a165-70867728950e";
+    private const string MissingGroup = "The directory has no group that matches ";
+    private const string UnsafePrefix = "autoApprove uses startsWith on /command.";
+
+    private static readonly User Root = User.Of("root@example.com", ["operator"]);
+
+    private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("approvals-warnings-");
+
+    public void Dispose() => folder.Delete(recursive: true);
+
+    [Fact]
+    public async Task Doctor_and_the_policy_page_warn_about_a_missing_group_and_a_command_prefix()
+    {
+        var database = $"Data Source={Path.Combine(folder.FullName, "approvals.db")}";
+        var scim = ("Auth:Scim:Token", ScimClient.Token);
+        await using var service = new Service("sqlite", database, scim);
+        var directory = new ScimClient(service.Client);
+        await directory.CreateGroupAsync("Team A");
+        (await directory.PostAsync("/Groups", $$"""
+            {"schemas":["urn:ietf:params:scim:schemas:core:2.0:Group"],"displayName":"Entra","externalId":"{{ObjectId.ToUpperInvariant()}}"}
+            """)).Expect(201);
+        (await service.SendAsync(Root, HttpMethod.Put, "/api/policies/agents", new
+        {
+            requesters = new[] { "group:builders", "group:ops-*", "group:team a", "group:team*", "group:" + ObjectId, "user:kim@example.com" },
+            autoApprove = new { path = "/command", op = "startsWith", value = "git status" },
+        })).Expect(201);
+
+        foreach (var text in new[] { await DoctorAsync(database, scim), await PageAsync(service, Root) })
+        {
+            text.ShouldContain(MissingGroup + "group:builders.");
+            text.ShouldContain(MissingGroup + "group:ops-*.");
+            text.Split(MissingGroup).Length.ShouldBe(3, text);
+            text.ShouldContain(UnsafePrefix);
+        }
+
+        (await PageAsync(service, User.Of("kim@example.com", ["requester"]))).ShouldNotContain("Warning:");
+        var withoutScim = await DoctorAsync(database);
+        withoutScim.ShouldNotContain(MissingGroup);
+        withoutScim.ShouldContain("notice policies       agents: " + UnsafePrefix);
+
+        await directory.CreateGroupAsync("builders");
+        (await PageAsync(service, Root)).ShouldNotContain(MissingGroup + "group:builders");
+    }
+
+    [Theory]
+    [InlineData("/toolCall/arguments/command", "startsWith", "git status", "a command")]
+    [InlineData("/input/commands/0", "startsWith", "ls", "a command")]
+    [InlineData("/shellCommand", "startsWith", "ls", "a command")]
+    [InlineData("/input/file_path", "startsWith", "docs/", "a path")]
+    [InlineData("/CWD", "startsWith", "work", "a path")]
+    [InlineData("/target", "startsWith", "/tmp/", "a path")]
+    [InlineData("/target", "startsWith", @"C:\\Temp", "a path")]
+    [InlineData("/command", "eq", "git status", null)]
+    [InlineData("/ref", "startsWith", "refs/tags/", null)]
+    [InlineData("/profile", "startsWith", "dev", null)]
+    [InlineData("/description", "startsWith", "Docs", null)]
+    public async Task Prefix_of_a_command_or_path_is_found_in_nested_conditions(string path, string op, string value, string? kind)
+    {
+        var condition = new Condition { Path = path, Op = op, Value = new RawJson($"\"{value}\"") };
+        var document = new PolicyDocument { AutoApprove = new Condition { All = [new Condition { Any = [new Condition { Not = condition }] }] } };
+        var policy = new NamedPolicy("agents", 1, document) { UpdatedAt = DateTimeOffset.UnixEpoch, UpdatedBy = Some.Operator.Self };
+
+        var warnings = await PolicyWarnings.FindAsync([policy], directory: null, default);
+
+        if (kind is null)
+            warnings.ShouldBeEmpty();
+        else
+            warnings.ShouldHaveSingleItem().Problem.ShouldContain(kind);
+    }
+
+    private static async Task<string> PageAsync(Service service, User user) => WebUtility.HtmlDecode((await service.GetAsync(user, "/policies/agents")).Expect(200).Text);
+
+    private static async Task<string> DoctorAsync(string database, params (string Key, string Value)[] settings)
+    {
+        using var output = new StringWriter();
+        var configuration = Settings.Configuration([("Database:ConnectionString", database), ("Auth:Jwt:SigningKey", Testing.Tokens.SigningKey), .. settings]);
+        await OperatorCommands.RunAsync(["doctor"], () => ServiceSettings.Read(configuration, development: false), output, TextWriter.Null);
+        return output.ToString();
+    }
+}
