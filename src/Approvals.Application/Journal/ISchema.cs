@@ -15,7 +15,8 @@ public interface ISchema
 
     /// <summary>Takes back the migrations after a version, so that an older program can start. The service must not run.</summary>
     /// <returns>The names of the migrations that were taken back.</returns>
-    Task<IReadOnlyList<string>> RevertAsync(int version, CancellationToken cancellationToken);
+    /// <exception cref="DataLossException">The rollback would lose data, and <paramref name="allowDataLoss"/> is false.</exception>
+    Task<IReadOnlyList<string>> RevertAsync(int version, bool allowDataLoss, CancellationToken cancellationToken);
 
     /// <summary>The indexes that have to be built again, because an update of the operating system has changed the order of texts.</summary>
     Task<IReadOnlyList<string>> OutdatedIndexesAsync(CancellationToken cancellationToken);

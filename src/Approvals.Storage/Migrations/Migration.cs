@@ -84,7 +84,8 @@ internal sealed record Migration(int Version, string Name, string Sql)
 
     /// <summary>Takes back the steps after a version, the newest first. An older program can then start on the database.</summary>
     /// <exception cref="SchemaException">The service runs, or one of them cannot be taken back. Then nothing was changed.</exception>
-    public static async Task<IReadOnlyList<string>> RevertAsync(ISchema schema, SqlDatabase database, int version, CancellationToken cancellationToken)
+    /// <exception cref="DataLossException">The rollback would lose data, and <paramref name="allowDataLoss"/> is false.</exception>
+    public static async Task<IReadOnlyList<string>> RevertAsync(ISchema schema, SqlDatabase database, int version, bool allowDataLoss, CancellationToken cancellationToken)
     {
         if ((await schema.CompareAsync(cancellationToken)).Missing.Contains(FirstFormat.Name))
             throw new SchemaException("The database has the first format, and none of the migrations of this program: there is nothing to take back.");
@@ -100,6 +101,8 @@ internal sealed record Migration(int Version, string Name, string Sql)
                     throw new SchemaException($"This program does not know migration {unknown:0000}: take it back with the program that applied it.");
                 if (steps.FirstOrDefault(step => !known.ContainsKey(step)) is > 0 and var final)
                     throw new SchemaException($"Migration {final:0000} cannot be taken back: restore the backup from before it.");
+                if (!allowDataLoss && await DeclaredLoss.CountAsync(connection, steps.Select(step => known[step]), cancellationToken) is { Count: > 0 } losses)
+                    throw new DataLossException(losses);
                 foreach (var step in steps)
                     await connection.ExecuteAsync($"{known[step].Sql};\nDELETE FROM schema_migrations WHERE version = {step}", null, cancellationToken);
                 return [.. steps.Select(step => known[step].ToString())];

@@ -34,7 +34,8 @@ internal sealed class PostgresSchema(PostgresDatabase database) : ISchema
         return await database.Unlimited.ReadAsync(connection => Migration.CompareAsync(connection, database.Dialect, cancellationToken), cancellationToken);
     }
 
-    public Task<IReadOnlyList<string>> RevertAsync(int version, CancellationToken cancellationToken) => Migration.RevertAsync(this, database, version, cancellationToken);
+    public Task<IReadOnlyList<string>> RevertAsync(int version, bool allowDataLoss, CancellationToken cancellationToken) =>
+        Migration.RevertAsync(this, database, version, allowDataLoss, cancellationToken);
 
     public Task<IReadOnlyList<string>> OutdatedIndexesAsync(CancellationToken cancellationToken) => TextOrder.OutdatedIndexesAsync(database, cancellationToken);
 }

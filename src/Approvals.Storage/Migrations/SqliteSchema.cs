@@ -15,7 +15,8 @@ internal sealed class SqliteSchema(SqliteDatabase database) : ISchema
         ? await database.Requests.ReadAsync(connection => Migration.CompareAsync(connection, database.Dialect, cancellationToken), cancellationToken)
         : new SchemaDifference([.. Migration.Of(database.Dialect, "Migrations").Select(migration => migration.ToString())], []);
 
-    public Task<IReadOnlyList<string>> RevertAsync(int version, CancellationToken cancellationToken) => Migration.RevertAsync(this, database, version, cancellationToken);
+    public Task<IReadOnlyList<string>> RevertAsync(int version, bool allowDataLoss, CancellationToken cancellationToken) =>
+        Migration.RevertAsync(this, database, version, allowDataLoss, cancellationToken);
 
     /// <summary>SQLite compares texts by their bytes.</summary>
     public Task<IReadOnlyList<string>> OutdatedIndexesAsync(CancellationToken cancellationToken) => Task.FromResult<IReadOnlyList<string>>([]);

@@ -70,7 +70,7 @@ internal sealed class PostgresPool(PostgresSource source, DatabaseBreaker? break
             // the server answers. If it does not, the calls that hold the connections find out. Npgsql tells its full pool only by the text of the message.
             throw new JournalOverloadedException("No connection to PostgreSQL became free in time.", crowded);
         }
-        catch (Exception fault) when (!cancellationToken.IsCancellationRequested && fault is not (JournalException or SchemaException))
+        catch (Exception fault) when (!cancellationToken.IsCancellationRequested && fault is not (JournalException or SchemaException or DataLossException))
         {
             throw PostgresErrors.Unavailable(fault);
         }

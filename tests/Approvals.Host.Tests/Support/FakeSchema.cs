@@ -17,7 +17,7 @@ public sealed class FakeSchema(params Exception[] faults) : ISchema
 
     public Task<SchemaDifference> CompareAsync(CancellationToken cancellationToken) => throw new NotSupportedException();
 
-    public Task<IReadOnlyList<string>> RevertAsync(int version, CancellationToken cancellationToken) => throw new NotSupportedException();
+    public Task<IReadOnlyList<string>> RevertAsync(int version, bool allowDataLoss, CancellationToken cancellationToken) => throw new NotSupportedException();
 
     public Task<IReadOnlyList<string>> OutdatedIndexesAsync(CancellationToken cancellationToken) => throw new NotSupportedException();
 }

@@ -55,7 +55,7 @@ public abstract class SchemaContract : JournalContract
     {
         await ApplyNewerAsync("CREATE TABLE added_later (id integer)");
         var schema = Services.GetRequiredService<ISchema>();
-        (await Should.ThrowAsync<SchemaException>(schema.RevertAsync(1, default))).Message.ShouldContain("9999");
+        (await Should.ThrowAsync<SchemaException>(schema.RevertAsync(1, allowDataLoss: true, default))).Message.ShouldContain("9999");
         (await schema.CompareAsync(default)).Missing.ShouldBeEmpty();
     }
 

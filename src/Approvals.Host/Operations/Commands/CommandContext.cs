@@ -7,6 +7,8 @@ internal sealed class CommandContext(Func<ServiceSettings> settings, TextWriter 
 {
     public TextWriter Output => output;
 
+    public TextWriter Errors => errors;
+
     public ProgressLine Progress => progress;
 
     /// <exception cref="ConfigurationException">The configuration is invalid.</exception>

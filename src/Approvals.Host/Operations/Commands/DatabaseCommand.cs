@@ -18,16 +18,30 @@ internal static class DatabaseCommand
     {
         var dryRun = new Option<bool>("--dry-run") { Description = "Only say what would be done." };
         var version = new Option<int?>("--to") { Description = "Take back the migrations after this one, so that an older program can start. The service must not run." };
-        var command = new Command("migrate", "Bring the schema up to date.") { dryRun, version };
+        var allowDataLoss = new Option<bool>("--allow-data-loss") { Description = "With --to: roll back even if that removes data or leaves approvals that the older version cannot read." };
+        var command = new Command("migrate", "Bring the schema up to date.") { dryRun, version, allowDataLoss };
         command.SetAction((parsed, cancellationToken) => context.RunAsync(async () =>
         {
+            if (parsed.GetValue(allowDataLoss) && parsed.GetValue(version) is null)
+                throw new InvalidOperationException("--allow-data-loss requires --to.");
             await using var services = new ServiceCollection().AddStorage(context.Settings.Database).BuildServiceProvider();
             var schema = services.GetRequiredService<ISchema>();
             if (parsed.GetValue(version) is { } last)
             {
                 if (parsed.GetValue(dryRun))
                     throw new InvalidOperationException("--dry-run is for the way up: --to takes back every migration with a greater number.");
-                return await ListAsync("taken back", await schema.RevertAsync(last, cancellationToken));
+                try
+                {
+                    return await ListAsync("taken back", await schema.RevertAsync(last, parsed.GetValue(allowDataLoss), cancellationToken));
+                }
+                catch (DataLossException refusal)
+                {
+                    await context.Errors.WriteLineAsync(refusal.Message);
+                    foreach (var loss in refusal.Losses)
+                        await context.Errors.WriteLineAsync($"  {loss.Migration}: {loss.Data}: {loss.Count}. {loss.Effect}");
+                    await context.Errors.WriteLineAsync("To roll back anyway, back up the database and add --allow-data-loss.");
+                    return ExitCodes.Failed;
+                }
             }
 
             var isDryRun = parsed.GetValue(dryRun);

@@ -1,1 +1,2 @@
+-- Loses nothing.
 ALTER TABLE schema_migrations DROP COLUMN compatible_from

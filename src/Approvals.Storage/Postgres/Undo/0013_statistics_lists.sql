@@ -1,3 +1,4 @@
+-- Loses nothing.
 -- Lists all workflows and approvers.
 CREATE OR REPLACE FUNCTION get_approval_statistics(start_date timestamptz DEFAULT NULL, end_date timestamptz DEFAULT NULL)
 RETURNS TABLE (

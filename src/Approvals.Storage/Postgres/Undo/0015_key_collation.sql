@@ -1,3 +1,4 @@
+-- Loses nothing.
 ALTER TABLE approval_requests
   ALTER requester TYPE text COLLATE "default", ALTER workflow_id TYPE text COLLATE "default", ALTER idempotency_key TYPE text COLLATE "default";
 ALTER TABLE approval_assignees ALTER principal TYPE text COLLATE "default";

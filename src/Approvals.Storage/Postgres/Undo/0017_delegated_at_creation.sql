@@ -1,1 +1,2 @@
+-- Loses nothing.
 -- The older program works with the added rows.

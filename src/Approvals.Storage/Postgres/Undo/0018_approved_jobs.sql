@@ -1,1 +1,2 @@
+-- Loses nothing.
 DROP INDEX approval_requests_approved;

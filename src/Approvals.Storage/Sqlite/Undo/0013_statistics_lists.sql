@@ -1,1 +1,2 @@
+-- Loses nothing.
 -- Only PostgreSQL has the function that this changed.

@@ -1,1 +1,2 @@
+-- Loses nothing.
 -- Only PostgreSQL compares texts by the order of a language.

@@ -1,0 +1,78 @@
+using Approvals.Host.Operations.Commands;
+using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support;
+using Approvals.Storage;
+using Approvals.Testing;
+
+namespace Approvals.Host.Tests.Operations;
+
+/// <summary><c>db migrate --to</c> loses data only with <c>--allow-data-loss</c>.</summary>
+public sealed class RollbackTests : IDisposable
+{
+    private static readonly User Root = User.Of("root@example.com", ["operator"]);
+    private static readonly User Ci = User.Of("ci@example.com", ["requester"]);
+    private static readonly string[] Ann = ["user:ann@example.com"];
+
+    private readonly string directory = Directory.CreateTempSubdirectory("approvals-rollback-").FullName;
+
+    public void Dispose() => Directory.Delete(directory, recursive: true);
+
+    [Theory]
+    [InlineData(DatabaseOptions.Sqlite)]
+    [InlineData(DatabaseOptions.Postgres)]
+    public async Task Rollback_lists_the_data_that_it_would_lose_and_needs_the_flag(string provider)
+    {
+        var database = await NewDatabaseAsync(provider);
+        await using (var service = new Service(provider, database.ConnectionString))
+        {
+            (await service.SendAsync(Root, HttpMethod.Put, "/api/policies/production", new { approvers = Ann })).Expect(201);
+            (await service.SendAsync(Root, HttpMethod.Put, "/api/policies/production", new { approvers = Ann, requireComment = true })).Expect(200);
+            await service.CreateAsync(Ci, new { title = "Under a policy", policy = "production" });
+            await service.CreateAsync(Ci, new { title = "In a group", approvers = Ann, concurrency = "main" });
+            await service.CreateAsync(Ci, new { title = "Plain", approvers = Ann, context = new { policy = "only a fact", allowance = "\0" } });
+        }
+
+        var refused = await MigrateAsync(database, "--to", "14");
+        (refused.Code, refused.Output).ShouldBe((1, ""));
+        refused.Errors.ShouldContain("0020_named_policies: Named policies and their history: 1. ");
+        refused.Errors.ShouldContain("a wait limit: 2. ");
+        refused.Errors.ShouldContain("--allow-data-loss");
+        refused.Errors.ShouldNotContain("0026_allowances");
+        (await MigrateAsync(database, "--dry-run")).Output.ShouldBe("Nothing to do.\n");
+
+        (await MigrateAsync(database, "--to", "25")).Code.ShouldBe(0, "the later migrations hold no data");
+        var allowed = await MigrateAsync(database, "--to", "14", "--allow-data-loss");
+        allowed.Code.ShouldBe(0, allowed.Errors);
+        allowed.Output.ShouldContain("0020_named_policies taken back");
+    }
+
+    [Theory]
+    [InlineData(DatabaseOptions.Sqlite)]
+    [InlineData(DatabaseOptions.Postgres)]
+    public async Task Rollback_of_an_empty_database_needs_no_flag(string provider)
+    {
+        var database = await NewDatabaseAsync(provider);
+        (await MigrateAsync(database)).Code.ShouldBe(0);
+        var result = await MigrateAsync(database, "--to", "1");
+        result.Code.ShouldBe(0, result.Errors);
+        result.Output.ShouldContain("0002_audit_roots taken back");
+    }
+
+    [Fact]
+    public async Task Flag_without_a_target_version_is_refused() =>
+        (await MigrateAsync(await NewDatabaseAsync(DatabaseOptions.Sqlite), "--allow-data-loss")).ShouldBe((1, "", "--allow-data-loss requires --to.\n"));
+
+    private async Task<DatabaseOptions> NewDatabaseAsync(string provider) => new()
+    {
+        Provider = provider,
+        ConnectionString = provider == DatabaseOptions.Postgres ? await SharedPostgres.CreateDatabaseAsync() : Path.Combine(directory, "approvals.db"),
+    };
+
+    private static async Task<(int Code, string Output, string Errors)> MigrateAsync(DatabaseOptions database, params string[] options)
+    {
+        var (output, errors) = (new StringWriter { NewLine = "\n" }, new StringWriter { NewLine = "\n" });
+        var settings = Settings.Read(("Database:Provider", database.Provider), ("Database:ConnectionString", database.ConnectionString));
+        var code = await OperatorCommands.RunAsync(["db", "migrate", .. options], () => settings, output, errors, cancellationToken: CancellationToken.None);
+        return (code, output.ToString(), errors.ToString());
+    }
+}
