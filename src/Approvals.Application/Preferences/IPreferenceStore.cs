@@ -12,7 +12,7 @@ public interface IPreferenceStore
     /// <summary><see cref="PersonalPreferences.None"/> for a person who has set none.</summary>
     Task<PersonalPreferences> FindAsync(Principal person, CancellationToken cancellationToken);
 
-    /// <summary>Everybody with an out-of-office period that has not ended; it may lie in the future.</summary>
+    /// <summary>Everybody with an out-of-office period that has not ended; it may lie in the future. Deactivated users are excluded.</summary>
     /// <param name="approversOnly">
     /// True: without people whose newest credential does not show the role approver, and without those who were signed out since. Who was never seen counts
     /// as an approver.

@@ -27,6 +27,14 @@ public sealed class PreferenceService(IPreferenceStore store, OutOfOfficeCache o
         return true;
     }
 
+    /// <summary>Stops the out-of-office rule of a deactivated user immediately on this node, and signals the other nodes. Call it after the commit.</summary>
+    public void OnDeactivated(IEnumerable<Principal> names)
+    {
+        foreach (var name in names)
+            outOfOffice.Set(name, null);
+        signals.OnChanged(OutOfOfficeCache.Name);
+    }
+
     /// <param name="storedUnder">The name under which the preferences are stored already; null if there is none.</param>
     private async Task ApplyAsync(Caller caller, PersonalPreferences preferences, Principal? storedUnder, CancellationToken cancellationToken)
     {

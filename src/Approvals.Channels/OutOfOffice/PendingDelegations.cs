@@ -25,8 +25,9 @@ public sealed class PendingDelegations(IApprovalGateway gateway, KnownPeople peo
         var hasChanged = false;
         foreach (var (person, to) in Of(message))
         {
-            // People who lost the role approver have no vote to delegate.
-            if (!options.Slack.MembersAreApprovers && (await people.FindRightsAsync(person, cancellationToken)).HasLostRole)
+            // Deactivated users, and users who lost the approver role, have no vote to delegate.
+            var rights = await people.FindRightsAsync(person, cancellationToken);
+            if (rights.Person is { IsActive: false } || (rights.HasLostRole && !options.Slack.MembersAreApprovers))
                 continue;
             var command = OutOfOfficeDelegation.Command(person, to, await directory.FindAsync(to, cancellationToken));
             var result = await gateway.AskAsync(message.ApprovalId, command, cancellationToken);

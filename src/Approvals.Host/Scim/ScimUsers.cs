@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Approvals.Application.People;
+using Approvals.Application.Preferences;
 using Approvals.Application.Scim;
 using Approvals.Domain.People;
 using Approvals.Domain.Principals;
@@ -9,7 +10,8 @@ namespace Approvals.Host.Scim;
 
 /// <summary>Creates, changes and removes the people of the company's directory, and says who has left.</summary>
 internal sealed class ScimUsers(
-    IDirectoryUserStore store, PersonDirectory people, IPersonStore persons, PersonSignOut signOut, DirectoryGroups groups, TimeProvider time, ILogger<ScimUsers> log)
+    IDirectoryUserStore store, PersonDirectory people, IPersonStore persons, PersonSignOut signOut, DirectoryGroups groups, PreferenceService preferences, TimeProvider time,
+    ILogger<ScimUsers> log)
 {
     public const string Kind = "user";
 
@@ -44,7 +46,11 @@ internal sealed class ScimUsers(
             store, Kind, id, check,
             async before =>
             {
-                var after = Describe(before, change(AttributesOf(before)));
+                var attributes = change(AttributesOf(before));
+                // Only an explicit value reactivates a user, because a profile update may omit the attribute.
+                if (!before.IsActive)
+                    attributes["active"] ??= false;
+                var after = Describe(before, attributes);
                 return after == before ? before : await SaveAsync(after with { ChangedAt = time.GetUtcNow() }, cancellationToken);
             },
             cancellationToken);
@@ -138,9 +144,13 @@ internal sealed class ScimUsers(
         }
 
         // Because the person may have returned since the user was read, we end them only at the version that was read. A new user has none.
-        if (user.Version is { } version)
-            return await people.LeaveAsync(person.Id, user.Id, version, cancellationToken) is { } next ? user with { Version = next } : null;
-        await people.SetActiveAsync(person.Id, isActive: false, cancellationToken);
+        if (user.Version is not { } version)
+            await people.SetActiveAsync(person.Id, isActive: false, cancellationToken);
+        else if (await people.LeaveAsync(person.Id, user.Id, version, cancellationToken) is { } next)
+            user = user with { Version = next };
+        else
+            return null;
+        preferences.OnDeactivated(person.NamesNow);
         return user;
     }
 

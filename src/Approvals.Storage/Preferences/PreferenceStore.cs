@@ -27,6 +27,9 @@ internal sealed class PreferenceStore(SqlDatabase database) : IPreferenceStore
             FROM user_preferences LEFT JOIN known_people ON person = principal LEFT JOIN signed_out_people ON person_digest = {digest}
             WHERE away_until > clock_timestamp() AND (@role = 0 OR (
               coalesce(roles, @role) & @role <> 0 AND (signed_out_at IS NULL OR signed_out_at < coalesce(issued_at, as_of))))
+              AND NOT EXISTS (
+                SELECT 1 FROM people p
+                WHERE p.id = (SELECT n.person_id FROM person_names n WHERE n.name = principal ORDER BY n.since DESC LIMIT 1) AND p.left_at IS NOT NULL)
             """,
             new { role = approversOnly ? (int)Roles.Approver : 0 },
             row => (Name: row.GetString(0), PreferencesText.Read(row.GetString(1)).OutOfOffice), cancellationToken);
