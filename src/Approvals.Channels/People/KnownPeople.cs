@@ -103,31 +103,43 @@ public sealed class KnownPeople(
 
     /// <summary>
     /// The rights of a person who shows no credential, only a name: those of the newest credential under any of their names. The groups are those of the company's
-    /// directory, if it knows the person.
+    /// directory, if it knows the person. The roles that groups grant then follow the directory too, as they do in the API.
     /// </summary>
     public async Task<TrustedRights> FindRightsAsync(Principal name, CancellationToken cancellationToken)
     {
         var person = directory is null ? null : await directory.ReadAsync(name, cancellationToken);
         if (person is null)
-            return (await FindNewestAsync(name, HeldName.Always, cancellationToken)).Rights;
+            return (await FindNewestAsync(name, HeldName.Always, directoryGroups: null, cancellationToken)).Rights;
         if (!person.IsActive)
             return new TrustedRights([], HasLostRole: true) { Person = person };
-        var newest = (Rights: TrustedRights.Nothing, AsOf: DateTimeOffset.MinValue);
+        await (groups?.LoadAsync() ?? Task.CompletedTask);
+        var current = groups?.Of(person.Id);
+        var lacksRole = current is not null && (RolesWithoutCredential(person, current) & Roles.Approver) == Roles.None;
+        var newest = (Rights: new TrustedRights([], lacksRole), AsOf: DateTimeOffset.MinValue);
         foreach (var held in person.Names.Where(held => held.Until is null))
         {
-            if (await FindNewestAsync(held.Name, held.Since, cancellationToken) is var found && found.AsOf > newest.AsOf)
+            if (await FindNewestAsync(held.Name, held.Since, current, cancellationToken) is var found && found.AsOf > newest.AsOf)
                 newest = found;
         }
 
-        await (groups?.LoadAsync() ?? Task.CompletedTask);
-        return groups?.Of(person.Id) is { } current
+        return current is not null
             ? newest.Rights with { Person = person, Groups = current, AreComplete = true }
             : newest.Rights with { Person = person };
     }
 
+    /// <summary>
+    /// The roles of a directory user who has never shown a credential. If the settings assign the approver role, the user needs such a grant. Otherwise
+    /// roles come only from tokens, and the user is presumed to be an approver.
+    /// </summary>
+    private Roles RolesWithoutCredential(Person person, IReadOnlyCollection<Principal> directoryGroups) => grants.Assigns(Roles.Approver)
+        ? person.NamesNow.Aggregate(Roles.None, (roles, name) => roles | grants.Of(name, directoryGroups))
+        : Roles.Approver;
+
     /// <summary>The rights under one name, and when their credential was issued.</summary>
     /// <param name="since">Since when the name is the person's. Credentials from before were shown by somebody else.</param>
-    private async Task<(TrustedRights Rights, DateTimeOffset AsOf)> FindNewestAsync(Principal person, DateTimeOffset since, CancellationToken cancellationToken)
+    /// <param name="directoryGroups">The groups in the directory; null if the directory does not decide the groups of this person.</param>
+    private async Task<(TrustedRights Rights, DateTimeOffset AsOf)> FindNewestAsync(
+        Principal person, DateTimeOffset since, IReadOnlySet<Principal>? directoryGroups, CancellationToken cancellationToken)
     {
         var kept = await store.FindAsync(person, cancellationToken);
         var entry = known.GetValueOrDefault(person);
@@ -137,7 +149,8 @@ public sealed class KnownPeople(
             return (new TrustedRights([], HasLostRole: true), newest.IssuedAt);
         var isTrusted = (kept is not null && kept.Rights.AsOf == newest.AsOf && kept.Age < options.Trust)
             || (entry is { SeenAt: { } at } && entry.Rights.AsOf == newest.AsOf && time.GetElapsedTime(at) < options.Trust);
-        return (new TrustedRights(isTrusted ? [.. newest.Groups] : [], ((newest.Roles | grants.Of(person, newest.Groups)) & Roles.Approver) == Roles.None), newest.IssuedAt);
+        var roles = newest.Roles | grants.Of(person, directoryGroups ?? newest.Groups);
+        return (new TrustedRights(isTrusted ? [.. newest.Groups] : [], (roles & Roles.Approver) == Roles.None), newest.IssuedAt);
     }
 
     public async Task<KnownRights?> FindNewestAsync(Principal person, CancellationToken cancellationToken)
@@ -159,7 +172,7 @@ public sealed class KnownPeople(
 
         await (groups?.LoadAsync() ?? Task.CompletedTask);
         if (groups?.Of(identity.Id) is { } current)
-            newest = new KnownRights(current, newest?.Roles ?? Roles.Approver, time.GetUtcNow(), IsDated: true);
+            newest = new KnownRights(current, newest?.Roles ?? RolesWithoutCredential(identity, current), time.GetUtcNow(), IsDated: true);
         return newest is null ? null : newest with { Roles = newest.Roles | grants.Of(person, newest.Groups) };
     }
 

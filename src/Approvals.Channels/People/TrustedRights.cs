@@ -6,7 +6,7 @@ namespace Approvals.Channels.People;
 /// <summary>The rights of a person who shows no credential.</summary>
 /// <param name="Groups">The groups in the newest credential; empty when it was last used too long ago.</param>
 /// <param name="HasLostRole">
-/// True when the newest credential does not have the role approver. This stays true until a newer credential has the role.
+/// True if neither the newest credential nor a grant in the settings gives the person the approver role.
 /// </param>
 public sealed record TrustedRights(IReadOnlyCollection<Principal> Groups, bool HasLostRole)
 {

@@ -5,6 +5,9 @@ public sealed record RoleGrants(IReadOnlyList<(PrincipalPattern Who, Roles Role)
 {
     public static RoleGrants None { get; } = new([]);
 
+    /// <summary>True if the role is granted to at least one name or group.</summary>
+    public bool Assigns(Roles role) => Grants.Any(grant => grant.Role == role);
+
     /// <summary>None for a service, whose API key has its own roles.</summary>
     public Roles Of(Principal self, IEnumerable<Principal> groups)
     {

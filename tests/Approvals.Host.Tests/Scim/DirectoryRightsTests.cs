@@ -1,8 +1,4 @@
-using System.Globalization;
-using System.Text;
-using Approvals.Application.Keys;
 using Approvals.Application.People;
-using Approvals.Channels.Email;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.EndToEnd;
@@ -49,7 +45,7 @@ public sealed class DirectoryRightsTests : IClassFixture<DirectoryRightsTests.Tw
             },
             Soon, "the other node does not count the vote");
 
-        (await ConfirmAsync(one, await LinkAsync(await AskAsync()))).ShouldBe(200);
+        (await EmailLink.ApproveAsync(one, await LinkAsync(await AskAsync()))).ShouldBe(200);
     }
 
     [Fact]
@@ -135,8 +131,8 @@ public sealed class DirectoryRightsTests : IClassFixture<DirectoryRightsTests.Tw
         await UntilAsync(two, newer, approval, 401);
         await here.UntilClosedAsync();
         await there.UntilClosedAsync();
-        (await ConfirmAsync(one, link)).ShouldNotBe(200);
-        (await ConfirmAsync(two, other)).ShouldNotBe(200);
+        (await EmailLink.ApproveAsync(one, link)).ShouldNotBe(200);
+        (await EmailLink.ApproveAsync(two, other)).ShouldNotBe(200);
         await PressAsync(one, approval);
         await PressAsync(two, approval);
         (await approval.Get(Ci)).Expect(200).String("status").ShouldBe("pending");
@@ -153,7 +149,7 @@ public sealed class DirectoryRightsTests : IClassFixture<DirectoryRightsTests.Tw
         // Through the store, so that no node is told.
         await one.Services.GetRequiredService<IPersonStore>().SetActiveAsync(person!.Id, isActive: false, default);
 
-        (await ConfirmAsync(two, link)).ShouldNotBe(200);
+        (await EmailLink.ApproveAsync(two, link)).ShouldNotBe(200);
         await PressAsync(one, approval);
         (await approval.Get(Ci)).Expect(200).String("status").ShouldBe("pending");
     }
@@ -188,20 +184,7 @@ public sealed class DirectoryRightsTests : IClassFixture<DirectoryRightsTests.Tw
 
     private Task PressAsync(Service node, Approval approval) => SlackPress.ApproveAsync(node.Services, approval.Id, slackId);
 
-    private async Task<string> LinkAsync(Approval approval)
-    {
-        var token = Convert.ToHexString(Guid.NewGuid().ToByteArray());
-        await one.Services.GetRequiredService<IConfirmTokens>().AddAsync(
-            ConfirmLinkIssuer.DigestOf(token), new ConfirmToken(Guid.Parse(approval.Id), Principal.User(name), 1), TimeSpan.FromDays(1), default);
-        return token;
-    }
-
-    private static async Task<int> ConfirmAsync(Service node, string link)
-    {
-        using var content = new StringContent("verdict=approve", Encoding.UTF8, "application/x-www-form-urlencoded");
-        using var response = await node.Client.PostAsync(string.Create(CultureInfo.InvariantCulture, $"/r/{link}"), content);
-        return (int)response.StatusCode;
-    }
+    private Task<string> LinkAsync(Approval approval) => EmailLink.CreateAsync(approval, name);
 
     public sealed class TwoNodes : IAsyncLifetime
     {
