@@ -24,6 +24,8 @@ internal static class OpenApiOperations
             operation.Parameters.Add(Parameter("id", ParameterLocation.Path, DescriptionOfId(route), QueryValues.Id));
         if (route.Contains("/policies/{name}", StringComparison.Ordinal))
             operation.Parameters.Add(Parameter("name", ParameterLocation.Path, "The policy. Its name has 1 to 100 of a-z 0-9 . _ -"));
+        if (route.Contains("/agents/{name}", StringComparison.Ordinal))
+            operation.Parameters.Add(Parameter("name", ParameterLocation.Path, "The name of the agent's API key, with or without the prefix service:."));
         foreach (var query in metadata.OfType<QueryParameter>())
             operation.Parameters.Add(Parameter(query.Name, ParameterLocation.Query, query.Description, QueryValues.Of(query)));
         foreach (var header in HeadersOf(route, method).Concat(metadata.OfType<HeaderParameter>()))
