@@ -59,7 +59,7 @@ internal static class CompletionRules
 
     /// <summary>An erased approval still names people, so a person can be erased from it afterwards.</summary>
     private static GuardResult? ErasedBefore(DecisionContext context, ApprovalCommand.Erase command) =>
-        context.Approval is Approval.Decided { Erased: true } erased && (command.Person is null || !PersonEraser.IsNamed(erased, command.Person)) ? GuardResult.Done : null;
+        context.Approval is { } erased && Eraser.IsComplete(erased) && (command.Person is null || !PersonEraser.IsNamed(erased, command.Person)) ? GuardResult.Done : null;
 
     private static GuardResult? OnlyDecided(DecisionContext context) => context.Approval is Approval.Pending
         ? GuardResult.Refused(RefusalCode.NotDecided, "Only a decided approval can be erased; cancel it first.")

@@ -11,14 +11,29 @@ public static class Eraser
     /// <summary>The title of an erased approval.</summary>
     public const string Placeholder = "(erased)";
 
+    /// <summary>True if another erasure would remove nothing. An older version may have erased the approval and kept the concurrency group or input defaults.</summary>
+    public static bool IsComplete(Approval approval) =>
+        approval is Approval.Decided { Erased: true, Request.Concurrency: null } && approval.Request.Inputs.All(input => input.Default is null);
+
     /// <summary>
-    /// The state without description, context, highlights, comments and addresses, and without the texts and inputs of votes, delegations and the decision.
+    /// The state without description, context, highlights, concurrency group, input defaults, comments and addresses, and without the texts
+    /// and inputs of votes, delegations and the decision.
     /// </summary>
     public static Approval Erase(Approval approval, ApprovalEvent.Erased erased)
     {
         var bare = approval with
         {
-            Request = approval.Request with { Title = Placeholder, Description = null, Context = RawJson.EmptyObject, Highlights = null, Link = null, NotifyUsers = [] },
+            Request = approval.Request with
+            {
+                Title = Placeholder,
+                Description = null,
+                Context = RawJson.EmptyObject,
+                Highlights = null,
+                Link = null,
+                NotifyUsers = [],
+                Concurrency = null,
+                Inputs = [.. approval.Request.Inputs.Select(input => input with { Default = null })],
+            },
             Votes = [.. approval.Votes.Select(vote => vote with { Reason = null, Comment = null, Inputs = null })],
             Delegations = [.. approval.Delegations.Select(delegation => delegation with { Reason = null })],
             Comments = [],

@@ -42,7 +42,7 @@ public sealed class OperatorTests
             .On("GET /api/people/ann%40example.com/export", """{"person":"user:ann@example.com","approvals":[{"id":1}],"nextCursor":"next"}""")
             .On("GET /api/people/ann%40example.com/export", """{"person":"user:ann@example.com","approvals":[{"id":2}],"nextCursor":null}""")
             .On("POST /api/people/ann%40example.com/erase", """{"erased":2,"pending":[],"nextCursor":"next"}""")
-            .On("POST /api/people/ann%40example.com/erase", $$"""{"erased":1,"pending":["{{FakeService.Id}}"],"nextCursor":null}""");
+            .On("POST /api/people/ann%40example.com/erase", $$"""{"erased":1,"pending":["{{FakeService.Id}}"],"nextCursor":null,"remaining":[{"kind":"policy","name":"production","reason":"It is history."}]}""");
         var exported = JsonElement.Parse((await Run.Async(service, "person", "export", "ann@example.com")).Output);
         exported.GetProperty("approvals").EnumerateArray().Select(approval => approval.GetProperty("id").GetInt32()).ShouldBe([1, 2]);
 
@@ -51,6 +51,7 @@ public sealed class OperatorTests
         erased.Exit.ShouldBe(0, erased.Error);
         erased.Output.ShouldContain(FakeService.Id);
         erased.Error.ShouldStartWith("The person was removed from 3 approvals.\n");
+        erased.Error.ShouldContain("Not erased: policy production. It is history.");
         service.Calls.Select(call => call.Line.Split('?').ElementAtOrDefault(1)).ShouldBe([null, "cursor=next", null, "cursor=next"]);
         service.Calls[^1].Body.ShouldBe("""{"reason":"Ticket 7"}""");
     }

@@ -21,6 +21,9 @@ public interface IPersonalDataStore
     /// <summary>What is kept about the person apart from approvals.</summary>
     Task<PersonProfile> ReadProfileAsync(Principal person, CancellationToken cancellationToken);
 
+    /// <summary>The names of the policies, including deleted ones, in whose history the person appears in a rule or as the author of a change.</summary>
+    Task<IReadOnlyList<string>> FindPoliciesAsync(Principal person, CancellationToken cancellationToken);
+
     /// <summary>True while events of the approval still have to become deliveries.</summary>
     Task<bool> HasOutboxAsync(Guid approvalId, CancellationToken cancellationToken);
 

@@ -66,7 +66,7 @@ public sealed class PersonalDataService(IPersonalDataStore store, PersonDirector
 
     /// <summary>
     /// Erases decided approvals in which the person occurs, and after the last one what is kept apart from approvals. A repeat goes on where an earlier
-    /// call ended or failed; when it finds nothing more, nothing is left.
+    /// call ended or failed; when it finds nothing more, only <see cref="PersonErasure.Remaining"/> is left.
     /// </summary>
     /// <param name="after">The <see cref="PersonErasure.Next"/> of the portion before; null for the first one.</param>
     /// <exception cref="JournalUnavailableException">The database did not answer, or a state cannot be read.</exception>
@@ -108,10 +108,12 @@ public sealed class PersonalDataService(IPersonalDataStore store, PersonDirector
                 return true;
             },
             cancellationToken);
+        var policies = new SortedSet<string>(StringComparer.Ordinal);
         if (next is null)
         {
             foreach (var name in names)
             {
+                policies.UnionWith(await store.FindPoliciesAsync(name, cancellationToken));
                 await store.RemoveProfileAsync(name, cancellationToken);
                 // If the directory changes the user meanwhile, the next erasure finds them again.
                 if (await directory.FindAsync(name, cancellationToken) is { } user)
@@ -122,7 +124,7 @@ public sealed class PersonalDataService(IPersonalDataStore store, PersonDirector
             await people.EraseAsync(person, cancellationToken);
         }
 
-        return new PersonErasure(erased, pending, next);
+        return new PersonErasure(erased, pending, next, [.. policies.Select(RemainingData.Policy)]);
     }
 
     /// <summary>All names of the person, without those that somebody else got.</summary>

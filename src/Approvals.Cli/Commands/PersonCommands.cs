@@ -77,7 +77,7 @@ internal static class PersonCommands
         {
             if (!parsed.GetValue(yes))
                 throw new UsageException($"This erases the texts of all decided approvals that name '{parsed.GetValue(name)}', for everybody and for ever. Look at 'approvals person export' first, and add --yes.");
-            var (api, erased, pending) = (session.Api(parsed), 0, new List<Guid>());
+            var (api, erased, pending, remaining) = (session.Api(parsed), 0, new List<Guid>(), new List<RemainingData>());
             string? cursor = null;
             do
             {
@@ -85,6 +85,7 @@ internal static class PersonCommands
                     PathOf(parsed.GetValue(name)!, "erase", cursor), new ReasonBody(parsed.GetValue(reason)!), AnswerJson.Default.ReasonBody, AnswerJson.Default.PersonErasure, cancellationToken);
                 erased += portion.Erased;
                 pending.AddRange(portion.Pending);
+                remaining.AddRange(portion.Remaining ?? []);
                 cursor = portion.NextCursor;
             }
             while (cursor is not null);
@@ -92,10 +93,12 @@ internal static class PersonCommands
             var table = Format.Table("Pending");
             foreach (var id in pending)
                 table.AddRow(Format.Cell(id.ToString()));
-            session.Print(parsed, table, () => JsonSerializer.Serialize(new PersonErasure(erased, pending, null), AnswerJson.Default.PersonErasure));
+            session.Print(parsed, table, () => JsonSerializer.Serialize(new PersonErasure(erased, pending, null, remaining), AnswerJson.Default.PersonErasure));
             session.Terminal.Tell($"The person was removed from {erased} approvals.");
             if (pending.Count > 0)
                 session.Terminal.Tell("The pending ones still name the person. Decide or cancel them, and repeat this command.");
+            foreach (var record in remaining)
+                session.Terminal.Tell($"Not erased: {record.Kind} {record.Name}. {record.Reason}");
             return ExitCodes.Ok;
         });
         return command;

@@ -44,7 +44,7 @@ internal sealed record PersonRequest(Principal Person, Guid? After)
     {
         CheckErasure(caller, body);
         var erasure = await data.EraseAsync(Person, caller, body.Reason!, After, cancellationToken);
-        return new PersonErasureView(erasure.Erased, erasure.Pending, CursorAfter(erasure.Next));
+        return new PersonErasureView(erasure.Erased, erasure.Pending, CursorAfter(erasure.Next), erasure.Remaining);
     }
 
     public string? CursorAfter(Guid? last) => last is { } id ? Cursor.Write(DigestOf(Person), new PageKey(null, null, id)) : null;

@@ -82,6 +82,14 @@ internal sealed partial class PersonalDataStore(SqlDatabase database, IPreferenc
     public async Task<PersonProfile> ReadProfileAsync(Principal person, CancellationToken cancellationToken) =>
         new(await preferences.FindAsync(person, cancellationToken), await people.FindAsync(person, cancellationToken), await directory.FindAsync(person, cancellationToken));
 
+    public async Task<IReadOnlyList<string>> FindPoliciesAsync(Principal person, CancellationToken cancellationToken)
+    {
+        var mentions = new PersonMentions(person);
+        var changes = await database.Lists.QueryAsync(
+            "SELECT name, payload FROM policy_changes", null, row => (Name: row.GetString(0), IsNamed: mentions.IsIn(row.GetString(1))), cancellationToken);
+        return [.. changes.Where(change => change.IsNamed).Select(change => change.Name).Distinct()];
+    }
+
     public Task<bool> HasOutboxAsync(Guid approvalId, CancellationToken cancellationToken) => database.Requests.QuerySingleOrDefaultAsync(
         "SELECT EXISTS (SELECT 1 FROM approval_intents WHERE approval_id = @approvalId)", new { approvalId }, row => row.GetBoolean(0), cancellationToken);
 
@@ -136,6 +144,12 @@ internal sealed partial class PersonalDataStore(SqlDatabase database, IPreferenc
             await connection.ExecuteAsync(
                 "DELETE FROM disabled_destinations WHERE channel = @Channel AND destination = @Destination",
                 disabled.Where(one => mentions.IsInText(one.Destination)).Select(one => new { one.Channel, one.Destination }), cancellationToken);
+            var agents = await connection.QueryAsync(
+                "SELECT id, coalesce(run, ''), coalesce(host, '') FROM api_keys WHERE run IS NOT NULL OR host IS NOT NULL",
+                null, row => (Id: row.GetGuid(0), IsNamed: mentions.IsInText(row.GetString(1)) || mentions.IsInText(row.GetString(2))), cancellationToken);
+            await connection.ExecuteAsync(
+                $"UPDATE api_keys SET run = NULL, host = NULL WHERE owner = @person OR id {Ids}",
+                new { person = person.Text, ids = agents.Where(agent => agent.IsNamed).Select(agent => agent.Id).ToArray() }, cancellationToken);
             return await connection.ExecuteAsync(
                 """
                 DELETE FROM user_preferences WHERE principal = @person;

@@ -3,6 +3,7 @@ using Approvals.Domain.Inputs;
 using Approvals.Domain.PersonalData;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
 
 namespace Approvals.Domain.Tests.PersonalData;
 
@@ -62,6 +63,16 @@ public sealed class PersonErasureTests
         scenario.Last!.Events.ShouldHaveSingleItem();
         scenario.When(EraseOf(Ann)).ThenUnchanged();
         scenario.When(EraseOf(Dora)).ThenUnchanged();
+    }
+
+    [Fact]
+    public void Repeated_erasure_removes_what_an_older_version_kept()
+    {
+        var scenario = Given(Requested(), Approved(Ann), Done(Erase(Operator)));
+        var erased = scenario.Approval!;
+        ApprovalRequest[] older = [erased.Request with { Concurrency = "private" }, erased.Request with { Inputs = [new InputDefinition { Name = "account", Default = "private" }] }];
+        foreach (var request in older)
+            ApprovalText.Of(Decider.Decide(erased.Id, erased with { Request = request }, Erase(Operator), scenario.Now).After).ShouldNotContain("private");
     }
 
     [Fact]

@@ -67,6 +67,59 @@ public abstract class PersonalDataTests(SharedServices services)
     }
 
     [Fact]
+    public async Task Erasure_of_a_request_removes_its_concurrency_group_and_input_defaults()
+    {
+        var approval = await service.CreateAsync(Ci, new
+        {
+            title = "Refund",
+            approvers = new[] { "user:" + Bob.Name },
+            concurrency = "customer-private",
+            inputs = new[] { new { name = "account", @default = "account-private" } },
+        });
+        (await approval.Post(Root, "/cancel")).Expect(200).Text.ShouldContain("account-private");
+
+        (await approval.Post(Root, "/erase", new { reason = "Asked to be forgotten" })).Expect(200).Text.ShouldNotContain("-private");
+        (await approval.Get(Root)).Expect(200).Text.ShouldNotContain("-private");
+    }
+
+    [Fact]
+    public async Task Erasure_of_a_person_clears_the_run_and_host_of_their_agents()
+    {
+        var kim = User.Approver("kim@company.com");
+        await CreateKeyAsync("owned-agent", new { owner = "user:" + kim.Name, run = "Kim's tax return", host = "kims-laptop" });
+        await CreateKeyAsync("naming-agent", new { owner = "user:" + Bob.Name, run = "Offboard Kim@company.com" });
+        await CreateKeyAsync("unrelated-agent", new { owner = "user:" + Bob.Name, run = "Nightly build" });
+
+        (await EraseAsync(kim)).Expect(200);
+
+        var keys = (await service.GetAsync(Root, "/api/keys")).Expect(200).Text;
+        foreach (var text in new[] { "tax return", "kims-laptop", kim.Name })
+            keys.ShouldNotContain(text, Case.Insensitive);
+        keys.ShouldContain("Nightly build");
+
+        async Task CreateKeyAsync(string name, object agent) => (await service.PostAsync(Root, "/api/keys", new { name, roles = new[] { "requester" }, agent })).Expect(201);
+    }
+
+    [Fact]
+    public async Task Erasure_of_a_person_lists_the_policies_whose_history_names_them()
+    {
+        var lee = User.Of("lee@company.com", ["operator"]);
+        await PutAsync(Root, "erasure-approver", lee);
+        await PutAsync(Root, "erasure-approver", Bob);
+        await PutAsync(lee, "erasure-author", Bob);
+        await PutAsync(Root, "erasure-unrelated", Bob);
+
+        var remaining = (await EraseAsync(lee)).Expect(200).Json.GetProperty("remaining").EnumerateArray().ToList();
+
+        remaining.Select(record => record.GetProperty("name").GetString()).ShouldBe(["erasure-approver", "erasure-author"]);
+        remaining[0].GetProperty("kind").GetString().ShouldBe("policy");
+        remaining[0].GetProperty("reason").GetString()!.ShouldContain("history");
+
+        async Task PutAsync(User author, string name, User approver) =>
+            (await service.SendAsync(author, HttpMethod.Put, "/api/policies/" + name, new { approvers = new[] { "user:" + approver.Name } })).Status.ShouldBeOneOf(200, 201);
+    }
+
+    [Fact]
     public async Task Erasure_that_would_leave_the_name_in_the_journal_is_refused()
     {
         (await EraseAsync(Root)).ExpectProblem(400, "invalid-request");
