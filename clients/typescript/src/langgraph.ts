@@ -2,6 +2,7 @@ import { Command, INTERRUPT, type Interrupt } from "@langchain/langgraph";
 import { isRecord } from "./canonical-json.js";
 import type { Approval, CreateApproval } from "./contracts.js";
 import { reasonOf } from "./errors.js";
+import { checkBeforeRun, checkInterruptedRun } from "./langgraph-breakpoints.js";
 import { aboutCall, decide, type RunOptions, together } from "./run-options.js";
 
 export type { RunOptions, ToolCall } from "./run-options.js";
@@ -34,6 +35,7 @@ interface Graph {
  *
  * @param input For a new run. A thread that was interrupted goes on from there instead.
  * @param config Has `configurable.thread_id`.
+ * @throws TypeError if the graph uses `interruptBefore` or `interruptAfter`.
  */
 export async function runApproved<G extends Graph>(
   graph: G, input: Parameters<G["invoke"]>[0], config: { configurable: { thread_id: string } & Record<string, unknown> } & Record<string, unknown>, options: RunOptions = {},
@@ -43,12 +45,14 @@ export async function runApproved<G extends Graph>(
   const waiting = new Map<string, Promise<unknown>>();
   const decided = new Map<string, unknown>();
   try {
+    await checkBeforeRun(graph, config);
     // Because `next` is empty while a node waits at its second interrupt, we look at the tasks.
     const { tasks } = await graph.getState(config);
     let state = await graph.invoke(tasks.length > 0 ? null : input, config);
     while (true) {
-      const open = (isRecord(state) && (state[INTERRUPT] as Interrupt[] | undefined)) || [];
-      if (open.length === 0) return state as Awaited<ReturnType<G["invoke"]>>;
+      const open = isRecord(state) && (state[INTERRUPT] as Interrupt[] | undefined);
+      if (!open) return state as Awaited<ReturnType<G["invoke"]>>;
+      await checkInterruptedRun(graph, config, open);
       for (const { id, value } of open) {
         // LangGraph gives every interrupt an id of its own, which is the same after a restart.
         if (!waiting.has(id!)) waiting.set(id!, answer([config.configurable.thread_id, id!], value, asking).then((decision) => decided.set(id!, decision)));

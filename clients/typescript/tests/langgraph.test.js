@@ -42,3 +42,48 @@ test("An interrupt that is no question ends the run with an error, and asks nobo
   const graph = graphOf(() => interrupt({ amount: 5 }));
   await assert.rejects(runApproved(graph, {}, { configurable: { thread_id: "1" } }, { approvers }), TypeError);
 });
+
+const builder = () => new StateGraph(Annotation.Root({ result: Annotation() }));
+const payment = (pay) => builder().addNode("prepare", () => ({ result: "prepared" })).addNode("pay", pay).addEdge(START, "prepare").addEdge("prepare", "pay");
+const parent = (node) => builder().addNode("child", node).addEdge(START, "child");
+const saved = (graph, options) => graph.compile({ checkpointer: new MemorySaver(), ...options });
+const beforePay = { interruptBefore: ["pay"] };
+const invokesPayment = (pay) => (state, config) => payment(pay).compile(beforePay).invoke(state, config);
+
+const breakpoints = {
+  "interruptBefore": (pay) => [saved(payment(pay), beforePay)],
+  "interruptBefore for every node": (pay) => [saved(payment(pay), { interruptBefore: "*" })],
+  "interruptAfter": (pay) => [saved(payment(pay), { interruptAfter: ["prepare"] })],
+  "interruptBefore in the config": (pay) => [saved(payment(pay)), beforePay],
+  "interruptBefore in a nested subgraph": (pay) => [saved(parent(parent(payment(pay).compile(beforePay)).compile()))],
+  "interruptBefore in a graph that a node invokes": (pay) => [saved(parent(invokesPayment(pay)))],
+  "interruptBefore in a graph that a node invokes in parallel with an interrupt": (pay) => [
+    saved(parent(invokesPayment(pay)).addNode("ask", () => void interrupt("Something else")).addEdge(START, "ask")),
+  ],
+};
+
+for (const [name, build] of Object.entries(breakpoints)) {
+  test(`Every call throws and the node does not run with ${name}`, async () => {
+    let payments = 0;
+    const [graph, options] = build(() => ({ result: ++payments }));
+    const config = { configurable: { thread_id: name }, ...options };
+    const run = () => runApproved(graph, {}, config, { approvers, onAsked: ({ id }) => void approver.approve(id) });
+    await assert.rejects(run, /does not support interruptBefore/);
+    await assert.rejects(run, /does not support interruptBefore/);
+    assert.equal(payments, 0);
+  });
+}
+
+test("A thread that other code left at a breakpoint is not resumed", async () => {
+  const graph = saved(payment(() => assert.fail("The node ran.")), beforePay);
+  const config = { configurable: { thread_id: "1" } };
+  await graph.invoke({}, config);
+  await assert.rejects(runApproved(graph, {}, config, { approvers }), /does not support interruptBefore/);
+});
+
+test("An interrupt in a subgraph, in parallel with a node that returns nothing, is not mistaken for a breakpoint", async () => {
+  const child = payment(() => ({ result: interrupt("Pay").approved })).compile();
+  const graph = saved(parent(child).addNode("log", () => undefined).addEdge(START, "log"));
+  const { result } = await runApproved(graph, {}, { configurable: { thread_id: "1" } }, { approvers, onAsked: ({ id }) => void approver.approve(id) });
+  assert.equal(result, true);
+});
