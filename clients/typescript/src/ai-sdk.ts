@@ -66,7 +66,9 @@ export async function runApproved<R extends Result>(
     const responses = await together(state.open, options.signal, async ({ approvalId, toolCall }, signal): Promise<ToolApprovalResponse> => {
       const call = { name: toolCall.toolName, arguments: toolCall.input };
       const approval = await decide(["ai-sdk", id, approvalId], aboutCall(call, questions), { ...questions, signal });
-      return { type: "tool-approval-response", approvalId, approved: approval.status === "approved", reason: reasonOf(approval) };
+      // The SDK sends a response to the provider only if it is marked as provider-executed.
+      const target = toolCall.providerExecuted ? { providerExecuted: true } : {};
+      return { type: "tool-approval-response", approvalId, approved: approval.status === "approved", reason: reasonOf(approval), ...target };
     });
     await stops.spend(stop);
     messages = responses.length > 0 ? [...state.messages, { role: "tool", content: responses }] : state.messages;
