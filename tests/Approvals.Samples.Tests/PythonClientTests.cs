@@ -12,6 +12,7 @@ public sealed class PythonClientTests(LiveService service)
     [Fact]
     public async Task Tests_of_the_package_pass()
     {
+        await service.PutClientAllowancePolicyAsync();
         await using var tests = StartInClient(Sample.Python, "-m", "unittest", "discover", "--top-level-directory", ".", "--start-directory", "tests");
         (await tests.ExitAsync(within: TimeSpan.FromMinutes(5))).ShouldBe(0, tests.Output);
         tests.Output.ShouldMatch(@"Ran \d\d+ tests in [\d.]+s\n\nOK\n", "some were skipped");

@@ -11,6 +11,7 @@ public sealed class TypeScriptPackageTests(LiveService service)
     public async Task Package_passes_its_own_tests()
     {
         await TypeScriptPackage.BuiltAsync();
+        await service.PutClientAllowancePolicyAsync();
         await using var tests = Sample.StartIn(
             TypeScriptPackage.Folder, service, "npm", ["test"], ("APPROVER_TOKEN", Tokens.Create("ann@example.com", ["approver"], ["ops"])));
         (await tests.ExitAsync(within: TimeSpan.FromMinutes(5))).ShouldBe(0, tests.Output);

@@ -82,6 +82,31 @@ class Service(unittest.TestCase):
         self.in_background(vote)
 
 
+class Allowances(Service):
+    def test_matching_requests_are_approved_until_it_is_revoked(self) -> None:
+        # PythonClientTests creates this policy.
+        request = CreateApproval(
+            self.title, policy="client-allowance", context={"path": self.title}
+        )
+        # The asynchronous client calls the synchronous one.
+        approver = AsyncApprovalsClient(people())
+        id = gate.client.create(request).id
+        grant = {"uses": 2, "forMs": 600_000}
+        asyncio.run(approver.approve(id, allowance=grant))
+        signed = gate.client.receipt(gate.client.create(request).id)
+        allowance = Receipt.verify(signed, gate.client.key_set()).allowance
+        assert allowance is not None
+        self.assertEqual(allowance["approvalId"], id)
+
+        active = asyncio.run(approver.allowances())
+        [granted] = [one for one in active if one.approval_id == id]
+        self.assertEqual((granted.uses, granted.used), (2, 1))
+        self.assertEqual(granted.same_as, ["/path"])
+
+        asyncio.run(approver.end_allowance(id))
+        self.assertEqual(gate.client.create(request).status, "pending")
+
+
 class Asking(Service):
     def test_answer_is_the_approval_or_the_reason(self) -> None:
         self.decide()

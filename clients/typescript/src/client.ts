@@ -1,6 +1,6 @@
 import { canonical, contextHash } from "./canonical-json.js";
 import type {
-  Approval, ApprovalChange, ApprovalStatus, AuditEntry, BatchDecision, BatchResult, CreateApproval, HistoryQuery, PendingQuery, Principal,
+  AllowanceGrant, Approval, ApprovalChange, ApprovalStatus, AuditEntry, BatchDecision, BatchResult, CreateApproval, GrantedAllowance, HistoryQuery, PendingQuery, Principal,
 } from "./contracts.js";
 import { changesPauseMs, changesSince, DecisionWaits } from "./decision-waits.js";
 import { ApprovalsError } from "./errors.js";
@@ -61,7 +61,8 @@ export class ApprovalsClient {
     return this.waits.run(checkedId(id), signal);
   }
 
-  approve(id: string, vote: { comment?: string; inputs?: Readonly<Record<string, unknown>>; revision?: number } = {}): Promise<Approval> {
+  /** Votes to approve. With `allowance`, the vote also approves later matching requests, if the policy offers an allowance. */
+  approve(id: string, vote: { comment?: string; inputs?: Readonly<Record<string, unknown>>; revision?: number; allowance?: AllowanceGrant } = {}): Promise<Approval> {
     return this.change("POST", id, "/approve", vote);
   }
 
@@ -100,6 +101,16 @@ export class ApprovalsClient {
 
   comment(id: string, text: string, idempotencyKey?: string): Promise<Approval> {
     return this.change("POST", id, "/comments", { text }, idempotencyKey);
+  }
+
+  /** Lists the active allowances that the caller granted or that cover the caller's requests. */
+  async allowances(): Promise<GrantedAllowance[]> {
+    return (await this.exchange.repeat<{ items: GrantedAllowance[] }>({ path: "/api/allowances" })).items;
+  }
+
+  /** Revokes the allowance that an approval granted. */
+  endAllowance(id: string): Promise<Approval> {
+    return this.change("DELETE", id, "/allowance");
   }
 
   /** Casts 1 to 100 votes. A refused vote is a result, and throws nothing. */

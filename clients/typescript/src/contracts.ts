@@ -160,6 +160,28 @@ export interface Allowance {
   until: string | null;
 }
 
+/** The allowance that an approving vote grants. Neither value may exceed the policy's offer. */
+export interface AllowanceGrant {
+  /** The number of later requests to approve. */
+  uses: number;
+  /** The time from the decision until the allowance expires. */
+  forMs: number;
+}
+
+/** An active allowance. */
+export interface GrantedAllowance {
+  /** The approval that granted the allowance. */
+  approvalId: string;
+  /** The approvers who granted the allowance. */
+  by: Principal[];
+  requester: Principal;
+  workflowId: string | null;
+  sameAs: string[];
+  uses: number;
+  used: number;
+  until: string;
+}
+
 /** One event of the audit chain. */
 export interface AuditEntry {
   version: number;

@@ -24,6 +24,8 @@ interface ReceiptContent {
   jobId: string | null;
   policy: { name: string; version: number } | null;
   votes: { by: Principal; onBehalfOf: Principal | null; verdict: "approve" | "reject"; at: string; channel: string; stage: number }[];
+  /** The earlier approval whose allowance approved this request, if the cause is `allowance`. */
+  allowance?: { approvalId: string; by: Principal[] } | null;
   contextHash: string;
   policyHash: string;
   /** The newest row of the audit chain when the receipt was signed. */

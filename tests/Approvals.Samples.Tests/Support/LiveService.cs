@@ -90,6 +90,10 @@ public sealed class LiveService : IAsyncLifetime
     /// <summary>Makes a named policy, as an operator.</summary>
     public Task<JsonElement> PutPolicyAsync(string name, object policy) => SendAsync(HttpMethod.Put, "/api/policies/" + name, policy, Tokens.Create("root@example.com", ["operator"], []));
 
+    /// <summary>Creates the policy under which the tests of the client packages grant allowances.</summary>
+    public Task<JsonElement> PutClientAllowancePolicyAsync() =>
+        PutPolicyAsync("client-allowance", new { approvers = new[] { "group:ops" }, allowance = new { sameAs = new[] { "/path" }, uses = 5, forMs = 600_000 } });
+
     public async Task<JsonElement> FindAsync(string title) => (await FindAsync(title, 1))[0];
 
     /// <summary>Waits until so many pending requests have this title.</summary>

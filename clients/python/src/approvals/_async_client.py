@@ -25,6 +25,7 @@ from ._contracts import (
     AuditEntry,
     BatchResult,
     CreateApproval,
+    GrantedAllowance,
 )
 
 T = TypeVar("T")
@@ -87,6 +88,7 @@ class AsyncApprovalsClient:
         comment: Optional[str] = None,
         inputs: Optional[Mapping[str, Any]] = None,
         revision: Optional[int] = None,
+        allowance: Optional[Mapping[str, int]] = None,
     ) -> Approval:
         return await self.run(
             self._client.approve,
@@ -94,7 +96,14 @@ class AsyncApprovalsClient:
             comment=comment,
             inputs=inputs,
             revision=revision,
+            allowance=allowance,
         )
+
+    async def allowances(self) -> List[GrantedAllowance]:
+        return await self.run(self._client.allowances)
+
+    async def end_allowance(self, id: str) -> Approval:
+        return await self.run(self._client.end_allowance, id)
 
     async def reject(
         self,

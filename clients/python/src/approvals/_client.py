@@ -22,6 +22,7 @@ from ._contracts import (
     AuditEntry,
     BatchResult,
     CreateApproval,
+    GrantedAllowance,
     camel,
 )
 from ._errors import ApprovalsException, ErrorCodes
@@ -133,11 +134,30 @@ class ApprovalsClient:
         comment: Optional[str] = None,
         inputs: Optional[Mapping[str, Any]] = None,
         revision: Optional[int] = None,
+        allowance: Optional[Mapping[str, int]] = None,
     ) -> Approval:
-        """Votes for the approval."""
+        """Votes for the approval.
+
+        With `allowance`, such as `{"uses": 10, "forMs": 3600000}`, the vote
+        also approves later matching requests. The policy must offer that.
+        """
         return self._change(
-            id, "approve", comment=comment, inputs=inputs, revision=revision
+            id,
+            "approve",
+            comment=comment,
+            inputs=inputs,
+            revision=revision,
+            allowance=allowance,
         )
+
+    def allowances(self) -> List[GrantedAllowance]:
+        """Lists the active allowances that the caller granted or can use."""
+        items = read(self._exchange.send(Call.get("/api/allowances")))["items"]
+        return [GrantedAllowance(item) for item in items]
+
+    def end_allowance(self, id: str) -> Approval:
+        """Revokes the allowance that an approval granted."""
+        return self._approval(Call.delete(_path(id, "allowance")))
 
     def reject(
         self,

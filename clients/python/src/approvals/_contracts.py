@@ -115,6 +115,20 @@ class Allowance(JsonObject):
     """When it ends; None while nothing is allowed."""
 
 
+class GrantedAllowance(JsonObject):
+    """An active allowance."""
+
+    approval_id: str
+    """The approval that granted the allowance."""
+    by: List[str]
+    requester: str
+    workflow_id: Optional[str]
+    same_as: List[str]
+    uses: int
+    used: int
+    until: datetime.datetime
+
+
 class Approval(JsonObject):
     """An approval as the service returns it."""
 

@@ -28,6 +28,8 @@ class Receipt(JsonObject):
     decided_at: datetime.datetime
     valid_until: Optional[datetime.datetime]
     votes: List[Vote]
+    allowance: Optional[Dict[str, Any]]
+    """`approvalId` and `by` of the allowance that approved the request."""
     context_hash: str
     policy_hash: str
     audit: Dict[str, Any]
