@@ -1,0 +1,14 @@
+#!/usr/bin/env bash
+# Installs programs from conda-forge for the tests of ./test --all. The tests look for them in the same cache folder.
+set -euo pipefail
+cache="${XDG_CACHE_HOME:-$HOME/.cache}/approvals"
+
+provide() {
+  local program=$1
+  shift
+  [ ! -x "$cache/$program/bin/$program" ] || return 0
+  command -v micromamba >/dev/null || { echo "Install micromamba, which this script needs to install $program." >&2; return 1; }
+  micromamba create --quiet --yes --prefix "$cache/$program" --override-channels --channel conda-forge "$@"
+}
+
+provide vault vault=2.0.1
