@@ -12,3 +12,4 @@ provide() {
 }
 
 provide vault vault=2.0.1
+provide helm kubernetes-helm=4.2.0

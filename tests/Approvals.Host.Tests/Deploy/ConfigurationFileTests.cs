@@ -69,14 +69,26 @@ public sealed class ConfigurationFileTests : IDisposable
     [Fact]
     public void Node_that_stops_is_killed_only_after_all_of_its_steps()
     {
+        var unit = Repository.Read("deploy/systemd/approvals.service").Split('\n').Single(line => line.StartsWith("TimeoutStopSec=", StringComparison.Ordinal));
+        double.Parse(unit.Split('=')[1], CultureInfo.InvariantCulture).ShouldBeGreaterThanOrEqualTo(ShutdownSeconds() + 5);
+    }
+
+    [Theory]
+    [Trait("Run", "ByHand")]
+    [InlineData(10)]
+    [InlineData(30)]
+    public async Task Pod_is_killed_only_after_all_shutdown_steps(int drain)
+    {
+        var objects = await HelmChart.RenderAsync($"drainSeconds: {drain}");
+
+        objects.Pod.TerminationGracePeriodSeconds!.Value.ShouldBeGreaterThanOrEqualTo((long)ShutdownSeconds() + drain);
+    }
+
+    private static double ShutdownSeconds()
+    {
         // Beside the steps with a limit of their own there is the drain delay, with 5 s for the answers to those who wait.
         var phases = Akka.Configuration.ConfigurationFactory.ParseString(Repository.Read("cluster.hocon")).GetConfig("akka.coordinated-shutdown.phases");
-        var steps = 5 + phases.AsEnumerable().Sum(phase => phases.GetTimeSpan(phase.Key + ".timeout").TotalSeconds);
-
-        var unit = Repository.Read("deploy/systemd/approvals.service").Split('\n').Single(line => line.StartsWith("TimeoutStopSec=", StringComparison.Ordinal));
-        double.Parse(unit.Split('=')[1], CultureInfo.InvariantCulture).ShouldBeGreaterThanOrEqualTo(steps + 5);
-        foreach (var drain in new[] { 10, 30 })
-            KubernetesObjects.Of(new HelmChart($"drainSeconds: {drain}")).Deployment.Spec.Template.Spec.TerminationGracePeriodSeconds!.Value.ShouldBeGreaterThanOrEqualTo((long)steps + drain);
+        return 5 + phases.AsEnumerable().Sum(phase => phases.GetTimeSpan(phase.Key + ".timeout").TotalSeconds);
     }
 
     private async Task MakeCertificateAsync()

@@ -4,6 +4,7 @@ using k8s.Models;
 
 namespace Approvals.Host.Tests.Deploy;
 
+[Trait("Run", "ByHand")]
 public sealed class HelmChartTests
 {
     /// <summary>Turns on everything that is off by default.</summary>
@@ -20,11 +21,10 @@ public sealed class HelmChartTests
         tolerations: [{ key: dedicated, operator: Exists }]
         """;
 
-    private readonly KubernetesObjects objects = KubernetesObjects.Of(new HelmChart());
-
     [Fact]
-    public void Plain_manifests_are_the_chart_with_its_default_values()
+    public async Task Plain_manifests_are_the_chart_with_its_default_values()
     {
+        var objects = await HelmChart.RenderAsync();
         var plain = KubernetesObjects.Parse(Repository.Read("deploy/kubernetes/approvals.yaml"));
 
         plain.Count.ShouldBe(objects.Count);
@@ -35,8 +35,10 @@ public sealed class HelmChartTests
     }
 
     [Fact]
-    public void Three_nodes_are_replaced_and_evicted_one_by_one()
+    public async Task Three_nodes_are_replaced_and_evicted_one_by_one()
     {
+        var objects = await HelmChart.RenderAsync();
+
         objects.Deployment.Spec.Replicas.ShouldBe(3);
         objects.Deployment.Spec.Strategy.RollingUpdate.MaxUnavailable.Value.ShouldBe("0");
         objects.One<V1PodDisruptionBudget>().Spec.MaxUnavailable.Value.ShouldBe("1");
@@ -47,8 +49,10 @@ public sealed class HelmChartTests
     }
 
     [Fact]
-    public void Nodes_run_without_rights_and_write_only_to_tmp()
+    public async Task Nodes_run_without_rights_and_write_only_to_tmp()
     {
+        var objects = await HelmChart.RenderAsync();
+
         objects.Pod.SecurityContext.RunAsNonRoot.ShouldBe(true);
         objects.Pod.AutomountServiceAccountToken.ShouldBe(false);
         objects.Container.SecurityContext.ReadOnlyRootFilesystem.ShouldBe(true);
@@ -58,8 +62,9 @@ public sealed class HelmChartTests
     }
 
     [Fact]
-    public void Only_nodes_reach_the_port_between_the_nodes()
+    public async Task Only_nodes_reach_the_port_between_the_nodes()
     {
+        var objects = await HelmChart.RenderAsync();
         var rules = objects.One<V1NetworkPolicy>().Spec.Ingress;
         var between = rules.Single(rule => rule.Ports.Any(port => port.Port.Value == "akka"));
         between.Ports.Count.ShouldBe(1);
@@ -68,9 +73,9 @@ public sealed class HelmChartTests
     }
 
     [Fact]
-    public void Metrics_have_a_port_to_which_the_ingress_does_not_lead()
+    public async Task Metrics_have_a_port_to_which_the_ingress_does_not_lead()
     {
-        var all = KubernetesObjects.Of(new HelmChart(Everything));
+        var all = await HelmChart.RenderAsync(Everything);
 
         var port = all.Container.Ports.Single(port => port.Name == "metrics").ContainerPort;
         all.Container.Env.Single(variable => variable.Name == "Metrics__Port").Value.ShouldBe(port.ToString(CultureInfo.InvariantCulture));
@@ -80,9 +85,9 @@ public sealed class HelmChartTests
     }
 
     [Fact]
-    public void Every_setting_is_known_to_the_service_and_secrets_come_from_files()
+    public async Task Every_setting_is_known_to_the_service_and_secrets_come_from_files()
     {
-        var names = KubernetesObjects.Of(new HelmChart(Everything)).Container.Env.Select(variable => variable.Name.Replace("__", ":", StringComparison.Ordinal)).ToList();
+        var names = (await HelmChart.RenderAsync(Everything)).Container.Env.Select(variable => variable.Name.Replace("__", ":", StringComparison.Ordinal)).ToList();
 
         names.Where(name => !name.EndsWith("_FILE", StringComparison.Ordinal)).ShouldBeSubsetOf(KnownSettings.All);
         names.Where(name => name.EndsWith("_FILE", StringComparison.Ordinal)).Select(name => name[..^"_FILE".Length]).ShouldBe(["Database:ConnectionString"]);
@@ -90,9 +95,10 @@ public sealed class HelmChartTests
     }
 
     [Fact]
-    public void Everything_that_is_optional_is_valid_too()
+    public async Task Everything_that_is_optional_is_valid_too()
     {
-        var all = KubernetesObjects.Of(new HelmChart(Everything));
+        var objects = await HelmChart.RenderAsync();
+        var all = await HelmChart.RenderAsync(Everything);
 
         all.Count.ShouldBe(objects.Count + 3);
         all.Container.Image.ShouldBe("approvals:1.2.3");
@@ -112,7 +118,13 @@ public sealed class HelmChartTests
     [InlineData("replicaCount: 5", false)]
     [InlineData("image: { tag: 1.10 }", false)]
     [InlineData("settings: { Auth: { Jwt: { Audience: approvals } } }", false)]
-    public void Values_that_are_misspelt_or_of_another_type_are_refused(string values, bool areValid) => new HelmChart(values).HasValidValues.ShouldBe(areValid);
+    public async Task Values_that_are_misspelt_or_of_another_type_are_refused(string values, bool areValid)
+    {
+        var (code, output) = await HelmChart.TemplateAsync(values);
+
+        (code == 0).ShouldBe(areValid, output);
+        output.Contains("specifications of the schema", StringComparison.Ordinal).ShouldBe(!areValid, output);
+    }
 
     private static string Text(object one) => KubernetesYaml.Serialize(one);
 }

@@ -25,8 +25,6 @@ internal sealed class KubernetesObjects
 
     public int Count => all.Count;
 
-    public static KubernetesObjects Of(HelmChart chart) => new(string.Join("\n---\n", chart.Render()));
-
     public static KubernetesObjects Parse(string yaml) => new(yaml);
 
     public T One<T>() => all.OfType<T>().Single();
