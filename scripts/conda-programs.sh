@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs programs from conda-forge for the tests of ./test --all. The tests look for them in the same cache folder.
+# Installs Airflow, Vault and Helm from conda-forge for the tests of ./test --all. The tests look for them in the same cache folder.
 set -euo pipefail
 cache="${XDG_CACHE_HOME:-$HOME/.cache}/approvals"
 
@@ -11,5 +11,7 @@ provide() {
   micromamba create --quiet --yes --prefix "$cache/$program" --override-channels --channel conda-forge "$@"
 }
 
+# Airflow 3.1.8 depends on a version of SQLAlchemy-Utils that fails to import with SQLAlchemy 2.1.
+provide airflow apache-airflow=3.1.8 python=3.12 "sqlalchemy<2.1"
 provide vault vault=2.0.1
 provide helm kubernetes-helm=4.2.0

@@ -165,8 +165,6 @@ public sealed class EngineSampleTests(LiveService service) : IDisposable
 
     /// <summary>A small stand-in for the engine runs the file, and treats HTTP answers as the engine does.</summary>
     [Theory]
-    [InlineData("airflow", "approval_dag.py", true)]
-    [InlineData("airflow", "approval_dag.py", false)]
     [InlineData("argo", "workflow.yaml", true)]
     [InlineData("argo", "workflow.yaml", false)]
     public async Task Workflow_file_deploys_only_after_an_approval(string engine, string file, bool approves)
@@ -186,20 +184,6 @@ public sealed class EngineSampleTests(LiveService service) : IDisposable
         var name = "argo-by-" + initiator;
         await using var run = StartEngine("argo", "workflow.yaml", name, ("CREATOR", label));
         (await service.FindAsync("Deploy " + name)).GetProperty("initiator").GetString().ShouldBe(initiator);
-    }
-
-    [Fact]
-    public async Task Airflow_task_waits_on_after_the_page_of_a_proxy()
-    {
-        var pages = 0;
-        await using var proxy = await FakeProxy.StartAsync(app =>
-        {
-            app.MapPost("/api/approvals", () => Results.Created("/api/approvals/4711", new { id = "4711" }));
-            app.MapGet("/{**path}", () => $"<html>Sign in to this network first ({Interlocked.Increment(ref pages)}).</html>");
-        });
-        await using var run = StartEngine("airflow", "approval_dag.py", "proxy", ("APPROVALS_URL", proxy.Urls.Single()));
-        await Eventually.Async(() => Volatile.Read(ref pages) > 3, because: "the task did not ask again");
-        run.Output.ShouldNotContain("deploying");
     }
 
     [Fact]

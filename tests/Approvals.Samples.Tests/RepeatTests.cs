@@ -14,7 +14,6 @@ public sealed class RepeatTests(LiveService service, JenkinsWorkspace workspace)
     {
         ["Jenkins runs the step again because its agent was lost"] = (test => test.JenkinsAsync(), test => test.JenkinsAsync()),
         ["GitHub runs the job again because its runner was lost"] = (test => test.GitHubAsync(), test => test.GitHubAsync()),
-        ["Airflow retries the task"] = (test => test.AirflowAsync(1), test => test.AirflowAsync(2)),
         ["approved.sh is repeated with its key"] = (test => test.ShellAsync("a"), test => test.ShellAsync("a")),
         ["approvals.py is repeated with its key"] = (test => test.PythonAsync("a"), test => test.PythonAsync("a")),
     };
@@ -28,7 +27,6 @@ public sealed class RepeatTests(LiveService service, JenkinsWorkspace workspace)
         ["GitHub: Re-run"] = (test => test.GitHubAsync(), test => test.GitHubAsync(attempt: "2")),
         ["GitHub: another job"] = (test => test.GitHubAsync(), test => test.GitHubAsync(job: "roll-out")),
         ["GitHub: another job of the matrix"] = (test => test.GitHubAsync(), test => test.GitHubAsync(key: "staging")),
-        ["Airflow: Clear"] = (test => test.AirflowAsync(1), test => test.AirflowAsync(2)),
         ["approved.sh: another key"] = (test => test.ShellAsync("a"), test => test.ShellAsync("b")),
         ["approved.sh: no key"] = (test => test.ShellAsync(), test => test.ShellAsync()),
         ["approvals.py: no key"] = (test => test.PythonAsync(), test => test.PythonAsync()),
@@ -81,33 +79,6 @@ public sealed class RepeatTests(LiveService service, JenkinsWorkspace workspace)
         (await other.ExitAsync()).ShouldNotBe(0);
         other.Output.ShouldContain("once is enough");
         other.Output.ShouldNotContain("deployed");
-    }
-
-    [Theory]
-    [InlineData(null, "deploying")]
-    [InlineData("not today", "not today")]
-    public async Task Decision_between_two_tries_of_an_Airflow_task_is_for_the_next_one(string? rejection, string output)
-    {
-        string[] asked;
-        await using (var killed = await AirflowAsync(1))
-            asked = await killed.AskedAsync();
-        await service.DecideAsync(asked[0], rejection);
-        await using var next = await AirflowAsync(2);
-        (await next.ExitAsync() == 0).ShouldBe(rejection is null);
-        (await next.AskedAsync()).ShouldBe(asked);
-        next.Output.ShouldContain(output);
-    }
-
-    [Fact]
-    public async Task Airflow_task_that_begins_a_try_with_the_answer_to_the_last_one_asks_anew()
-    {
-        await using var sample = await AirflowAsync(1, "stale");
-        var first = await sample.AskedAsync();
-        await service.DecideAsync(first[0]);
-        var both = await sample.AskedAsync(2);
-        await service.DecideAsync(both[1], "once is enough");
-        (await sample.ExitAsync()).ShouldNotBe(0);
-        sample.Output.Split("deploying").Length.ShouldBe(2, sample.Output);
     }
 
     [Fact]
@@ -205,13 +176,11 @@ public sealed class RepeatTests(LiveService service, JenkinsWorkspace workspace)
     [Theory]
     [InlineData("sh", "shell/approved.sh")]
     [InlineData(Sample.Python, "python/approvals.py")]
-    [InlineData(Sample.Python, "../tests/Approvals.Samples.Tests/Engines/airflow_engine.py", "airflow/approval_dag.py")]
-    public async Task Lost_answer_makes_no_second_question(string program, params string[] arguments)
+    public async Task Lost_answer_makes_no_second_question(string program, string file)
     {
         await using var link = new TcpLink(new Uri(service.Url).Port);
         var isLost = link.LoseAnswerTo("POST /api/approvals");
-        string[] asking = arguments.Length == 1 ? [.. arguments, Title] : [.. arguments, run];
-        await using var sample = Sample.Start(service, program, asking, ("APPROVALS_URL", $"http://127.0.0.1:{link.Port}"));
+        await using var sample = Sample.Start(service, program, [file, Title], ("APPROVALS_URL", $"http://127.0.0.1:{link.Port}"));
         await isLost;
         var asked = await sample.AskedAsync();
         (await service.PendingAsync(Title)).Select(approval => approval.GetProperty("id").GetString()).ShouldBe(asked);
@@ -226,9 +195,6 @@ public sealed class RepeatTests(LiveService service, JenkinsWorkspace workspace)
     private Task<Sample> LookAsync(string look) => CiStep.JenkinsAsync(service, workspace.Folder, run, look: look);
 
     private Task<Sample> GitHubAsync(string attempt = "1", string job = "deploy", string key = "production") => CiStep.GitHubAsync(service, Title, run, attempt, job, key);
-
-    private Task<Sample> AirflowAsync(int attempt, params string[] further) =>
-        Task.FromResult(Sample.Start(service, Sample.Python, [Engine("airflow"), "airflow/approval_dag.py", run, $"{attempt}", .. further]));
 
     private Task<Sample> ShellAsync(string? key = null) => Task.FromResult(Sample.Start(service, "sh", ["shell/approved.sh", Title], Key(key)));
 

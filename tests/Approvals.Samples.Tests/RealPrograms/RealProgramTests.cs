@@ -13,6 +13,7 @@ public sealed class RealProgramTests
 {
     [Theory]
     [InlineData("vault")]
+    [InlineData("airflow")]
     public async Task Integration_works_with_the_real_program(string program)
     {
         ProcessReaper.EnsureStarted();

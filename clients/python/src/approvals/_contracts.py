@@ -11,9 +11,18 @@ import datetime
 import functools
 import re
 import typing
-from typing import Any, Dict, List, Mapping, Optional, Sequence, Union
+from typing import (
+    Any,
+    Callable,
+    Dict,
+    List,
+    Mapping,
+    Optional,
+    Sequence,
+    Union,
+)
 
-from ._json import plain
+from ._json import plain, refuse
 
 
 class JsonObject(Dict[str, Any]):
@@ -265,10 +274,15 @@ class CreateApproval:
     callback: Optional[str] = None
     waits_for_ms: Optional[int] = None
 
-    def to_json(self) -> Dict[str, Any]:
-        """The body of the request, without what was not given."""
+    def to_json(
+        self, default: Callable[[Any], Any] = refuse
+    ) -> Dict[str, Any]:
+        """The body of the request, without what was not given.
+
+        `default` converts values of unsupported types, as in `json.dumps`.
+        """
         body = {
-            camel(field.name): plain(getattr(self, field.name))
+            camel(field.name): plain(getattr(self, field.name), default)
             for field in dataclasses.fields(self)
             if getattr(self, field.name) is not None
         }

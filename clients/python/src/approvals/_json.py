@@ -9,15 +9,21 @@ import json
 import math
 import os
 import uuid
-from typing import Any, Mapping
+from typing import Any, Callable, Mapping, NoReturn
 
 _MAX_SAFE = 2**53
 
 
-def plain(value: Any) -> Any:
+def refuse(value: Any) -> NoReturn:
+    """Raises TypeError for a value that people could not be shown."""
+    kind = type(value).__name__
+    raise TypeError(f"A value of type {kind} has no form in JSON.")
+
+
+def plain(value: Any, default: Callable[[Any], Any] = refuse) -> Any:
     """The value as JSON has it. Nothing is rounded or left out on the way.
 
-    Raises TypeError for a value that people could not be shown.
+    `default` converts values of unsupported types, as in `json.dumps`.
     """
     if value is None or isinstance(value, (bool, str)):
         return value
@@ -32,20 +38,19 @@ def plain(value: Any) -> Any:
     if isinstance(value, decimal.Decimal):
         return _number(value)
     if isinstance(value, Mapping):
-        return {_name(name): plain(item) for name, item in value.items()}
+        return {_name(n): plain(item, default) for n, item in value.items()}
     if isinstance(value, (list, tuple)):
-        return [plain(item) for item in value]
+        return [plain(item, default) for item in value]
     if isinstance(value, (set, frozenset)):
         return sorted(map(plain, value), key=canonical)
     if dataclasses.is_dataclass(value) and not isinstance(value, type):
         names = [field.name for field in dataclasses.fields(value)]
-        return {name: plain(getattr(value, name)) for name in names}
+        return {name: plain(getattr(value, name), default) for name in names}
     if isinstance(value, (datetime.date, datetime.time)):
         return value.isoformat()
     if isinstance(value, (uuid.UUID, os.PathLike)):
         return str(value)
-    kind = type(value).__name__
-    raise TypeError(f"A value of type {kind} has no form in JSON.")
+    return default(value)
 
 
 def canonical(value: Any) -> str:

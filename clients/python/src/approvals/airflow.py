@@ -11,8 +11,11 @@ password, or the extra field {"Authorization": "Bearer ak_..."}.
 """
 
 import asyncio
+import contextlib
+import datetime
 import functools
 import hashlib
+import importlib
 import logging
 from typing import (
     TYPE_CHECKING,
@@ -31,22 +34,25 @@ from typing import (
 from ._client import ApprovalsClient
 from ._contracts import Approval, CreateApproval
 from ._errors import ApprovalsException
-from ._json import canonical
+from ._json import canonical, plain, refuse
 from ._rejected import Rejected
 
 if TYPE_CHECKING:
     # What we use of Airflow, which is not there wherever this is checked.
     class BaseOperator:
         log: logging.Logger
+        execution_timeout: Optional[datetime.timedelta]
+        retries: Optional[int]
 
         def __init__(self, **kwargs: Any) -> None:
             pass
 
-        def defer(self, *, trigger: object, method_name: str) -> NoReturn:
+        def defer(self, **kwargs: Any) -> NoReturn:
             raise NotImplementedError
 
     class BaseTrigger:
-        pass
+        log: logging.Logger
+        task_instance: Any
 
     class TriggerEvent:
         def __init__(self, payload: object) -> None:
@@ -91,6 +97,9 @@ class ApprovalOperator(BaseOperator):
     a retry after the function has failed. A try that ended while people decide
     is followed by one that waits for the same decision. A rejection ends the
     task without a retry.
+
+    The request expires after `execution_timeout`. It is withdrawn if the task
+    is cleared or its state is set manually while it waits.
     """
 
     template_fields: Sequence[str] = ("request",)
@@ -105,13 +114,13 @@ class ApprovalOperator(BaseOperator):
     ) -> None:
         super().__init__(**kwargs)
         if isinstance(request, CreateApproval):
-            request = request.to_json()
+            request = request.to_json(_keep_reference)
         self.request: Mapping[str, Any] = request
         self.python_callable = python_callable
         self.conn_id = conn_id
 
     def execute(self, context: Any) -> Any:
-        approval = self._ask(context["ti"])
+        approval = self._ask(context)
         if approval.decision is not None:
             return self.decided(context, {"id": approval.id})
         self._defer(approval)
@@ -129,7 +138,7 @@ class ApprovalOperator(BaseOperator):
             # Airflow 3.0 can begin a try here, with what the one before it
             # was told. Even if the next question is decided at once it goes
             # through the triggerer, so that this cannot turn in a circle.
-            self._defer(self._ask(context["ti"]))
+            self._defer(self._ask(context))
         if approval.status != "approved":
             # Ends the task without another try, which would ask again.
             raise AirflowFailException(str(Rejected(approval)))
@@ -137,10 +146,18 @@ class ApprovalOperator(BaseOperator):
             return dict(approval)
         return self.python_callable(approval)
 
-    def _ask(self, ti: Any) -> Approval:
-        body = {"workflowId": ti.dag_id, "jobId": ti.task_id, **self.request}
-        step = [ti.dag_id, ti.run_id, ti.task_id, ti.map_index, body]
-        key = hashlib.sha256(canonical(step).encode()).hexdigest()
+    def _ask(self, context: Any) -> Approval:
+        ti = context["ti"]
+        body = self._body(ti)
+        task = _hash([ti.dag_id, ti.run_id, ti.task_id, ti.map_index, body])
+        # The request of a cleared task supersedes the earlier request, in case
+        # no trigger was running to withdraw it.
+        body.setdefault("concurrency", "airflow-" + task)
+        # Retries share a request, but a cleared task or a recreated run must
+        # not reuse it. "Clear" sets `max_tries` to the try number plus
+        # `retries`, and a recreated run has a new start date.
+        started = context["dag_run"].start_date
+        key = _hash([task, ti.max_tries, self.retries, started])
         # The key finds this question until a try has collected its decision,
         # and then asks anew.
         client = _client(self.conn_id)
@@ -148,9 +165,20 @@ class ApprovalOperator(BaseOperator):
         self.log.info("Waiting for %s/approvals/%s", client.url, approval.id)
         return approval
 
+    def _body(self, ti: Any) -> Dict[str, Any]:
+        request = plain(self.request, _read_sequence)
+        body = {"workflowId": ti.dag_id, "jobId": ti.task_id, **request}
+        if self.execution_timeout:
+            limit = max(1, int(self.execution_timeout.total_seconds() * 1000))
+            body["waitsForMs"] = min(limit, body.get("waitsForMs") or limit)
+        return body
+
     def _defer(self, approval: Approval) -> NoReturn:
         trigger = ApprovalTrigger(approval.id, self.conn_id)
-        self.defer(trigger=trigger, method_name="decided")
+        # Airflow 3 does not apply `execution_timeout` to a deferred task. This
+        # timeout applies even if the service or the triggerer is unavailable.
+        timeout = self.execution_timeout
+        self.defer(trigger=trigger, method_name="decided", timeout=timeout)
 
 
 class ApprovalTrigger(BaseTrigger):
@@ -172,12 +200,68 @@ class ApprovalTrigger(BaseTrigger):
         event = {"id": self.id}
         try:
             client = await sync_to_async(_client)(self.conn_id)
+            self.log.info("Watching approval %s", self.id)
             await asyncio.wrap_future(client.decision(self.id))
+        except asyncio.CancelledError:
+            # Airflow repeats the cancellation until the trigger exits. We
+            # shield the withdrawal, because an interrupted state query leaves
+            # an unread response that crashes the triggerer.
+            withdrawal = asyncio.ensure_future(self._withdraw())
+            while not withdrawal.done():
+                with contextlib.suppress(asyncio.CancelledError):
+                    await asyncio.wait([withdrawal])
+            if error := withdrawal.exception():
+                self.log.error("Could not withdraw %s: %s", self.id, error)
+            raise
         except ApprovalsException as failure:
             # One that has expired is asked for anew by the task.
             if failure.status != 410:
                 event["error"] = str(failure)
         yield TriggerEvent(event)
+
+    async def _withdraw(self) -> None:
+        # Airflow also cancels a trigger to move it to another triggerer. The
+        # task is then still deferred, and still needs its request.
+        if await sync_to_async(_state)(self.task_instance) == "deferred":
+            return
+        client = await sync_to_async(_client)(self.conn_id)
+        reason = "The Airflow task stopped waiting."
+        try:
+            await asyncio.to_thread(client.cancel, self.id, reason)
+        except ApprovalsException as failure:
+            # 409 means that the request is already decided.
+            if failure.status != 409:
+                raise
+
+
+def _state(ti: Any) -> Any:
+    """The current state of a trigger's task instance."""
+    if hasattr(ti, "current_state"):  # Airflow 2
+        return ti.current_state()
+    runner = importlib.import_module("airflow.sdk.execution_time.task_runner")
+    states = runner.RuntimeTaskInstance.get_task_states(
+        dag_id=ti.dag_id,
+        task_ids=[ti.task_id],
+        run_ids=[ti.run_id],
+        map_index=ti.map_index,
+    )
+    return next(iter(states.get(ti.run_id, {}).values()), None)
+
+
+def _keep_reference(value: Any) -> Any:
+    """Keeps an XCom or a DAG parameter for Airflow to resolve at run time."""
+    return value if hasattr(value, "resolve") else refuse(value)
+
+
+def _read_sequence(value: Any) -> Any:
+    """Reads the XCom of a mapped task, which is a lazy sequence."""
+    if isinstance(value, Sequence) and not isinstance(value, bytes):
+        return plain(list(value))
+    refuse(value)
+
+
+def _hash(value: Any) -> str:
+    return hashlib.sha256(canonical(plain(value)).encode()).hexdigest()
 
 
 def _client(conn_id: str) -> ApprovalsClient:

@@ -1,0 +1,57 @@
+"""The DAGs of test_airflow.py, in addition to the sample DAG."""
+
+from datetime import timedelta
+
+from airflow.sdk import DAG, get_current_context, task
+
+from approvals import CreateApproval
+from approvals.airflow import ApprovalOperator
+
+
+def deploy(approval):
+    print("deploying what was approved:", approval.title)
+
+
+def deploy_task(operator=ApprovalOperator, context=None, **options):
+    request = CreateApproval(
+        "Deploy {{ run_id }}", approvers=["group:ops"], context=context
+    )
+    return operator(
+        task_id="deploy", request=request, python_callable=deploy, **options
+    )
+
+
+class FailsAfterAsking(ApprovalOperator):
+    """Fails on its first try after it has created the request."""
+
+    def defer(self, **arguments):
+        if get_current_context()["ti"].try_number == 1:
+            raise RuntimeError("The worker was lost.")
+        super().defer(**arguments)
+
+
+@task
+def build(number):
+    return number
+
+
+with DAG("timeout", schedule=None):
+    deploy_task(execution_timeout=timedelta(seconds=10))
+
+with DAG("retry", schedule=None):
+    deploy_task(FailsAfterAsking, retries=2, retry_delay=timedelta(0))
+
+with DAG("no_retry", schedule=None):
+    deploy_task(FailsAfterAsking)
+
+with DAG("pausable", schedule=None):
+    deploy_task()
+
+with DAG("xcom", schedule=None) as xcom_dag:
+    deploy_task(
+        context={
+            "build": build(4711),
+            "parts": build.expand(number=[1]),
+            "region": xcom_dag.param("region", "eu"),
+        }
+    )
