@@ -14,7 +14,7 @@ namespace Approvals.Host.Tests.EndToEnd;
 /// <summary>
 /// Opens databases that released versions made, and asks everything again that those were asked. Answers may have new fields, and are the same otherwise.
 /// The databases and the answers are in <c>StoredFormats</c>; <c>record.py</c> there makes them with a real host. Format 1 had other migrations, 0001 to 0009.
-/// Format 2 has today's 0001 to 0014.
+/// Format 2 has today's 0001 to 0014, and format 3 has 0001 to 0028.
 /// </summary>
 public sealed class StoredFormatTests : IDisposable
 {
@@ -31,6 +31,8 @@ public sealed class StoredFormatTests : IDisposable
     [InlineData(1, "postgres")]
     [InlineData(2, "sqlite")]
     [InlineData(2, "postgres")]
+    [InlineData(3, "sqlite")]
+    [InlineData(3, "postgres")]
     public async Task Database_of_a_released_version_gives_the_same_answers(int format, string provider)
     {
         var lines = File.ReadLines(PathOf(format, provider + ".jsonl")).Select(line => JsonElement.Parse(line)).ToList();
