@@ -10,6 +10,19 @@ public sealed record WorkflowRun(long Id, string HeadSha, string HtmlUrl, Workfl
     /// <summary>When its newest attempt began.</summary>
     public DateTimeOffset? RunStartedAt { get; init; }
 
+    /// <summary>The event that started the run, such as <c>push</c> or <c>workflow_dispatch</c>.</summary>
+    public string? Event { get; init; }
+
+    /// <summary>The workflow file, such as <c>.github/workflows/deploy.yml</c>.</summary>
+    public string? Path { get; init; }
+
+    /// <summary>The title that GitHub shows for the run.</summary>
+    public string? DisplayTitle { get; init; }
+
+    /// <summary>The account that started the first attempt.</summary>
+    public Account? Actor { get; init; }
+
+    /// <summary>The account that started the latest attempt.</summary>
     public Account? TriggeringActor { get; init; }
 
     public Commit? HeadCommit { get; init; }
