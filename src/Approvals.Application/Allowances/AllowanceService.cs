@@ -34,7 +34,7 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
             {
                 Target = target,
                 Key = create.Key,
-                StarterNames = NamesOf(create.Request.StartedBy, starter),
+                StarterNames = [.. NamesOf(create.Request.StartedBy, starter), .. create.Request.StarterNames ?? []],
                 Starter = starter,
                 WithoutSay = await WithoutSayAsync(approval, cancellationToken).ConfigureAwait(false),
             };
@@ -59,7 +59,7 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
             var use = new ApprovalCommand.UseAllowance(new Caller(request.Requester, [], Roles.Requester), Guid.Empty, call)
             {
                 Target = CallTarget.Of(request),
-                StarterNames = NamesOf(request.StartedBy, starter),
+                StarterNames = [.. NamesOf(request.StartedBy, starter), .. request.StarterNames ?? []],
                 Starter = starter,
                 WithoutSay = await WithoutSayAsync(approval, cancellationToken).ConfigureAwait(false),
             };

@@ -19,14 +19,23 @@ public sealed class AdmissionService(
     /// <param name="create">Creates what was admitted, or says why not. Runs again when the request is judged again; the time before, it created nothing.</param>
     /// <exception cref="OlderVersionException">A node of an older version is up, which would misread the request.</exception>
     /// <exception cref="Journal.JournalUnavailableException">The database did not answer.</exception>
-    public async Task<CommandResult> CreateAsync(Caller caller, CreateApprovalRequest draft, Func<Admission, Task<CommandResult>> create, CancellationToken cancellationToken)
+    public Task<CommandResult> CreateAsync(Caller caller, CreateApprovalRequest draft, Func<Admission, Task<CommandResult>> create, CancellationToken cancellationToken) =>
+        CreateAsync(caller, draft, create, [], cancellationToken);
+
+    /// <inheritdoc cref="CreateAsync(Caller, CreateApprovalRequest, Func{Admission, Task{CommandResult}}, CancellationToken)"/>
+    /// <param name="otherStarters">Users who started the run besides the initiator. They are excluded from deciding under all of their names.</param>
+    public async Task<CommandResult> CreateAsync(
+        Caller caller, CreateApprovalRequest draft, Func<Admission, Task<CommandResult>> create, IReadOnlyList<Principal> otherStarters, CancellationToken cancellationToken)
     {
+        var excluded = otherStarters;
+        foreach (var starter in otherStarters)
+            excluded = [.. excluded.Union((await people.FindAsync(starter, cancellationToken).ConfigureAwait(false))?.NamesNow ?? [])];
         var initiator = Principal.TryParse(draft.Initiator, out var named) ? await people.FindAsync(named, cancellationToken).ConfigureAwait(false) : null;
         var known = await policies.KnownAsync().ConfigureAwait(false);
         while (true)
         {
             var admission = Admission.Of(
-                draft, await WithKnownGroupsAsync(caller, known, cancellationToken).ConfigureAwait(false), known, defaults, options.IsPolicyRequired, initiator);
+                draft, await WithKnownGroupsAsync(caller, known, cancellationToken).ConfigureAwait(false), known, defaults, options.IsPolicyRequired, initiator, excluded);
             if (admission.Request is { IsMisreadByOlderVersions: true } request)
                 await older.ShutOutAsync(request.Allowance is null ? NewFeature.NamedPolicies : NewFeature.Allowances, cancellationToken).ConfigureAwait(false);
             var result = await create(admission).ConfigureAwait(false);

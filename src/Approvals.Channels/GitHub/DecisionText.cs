@@ -27,7 +27,7 @@ internal static partial class DecisionText
     {
         var decision = approval.Decision;
         if (decision.Outcome == Outcome.Approved && !counts)
-            return $"The approval counted only until {approval.ValidUntil:yyyy-MM-dd HH:mm} UTC; a new run asks anew";
+            return $"The approval expired at {approval.ValidUntil:yyyy-MM-dd HH:mm} UTC. Re-run the workflow to request a new one";
         var names = decision.By.Take(MostNames).Select(person => quote(NameOf(person))).ToList();
         return names.Count == 0 ? $"{decision.Outcome} ({decision.Cause.ToString().ToLowerInvariant()})"
             : $"{decision.Outcome} by {string.Join(", ", names)}{(decision.By.Count > MostNames ? $" and {decision.By.Count - MostNames} more" : "")}";

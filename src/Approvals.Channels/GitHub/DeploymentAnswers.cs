@@ -50,7 +50,7 @@ public sealed class DeploymentAnswers(GitHubApi github, PublicLinks links, Datab
         catch (GitHubException unreported)
         {
             // The workflow runs, and a repeat would start it once more.
-            log.LogWarning("Approval {ApprovalId} has started {Workflow}, but could not set the status of its deployment at GitHub: {Reason}", approval.Id, workflow, unreported.Message);
+            log.LogWarning("Approval {ApprovalId} started {Workflow}, but the deployment status could not be set on GitHub: {Reason}", approval.Id, workflow, unreported.Message);
         }
     }
 

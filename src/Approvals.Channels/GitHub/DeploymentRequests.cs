@@ -1,23 +1,21 @@
 using System.Text.Json;
 using Approvals.Application.Commands;
-using Approvals.Application.Gateway;
 using Approvals.Application.Journal;
-using Approvals.Application.NamedPolicies;
 using Approvals.Application.Reading;
+using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Requests;
 using Microsoft.Extensions.Logging;
 
 namespace Approvals.Channels.GitHub;
 
 /// <summary>
-/// Asks people about deployments that wait at GitHub: once for each commit and environment, so that later jobs join. Every step can be repeated, because GitHub
-/// delivers some events twice, and some only when the service fetches them.
+/// Requests approvals for the deployments that wait at GitHub, one for each <see cref="RunScope"/>. Every step is idempotent, because GitHub delivers some
+/// events twice and the server fetches others later.
 /// </summary>
 public sealed class DeploymentRequests(
-    GitHubApi github, RunStarters starters, DeploymentAnswers answers, AdmissionService admissions, ApprovalCommandService approvals, NamedPolicyService policies, IApprovalReader reader,
-    IJournal journal, PublicLinks links, ILogger<DeploymentRequests> log)
+    GitHubApi github, RunStarters starters, DeploymentAnswers answers, DeploymentAdmission admission, ApprovalCommandService approvals, IApprovalReader reader,
+    IJournal journal, DatabaseClock clock, PublicLinks links, ILogger<DeploymentRequests> log)
 {
     private const string RunsEnded = "The workflow run has ended.";
 
@@ -37,7 +35,9 @@ public sealed class DeploymentRequests(
         switch (GitHubEvent.Read(name, body.Span, github.Root))
         {
             case GitHubEvent.RuleRequested rule:
-                return await AskForRunAsync(rule, cancellationToken);
+                return await github.FindRunAsync(rule.Repository, rule.Run, cancellationToken) is { HasEnded: false } run
+                    ? await AskForRunAsync(run, rule.Repository, rule.Environment, cancellationToken)
+                    : null;
             case GitHubEvent.DeploymentCreated created:
                 return await AskForDeploymentAsync(created, cancellationToken);
             case GitHubEvent.RunEnded ended:
@@ -48,45 +48,88 @@ public sealed class DeploymentRequests(
         }
     }
 
-    /// <summary>Lets a run that waits for an environment go on if people have approved that, and otherwise asks them.</summary>
+    /// <summary>Reports a decision to a run that was waiting for it, or requests another approval if the decision does not apply to the run.</summary>
     /// <inheritdoc cref="TakeAsync"/>
-    public async Task<Refusal?> AskForRunAsync(GitHubEvent.RuleRequested rule, CancellationToken cancellationToken)
+    public async Task<Refusal?> AnswerRunAsync(Approval.Decided approval, GitHubDeployment deployment, long id, CancellationToken cancellationToken)
     {
-        if (await github.FindRunAsync(rule.Repository, rule.Run, cancellationToken) is not { HasEnded: false } run)
+        if (await github.FindRunAsync(deployment.Repository, id, cancellationToken) is not { HasEnded: false } run)
             return null;
-        var deployment = GitHubDeployment.Of(run, rule.Repository, rule.Environment);
-        for (var question = 1; ; question++)
+        if (!await AppliesDespitePolicyChangeAsync(approval, deployment, run, cancellationToken))
+            return await AskForRunAsync(run, deployment.Repository, deployment.Environment, cancellationToken);
+        await answers.AnswerRunAsync(approval, deployment, id, cancellationToken);
+        return null;
+    }
+
+    /// <summary>
+    /// A pending request keeps the policy version it was created under. Its decision applies to the attempts that were waiting for it, unless they have
+    /// since been asked about under the current version.
+    /// </summary>
+    private async Task<bool> AppliesDespitePolicyChangeAsync(Approval.Decided approval, GitHubDeployment deployment, WorkflowRun run, CancellationToken cancellationToken)
+    {
+        var requester = approval.Request.Requester;
+        var current = RunScope.Of(run, await admission.PolicyOfAsync(requester));
+        // Version 0.1.0 recorded no event and let any run of the commit join, so its decisions apply only to the run that the approvers saw.
+        return (deployment.Event is not null || deployment.RunId == run.Id)
+            && run.RunStartedAt <= approval.Decision.At
+            && await journal.FindByKeyAsync(requester.Text, current.KeyOf(1).Text, cancellationToken) is null
+            && (approval.Decision.Outcome == Outcome.Approved
+                ? !clock.HasReached(approval.ValidUntil) && !await starters.HaveApprovedAsync(approval, run, cancellationToken)
+                : IsAgainst(approval));
+    }
+
+    /// <summary>Reports the decision for the run's scope if there is one that applies, and otherwise creates or joins a request.</summary>
+    private async Task<Refusal?> AskForRunAsync(WorkflowRun run, string repository, string environment, CancellationToken cancellationToken)
+    {
+        var deployment = GitHubDeployment.Of(run, repository, environment);
+        for (var number = 1; ; number++)
         {
-            var result = await AskAsync(deployment, run.TriggeringActor, NameOf(run, question), cancellationToken);
-            if (result.Refusal is { Code: RefusalCode.Expired } || result is { Changed: false, Approval: Approval.Decided decided } && await IsForOthersAsync(decided, question, run, cancellationToken))
+            var result = await admission.CreateAsync(deployment, RunStarters.AccountsOf(run), policy => RunScope.Of(run, policy).KeyOf(number), cancellationToken);
+            if (result.Refusal is { Code: RefusalCode.Expired } || result is { Changed: false, Approval: Approval.Decided decided } && await NeedsNewRequestAsync(decided, number, run, cancellationToken))
             {
-                // Because an event may come again long after its run got an answer, we ask further only for a run that waits.
-                if (!await github.IsWaitingAsync(rule.Repository, run.Id, rule.Environment, cancellationToken))
+                // An event can be redelivered long after its run was answered.
+                if (!await github.IsWaitingAsync(repository, run.Id, environment, cancellationToken))
                     return null;
                 continue;
             }
 
             if (result.Approval is not { } approval)
                 return result.Refusal;
-            if (!result.Changed)
-                return await JoinAsync(approval, deployment, run.Id, cancellationToken);
-            await TellAsync(approval, deployment, run.Id, cancellationToken);
-            return null;
+            if (result.Changed)
+            {
+                await TellAsync(approval, deployment, run.Id, cancellationToken);
+                return null;
+            }
+
+            if (approval is Approval.Decided applicable)
+            {
+                await answers.AnswerRunAsync(applicable, deployment, run.Id, cancellationToken);
+                return null;
+            }
+
+            if (WaitingRuns.Of(approval).Contains(run.Id))
+                return null;
+            var join = new ApprovalCommand.AddComment(DeploymentAdmission.CallerOf(approval.Request.Requester), $"Another run is waiting for this approval: {deployment.Run}") { Key = WaitingRuns.KeyOf(run.Id) };
+            var joined = await approvals.SendAsync(approval.Id, join, cancellationToken);
+            if (joined.Approval is not Approval.Decided)
+                return joined.Refusal;
+            // The decision came first and was reported only to the other runs. Check again whether it applies to this one.
+            number--;
         }
     }
 
     /// <summary>
-    /// True if a run needs a decision of its own. An approval does not hold for a run of somebody who gave it, and for none once a later question was decided against
-    /// the deployment. Such a decision holds for the run that asked, but not for one that somebody started after it.
+    /// An approval does not apply if it was erased, if the run's starter gave it, or if a later request of its scope was rejected. A rejection does not apply
+    /// to an attempt that started after it.
     /// </summary>
-    private async Task<bool> IsForOthersAsync(Approval.Decided approval, int question, WorkflowRun run, CancellationToken cancellationToken) => approval.Decision.Outcome == Outcome.Approved
-        ? await starters.HaveApprovedAsync(approval, run, cancellationToken) || await IsRejectedLaterAsync(approval.Request.Requester, question, run, cancellationToken)
-        : !IsAgainst(approval) || approval.Decision.At < run.RunStartedAt;
+    private async Task<bool> NeedsNewRequestAsync(Approval.Decided approval, int number, WorkflowRun run, CancellationToken cancellationToken) =>
+        approval.Erased || (approval.Decision.Outcome == Outcome.Approved
+            ? await starters.HaveApprovedAsync(approval, run, cancellationToken) || await IsRejectedLaterAsync(approval, number, run, cancellationToken)
+            : !IsAgainst(approval) || approval.Decision.At < run.RunStartedAt);
 
-    /// <summary>True if a question after this one, about the same commit and environment, was decided against the deployment.</summary>
-    private async Task<bool> IsRejectedLaterAsync(Principal requester, int question, WorkflowRun run, CancellationToken cancellationToken)
+    private async Task<bool> IsRejectedLaterAsync(Approval approval, int number, WorkflowRun run, CancellationToken cancellationToken)
     {
-        for (var later = question + 1; await journal.FindByKeyAsync(requester.Text, KeyOf(NameOf(run, later)).Text, cancellationToken) is { } asked; later++)
+        var scope = RunScope.Of(run, approval.Request.Policy);
+        for (var later = number + 1; await journal.FindByKeyAsync(approval.Request.Requester.Text, scope.KeyOf(later).Text, cancellationToken) is { } asked; later++)
         {
             if (await reader.FindAsync(asked.Id, cancellationToken) is Approval.Decided decided && IsAgainst(decided))
                 return true;
@@ -98,28 +141,6 @@ public sealed class DeploymentRequests(
     /// <summary>False for an approval, and for a request that only ended with its runs.</summary>
     private static bool IsAgainst(Approval.Decided approval) => approval.Decision.Outcome != Outcome.Approved && !approval.Decision.By.Contains(approval.Request.Requester);
 
-    /// <summary>
-    /// Lets a run wait for an approval that another one has asked for. What tells so is a comment, because it is kept with the approval, and because whoever decides
-    /// has to know of it.
-    /// </summary>
-    private async Task<Refusal?> JoinAsync(Approval approval, GitHubDeployment deployment, long run, CancellationToken cancellationToken)
-    {
-        if (approval is Approval.Pending && !GitHubDeployment.RunsOf(approval).Contains(run))
-        {
-            var text = $"Another run waits for this too: {deployment.Run}";
-            var command = new ApprovalCommand.AddComment(CallerOf(approval.Request.Requester), text) { Key = KeyOf($"run-{run}") };
-            var result = await approvals.SendAsync(approval.Id, command, cancellationToken);
-            if (result.Refusal is { } refusal)
-                return refusal;
-            // The decision may have come before the comment, and was then told to the other runs only.
-            approval = result.Approval!;
-        }
-
-        if (approval is Approval.Decided decided)
-            await answers.AnswerRunAsync(decided, deployment, run, cancellationToken);
-        return null;
-    }
-
     /// <summary>Says at GitHub where people decide. A deployment does not depend on it.</summary>
     private async Task TellAsync(Approval approval, GitHubDeployment deployment, long run, CancellationToken cancellationToken)
     {
@@ -127,24 +148,28 @@ public sealed class DeploymentRequests(
             return;
         try
         {
-            await github.ReviewAsync(deployment.Repository, run, new DeploymentReview(deployment.Environment, null, $"Waits for approval: {page}"), cancellationToken);
+            await github.ReviewAsync(deployment.Repository, run, new DeploymentReview(deployment.Environment, null, $"Waiting for approval: {page}"), cancellationToken);
         }
         catch (Exception untold) when (untold is GitHubException or HttpRequestException)
         {
-            log.LogWarning("Could not post the link to approval {ApprovalId} at GitHub: {Reason}", approval.Id, untold.Message);
+            log.LogWarning("Could not post the link to approval {ApprovalId} on GitHub: {Reason}", approval.Id, untold.Message);
         }
     }
 
     private async Task<Refusal?> AskForDeploymentAsync(GitHubEvent.DeploymentCreated created, CancellationToken cancellationToken)
     {
-        // The run is what the creator says, so it counts only if it is one of this commit.
-        var run = created.Run is { } id && await github.FindRunAsync(created.Repository, id, cancellationToken) is { } found && found.HeadSha == created.Commit ? found : null;
-        var deployment = run is null
-            ? new GitHubDeployment(created.Repository, created.Environment, $"{created.Page}/commit/{created.Commit}", created.Commit)
-            : GitHubDeployment.Of(run, created.Repository, created.Environment);
-        var starter = created.Creator is { } person ? new WorkflowRun.Account(person, null) : run?.TriggeringActor;
-        var asked = deployment with { Deployment = created.Deployment, Workflow = created.Workflow, WorkflowBranch = created.Branch, StartedBy = starter?.Login };
-        return (await AskAsync(asked, starter, $"deployment-{created.Deployment}", cancellationToken)).Refusal is { Code: not RefusalCode.Expired } refusal ? refusal : null;
+        var run = created.Run is { } id ? await github.FindRunAsync(created.Repository, id, cancellationToken) : null;
+        // The creator names the run, so its details are shown only if its commit matches. Its starters are excluded from voting either way, because a
+        // pull_request run deploys a merge commit instead of its head commit.
+        var deployment = run?.HeadSha == created.Commit
+            ? GitHubDeployment.Of(run, created.Repository, created.Environment) with { WorkflowFile = null, Event = null, RunTitle = null }
+            : new GitHubDeployment(created.Repository, created.Environment, $"{created.Page}/commit/{created.Commit}", created.Commit);
+        List<WorkflowRun.Account> accounts = [.. RunStarters.AccountsOf(run)];
+        if (created.Creator is { } creator)
+            accounts.Insert(0, new WorkflowRun.Account(creator, null));
+        var asked = deployment with { Deployment = created.Deployment, Workflow = created.Workflow, WorkflowBranch = created.Branch, StartedBy = accounts.FirstOrDefault()?.Login };
+        var key = $"github-deployment-{created.Deployment}";
+        return (await admission.CreateAsync(asked, accounts, _ => new IdempotencyKey(key, key, ""), cancellationToken)).Refusal is { Code: not RefusalCode.Expired } refusal ? refusal : null;
     }
 
     /// <summary>Withdraws the requests for which no run waits any more.</summary>
@@ -155,9 +180,9 @@ public sealed class DeploymentRequests(
         {
             if (await reader.FindAsync(listed.Id, cancellationToken) is not Approval.Pending approval || GitHubDeployment.Of(approval) is not { Workflow: null })
                 continue;
-            var runs = GitHubDeployment.RunsOf(approval);
+            var runs = WaitingRuns.Of(approval);
             if (runs.Contains(ended.Run) && !await AnyWaitsAsync(ended.Repository, runs, cancellationToken))
-                await approvals.SendAsync(approval.Id, new ApprovalCommand.Cancel(CallerOf(approval.Request.Requester), RunsEnded), cancellationToken);
+                await approvals.SendAsync(approval.Id, new ApprovalCommand.Cancel(DeploymentAdmission.CallerOf(approval.Request.Requester), RunsEnded), cancellationToken);
         }
     }
 
@@ -172,46 +197,4 @@ public sealed class DeploymentRequests(
 
         return false;
     }
-
-    /// <param name="key">The same key finds the same request.</param>
-    private async Task<CommandResult> AskAsync(GitHubDeployment deployment, WorkflowRun.Account? starter, string key, CancellationToken cancellationToken)
-    {
-        if (deployment.Requester is not { } requester)
-            return new CommandResult(null, new Refusal(RefusalCode.InvalidRequest, "The name of the environment is too long, or has characters that people cannot see."), Changed: false);
-        var caller = CallerOf(requester);
-        var policy = (await policies.CurrentAsync()).MostExactFor(caller);
-        var draft = new CreateApprovalRequest
-        {
-            Title = $"Deploy {deployment.Repository} to {deployment.Environment}",
-            Context = deployment.ToContext(),
-            WorkflowId = deployment.Repository,
-            JobId = deployment.Environment,
-            Link = deployment.Run ?? deployment.Commit,
-            Policy = policy?.Name,
-            Initiator = starters.Of(starter)?.Text,
-            Highlights = policy?.Document.Highlights is null ? HighlightsOf(deployment) : null,
-        };
-        return await admissions.CreateAsync(
-            caller, draft, admission => approvals.CreateAsync(caller, admission, KeyOf(key), untilCollected: false, traceParent: null, cancellationToken), cancellationToken);
-    }
-
-    private static List<HighlightSpec> HighlightsOf(GitHubDeployment deployment) =>
-    [
-        .. new (string Path, string Label, string Kind, string? Value)[]
-        {
-            ("/change", "Change", "text", deployment.Change),
-            ("/commit", "Commit", "link", deployment.Commit),
-            ("/pullRequest", "Pull request", "link", deployment.PullRequest),
-            ("/branch", "Branch", "text", deployment.Branch),
-            ("/run", "Run", "link", deployment.Run),
-            ("/startedBy", "Started by", "text", deployment.StartedBy),
-        }.Where(fact => fact.Value is not null).Select(fact => new HighlightSpec { Path = fact.Path, Label = fact.Label, Kind = fact.Kind }),
-    ];
-
-    private static Caller CallerOf(Principal requester) => new(requester, [], Roles.Requester);
-
-    /// <param name="question">Counts the questions about the commit of the run, from 1.</param>
-    private static string NameOf(WorkflowRun run, int question) => $"{run.HeadSha}-{question}";
-
-    private static IdempotencyKey KeyOf(string text) => new("github-" + text, "github-" + text, "");
 }

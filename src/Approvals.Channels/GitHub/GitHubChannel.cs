@@ -17,27 +17,24 @@ public sealed class GitHubChannel(DeploymentAnswers answers, DeploymentRequests 
         if (message.Approval is not Approval.Decided approval)
             return new SendResult.Delivered();
         if (GitHubDeployment.Of(approval) is not { } deployment)
-            return new SendResult.GiveUp("The request does not say any more which deployment it was about.");
+            return new SendResult.GiveUp("The request was erased, so its deployment is unknown.");
         if (deployment is { Deployment: { } id, Workflow: { } workflow })
             return await ResultOf(() => answers.AnswerDeploymentAsync(approval, deployment, id, workflow, cancellationToken)) ?? new SendResult.Delivered();
         SendResult? failure = null;
         // A run that cannot be answered does not keep the others waiting.
-        foreach (var run in GitHubDeployment.RunsOf(approval))
+        foreach (var run in WaitingRuns.Of(approval))
         {
-            var result = await AnswerAsync(new GitHubEvent.RuleRequested(deployment.Repository, deployment.Environment, run), cancellationToken);
+            var result = await AnswerAsync(approval, deployment, run, cancellationToken);
             failure = failure as SendResult.TryLater ?? result ?? failure;
         }
 
         return failure ?? new SendResult.Delivered();
     }
 
-    /// <summary>
-    /// Handles a run as if GitHub asked about it now, because the decision may not hold for it any more: who started it again may be among those who approved.
-    /// </summary>
-    private async Task<SendResult?> AnswerAsync(GitHubEvent.RuleRequested waiting, CancellationToken cancellationToken)
+    private async Task<SendResult?> AnswerAsync(Approval.Decided approval, GitHubDeployment deployment, long run, CancellationToken cancellationToken)
     {
         Refusal? refusal = null;
-        return await ResultOf(async () => refusal = await requests.AskForRunAsync(waiting, cancellationToken)) ?? (refusal is null ? null : new SendResult.TryLater(refusal.Detail));
+        return await ResultOf(async () => refusal = await requests.AnswerRunAsync(approval, deployment, run, cancellationToken)) ?? (refusal is null ? null : new SendResult.TryLater(refusal.Detail));
     }
 
     /// <returns>Null when GitHub has taken the answer.</returns>

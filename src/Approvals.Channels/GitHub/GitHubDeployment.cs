@@ -23,6 +23,15 @@ public sealed record GitHubDeployment(string Repository, string Environment, str
 
     private const string Requesters = "github/";
 
+    /// <summary>The run's title on GitHub.</summary>
+    public string? RunTitle { get; init; }
+
+    /// <summary>The workflow file of the run that waits.</summary>
+    public string? WorkflowFile { get; init; }
+
+    /// <summary>The event that started the run that waits.</summary>
+    public string? Event { get; init; }
+
     /// <summary>The message of the commit.</summary>
     public string? Change { get; init; }
 
@@ -56,10 +65,21 @@ public sealed record GitHubDeployment(string Repository, string Environment, str
     public Principal? Requester =>
         Principal.TryParse($"service:{Requesters}{Environment.Replace("/", "%2F", StringComparison.Ordinal)}/{Repository}", out var requester) ? requester : null;
 
+    /// <summary>The ID at the end of the run's URL.</summary>
+    [JsonIgnore]
+    public long? RunId => Run is not null && long.TryParse(Run.AsSpan(Run.LastIndexOf('/') + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var id) ? id : null;
+
+    /// <summary>False if the commit message would misrepresent the run, as it does for a manual run from a branch tip.</summary>
+    [JsonIgnore]
+    public bool IsDescribedByCommit => RunTitle is null || (Event == "push" && Change?.StartsWith(RunTitle, StringComparison.Ordinal) == true);
+
     /// <summary>The deployment of a run.</summary>
     public static GitHubDeployment Of(WorkflowRun run, string repository, string environment) =>
         new(repository, environment, $"{run.Repository.HtmlUrl}/commit/{run.HeadSha}", run.HeadSha)
         {
+            RunTitle = run.DisplayTitle is { Length: > 0 } title ? TextLimit.Cut(title, LongestChange) : null,
+            WorkflowFile = run.Path,
+            Event = run.Event,
             Change = run.HeadCommit is { Message: var message } ? TextLimit.Cut(message, LongestChange) : null,
             Author = run.HeadCommit?.Author?.Name,
             Branch = run.HeadBranch,
@@ -86,14 +106,6 @@ public sealed record GitHubDeployment(string Repository, string Environment, str
         requester is { Kind: PrincipalKind.Service } && requester.Name.StartsWith(Requesters, StringComparison.Ordinal) && requester.Name.Split('/') is [_, _, var owner, var name]
             ? $"{owner}/{name}"
             : null;
-
-    /// <summary>The runs that wait for an approval: the one that asked, and those that joined it with a comment.</summary>
-    public static IReadOnlyList<long> RunsOf(Approval approval) =>
-    [
-        .. approval.Comments.Where(comment => comment.By == approval.Request.Requester).Select(comment => comment.Text).Prepend(Of(approval)?.Run ?? "")
-            .Select(text => long.TryParse(text.AsSpan(text.LastIndexOf('/') + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var run) ? run : 0)
-            .Where(run => run > 0).Distinct(),
-    ];
 
     public RawJson ToContext() => new(JsonSerializer.Serialize(this, DeploymentJson.Readable.GitHubDeployment));
 }

@@ -1,3 +1,6 @@
+using System.Collections.ObjectModel;
+using Approvals.Domain.Principals;
+
 namespace Approvals.Channels.GitHub;
 
 /// <summary>The section <c>Integrations:GitHub</c>: the GitHub App as which the service answers deployments.</summary>
@@ -20,6 +23,9 @@ public sealed class GitHubOptions
 
     /// <summary>The name with which people sign in to the service, made of their name at GitHub.</summary>
     public string Initiator { get; init; } = Login;
+
+    /// <summary>Maps GitHub logins to user names, for users whose name does not follow the <see cref="Initiator"/> pattern.</summary>
+    public IReadOnlyDictionary<string, Principal> Users { get; init; } = ReadOnlyDictionary<string, Principal>.Empty;
 
     /// <summary>The time between two looks for events that GitHub could not deliver.</summary>
     public TimeSpan SweepInterval { get; init; } = TimeSpan.FromMinutes(1);

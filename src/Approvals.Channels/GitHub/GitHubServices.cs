@@ -11,7 +11,7 @@ public static class GitHubServices
         services.AddSingleton(options);
         return options.IsConfigured
             ? services.AddSingleton<GitHubConnection>().AddSingleton<GitHubTokens>().AddSingleton<GitHubApi>().AddSingleton<RunStarters>().AddSingleton<DeploymentAnswers>().AddSingleton<DeploymentRequests>()
-                .AddSingleton<IChannel, GitHubChannel>().AddHostedService<LostEvents>()
+                .AddSingleton<DeploymentAdmission>().AddSingleton<IChannel, GitHubChannel>().AddHostedService<LostEvents>()
             : services;
     }
 }

@@ -5,18 +5,30 @@ using Approvals.Domain.Principals;
 
 namespace Approvals.Channels.GitHub;
 
-/// <summary>Knows the people who start runs by the names with which they sign in here.</summary>
+/// <summary>Maps the GitHub accounts that start runs to users of this server.</summary>
 public sealed class RunStarters(GitHubOptions options, PersonDirectory people)
 {
-    /// <summary>Null for a program, and for a name that nobody can have here.</summary>
-    public Principal? Of(WorkflowRun.Account? starter) =>
-        starter is { Type: null or "User" } && Principal.TryParse("user:" + options.Initiator.Replace(GitHubOptions.Login, starter.Login, StringComparison.Ordinal), out var person) ? person : null;
+    /// <summary>The users behind these accounts, in order and without duplicates. Bots and invalid user names are skipped.</summary>
+    public IReadOnlyList<Principal> Of(IEnumerable<WorkflowRun.Account> accounts) => [.. accounts.Select(UserOf).OfType<Principal>().Distinct()];
 
-    /// <summary>True if whoever started this run has approved, by a vote, an override or an allowance, so that it is no approval of somebody else.</summary>
+    /// <summary>True if a user who started or re-ran the run gave the approval, by a vote, an override or an allowance.</summary>
     public async Task<bool> HaveApprovedAsync(Approval.Decided approval, WorkflowRun run, CancellationToken cancellationToken)
     {
-        if (approval.Request.AllowSelfApproval || Of(run.TriggeringActor) is not { } starter)
+        if (approval.Request.AllowSelfApproval)
             return false;
-        return approval.MayBeApprovedBy(starter, await people.FindAsync(starter, cancellationToken));
+        foreach (var starter in Of(AccountsOf(run)))
+        {
+            if (approval.MayBeApprovedBy(starter, await people.FindAsync(starter, cancellationToken)))
+                return true;
+        }
+
+        return false;
     }
+
+    /// <summary>The accounts that started the latest attempt and the first attempt.</summary>
+    public static IEnumerable<WorkflowRun.Account> AccountsOf(WorkflowRun? run) => new[] { run?.TriggeringActor, run?.Actor }.OfType<WorkflowRun.Account>();
+
+    private Principal? UserOf(WorkflowRun.Account account) =>
+        options.Users.GetValueOrDefault(account.Login)
+        ?? (account.Type is null or "User" && Principal.TryParse("user:" + options.Initiator.Replace(GitHubOptions.Login, account.Login, StringComparison.Ordinal), out var user) ? user : null);
 }

@@ -14,13 +14,20 @@ namespace Approvals.Domain.Allowances;
 public static class CallTarget
 {
     /// <summary>The context values that must be equal in both requests, or absent from both.</summary>
-    public static IReadOnlyList<string> Pointers { get; } = ["/server", "/sandbox"];
+    public static IReadOnlyList<string> PointersOf(ApprovalRequest request, JsonElement context) =>
+        !request.Requester.Text.StartsWith("service:github/", StringComparison.Ordinal) ? ["/server", "/sandbox"]
+        : JsonPointer.Find(context, "/workflow") is not null ? ["/workflow"]
+        : IsDeterminedByCommit(JsonPointer.Find(context, "/event")?.ToString()) ? ["/workflowFile", "/event"]
+        : ["/run"];
 
-    /// <returns>A digest of the canonical values at <see cref="Pointers"/>; null if the context has none of them.</returns>
+    /// <summary>True for GitHub events whose runs have no inputs besides the commit, ref and workflow. Any other run is a target by itself.</summary>
+    public static bool IsDeterminedByCommit(string? gitHubEvent) => gitHubEvent is "push" or "release";
+
+    /// <returns>A digest of the canonical values that identify the target; null if the context has none of them.</returns>
     public static string? Of(ApprovalRequest request)
     {
         var context = request.Context.Parse();
-        List<JsonElement?> values = [.. Pointers.Select(pointer => JsonPointer.Find(context, pointer))];
+        List<JsonElement?> values = [.. PointersOf(request, context).Select(pointer => JsonPointer.Find(context, pointer))];
         // Canonical JSON is never empty and contains no line break, so different values cannot produce the same text.
         return values.TrueForAll(value => value is null) ? null : HashChain.Sha256(string.Join('\n', values.Select(value => value is { } present ? CanonicalJson.Write(present) : "")));
     }

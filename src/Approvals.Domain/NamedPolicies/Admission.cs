@@ -29,9 +29,11 @@ public sealed record Admission
     /// <summary>Finds the named policy that applies to a request, and puts its terms in.</summary>
     /// <param name="isPolicyRequired">True if nobody asks without a named policy.</param>
     /// <param name="initiator">Who the initiator is under any name; null if only the name is known.</param>
+    /// <param name="otherStarters">See <see cref="Starters.Others"/>.</param>
     public static Admission Of(
-        CreateApprovalRequest draft, Caller caller, PolicySet policies, RequestDefaults defaults, bool isPolicyRequired = false, Person? initiator = null) =>
-        Judge(draft, caller, policies, defaults, isPolicyRequired, new Starters(caller, initiator)) with { PolicyChanges = policies.Changes };
+        CreateApprovalRequest draft, Caller caller, PolicySet policies, RequestDefaults defaults, bool isPolicyRequired = false, Person? initiator = null,
+        IReadOnlyList<Principal>? otherStarters = null) =>
+        Judge(draft, caller, policies, defaults, isPolicyRequired, new Starters(caller, initiator) { Others = otherStarters ?? [] }) with { PolicyChanges = policies.Changes };
 
     private static Admission Judge(CreateApprovalRequest draft, Caller caller, PolicySet policies, RequestDefaults defaults, bool isPolicyRequired, Starters starters)
     {

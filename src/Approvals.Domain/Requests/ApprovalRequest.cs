@@ -49,7 +49,7 @@ public sealed record ApprovalRequest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Guid? InitiatorPerson { get; init; }
 
-    /// <summary>Other names, among those that the request asks, of the requester or of who started the program. Null: none.</summary>
+    /// <summary>Other users who started the run, and the requester's and initiator's aliases that the request lists as approvers. Null: none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<Principal>? StarterNames { get; init; }
 

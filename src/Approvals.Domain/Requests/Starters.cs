@@ -7,11 +7,16 @@ namespace Approvals.Domain.Requests;
 /// <param name="Initiator">Null if only the name is known, and if there is none.</param>
 public sealed record Starters(Caller Requester, Person? Initiator)
 {
+    /// <summary>All names of the users who started the run besides the initiator. They are excluded from deciding, as the initiator is.</summary>
+    public IReadOnlyList<Principal> Others { get; init; } = [];
+
     /// <summary>True if the requester has this name now.</summary>
     public bool IsRequester(Principal initiator) => Requester.Is(initiator);
 
-    /// <summary>The names that the request asks and that are theirs too; null if there are none, as mostly.</summary>
-    public IReadOnlyList<Principal>? OtherNamesIn(ApprovalRequest request)
+    /// <summary>The names besides the requester and the initiator that are excluded from deciding; null if there are none.</summary>
+    public IReadOnlyList<Principal>? OtherNamesIn(ApprovalRequest request) => Others.Count == 0 ? AliasesIn(request) : [.. Others.Union(AliasesIn(request) ?? [])];
+
+    private List<Principal>? AliasesIn(ApprovalRequest request)
     {
         List<Principal> own = [.. (Requester.Person?.NamesNow ?? []).Concat(Initiator?.NamesNow ?? []).Where(name => name != request.Requester && name != request.Initiator)];
         if (own.Count == 0)

@@ -13,7 +13,13 @@ public sealed record VoteRow(Principal Principal, VoteRowVerdict Verdict, DateTi
     /// commit.
     /// </summary>
     public static IReadOnlyList<VoteRow> Of(IEnumerable<RecordedEvent> events) =>
-        [.. events.Select(Row).OfType<VoteRow>().GroupBy(row => row.Principal).Select(rows => rows.Last())];
+        [.. events.SelectMany(recorded => OtherStarters(recorded).Append(Row(recorded))).OfType<VoteRow>().GroupBy(row => row.Principal).Select(rows => rows.Last())];
+
+    /// <summary>Hides the request from starters who would see it through a group. Names that the request lists get no row, so that stored approvals replay unchanged.</summary>
+    private static IEnumerable<VoteRow?> OtherStarters(RecordedEvent recorded) =>
+        recorded.Event is ApprovalEvent.Requested { Request: { StarterNames: { } names, AllowSelfApproval: false } request }
+            ? names.Except(request.NamedInRules().Concat(request.Escalation.SelectMany(level => level.To))).Select(name => new VoteRow(name, VoteRowVerdict.Delegated, recorded.At))
+            : [];
 
     private static VoteRow? Row(RecordedEvent recorded) => recorded.Event switch
     {

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Approvals.Channels.GitHub;
 using Approvals.Host.Tests.EndToEnd;
 using Approvals.Testing;
@@ -6,27 +5,8 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.GitHub;
 
 /// <summary>Deployments at GitHub wait for people, whatever gets lost on the way.</summary>
-public sealed class DeploymentTests(GitHubSite site) : IClassFixture<GitHubSite>, IAsyncLifetime
+public sealed class DeploymentTests(GitHubSite site) : DeploymentScenario(site)
 {
-    private static readonly User Root = User.Of("root@company.com", ["operator"]);
-    private static readonly User Ann = User.Approver("ann@company.com");
-    private static readonly User Bob = User.Approver("bob@company.com");
-
-    private readonly string repository = "acme/r" + Guid.NewGuid().ToString("N");
-    private readonly string commit = Guid.NewGuid().ToString("N");
-
-    private FakeGitHub GitHub => site.GitHub;
-
-    private Service Service => site.Service;
-
-    public Task InitializeAsync() => Task.CompletedTask;
-
-    public Task DisposeAsync()
-    {
-        GitHub.Faults.ShouldBeEmpty("every call is one that GitHub has published");
-        return Task.CompletedTask;
-    }
-
     [Fact]
     public async Task Deployment_waits_until_people_approve_and_they_see_what_it_is()
     {
@@ -38,12 +18,12 @@ public sealed class DeploymentTests(GitHubSite site) : IClassFixture<GitHubSite>
         shown.GetProperty("requester").GetString().ShouldBe($"service:github/production/{repository}");
         shown.GetProperty("initiator").GetString().ShouldBe("user:ann@company.com");
         shown.GetProperty("link").GetString().ShouldBe($"https://github.com/{repository}/actions/runs/{run.Id}");
-        shown.GetProperty("highlights").EnumerateArray().Select(fact => fact.GetProperty("label").GetString()).ShouldBe(["Change", "Commit", "Pull request", "Branch", "Run", "Started by"]);
+        shown.GetProperty("highlights").EnumerateArray().Select(fact => fact.GetProperty("label").GetString()).ShouldBe(["Change", "Workflow", "Event", "Commit", "Pull request", "Branch", "Run", "Started by"]);
         var context = shown.GetProperty("context");
         context.GetProperty("change").GetString().ShouldBe("Round amounts\n\n**Not** bold, @everyone");
         context.GetProperty("commit").GetString().ShouldBe($"https://github.com/{repository}/commit/{commit}");
         context.GetProperty("pullRequest").GetString().ShouldBe($"https://github.com/{repository}/pull/42");
-        run.Comments.ShouldBe([$"Waits for approval: https://approvals.company.com/approvals/{asked.Id}"]);
+        run.Comments.ShouldBe([$"Waiting for approval: https://approvals.company.com/approvals/{asked.Id}"]);
 
         (await asked.Approve(Ann)).ExpectProblem(403, "self-approval");
         run.Answers.ShouldBeEmpty();
@@ -189,7 +169,7 @@ public sealed class DeploymentTests(GitHubSite site) : IClassFixture<GitHubSite>
         var second = await OnlyAsync();
         (await second.Get(Root)).String("initiator").ShouldBe("user:bob@company.com");
         run.Answers.ShouldBeEmpty();
-        (await second.Approve(Ann)).Expect(200);
+        (await second.Approve(Dana)).Expect(200);
         await AnsweredAsync(run, "approved");
     }
 
@@ -383,26 +363,6 @@ public sealed class DeploymentTests(GitHubSite site) : IClassFixture<GitHubSite>
         (await PendingAsync()).ShouldBeEmpty();
     }
 
-    /// <summary>Waits for the one request about a repository.</summary>
-    private async Task<Approval> OnlyAsync(string? about = null)
-    {
-        IReadOnlyList<JsonElement> found = [];
-        await Eventually.Async(async () => (found = await PendingAsync(about)).Count > 0, because: "nobody was asked");
-        return new Approval(Service, found.ShouldHaveSingleItem().GetProperty("id").GetString()!);
-    }
-
-    private async Task<IReadOnlyList<JsonElement>> PendingAsync(string? about = null) =>
-        [.. (await Service.GetAsync(Root, $"/api/approvals/pending?workflowId={Uri.EscapeDataString(about ?? repository)}")).Expect(200).Json.GetProperty("items").EnumerateArray()];
-
-    private async Task<IReadOnlyList<JsonElement>> DeliveriesAsync(Approval approval) =>
-        [.. (await approval.Get(Root, "/notifications")).Expect(200).Json.GetProperty("items").EnumerateArray().Where(delivery => delivery.GetProperty("channel").GetString() == "github")];
-
-    private async Task PutPolicyAsync(string name, string document)
-    {
-        var reply = await Service.SendAsync(Root, HttpMethod.Put, "/api/policies/" + name, JsonElement.Parse(document));
-        reply.Status.ShouldBeInRange(200, 201, reply.Text);
-    }
-
     /// <summary>An approver at an identity provider who has this login at GitHub, and a verified address.</summary>
     private static User Account(string login, string address, DateTimeOffset? issued)
     {
@@ -420,6 +380,4 @@ public sealed class DeploymentTests(GitHubSite site) : IClassFixture<GitHubSite>
             claims["iat"] = at.ToUnixTimeSeconds();
         return new User(name, Tokens.Of(claims));
     }
-
-    private static Task AnsweredAsync(FakeRun run, params string[] answers) => Eventually.Async(() => run.Answers.SequenceEqual(answers), because: $"GitHub was told {string.Join(", ", run.Answers)}");
 }

@@ -119,7 +119,7 @@ internal sealed class FakeGitHub : IAsyncDisposable
     }
 
     /// <summary>Somebody creates a deployment that names a workflow.</summary>
-    public async Task<long> DeployAsync(Service service, FakeRun by, string workflow)
+    public async Task<long> DeployAsync(Service service, FakeRun by, string workflow, string? commit = null)
     {
         var id = Interlocked.Increment(ref lastId);
         States[id] = [];
@@ -131,7 +131,7 @@ internal sealed class FakeGitHub : IAsyncDisposable
                 ["id"] = id,
                 ["environment"] = "production",
                 ["task"] = workflow,
-                ["sha"] = by.Commit,
+                ["sha"] = commit ?? by.Commit,
                 ["creator"] = new JsonObject { ["login"] = "github-actions[bot]", ["type"] = "Bot" },
                 ["payload"] = new JsonObject { ["run"] = by.Id.ToString(CultureInfo.InvariantCulture) },
             },
@@ -281,7 +281,11 @@ internal sealed class FakeGitHub : IAsyncDisposable
     {
         ["id"] = run.Id,
         ["head_sha"] = run.Commit,
-        ["head_branch"] = "main",
+        ["head_branch"] = run.Branch,
+        ["event"] = run.Event,
+        ["path"] = run.Workflow,
+        ["display_title"] = run.Title ?? run.Message.Split('\n')[0],
+        ["actor"] = new JsonObject { ["login"] = run.Actor, ["type"] = "User" },
         ["status"] = run.HasEnded ? "completed" : "waiting",
         ["html_url"] = $"https://github.com/{run.Repository}/actions/runs/{run.Id}",
         ["run_started_at"] = run.StartedAt.ToString("O"),

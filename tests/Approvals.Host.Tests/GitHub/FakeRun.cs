@@ -14,6 +14,18 @@ internal sealed class FakeRun(string repository, long id, string commit, string 
     /// <summary>Who started the newest attempt.</summary>
     public string Starter { get; set; } = starter;
 
+    /// <summary>Who started the first attempt.</summary>
+    public string Actor { get; } = starter;
+
+    public string Event { get; set; } = "push";
+
+    public string Workflow { get; set; } = ".github/workflows/deploy.yml";
+
+    public string Branch { get; set; } = "main";
+
+    /// <summary>Null for the first line of the commit message.</summary>
+    public string? Title { get; set; }
+
     public string Message { get; init; } = "Round amounts";
 
     public DateTimeOffset StartedAt { get; set; } = TimeProvider.System.GetUtcNow();

@@ -12,7 +12,7 @@ public sealed class GitHubSite : IAsyncLifetime
     public async Task InitializeAsync()
     {
         GitHub = await FakeGitHub.StartAsync();
-        Service = new Service("sqlite", null, GitHub.SettingsOf());
+        Service = new Service("sqlite", null, [.. GitHub.SettingsOf(), ("Integrations:GitHub:Users:Octo-Dana", "dana@company.com")]);
     }
 
     public async Task DisposeAsync()

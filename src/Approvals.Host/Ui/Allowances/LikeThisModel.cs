@@ -14,7 +14,8 @@ internal sealed record LikeThisModel(IReadOnlyList<(string Name, FactText Value)
     public static LikeThisModel Of(ApprovalRequest stored, CancellationToken cancellationToken)
     {
         var request = new SecretMasker(cancellationToken).Mask(stored);
-        var (context, pointers) = (request.Context.Parse(), request.Allowance!.SameAs.Union(CallTarget.Pointers, StringComparer.Ordinal).ToList());
+        var context = request.Context.Parse();
+        var pointers = request.Allowance!.SameAs.Union(CallTarget.PointersOf(request, context), StringComparer.Ordinal).ToList();
         return new LikeThisModel(
             [.. pointers.Select(pointer => (NameOf(pointer), Value: JsonPointer.Find(context, pointer))).Where(one => one.Value is not null).Select(one => (one.Item1, FactText.Of(one.Value!.Value, isOneLine: true)))],
             [.. ContextFacts.Of(request.Context).All.Where(fact => !pointers.Exists(pointer => fact.Pointer == pointer || fact.Pointer.StartsWith(pointer + "/", StringComparison.Ordinal))).Select(fact => fact.Name)]);
