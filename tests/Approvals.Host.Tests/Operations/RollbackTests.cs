@@ -49,6 +49,27 @@ public sealed class RollbackTests : IDisposable
     [Theory]
     [InlineData(DatabaseOptions.Sqlite)]
     [InlineData(DatabaseOptions.Postgres)]
+    public async Task Rollback_counts_each_policy_with_redeemCauses_once(string provider)
+    {
+        var database = await NewDatabaseAsync(provider);
+        await using (var service = new Service(provider, database.ConnectionString))
+        {
+            var restricted = new { approvers = Ann, audiences = new[] { "aws" }, redeemCauses = new[] { "votes" } };
+            (await service.SendAsync(Root, HttpMethod.Put, "/api/policies/production", new { restricted.approvers, restricted.audiences, restricted.redeemCauses, requireComment = true })).Expect(201);
+            (await service.SendAsync(Root, HttpMethod.Put, "/api/policies/production", restricted)).Expect(200);
+            (await service.SendAsync(Root, HttpMethod.Put, "/api/policies/staging", restricted)).Expect(201);
+            (await service.SendAsync(Root, HttpMethod.Put, "/api/policies/open", new { approvers = Ann, description = """Mentions "redeemCauses":["votes"].""" })).Expect(201);
+        }
+
+        var refused = await MigrateAsync(database, "--to", "28");
+        (refused.Code, refused.Output).ShouldBe((1, ""));
+        refused.Errors.ShouldContain("0029_delivery_crashes: The `redeemCauses` restriction of policies: 2. ");
+        (await MigrateAsync(database, "--to", "28", "--allow-data-loss")).Code.ShouldBe(0);
+    }
+
+    [Theory]
+    [InlineData(DatabaseOptions.Sqlite)]
+    [InlineData(DatabaseOptions.Postgres)]
     public async Task Rollback_of_an_empty_database_needs_no_flag(string provider)
     {
         var database = await NewDatabaseAsync(provider);
