@@ -50,7 +50,7 @@ public sealed record JournalEntry
     /// <summary>The idempotency key of a create. The database accepts it only once for each requester.</summary>
     public IdempotencyKey? CreateKey { get; init; }
 
-    /// <summary>The entry, which is a create, is rejected if there is another number of changes of named policies; null: any.</summary>
+    /// <summary>The entry, which is a create or has <see cref="Linked"/> entries, is rejected if there is another number of changes of named policies; null: any.</summary>
     public long? PolicyChanges { get; init; }
 
     /// <summary>For a create that asks people: the <see cref="CoveredCall"/> of the request. The entry is rejected if an allowance covers it. Null: none can.</summary>
@@ -61,6 +61,12 @@ public sealed record JournalEntry
 
     /// <summary>What the approval allows, as the database finds it: one row or none; null if that did not change.</summary>
     public IReadOnlyList<AllowanceRow>? Allowances { get; init; }
+
+    /// <summary>
+    /// Entries of other approvals that the database accepts or rejects together with this entry. All of them, including this entry, must append events to
+    /// distinct, existing approvals.
+    /// </summary>
+    public IReadOnlyList<JournalEntry> Linked { get; init; } = [];
 
     /// <summary>The versions whose payload is set to null.</summary>
     public IReadOnlyList<int> ErasedVersions { get; init; } = [];

@@ -58,7 +58,7 @@ internal sealed class GroupCommitter : IAsyncDisposable
                 await split.CommitAsync(writer, batch);
                 meters.Record(batch.Count, Stopwatch.GetElapsedTime(began));
                 lock (committing)
-                    committing.ExceptWith(batch.Where(pending => !pending.Entry.IsCheck).Select(pending => pending.Entry.Id));
+                    committing.ExceptWith(batch.Concat(batch.SelectMany(pending => pending.Linked)).Where(pending => !pending.Entry.IsCheck).Select(pending => pending.Entry.Id));
                 window.Finished();
             }
         }
@@ -105,7 +105,7 @@ internal sealed class GroupCommitter : IAsyncDisposable
             {
                 if (pending.TryGiveUp())
                     continue;
-                if (pending.Entry.IsCheck || committing.Add(pending.Entry.Id))
+                if (pending.Entry.IsCheck || TryReserve(pending.Entry))
                     batch.Add(pending);
                 else
                     leftOver.Add(pending);
@@ -114,6 +114,18 @@ internal sealed class GroupCommitter : IAsyncDisposable
 
         deferred = new Queue<PendingEntry>(leftOver.Concat(deferred));
         return batch;
+    }
+
+    /// <summary>Adds the approvals of the entry and of its linked entries to <see cref="committing"/>, either all or none.</summary>
+    private bool TryReserve(JournalEntry entry)
+    {
+        if (entry.Linked.Count == 0)
+            return committing.Add(entry.Id);
+        List<Guid> ids = [entry.Id, .. entry.Linked.Select(linked => linked.Id)];
+        if (committing.Overlaps(ids))
+            return false;
+        committing.UnionWith(ids);
+        return true;
     }
 }
 

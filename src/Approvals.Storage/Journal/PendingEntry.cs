@@ -6,17 +6,24 @@ using Approvals.Domain.Voting;
 namespace Approvals.Storage.Journal;
 
 /// <summary>An entry with its serialized state, and the outcome for which its caller waits.</summary>
-internal sealed class PendingEntry(JournalEntry entry, CancellationToken cancellation)
+internal sealed class PendingEntry(JournalEntry entry, CancellationToken cancellationToken)
 {
     /// <summary>An entry that waits this long before it is sent fails: the database hangs, and the caller should rather come back later.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(5);
 
+    private readonly CancellationToken cancellation = cancellationToken;
     private readonly long queuedAt = Stopwatch.GetTimestamp();
     private readonly TaskCompletionSource<AppendResult> outcome = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public JournalEntry Entry { get; } = entry;
 
     public StateRow? State { get; } = entry.IsCheck ? null : StateRow.Of(entry);
+
+    /// <summary>See <see cref="JournalEntry.Linked"/>. Nobody waits for their outcomes, which equal the outcome of this entry.</summary>
+    public IReadOnlyList<PendingEntry> Linked { get; } = entry.Linked.Count == 0 ? [] : [.. entry.Linked.Select(linked => new PendingEntry(linked, cancellationToken) { Group = entry.Id })];
+
+    /// <summary>The same for all entries that are accepted or rejected together; null for an independent entry.</summary>
+    public Guid? Group { get; private init; } = entry.Linked.Count == 0 ? null : entry.Id;
 
     /// <summary>The rows of the inbox that are written one by one. A decision changes those that exist all in the same way.</summary>
     public IEnumerable<InboxRow> Inbox => Entry.Closes ? Entry.Inbox.Added : Entry.Inbox.Added.Concat(Entry.Inbox.Changed);

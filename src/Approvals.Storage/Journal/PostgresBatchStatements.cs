@@ -13,6 +13,8 @@ internal sealed class PostgresBatchStatements
     private readonly BatchStatement append = new("append", statement =>
     {
         VersionCheck(statement).State().Remarks()
+            .With("group_id", Uuid, (pending, _) => pending.Group)
+            .With("policy_changes", Bigint, (pending, _) => pending.Group is null ? null : pending.Entry.PolicyChanges)
             .With("erased_title", Text, (pending, _) => pending.State!.Request is null ? null : pending.Entry.After.Request.Title)
             .With("erased_request", Text, (pending, _) => pending.State!.Request);
         statement.Rows("journal_", pending => pending.Entry.Rows).Journal();
@@ -63,7 +65,7 @@ internal sealed class PostgresBatchStatements
     /// <summary>Distributes a batch in the one order in which every node locks: appends by id, then creates by key. So two nodes never cause a deadlock.</summary>
     public void Fill(IReadOnlyList<PendingEntry> batch)
     {
-        var appends = batch.Where(pending => pending.Entry is { IsCheck: false, IsCreate: false }).OrderBy(pending => pending.Entry.Id).ToList();
+        var appends = batch.Concat(batch.SelectMany(pending => pending.Linked)).Where(pending => pending.Entry is { IsCheck: false, IsCreate: false }).OrderBy(pending => pending.Entry.Id).ToList();
         check.Fill(batch.Where(pending => pending.Entry.IsCheck));
         standby.Fill(check.Entries);
         append.Fill(appends);

@@ -38,7 +38,7 @@ internal sealed class SqliteBatchWriter(SqliteDatabase database, TimeProvider ti
         {
             // Times are stored in whole milliseconds, so that a time that is read equals the one that was written.
             var now = DateTimeOffset.FromUnixTimeMilliseconds(time.GetUtcNow().ToUnixTimeMilliseconds());
-            return (now, batch.Select(pending => Take(session, pending, now)).ToList());
+            return (now, batch.Select(pending => pending.Group is null ? Take(session, pending, now) : TakeLinked(session, pending, now)).ToList());
         }));
         for (var i = 0; i < batch.Count; i++)
             batch[i].Complete(now, accepted[i]);
@@ -73,18 +73,35 @@ internal sealed class SqliteBatchWriter(SqliteDatabase database, TimeProvider ti
         _ => false,
     };
 
+    /// <summary>Writes an entry and its linked entries, either all or none.</summary>
+    private static bool TakeLinked(SqliteSession session, PendingEntry pending, DateTimeOffset now)
+    {
+        List<PendingEntry> group = [pending, .. pending.Linked];
+        if (HavePoliciesChanged(session, pending.Entry) || !group.TrueForAll(member => IsInTime(member.Entry, now) && HasExpectedVersion(session, member.Entry)))
+            return false;
+        group.ForEach(member => Take(session, member, now));
+        return true;
+    }
+
+    private static bool HavePoliciesChanged(SqliteSession session, JournalEntry entry) =>
+        entry.PolicyChanges is { } expected && (long)session.Scalar("SELECT count(*) FROM policy_changes")! != expected;
+
+    private static bool IsInTime(JournalEntry entry, DateTimeOffset now) => !(now < entry.NotBefore || now >= entry.NotAfter);
+
+    private static bool HasExpectedVersion(SqliteSession session, JournalEntry entry) =>
+        session.Scalar("SELECT 1 FROM approval_requests WHERE id = $1 AND version = $2 AND head_hash = $3", entry.Id, entry.ExpectedVersion, entry.ExpectedHeadHash) is not null;
+
     /// <returns>Whether the entry was accepted; null if the request has to be judged again.</returns>
     private static bool? Take(SqliteSession session, PendingEntry pending, DateTimeOffset now)
     {
         var (entry, state, id) = (pending.Entry, pending.State, pending.Entry.Id);
-        if (entry is { IsCreate: true, PolicyChanges: { } judgedBy } && (long)session.Scalar("SELECT count(*) FROM policy_changes")! != judgedBy)
+        if (entry.IsCreate && HavePoliciesChanged(session, entry))
             return session.Scalar("SELECT 1 FROM approval_requests WHERE id = $1", id) is null ? null : false;
-        if (now < entry.NotBefore || now >= entry.NotAfter)
+        if (!IsInTime(entry, now))
             return false;
         if (entry.IsCreate && HasOtherAllowance(session, entry, now))
             return session.Scalar("SELECT 1 FROM approval_requests WHERE id = $1", id) is null ? null : false;
-        if ((entry.IsCheck || !entry.IsCreate)
-            && session.Scalar("SELECT 1 FROM approval_requests WHERE id = $1 AND version = $2 AND head_hash = $3", id, entry.ExpectedVersion, entry.ExpectedHeadHash) is null)
+        if ((entry.IsCheck || !entry.IsCreate) && !HasExpectedVersion(session, entry))
             return false;
         if (state is null)
             return true;

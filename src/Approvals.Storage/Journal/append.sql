@@ -1,4 +1,4 @@
--- Appends events to existing approvals. Each approval is accepted or rejected separately: a rejected one writes no row and does not affect the
+-- Appends events to existing approvals. Each approval is accepted or rejected separately, unless linked: a rejected one writes no row and does not affect the
 -- others. Every other row carries the number of its approval, from 1, and "accepted" contains the result for each number. Tables are reached only
 -- through an index from the arrays. Because the planner cannot know the size of an array, the connection forbids plans that read a whole table.
 WITH
@@ -18,8 +18,15 @@ judged AS MATERIALIZED (
   SELECT locked.n FROM locked CROSS JOIN clock
   WHERE (locked.not_before <= clock.at) IS NOT FALSE AND (clock.at < locked.not_after) IS NOT FALSE
 ),
+-- Linked entries share a group id and are rejected together. A policy change also rejects them.
+rejected_groups AS MATERIALIZED (
+  SELECT g.group_id FROM unnest(@group_id, @policy_changes) WITH ORDINALITY AS g (group_id, policy_changes, n)
+  WHERE CASE WHEN g.group_id IS NULL THEN false ELSE g.n NOT IN (SELECT n FROM judged) OR g.policy_changes <> (SELECT count(*) FROM policy_changes) END
+),
 verdict AS MATERIALIZED (
-  SELECT ARRAY(SELECT a.n IN (SELECT n FROM judged) FROM unnest(@id) WITH ORDINALITY AS a (id, n) ORDER BY a.n) AS accepted
+  SELECT ARRAY(
+    SELECT a.n IN (SELECT n FROM judged) AND (a.group_id IS NULL OR a.group_id NOT IN (SELECT group_id FROM rejected_groups))
+    FROM unnest(@group_id) WITH ORDINALITY AS a (group_id, n) ORDER BY a.n) AS accepted
 ),
 updated AS (
   UPDATE approval_requests r
