@@ -6,6 +6,7 @@ using Approvals.Actors.Entities;
 using Approvals.Actors.Gateway;
 using Approvals.Actors.Notifications;
 using Approvals.Actors.Timers;
+using Approvals.Application.Allowances;
 using Approvals.Application.Changes;
 using Approvals.Application.Cluster;
 using Approvals.Application.Gateway;
@@ -80,6 +81,7 @@ public static class ApprovalsServiceCollectionExtensions
         services.AddSingleton(provider => new ApprovalGateway(
             provider.GetRequiredService<NewApprovalIds>(), provider.GetRequiredService<IShards>(), provider.GetRequiredService<ActorOptions>(), provider.GetRequiredService<TimeProvider>()));
         services.AddSingleton<IApprovalGateway>(provider => provider.GetRequiredService<ApprovalGateway>());
+        services.AddSingleton<IWaitingRequestObserver, WaitingRequestObserver>();
     }
 
     private static void AddActors(this AkkaConfigurationBuilder builder, IServiceProvider services, ApprovalsClusterSettings? cluster)

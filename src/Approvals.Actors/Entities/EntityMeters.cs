@@ -41,15 +41,18 @@ internal sealed class EntityMeters : IDisposable
     public ActiveEntities? StandIns { get; set; }
 
     /// <summary>Counts a commit that the journal accepted, and its events.</summary>
-    public void RecordCommit(EntityCommit commit)
+    public void RecordCommit(EntityCommit commit) => RecordCommit(commit.Entry.After, commit.Results);
+
+    /// <param name="after">The committed state.</param>
+    public void RecordCommit(Approval after, IReadOnlyList<DecisionResult> results)
     {
         commits.Add(1);
-        foreach (var result in commit.Results)
+        foreach (var result in results)
         {
             if (result is { NotBefore: { } due, Events: [var first, ..] })
                 timerLateness.Record(Math.Max(0, (first.At - due).TotalSeconds));
             foreach (var recorded in result.Events)
-                Record(recorded, commit.Entry.After);
+                Record(recorded, after);
         }
     }
 

@@ -44,6 +44,13 @@ internal static class EntityTraces
         }
     }
 
+    /// <summary>Adds a decision that was committed outside an entity to the requester's trace.</summary>
+    public static void RecordDecision(Approval.Decided approval)
+    {
+        if (ContextOf(approval.Request.TraceParent) is var requester && requester != default)
+            RecordDecision(approval, requester, null);
+    }
+
     private static void RecordDecision(Approval.Decided approval, ActivityContext requester, Activity? command)
     {
         command?.AddLink(new ActivityLink(requester));

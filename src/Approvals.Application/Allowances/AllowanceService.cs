@@ -140,6 +140,21 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
         }
     }
 
+    /// <summary>The command that counts a use for a pending request; null if the minimum policy or a required input rules out any allowance.</summary>
+    internal async Task<ApprovalCommand.UseAllowance?> UseForAsync(Approval.Pending waiting, CancellationToken cancellationToken)
+    {
+        var request = minimum.Restrict(waiting.Request);
+        if (CoveredCall.Of(request) is not { } call || minimum.Violation(request) is not null)
+            return null;
+        var starter = await StarterOfAsync(request, null, cancellationToken).ConfigureAwait(false);
+        return new ApprovalCommand.UseAllowance(new Caller(request.Requester, [], Roles.Requester), waiting.Id, call)
+        {
+            Target = CallTarget.Of(request),
+            StarterNames = NamesOf(request.StartedBy, starter),
+            Starter = starter,
+        };
+    }
+
     /// <summary>A person who asks is taken as their credential shows them, because only it knows the names that they share with others.</summary>
     private async Task<Person?> StarterOfAsync(ApprovalRequest request, Caller? requester, CancellationToken cancellationToken) =>
         request.StartedBy is not { } name ? null

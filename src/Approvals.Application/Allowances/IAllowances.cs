@@ -14,6 +14,9 @@ public interface IAllowances
     /// <summary>Those that a person granted or asks under, the one that ends first at the beginning. Used ones are among them until their time is over.</summary>
     Task<IReadOnlyList<Approval.Decided>> OfAsync(Principal person, CancellationToken cancellationToken);
 
+    /// <summary>The ids of the pending requests with the allowance's <see cref="Domain.Allowances.CoveredCall"/>, oldest first.</summary>
+    Task<IReadOnlyList<Guid>> WaitingAsync(Approval.Decided granting, CancellationToken cancellationToken);
+
     /// <summary>The ids of all that have a use left.</summary>
     Task<IReadOnlyList<Guid>> OpenAsync(CancellationToken cancellationToken);
 

@@ -24,7 +24,7 @@ namespace Approvals.Application.Commands;
 /// <remarks>All methods throw what <see cref="IApprovalGateway.AskAsync"/> throws, unless they say otherwise.</remarks>
 public sealed class ApprovalCommandService(
     IApprovalGateway gateway, IApprovalReader reader, IJournal journal, IDeliveryLog deliveries, ICollectedDecisions collected, AllowanceService allowances, PersonDirectory people,
-    MinimumPolicy minimum, ICurrentPolicies policies, DatabaseClock clock)
+    MinimumPolicy minimum, ICurrentPolicies policies, DatabaseClock clock, WaitingRequestApprover waiting)
 {
     /// <summary>Asks for a decision.</summary>
     /// <param name="admission">What <see cref="AdmissionService"/> says of the request.</param>
@@ -76,6 +76,9 @@ public sealed class ApprovalCommandService(
         // Also after a repeated command: if a node ended between the two steps, the repeat erases the texts of the deliveries.
         if (command is ApprovalCommand.Erase && result.Refusal is null)
             await deliveries.EraseTextsAsync(id, CancellationToken.None);
+        // A retried vote also takes this path, so it completes the work of a node that stopped after the commit.
+        if (command is ApprovalCommand.CastVote { Allowance: not null } && result is { Refusal: null, Approval: Approval.Decided granting })
+            return result with { Approval = await waiting.ApproveAsync(granting) };
         return result.Refusal is { Code: RefusalCode.NotFound } ? result with { Approval = null } : result;
     }
 

@@ -51,6 +51,7 @@ public static class ApiSetup
         services.AddSingleton<InFlightRequests>();
         services.AddSingleton<AllowanceService>().AddSingleton<ApprovalCommandService>().AddSingleton<HttpCommands>().AddSingleton<NamedPolicyService>().AddSingleton<AdmissionService>();
         services.AddSingleton<ICurrentPolicies>(provider => provider.GetRequiredService<NamedPolicyService>());
+        services.AddSingleton<WaitingRequestApprover>();
         services.AddMemoryCache();
         services.AddSingleton<CreateCounts>().AddSingleton<CreateLimit>().AddSingleton<AgentGuard>();
         services.AddSingleton<ClusterReader>();

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Approvals.Application.Allowances;
 using Approvals.Domain;
+using Approvals.Domain.Allowances;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Storage.Allowances;
@@ -15,6 +16,9 @@ internal sealed class AllowanceStore(SqlDatabase database) : IAllowances
 
     /// <summary>Each is ended by a command of its own.</summary>
     private const int MostAtOnce = 50;
+
+    /// <summary>The covered call of a pending request is not stored, so each candidate must be read while the voter waits.</summary>
+    private const int MostWaiting = 1_000;
 
     public Task<IReadOnlyList<Approval.Decided>> CoveringAsync(string call, string? key, CancellationToken cancellationToken) => ReadAsync(
         $"""
@@ -37,6 +41,20 @@ internal sealed class AllowanceStore(SqlDatabase database) : IAllowances
         ORDER BY a.until, a.approval_id LIMIT {MostListed}
         """,
         person, cancellationToken);
+
+    public async Task<IReadOnlyList<Guid>> WaitingAsync(Approval.Decided granting, CancellationToken cancellationToken)
+    {
+        var candidates = await database.Lists.QueryAsync(
+            $"""
+            SELECT r.id, r.request, r.state FROM approval_requests r
+            WHERE r.requester = @requester AND r.status = 'pending' AND coalesce(r.workflow_id, '') = @workflowId
+            ORDER BY r.created_at, r.id LIMIT {MostWaiting}
+            """,
+            new { requester = granting.Request.Requester.Text, workflowId = granting.Request.WorkflowId ?? "" },
+            row => (Id: row.GetGuid(0), Call: StateRow.TryRestore(row.GetGuid(0), row.GetString(1), row.GetString(2)) is { } waiting ? CoveredCall.Of(waiting.Request) : null),
+            cancellationToken);
+        return [.. candidates.Where(candidate => candidate.Call is not null && candidate.Call == granting.Allowance?.Call).Select(candidate => candidate.Id)];
+    }
 
     public async Task<IReadOnlyList<Guid>> OpenAsync(CancellationToken cancellationToken) => await database.Background.QueryAsync(
         "SELECT approval_id FROM approval_allowances WHERE until > clock_timestamp() AND uses_left > 0", null, row => row.GetGuid(0), cancellationToken);

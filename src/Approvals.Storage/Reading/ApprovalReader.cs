@@ -85,6 +85,7 @@ internal sealed class ApprovalReader(SqlDatabase database, IJournal journal, Tim
     /// <remarks>
     /// Ids are UUIDs of version 7, so the two indexes that begin with the requester also tell what is too old. The clocks of the nodes made the ids, so
     /// the exact time is compared afterwards. What was created within the span was decided within it too.
+    /// A request that waited before an allowance approved it counts as a question, because its approvers were notified.
     /// </remarks>
     public async Task<RecentCreates> CountAsync(Principal requester, TimeSpan span, bool onlyAsked, CancellationToken cancellationToken) => (await database.Requests.QueryAsync(
         $"""
@@ -92,7 +93,7 @@ internal sealed class ApprovalReader(SqlDatabase database, IJournal journal, Tim
         FROM (
           SELECT created_at FROM approval_requests WHERE requester = @requester AND id > @earliest AND status = 'pending'
           UNION ALL
-          SELECT created_at FROM approval_requests WHERE requester = @requester AND id > @earliest AND decided_at IS NOT NULL AND decided_at > now() - @span {(onlyAsked ? "AND cause NOT IN ('auto', 'allowance')" : "")}
+          SELECT created_at FROM approval_requests WHERE requester = @requester AND id > @earliest AND decided_at IS NOT NULL AND decided_at > now() - @span {(onlyAsked ? "AND (cause NOT IN ('auto', 'allowance') OR decided_at > created_at)" : "")}
         ) own
         """,
         new { requester = requester.Text, span, earliest = Guid.CreateVersion7(time.GetUtcNow() - span - MostClockOffset) },

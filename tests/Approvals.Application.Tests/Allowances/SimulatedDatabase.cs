@@ -51,6 +51,16 @@ internal sealed class SimulatedDatabase
         return null;
     }
 
+    /// <summary>Commits an entry and its linked entries, either all or none.</summary>
+    public Rejection? AppendLinked(JournalEntry entry)
+    {
+        List<JournalEntry> group = [entry, .. entry.Linked];
+        if (entry.PolicyChanges != PolicySet.Changes || group.Exists(member => Store.Find(member.Id)!.Version != member.ExpectedVersion || Now < member.NotBefore || Now >= member.NotAfter))
+            return entry.RejectionAt(Now);
+        group.ForEach(member => Append(member).ShouldBeNull());
+        return null;
+    }
+
     public IReadOnlyList<Approval.Decided> Covering(string call, string? key) =>
         [.. rows.Where(row => Covers(row, call, key)).OrderByDescending(row => IsUsed(row.Key, key)).ThenBy(row => row.Value.Until).ThenBy(row => row.Key)
             .Select(row => (Approval.Decided)Store.Find(row.Key)!)];

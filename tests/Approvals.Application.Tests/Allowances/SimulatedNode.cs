@@ -9,6 +9,7 @@ using Approvals.Application.Statistics;
 using Approvals.Application.Tests.People;
 using Approvals.Application.Timers;
 using Approvals.Domain;
+using Approvals.Domain.Allowances;
 using Approvals.Domain.Audit;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Policy;
@@ -21,7 +22,7 @@ namespace Approvals.Application.Tests.Allowances;
 /// <summary>
 /// One node: the real services over entities that remember what they saw last, as two that run at once do. Every way to the database takes a turn.
 /// </summary>
-internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, IStandingRights, IApprovalReader, ICurrentPolicies
+internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, IStandingRights, IApprovalReader, ICurrentPolicies, IWaitingRequestObserver
 {
     private readonly Dictionary<Guid, Approval> memory = [];
     private readonly SimulatedDatabase database;
@@ -35,14 +36,22 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
     /// <summary>By how much this node misjudges the time of the database, until a rejected entry corrects it.</summary>
     private TimeSpan offset;
 
-    public SimulatedNode(SimulatedDatabase database, Turns turns, Func<Guid> newId, TimeSpan offset)
+    public SimulatedNode(SimulatedDatabase database, Turns turns, Func<Guid> newId, TimeSpan offset, MinimumPolicy? minimum = null)
     {
+        minimum ??= MinimumPolicy.None;
         (this.database, this.turns, this.newId, this.offset) = (database, turns, newId, offset);
         policies = database.PolicySet;
         var people = new PersonDirectory(new MemoryPersonStore(() => database.Now), new NoSignals());
-        var allowances = new AllowanceService(this, this, this, this, people, MinimumPolicy.None);
-        approvals = new ApprovalCommandService(this, this, this, null!, null!, allowances, people, MinimumPolicy.None, this, new DatabaseClock(TimeProvider.System));
+        var allowances = new AllowanceService(this, this, this, this, people, minimum);
+        var waiting = new WaitingRequestApprover(this, allowances, this, this, this);
+        approvals = new ApprovalCommandService(this, this, this, null!, null!, allowances, people, minimum, this, new DatabaseClock(TimeProvider.System), waiting);
     }
+
+    /// <summary>If set, <see cref="AppendAsync"/> throws this exception.</summary>
+    public Exception? AppendFailure { get; set; }
+
+    /// <summary>Throws by default, so that a failed assertion inside a commit fails the test.</summary>
+    public Action<Exception> OnFailure { get; set; } = failure => throw new InvalidOperationException("Approving waiting requests failed.", failure);
 
     public Guid NewId() => newId();
 
@@ -113,6 +122,31 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
         return database.Covering(call, key);
     }
 
+    public async Task<IReadOnlyList<Guid>> WaitingAsync(Approval.Decided granting, CancellationToken cancellationToken)
+    {
+        await turns.NextAsync(this);
+        return [.. database.Store.All().OfType<Approval.Pending>().Where(waiting => CoveredCall.Of(waiting.Request) == granting.Allowance!.Call).Select(waiting => waiting.Id).Order()];
+    }
+
+    public async Task<LoadResult> LoadAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken)
+    {
+        await turns.NextAsync(this);
+        return database.Store.Load(ids);
+    }
+
+    public async Task<AppendResult> AppendAsync(JournalEntry entry, CancellationToken cancellationToken)
+    {
+        await turns.NextAsync(this);
+        return AppendFailure is { } failure ? throw failure : new AppendResult(database.Now, database.AppendLinked(entry));
+    }
+
+    /// <summary>The entities keep their outdated states, as they do on other nodes.</summary>
+    public void Committed(JournalEntry entry, IReadOnlyList<DecisionResult> results)
+    {
+    }
+
+    public void Failed(Guid granting, Exception failure) => OnFailure(failure);
+
     public async Task<KnownRights?> FindNewestAsync(Principal person, CancellationToken cancellationToken)
     {
         await turns.NextAsync(this);
@@ -130,11 +164,7 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
 
     public Task<IReadOnlyList<Guid>> OpenAsync(CancellationToken cancellationToken) => throw new NotSupportedException();
 
-    public Task<LoadResult> LoadAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken) => throw new NotSupportedException();
-
     public Task<LoadResult> LoadSettledAsync(Guid id, CancellationToken cancellationToken) => throw new NotSupportedException();
-
-    public Task<AppendResult> AppendAsync(JournalEntry entry, CancellationToken cancellationToken) => throw new NotSupportedException();
 
     public Task<ApprovalList> PendingAsync(Caller reader, PendingFilter filter, CancellationToken cancellationToken) => throw new NotSupportedException();
 

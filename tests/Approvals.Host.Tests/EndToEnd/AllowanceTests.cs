@@ -6,7 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.EndToEnd;
 
 /// <summary>People allow later requests when they approve one, and take that back.</summary>
-public abstract class AllowanceTests(SharedServices services)
+public abstract partial class AllowanceTests(SharedServices services)
 {
     private static readonly User Root = User.Of("root@company.com", ["operator"]);
     private static readonly User Ann = User.Approver("ann@company.com");

@@ -49,6 +49,27 @@ public sealed class AllowancePageTests(SharedBrowserTestHost shared)
         (await TextAsync(ann, $"/approvals/{await AskAsync(agent, "three")}")).ShouldContain("Approve and allow 10 more like this for 2 h");
     }
 
+    [Fact]
+    public async Task Grant_on_the_page_approves_a_waiting_request()
+    {
+        using var root = await site.SignedInAsync("root-waiting@company.com", "operator");
+        using var agent = await site.SignedInAsync("agent-waiting@company.com", "requester");
+        using var ann = await site.SignedInAsync("ann-waiting@company.com", "approver");
+        (await root.CallAsync(HttpMethod.Put, "/api/policies/waiting-pages", new
+        {
+            requesters = new[] { "user:agent-waiting@company.com" },
+            approvers = new[] { "user:ann-waiting@company.com" },
+            allowance = new { sameAs = new[] { "/tool", "/path" }, uses = 10, forMs = 7_200_000 },
+        })).Status.ShouldBe(201);
+        var (first, waiting) = (await AskAsync(agent, "one"), await AskAsync(agent, "two"));
+
+        (await TextAsync(ann, $"/approvals/{first}/allow")).ShouldContain("already waiting");
+        (await SendAsync(ann, first, "allow", ("uses", "3"))).Status.ShouldBe(303);
+        JsonElement.Parse((await agent.GetAsync($"/api/approvals/{waiting}")).Text).GetProperty("decision").GetProperty("allowance").GetString().ShouldBe(first);
+        (await ann.GetAsync($"/approvals/{waiting}")).Text.ShouldContain($"/approvals/{first}");
+        (await ann.GetAsync($"/approvals/{first}")).Text.ShouldContain($"/approvals/{waiting}");
+    }
+
     private static async Task<string> AskAsync(BrowserClient agent, string text)
     {
         var asked = await agent.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Write a file", context = new { tool = "write_file", path = "/srv/a", server = "staging", text } });

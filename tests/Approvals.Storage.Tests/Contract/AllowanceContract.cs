@@ -1,9 +1,11 @@
 using Approvals.Application.Allowances;
 using Approvals.Application.Journal;
+using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Json;
 using Approvals.Domain.Policy;
+using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -81,6 +83,82 @@ public abstract class AllowanceContract : JournalContract
         foreach (var person in new[] { Some.Ann.Self, Some.Requester.Self })
             (await Allowances.OfAsync(person, default)).Select(approval => approval.Id).ShouldBe([sooner.Id, later.Id]);
         (await Allowances.OfAsync(Some.Bob.Self, default)).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Matching_pending_requests_are_found_oldest_first()
+    {
+        var newer = await WaitingAsync(Request);
+        var older = await WaitingAsync(Request, ageMs: 60_000);
+        await WaitingAsync(Request with { Context = new RawJson("""{"path":"/b"}""") });
+        await WaitingAsync(Request with { Policy = new PolicyReference("files", 2) });
+        await WaitingAsync(Request with { Requester = Principal.Service("other") });
+        await WaitingAsync(Request with { WorkflowId = "other" });
+        (await Allowances.WaitingAsync(await GrantedAsync(5), default)).ShouldBe([older.Id, newer.Id]);
+    }
+
+    [Fact]
+    public async Task Linked_entries_are_written_together_or_not_at_all()
+    {
+        var waiting = await WaitingAsync(Request);
+        var granted = await GrantedAsync(2);
+        var entry = await ApprovingAsync(granted, waiting);
+        JournalEntry[] outdated =
+        [
+            entry with { ExpectedVersion = granted.Version + 1 },
+            entry with { NotAfter = DateTimeOffset.UnixEpoch },
+            entry with { PolicyChanges = 1 },
+            entry with { Linked = [entry.Linked[0] with { ExpectedVersion = waiting.Version + 1 }] },
+            entry with { Linked = [entry.Linked[0] with { NotAfter = DateTimeOffset.UnixEpoch }] },
+        ];
+        foreach (var attempt in outdated)
+        {
+            (await AppendAsync(attempt)).ShouldBeFalse();
+            ShouldBeSame(await LoadAsync(granted.Id), granted);
+            ShouldBeSame(await LoadAsync(waiting.Id), waiting);
+        }
+
+        (await AppendAsync(entry)).ShouldBeTrue();
+        ShouldBeSame(await LoadAsync(granted.Id), entry.After);
+        ShouldBeSame(await LoadAsync(waiting.Id), entry.Linked[0].After);
+        (await Database.CountAsync("approval_wakeups", waiting.Id)).ShouldBe(0);
+    }
+
+    [Fact]
+    public async Task Use_is_counted_only_if_its_decision_wins_against_a_concurrent_vote()
+    {
+        var requests = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => WaitingAsync(Request)));
+        Approval granted = await GrantedAsync(10);
+        foreach (var (round, waiting) in requests.Index())
+        {
+            var (linked, vote) = (await ApprovingAsync((Approval.Decided)granted, waiting), CommandSteps.Next(waiting, await NowAsync(), Some.Approve(Some.Bob)));
+            var accepted = await Task.WhenAll((round % 2 == 0 ? [linked, vote] : new[] { vote, linked }).Select(AppendAsync));
+            accepted.Count(isAccepted => isAccepted).ShouldBe(1);
+            granted = (await LoadAsync(granted.Id))!;
+            var allowance = ((Approval.Decided)granted).Allowance!;
+            (allowance.UseFor(waiting.Id, null) is not null).ShouldBe(((Approval.Decided)(await LoadAsync(waiting.Id))!).Decision.Cause == Cause.Allowance);
+            if (allowance.Left == 0)
+                break;
+        }
+    }
+
+    [Fact]
+    public async Task Request_that_waited_for_an_allowance_counts_as_a_question()
+    {
+        var waiting = await WaitingAsync(Request, ageMs: 1_000);
+        var granted = await GrantedAsync(2);
+        await AppendedAsync(await ApprovingAsync(granted, waiting));
+        (await RejectionOfAsync(Allowed(granted))).ShouldBeNull();
+        (await Services.GetRequiredService<IRecentCreates>().CountAsync(Request.Requester, TimeSpan.FromHours(1), onlyAsked: true, default)).Count.ShouldBe(2);
+    }
+
+    private async Task<Approval> WaitingAsync(ApprovalRequest request, int ageMs = 0) =>
+        await CreatedAsync(CommandSteps.Create(Guid.CreateVersion7(), (await NowAsync()).AddMilliseconds(-ageMs), Asking(request)));
+
+    private async Task<JournalEntry> ApprovingAsync(Approval.Decided granted, Approval waiting)
+    {
+        var (use, decision) = WaitingRequestRules.Approve(granted, waiting, Use(Asking(Request), waiting.Id), await NowAsync()).ShouldNotBeNull();
+        return JournalEntryFactory.Create(granted.Id, granted, [use], null) with { PolicyChanges = 0, Linked = [JournalEntryFactory.Create(waiting.Id, waiting, [decision], null)] };
     }
 
     private static ApprovalCommand.Create Asking(ApprovalRequest request) => new(Some.Requester, request, MinimumPolicy.None);

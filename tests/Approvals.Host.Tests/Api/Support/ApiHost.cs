@@ -54,7 +54,7 @@ public sealed class ApiHost : IDisposable
         builder.Services.AddSingleton<INamedPolicyStore>(new FakePolicies()).AddSingleton<IJournal>(World).AddSingleton<IOlderVersions>(new NoOlderVersions());
         builder.Services.AddSingleton(new PersonDirectory(new MemoryPersonStore(Time.GetUtcNow), new PendingSignals()));
         builder.Services.AddSingleton<IKnownPeopleStore>(new NoKnownPeople());
-        builder.Services.AddSingleton<IAllowances>(new NoAllowances()).AddSingleton<IStandingRights>(new NoAllowances());
+        builder.Services.AddSingleton<IAllowances>(new NoAllowances()).AddSingleton<IStandingRights>(new NoAllowances()).AddSingleton<IWaitingRequestObserver>(new NoAllowances());
         builder.Services.AddSingleton<IApiKeyStore>(new FakeApiKeyStore());
         builder.Services.AddSingleton(new Links(null, () => []));
         builder.Services.AddApi().AddMcp();
