@@ -34,7 +34,7 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
             {
                 Target = target,
                 Key = create.Key,
-                StarterNames = [.. NamesOf(create.Request.StartedBy, starter), .. create.Request.StarterNames ?? []],
+                StarterNames = NamesOf(create.Request, starter),
                 Starter = starter,
                 WithoutSay = await WithoutSayAsync(approval, cancellationToken).ConfigureAwait(false),
             };
@@ -59,7 +59,7 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
             var use = new ApprovalCommand.UseAllowance(new Caller(request.Requester, [], Roles.Requester), Guid.Empty, call)
             {
                 Target = CallTarget.Of(request),
-                StarterNames = [.. NamesOf(request.StartedBy, starter), .. request.StarterNames ?? []],
+                StarterNames = NamesOf(request, starter),
                 Starter = starter,
                 WithoutSay = await WithoutSayAsync(approval, cancellationToken).ConfigureAwait(false),
             };
@@ -150,7 +150,7 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
         return new ApprovalCommand.UseAllowance(new Caller(request.Requester, [], Roles.Requester), waiting.Id, call)
         {
             Target = CallTarget.Of(request),
-            StarterNames = NamesOf(request.StartedBy, starter),
+            StarterNames = NamesOf(request, starter),
             Starter = starter,
         };
     }
@@ -161,8 +161,8 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
         : requester is { Person: { } own } && requester.Is(name) ? own
         : await people.FindAsync(name, cancellationToken).ConfigureAwait(false);
 
-    private static IReadOnlyList<Principal> NamesOf(Principal? name, Person? person) =>
-        name is null ? [] : [.. (person?.Names ?? []).Select(held => held.Name).Append(name).Distinct()];
+    private static IReadOnlyList<Principal> NamesOf(ApprovalRequest request, Person? starter) =>
+        request.StartedBy is not { } name ? [] : [.. (starter?.Names ?? []).Select(held => held.Name).Append(name).Union(request.StarterNames ?? [])];
 
     private Task<IReadOnlyList<Principal>> WithoutSayAsync(Approval approval, CancellationToken cancellationToken) => WithoutSayAsync(approval, [], cancellationToken);
 

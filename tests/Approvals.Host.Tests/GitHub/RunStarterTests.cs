@@ -31,14 +31,19 @@ public sealed class RunStarterTests(GitHubSite site) : DeploymentScenario(site)
         (await (await OnlyAsync()).Approve(Bob)).ExpectProblem(403, "self-approval");
     }
 
-    [Fact]
-    public async Task Allowance_of_the_actor_does_not_cover_their_run_when_someone_else_re_runs_it()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Allowance_of_the_actor_does_not_cover_their_run_when_someone_else_re_runs_it(bool isWaiting)
     {
         await PutPolicyAsync("github-rerun", """{"requesters":["service:github/rerun/*"],"approvers":["user:bob@company.com","user:dana@company.com"],"allowance":{"sameAs":["/branch"],"uses":5,"forMs":600000}}""");
         await GitHub.RequestAsync(Service, GitHub.Run(repository, "1" + commit), "rerun");
-        (await (await OnlyAsync()).Approve(Bob, new { allowance = new { uses = 5, forMs = 600_000 } })).Expect(200);
+        var granting = await OnlyAsync();
         var run = GitHub.Run(repository, commit, starter: "bob");
         run.Starter = "carl";
+        if (isWaiting)
+            (await GitHub.RequestAsync(Service, run, "rerun"))!.Expect(202);
+        (await granting.Approve(Bob, new { allowance = new { uses = 5, forMs = 600_000 } })).Expect(200);
         (await GitHub.RequestAsync(Service, run, "rerun"))!.Expect(202);
         (await PendingAsync()).ShouldHaveSingleItem();
     }
