@@ -34,7 +34,7 @@ public sealed class ChannelDirectory : IRecipientDirectory
         catch (Exception fault)
         {
             // Because an exception would stop the notifications of all other recipients too, now and at every retry, we return it as a problem.
-            return new RecipientDestinations([], $"The channel '{channel}' cannot say where it reaches {recipient}: {fault.Message}");
+            return new RecipientDestinations([], $"Channel '{channel}' could not resolve a destination for {recipient}: {fault.Message}");
         }
 
         return new RecipientDestinations([], MembersOf(recipient).Count > 0 ? null : NoAddress(target, channel));
@@ -45,13 +45,13 @@ public sealed class ChannelDirectory : IRecipientDirectory
 
     private static string NoAddress(Recipient recipient, string channel) => recipient.Principal switch
     {
-        { Kind: PrincipalKind.Group } group => $"{group} has no address for {channel}: Channels:Groups:{group.Name} names none.",
-        { IsUser: true } user => $"{user} has no address for {channel}: the name is not an e-mail address.",
+        { Kind: PrincipalKind.Group } group => $"{group} has no address for {channel}. Add one under Channels:Groups:{group.Name}.",
+        { IsUser: true } user => $"{user} has no address for {channel}: the user name is not an email address.",
         _ => recipient.Endpoint switch
         {
-            null => $"{channel} does not reach {recipient.Name}.",
-            "" => "There is no webhook endpoint of the service: Channels:Webhook:Url is not set.",
-            var endpoint => $"There is no webhook endpoint '{endpoint}': Channels:Webhook:Endpoints names none.",
+            null => $"{channel} cannot deliver to {recipient.Name}.",
+            "" => "No default webhook endpoint is configured. Set Channels:Webhook:Url.",
+            var endpoint => $"Webhook endpoint '{endpoint}' is not configured. Add it under Channels:Webhook:Endpoints.",
         },
     };
 }

@@ -71,7 +71,7 @@ public static class ChannelHttpClient
             }
             catch (OperationCanceledException failure) when (!cancellationToken.IsCancellationRequested)
             {
-                throw new HttpRequestException(HttpRequestError.ConnectionError, $"No connection within {ConnectTimeout.TotalSeconds} s.", failure);
+                throw new HttpRequestException(HttpRequestError.ConnectionError, $"The connection timed out after {ConnectTimeout.TotalSeconds} s.", failure);
             }
             catch (SocketException reset)
             {

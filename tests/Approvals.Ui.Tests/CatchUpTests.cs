@@ -19,7 +19,7 @@ public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
           if (shown && (shown.dataset.status === "pending" || one("form.decide"))) return false;
           if (one("[data-list]")) return !one(`#c-${id}`) || (one(`#c-${id}`).dataset.status !== "pending" && !one(`#c-${id} input`));
           if (one("main.history")) return !!one(`#h-${id}`) || !one("[data-fresh]").hidden;
-          if (one("main.told")) return [...document.querySelectorAll(`[data-of="${id}"]`)].every((item) => item.dataset.outcome || item.textContent.includes("nothing left to do"));
+          if (one("main.told")) return [...document.querySelectorAll(`[data-of="${id}"]`)].every((item) => item.dataset.outcome || item.textContent.includes("no action needed"));
           return false;
         }
         """;
@@ -167,7 +167,7 @@ public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
         await jon.Page.RouteWebSocketAsync(url => url.Contains("/api/stream", StringComparison.Ordinal), _ => { });
         var decided = await site.AskAsync(new { title = "Too late", approvers = new[] { "user:jon@example.com" } });
         var voted = await site.AskAsync(new { title = "Voted elsewhere", approvers = new[] { "user:jon@example.com", "user:lea@example.com" }, requireMinApprovers = 2 });
-        foreach (var (id, changeElsewhere, says) in ((string, Func<Task>, string)[])[(decided, () => site.CancelAsync(decided), "Cancelled"), (voted, () => site.ApproveAsync(voted, "jon@example.com"), "Open")])
+        foreach (var (id, changeElsewhere, says) in ((string, Func<Task>, string)[])[(decided, () => site.CancelAsync(decided), "Cancelled"), (voted, () => site.ApproveAsync(voted, "jon@example.com"), "Pending")])
         {
             await jon.OpenAsync("/");
             await jon.Page.Locator($"#c-{id} [data-title]").ClickAsync();

@@ -35,7 +35,7 @@ public sealed class DecisionTests(BrowserTestSite site)
         await Expect(reason).ToHaveValueAsync("not on a Friday");
         await kim.LoseSessionAsync();
         await keys.PressAsync("Control+Enter");
-        await Expect(kim.Page.Locator("[data-announce]")).ToContainTextAsync("You are signed out");
+        await Expect(kim.Page.Locator("[data-announce]")).ToContainTextAsync("You've been signed out");
         await kim.SignInAgainAsync();
         await keys.PressAsync("Control+Enter");
         await Expect(kim.Card("Open the port")).ToHaveAttributeAsync("data-status", "rejected");
@@ -52,7 +52,7 @@ public sealed class DecisionTests(BrowserTestSite site)
         await rhea.SignInAgainAsync("sven@example.com");
         await rhea.Button("Confirm").ClickAsync();
         var banner = rhea.Page.Locator("[data-stranger]");
-        await Expect(banner).ToContainTextAsync("This page was opened as rhea@example.com. In this browser sven@example.com is signed in now");
+        await Expect(banner).ToContainTextAsync("You opened this page as rhea@example.com, but sven@example.com is now signed in");
         await Expect(rhea.Comment).ToHaveValueAsync("half a reason");
         (await site.ReadAsync(id)).GetProperty("votes").GetArrayLength().ShouldBe(0);
         await banner.GetByRole(AriaRole.Link).ClickAsync();
@@ -67,7 +67,7 @@ public sealed class DecisionTests(BrowserTestSite site)
         await using var lou = await Person.SignInAsync(site, "lou@example.com");
         await Expect(lou.Page.Locator("html.js")).ToBeAttachedAsync();
         await lou.Page.Keyboard.PressAsync("?");
-        await lou.Page.GetByLabel("Use these shortcuts").UncheckAsync();
+        await lou.Page.GetByLabel("Enable keyboard shortcuts").UncheckAsync();
         await lou.Button("Close").ClickAsync();
         await lou.Page.Keyboard.PressAsync("a");
         await lou.Page.Keyboard.PressAsync("/");
@@ -81,7 +81,7 @@ public sealed class DecisionTests(BrowserTestSite site)
         var id = await site.AskAsync(new { title = "Two are needed", approvers = new[] { "user:finn@example.com", "user:lea@example.com" }, requireMinApprovers = 2 });
         await using var finn = await Person.SignInAsync(site, "finn@example.com", path: null);
         await AskToApproveAsync(finn, id);
-        await Expect(finn.Consequence).ToContainTextAsync("After your approval, 1 more is needed");
+        await Expect(finn.Consequence).ToContainTextAsync("After your approval, 1 more approval is needed");
         await finn.Comment.FillAsync("half a remark");
         await site.ApproveAsync(id, "lea@example.com");
         await Expect(finn.Page.Locator("[data-announce]")).ToContainTextAsync("the last one needed");
@@ -115,7 +115,7 @@ public sealed class DecisionTests(BrowserTestSite site)
         await AskToApproveAsync(dora, id);
         await dora.Page.RouteAsync("**/approve", route => route.AbortAsync());
         await dora.Button("Confirm").ClickAsync();
-        await Expect(dora.Page.Locator("[data-announce]")).ToContainTextAsync("Trying again");
+        await Expect(dora.Page.Locator("[data-announce]")).ToContainTextAsync("Retrying");
         await dora.Page.GetByRole(AriaRole.Link, new() { Name = "Back", Exact = true }).ClickAsync();
         // The page says this when it has stopped sending.
         await Expect(dora.Page.Locator("[data-announce]")).ToContainTextAsync("the outcome is unknown");
@@ -132,7 +132,7 @@ public sealed class DecisionTests(BrowserTestSite site)
         await nils.Page.RouteAsync("**/comment", route => route.AbortAsync());
         await nils.Page.GetByLabel("Add a comment").FillAsync("half a thought");
         await nils.Button("Comment").ClickAsync();
-        await Expect(nils.Page.Locator("[data-announce]")).ToContainTextAsync("Trying again");
+        await Expect(nils.Page.Locator("[data-announce]")).ToContainTextAsync("Retrying");
         await nils.Card("The other one").GetByRole(AriaRole.Link).ClickAsync();
         await Expect(nils.Title).ToHaveTextAsync("The other one");
         // The page says this when it has stopped sending.
@@ -207,12 +207,12 @@ public sealed class DecisionTests(BrowserTestSite site)
         await Expect(ugo.Page.Locator("html.js")).ToBeAttachedAsync();
         await ugo.MoreActions.ClickAsync();
         await ugo.Page.GetByRole(AriaRole.Link, new() { Name = "Delegate my vote" }).ClickAsync();
-        await ugo.Page.GetByLabel("To a person").FillAsync("wera@example.com");
+        await ugo.Page.GetByLabel("To a user").FillAsync("wera@example.com");
         await ugo.Button("Delegate my vote").ClickAsync();
-        await Expect(ugo.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("Nobody has signed in here as wera@example.com");
+        await Expect(ugo.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("No one has signed in as wera@example.com");
         (await site.ReadAsync(id)).GetProperty("delegations").GetArrayLength().ShouldBe(0);
         await Expect(ugo.Button("Did you mean vera@example.com?")).ToBeVisibleAsync();
-        await ugo.Page.GetByLabel("To a person").FillAsync("new@example.com");
+        await ugo.Page.GetByLabel("To a user").FillAsync("new@example.com");
         await ugo.Button("Delegate my vote").ClickAsync();
         await Expect(ugo.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("as new@example.com");
         await ugo.Button("Delegate my vote").ClickAsync();
@@ -254,7 +254,7 @@ public sealed class DecisionTests(BrowserTestSite site)
         await person.Button("Approve selected").ClickAsync();
         var questions = person.Page.Locator("form.confirm .confirm-list li");
         await Expect(questions).ToHaveCountAsync(4);
-        await Expect(questions.Filter(new() { HasText = "Needs a ticket" })).ToContainTextAsync("It asks for ticket. Decide it by itself.");
+        await Expect(questions.Filter(new() { HasText = "Needs a ticket" })).ToContainTextAsync("Requires ticket. Review this request individually.");
         await Expect(person.Button("Approve 3")).ToBeVisibleAsync();
         await site.CancelAsync(gone);
         // With JavaScript, an approval that is decided in the meantime leaves the batch.
@@ -262,10 +262,10 @@ public sealed class DecisionTests(BrowserTestSite site)
             await Expect(person.Button("Approve 2")).ToBeVisibleAsync();
         await person.Page.Locator("form.confirm button[type=submit]").ClickAsync();
         var summary = person.Page.Locator(".batch-summary");
-        await Expect(summary).ToContainTextAsync("1 request decided. 1 vote recorded, others are waited on.");
+        await Expect(summary).ToContainTextAsync("1 request decided. 1 vote recorded, waiting on other approvers.");
         var entries = summary.GetByRole(AriaRole.Listitem);
         await Expect(entries.Filter(new() { HasText = "Goes through" })).ToHaveTextAsync("Goes through: approved");
-        await Expect(entries.Filter(new() { HasText = "Waits for one more" })).ToHaveTextAsync("Waits for one more: your vote is recorded, others are waited on");
+        await Expect(entries.Filter(new() { HasText = "Waits for one more" })).ToHaveTextAsync("Waits for one more: vote recorded, waiting on other approvers");
         if (!script)
             await Expect(entries.Filter(new() { HasText = "Gone meanwhile" })).ToContainTextAsync("The approval was cancelled");
     }

@@ -26,7 +26,7 @@ public sealed class DescriptionTests(BrowserTestSite site)
             await sam.OpenAsync(path);
             await Expect(sam.Page.GetByText("DROP TABLE part_1;").And(sam.Page.Locator(":visible"))).ToHaveCountAsync(1);
             await Expect(sam.Page.GetByText("part_40;")).ToBeHiddenAsync();
-            await sam.Page.GetByText("All of the description").ClickAsync();
+            await sam.Page.GetByText("Show full description").ClickAsync();
             await Expect(sam.Page.GetByText("part_40;")).ToBeVisibleAsync();
             await Expect(sam.Page.GetByText("DROP TABLE part_1;").And(sam.Page.Locator(":visible"))).ToHaveCountAsync(1);
         }

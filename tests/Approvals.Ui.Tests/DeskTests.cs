@@ -59,7 +59,7 @@ public sealed class DeskTests(BrowserTestSite site)
         taps.ShouldBe(2 * Requests);
         await Expect(thea.Page.Locator("[data-tally]")).ToHaveTextAsync($"{Requests} of {Requests} done");
         // Back leads to the queue, however many requests were decided since.
-        await thea.Page.GetByRole(AriaRole.Link, new() { Name = "To the list" }).TapAsync();
+        await thea.Page.GetByRole(AriaRole.Link, new() { Name = "Back to list" }).TapAsync();
         await Expect(thea.Card("Routine 01")).ToBeVisibleAsync();
         await Expect(thea.Page).ToHaveURLAsync(thea.Url + "/");
     }
@@ -75,7 +75,7 @@ public sealed class DeskTests(BrowserTestSite site)
         await tove.Page.RouteAsync("**/approve", async route => { await left.Task; await route.ContinueAsync(); });
         await tove.Button("Approve").ClickAsync();
         await tove.Button("Confirm").ClickAsync();
-        await tove.Page.GetByRole(AriaRole.Link, new() { Name = "To the list" }).ClickAsync();
+        await tove.Page.GetByRole(AriaRole.Link, new() { Name = "Back to list" }).ClickAsync();
         await Expect(tove.Page.Locator("#request")).ToBeHiddenAsync();
         left.SetResult();
         await Expect(tove.Page.Locator("#request [data-decided]")).ToBeAttachedAsync();
@@ -96,7 +96,7 @@ public sealed class DeskTests(BrowserTestSite site)
         await tilde.Page.RouteAsync("**/approvals/" + next, async route => { await left.Task; await route.ContinueAsync(); });
         await tilde.Button("Approve").ClickAsync();
         await tilde.Page.RunAndWaitForRequestAsync(() => tilde.Button("Confirm").ClickAsync(), "**/approvals/" + next);
-        await tilde.Page.GetByRole(AriaRole.Link, new() { Name = "To the list" }).ClickAsync();
+        await tilde.Page.GetByRole(AriaRole.Link, new() { Name = "Back to list" }).ClickAsync();
         await Expect(tilde.Page.Locator("#request")).ToBeHiddenAsync();
         left.SetResult();
         await Expect(tilde.Page.Locator("[data-after] [data-tally]")).ToHaveTextAsync("1 of 2 done");

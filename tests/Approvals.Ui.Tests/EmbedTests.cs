@@ -31,10 +31,10 @@ public sealed class EmbedTests(BrowserTestSite site)
         approval.GetProperty("status").GetString().ShouldBe("approved");
         approval.GetProperty("votes")[0].GetProperty("channel").GetString().ShouldBe("web");
         await Expect(card.Locator("[data-decided]")).ToContainTextAsync("Approved");
-        await Expect(card.GetByRole(AriaRole.Status)).ToHaveTextAsync("Your approval is recorded. The request is approved.");
+        await Expect(card.GetByRole(AriaRole.Status)).ToHaveTextAsync("Your approval was recorded. The request was approved.");
         await card.GetByRole(AriaRole.Button, new() { Name = "Close" }).ClickAsync();
         await Expect(page.Locator("#last")).ToHaveTextAsync("close: " + id);
-        await Expect(page.Locator("approval-inbox").GetByText("Nothing waits for you.")).ToBeVisibleAsync();
+        await Expect(page.Locator("approval-inbox").GetByText("You're all caught up.")).ToBeVisibleAsync();
         (await page.ViolationsAsync()).ShouldBeEmpty();
         pia.Complaints.ShouldBeEmpty();
     }
@@ -70,12 +70,12 @@ public sealed class EmbedTests(BrowserTestSite site)
         await page.Locator("approval-inbox button[data-open]").ClickAsync();
         var card = page.Locator("approval-card dialog");
         await ApproveAsync(card);
-        await Expect(card.GetByRole(AriaRole.Status)).ToHaveTextAsync("Your approval is recorded.");
+        await Expect(card.GetByRole(AriaRole.Status)).ToHaveTextAsync("Your approval was recorded.");
         await Expect(card.GetByRole(AriaRole.Heading)).ToBeFocusedAsync();
         await site.RetractAsync(id, "ilse@example.com");
         await Expect(card.GetByRole(AriaRole.Status)).ToBeEmptyAsync();
         await ApproveAsync(card);
-        await Expect(card.GetByRole(AriaRole.Status)).ToHaveTextAsync("Your approval is recorded.");
+        await Expect(card.GetByRole(AriaRole.Status)).ToHaveTextAsync("Your approval was recorded.");
         await site.ApproveAsync(id, "lea@example.com");
         await Expect(card.GetByRole(AriaRole.Alert)).ToContainTextAsync("Approved");
         ilse.Complaints.ShouldBeEmpty();
@@ -156,14 +156,14 @@ public sealed class EmbedTests(BrowserTestSite site)
         await Expect(card.Locator("[data-ask], [data-verdict]")).ToHaveCountAsync(0);
         await Expect(card.GetByLabel("Comment")).ToHaveValueAsync("half a remark");
         await Expect(card.GetByRole(AriaRole.Alert)).ToContainTextAsync("Cancelled");
-        await Expect(page.Locator("approval-inbox").GetByText("Nothing waits for you.")).ToBeAttachedAsync();
+        await Expect(page.Locator("approval-inbox").GetByText("You're all caught up.")).ToBeAttachedAsync();
         await card.GetByRole(AriaRole.Button, new() { Name = "Close" }).ClickAsync();
         var second = await site.AskAsync(new { title = "Portal five", approvers = new[] { "user:una@example.com" } });
         await Expect(page.Locator("approval-inbox button[data-open]")).ToContainTextAsync("Portal five");
         await page.GotoAsync("about:blank");
         await site.CancelAsync(second);
         await page.GoBackAsync();
-        await Expect(page.Locator("approval-inbox").GetByText("Nothing waits for you.")).ToBeVisibleAsync();
+        await Expect(page.Locator("approval-inbox").GetByText("You're all caught up.")).ToBeVisibleAsync();
         una.Complaints.ShouldBeEmpty();
     }
 

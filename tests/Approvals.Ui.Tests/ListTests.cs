@@ -32,8 +32,8 @@ public sealed class ListTests(BrowserTestSite site)
         await zoe.OpenAsync("/?q=gam");
         await Expect(titles).ToHaveTextAsync(["Gamma"]);
         await zoe.OpenAsync("/?q=nowhere");
-        await Expect(zoe.Page.GetByText("Nothing matches")).ToBeVisibleAsync();
-        await zoe.Page.GetByRole(AriaRole.Link, new() { Name = "Clear the filters" }).ClickAsync();
+        await Expect(zoe.Page.GetByText("No results")).ToBeVisibleAsync();
+        await zoe.Page.GetByRole(AriaRole.Link, new() { Name = "Clear filters" }).ClickAsync();
         await Expect(titles).ToHaveCountAsync(3);
     }
 
@@ -53,7 +53,7 @@ public sealed class ListTests(BrowserTestSite site)
         await Task.WhenAll(Enumerable.Range(1, 20).Select(i => site.AskAsync(new { title = $"Row {i:00}", approvers = new[] { "user:tab@example.com" } })));
         await using var tab = await Person.SignInAsync(site, "tab@example.com");
         (await tab.Page.Locator("#queue").EvaluateAsync<bool>("queue => queue.scrollHeight > queue.clientHeight")).ShouldBeTrue("the list scrolls");
-        await Expect(tab.Page.GetByRole(AriaRole.Link, new() { Name = "Asked by me" })).ToBeInViewportAsync(new() { Ratio = 0.9f });
+        await Expect(tab.Page.GetByRole(AriaRole.Link, new() { Name = "My requests" })).ToBeInViewportAsync(new() { Ratio = 0.9f });
     }
 
     [Fact]
@@ -92,18 +92,18 @@ public sealed class ListTests(BrowserTestSite site)
     {
         await site.AskAsync(new { title = "Stays in sight", approvers = new[] { "user:sid@example.com" } });
         await using var sid = await Person.SignInAsync(site, "sid@example.com");
-        await sid.Page.GetByLabel("Search in titles").FillAsync("   ");
-        await Expect(sid.Page.GetByLabel("Search in titles")).ToHaveAttributeAsync("aria-invalid", "true");
+        await sid.Page.GetByLabel("Search titles").FillAsync("   ");
+        await Expect(sid.Page.GetByLabel("Search titles")).ToHaveAttributeAsync("aria-invalid", "true");
         await Expect(sid.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("Search");
         await Expect(sid.Card("Stays in sight")).ToBeVisibleAsync();
-        await sid.Page.GetByLabel("Search in titles").FillAsync("sight");
+        await sid.Page.GetByLabel("Search titles").FillAsync("sight");
         await Expect(sid.Page.GetByRole(AriaRole.Alert)).ToHaveCountAsync(0);
         await sid.OpenAsync("/history");
         await sid.Page.GetByLabel("From").FillAsync("2027-01-02");
         await sid.Page.GetByLabel("To", new() { Exact = true }).FillAsync("2027-01-01");
         await Expect(sid.Page.GetByLabel("To", new() { Exact = true })).ToHaveAttributeAsync("aria-invalid", "true");
         await Expect(sid.Page.GetByLabel("To", new() { Exact = true })).ToHaveValueAsync("2027-01-01");
-        await Expect(sid.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("This is before From");
+        await Expect(sid.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("The end date is before the start date");
         await Expect(sid.Page.GetByRole(AriaRole.Heading, new() { Name = "History" })).ToBeVisibleAsync();
     }
 
@@ -144,7 +144,7 @@ public sealed class ListTests(BrowserTestSite site)
         await site.ApproveAsync(later, "ida@example.com");
         await using var hal = await Person.SignInAsync(site, "hal@example.com", path: "/history?status=approved&requester=user:hal@example.com");
         await Expect(hal.Page.Locator(".row-title")).ToHaveTextAsync(["Historic too", "Historic yes"]);
-        await hal.Page.GetByLabel("Order").SelectOptionAsync("oldest");
+        await hal.Page.GetByLabel("Sort by").SelectOptionAsync("oldest");
         await Expect(hal.Page.Locator(".row-title")).ToHaveTextAsync(["Historic yes", "Historic too"]);
         hal.Page.Url.ShouldContain("sort=oldest");
         await hal.Page.GetByRole(AriaRole.Heading, new() { Name = "History" }).ClickAsync();
@@ -158,7 +158,7 @@ public sealed class ListTests(BrowserTestSite site)
         await hal.OpenAsync($"/history?from={firstDay}&to={Today()}");
         await Expect(hal.Page.Locator(".row-title")).ToHaveTextAsync(["Historic too", "Historic yes"]);
         await hal.OpenAsync("/history?to=2020-01-01");
-        await Expect(hal.Page.GetByText("Nothing matches")).ToBeVisibleAsync();
+        await Expect(hal.Page.GetByText("No results")).ToBeVisibleAsync();
         await hal.OpenAsync("/history");
         var file = await hal.Page.RunAndWaitForDownloadAsync(() => hal.Page.GetByRole(AriaRole.Link, new() { Name = "Download CSV" }).ClickAsync());
         var csv = await File.ReadAllTextAsync(await file.PathAsync());
@@ -174,7 +174,7 @@ public sealed class ListTests(BrowserTestSite site)
         foreach (var (path, status) in ((string, int)[])[("/nowhere", 404), ($"/approvals/{secret}", 404), ("/approvals/none", 404), ("/statistics", 403), ("/history.csv?priority=huge", 400)])
         {
             (await eve.Page.GotoAsync(eve.Url + path))!.Status.ShouldBe(status, path);
-            await Expect(eve.Page.GetByRole(AriaRole.Link, new() { Name = "To the inbox" })).ToBeVisibleAsync();
+            await Expect(eve.Page.GetByRole(AriaRole.Link, new() { Name = "Go to inbox" })).ToBeVisibleAsync();
             (await eve.Page.ContentAsync()).ShouldNotContain("Not yours");
         }
     }

@@ -31,10 +31,10 @@ public sealed class LongPageTests(SqliteTestSite site, ITestOutputHelper output)
         output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{height} px at 1440, {bytes} bytes"));
         height.ShouldBeLessThan(MaxHeight);
         bytes.ShouldBeLessThan(MaxBytes);
-        await Expect(ada.Page.Locator("summary", new() { HasText = "the first 100 of 8,000 values" })).ToBeVisibleAsync();
+        await Expect(ada.Page.Locator("summary", new() { HasText = "first 100 of 8,000 values" })).ToBeVisibleAsync();
         await Expect(ada.Page.Locator("summary", new() { HasText = "18 later stages" })).ToHaveCountAsync(1);
         await Expect(ada.Page.Locator("summary", new() { HasText = "50 optional fields" })).ToBeVisibleAsync();
-        await Expect(ada.Page.GetByText("The newest 20 of")).ToBeVisibleAsync();
+        await Expect(ada.Page.GetByText("Showing the latest 20 of")).ToBeVisibleAsync();
         // The decision leaves half of the height to read, whatever it asks for.
         (await ada.Page.Locator(".bar").BoundingBoxAsync())!.Height.ShouldBeLessThan(400);
         (await ada.Page.Locator("tr.changed").CountAsync()).ShouldBe(1);
@@ -73,13 +73,13 @@ public sealed class LongPageTests(SqliteTestSite site, ITestOutputHelper output)
     {
         var id = await site.AskAsync(new { title = "Deploy", approvers = new[] { "user:ada@example.com" }, context = Enumerable.Range(0, 500).ToDictionary(key => $"k{key:0000}", key => key == 400 ? new string('x', 5_000) + " needle" : "value") });
         await using var ada = await Person.SignInAsync(site, "ada@example.com", new() { JavaScriptEnabled = false }, path: $"/approvals/{id}");
-        await ada.Page.Locator("summary", new() { HasText = "the first 100 of 500 values" }).ClickAsync();
-        await ada.Page.GetByRole(AriaRole.Link, new() { Name = "See and search all 500" }).ClickAsync();
+        await ada.Page.Locator("summary", new() { HasText = "first 100 of 500 values" }).ClickAsync();
+        await ada.Page.GetByRole(AriaRole.Link, new() { Name = "View and search all 500" }).ClickAsync();
         await ada.Page.GetByLabel("Search names and values").FillAsync("needle");
         await ada.Button("Search").ClickAsync();
-        await Expect(ada.Page.GetByText("“needle” is in 1 fact.")).ToBeVisibleAsync();
-        await ada.Page.Locator("summary", new() { HasText = "All of it: 5,007 characters" }).ClickAsync();
-        await ada.Page.GetByRole(AriaRole.Link, new() { Name = "On a page of its own" }).ClickAsync();
+        await Expect(ada.Page.GetByText("“needle” appears in 1 value.")).ToBeVisibleAsync();
+        await ada.Page.Locator("summary", new() { HasText = "Full value: 5,007 characters" }).ClickAsync();
+        await ada.Page.GetByRole(AriaRole.Link, new() { Name = "Open on a separate page" }).ClickAsync();
         await Expect(ada.Page.Locator("#context-value")).ToContainTextAsync("needle");
     }
 

@@ -25,7 +25,7 @@ public sealed class PersonalPageTests(SqliteTestSite site)
         }
 
         await AskToEraseAsync(ola, new string('w', 100) + "@example.com");
-        await Expect(ola.Button("Erase for ever")).ToBeVisibleAsync();
+        await Expect(ola.Button("Erase permanently")).ToBeVisibleAsync();
         await CheckAsync(ola, "the confirmation of an erasure", faults);
         faults.ShouldBeEmpty();
         ola.Complaints.ShouldBeEmpty();
@@ -39,15 +39,15 @@ public sealed class PersonalPageTests(SqliteTestSite site)
         await site.ApproveAsync(decided, "zoe@example.com");
         await using var olf = await Person.SignInAsync(site, "olf@example.com", new() { JavaScriptEnabled = false }, roles: "operator", path: "/people");
         await AskToEraseAsync(olf, "zoe@example.com");
-        foreach (var row in new[] { "Decided approvals All texts in them go, whoever wrote them. 1", "Comments 1", "Votes They go on counting, without the name. 1" })
+        foreach (var row in new[] { "Decided requests All text in these requests is erased, regardless of who wrote it. 1", "Comments 1", "Votes Votes still count, but are anonymized. 1" })
             await Expect(olf.Page.GetByRole(AriaRole.Row, new() { Name = row })).ToBeVisibleAsync();
-        await Expect(olf.Page.GetByText("Pending approvals are left as they are: 1.")).ToBeVisibleAsync();
+        await Expect(olf.Page.GetByText("Pending requests won't be erased: 1.")).ToBeVisibleAsync();
         (await site.ReadAsync(decided)).GetProperty("title").GetString().ShouldBe("Ask Zoe");
 
         await EraseAsync(olf, "zoe@example.com has left");
         await Expect(olf.Page.GetByText("Must not name the person")).ToBeVisibleAsync();
         await EraseAsync(olf, "Has left");
-        await Expect(olf.Page.GetByText("The person was removed from 1 approval.")).ToBeVisibleAsync();
+        await Expect(olf.Page.GetByText("The person was removed from 1 request.")).ToBeVisibleAsync();
         await Expect(olf.Page.GetByRole(AriaRole.Link, new() { Name = pending })).ToBeVisibleAsync();
         (await site.ReadAsync(decided)).GetProperty("title").GetString().ShouldBe("(erased)");
     }
@@ -58,32 +58,32 @@ public sealed class PersonalPageTests(SqliteTestSite site)
         await using var uma = await Person.SignInAsync(site, "uma@example.com", new() { JavaScriptEnabled = false }, path: "/settings");
         await uma.Page.GetByLabel("From", new() { Exact = true }).FillAsync("22:00");
         await uma.Page.GetByLabel("Until").FillAsync("07:00");
-        await uma.Page.GetByLabel("Where you are").FillAsync("Europe/Nowhere");
+        await uma.Page.GetByLabel("Your time zone").FillAsync("Europe/Nowhere");
         await uma.Page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAsync();
         await Expect(uma.Page.GetByText("Must be a time zone such as Europe/Berlin.")).ToBeVisibleAsync();
         await Expect(uma.Page.GetByLabel("Until")).ToHaveValueAsync("07:00");
-        await uma.Page.GetByLabel("Where you are").FillAsync("Europe/Berlin");
+        await uma.Page.GetByLabel("Your time zone").FillAsync("Europe/Berlin");
         await uma.Page.GetByLabel("Away from").FillAsync("2030-07-01T08:00");
         await uma.Page.GetByLabel("Back on").FillAsync("2030-07-15T08:00");
-        await uma.Page.GetByLabel("Stands in").FillAsync("vic@example.com");
-        await Expect(uma.Page.GetByLabel("New comment: As asked")).ToBeHiddenAsync();
-        await uma.Page.GetByLabel("My own choice").CheckAsync();
-        await uma.Page.GetByLabel("New comment: As asked").UncheckAsync();
-        await uma.Page.GetByLabel("New comment: E-mail").CheckAsync();
+        await uma.Page.GetByRole(AriaRole.Combobox, new() { Name = "Delegate" }).FillAsync("vic@example.com");
+        await Expect(uma.Page.GetByLabel("New comment: Default")).ToBeHiddenAsync();
+        await uma.Page.GetByLabel("Custom Choose channels").CheckAsync();
+        await uma.Page.GetByLabel("New comment: Default").UncheckAsync();
+        await uma.Page.GetByLabel("New comment: Email").CheckAsync();
         await uma.Page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAsync();
         await Expect(uma.Page.GetByText("Saved.")).ToBeVisibleAsync();
         await uma.Page.GotoAsync(uma.Url + "/settings");
         await Expect(uma.Page.GetByLabel("Away from")).ToHaveValueAsync("2030-07-01T08:00");
-        await Expect(uma.Page.GetByLabel("Stands in")).ToHaveValueAsync("vic@example.com");
-        await Expect(uma.Page.GetByLabel("Where you are")).ToHaveValueAsync("Europe/Berlin");
-        await Expect(uma.Page.GetByLabel("New comment: As asked")).Not.ToBeCheckedAsync();
-        await Expect(uma.Page.GetByLabel("New comment: E-mail")).ToBeCheckedAsync();
-        await Expect(uma.Page.GetByLabel("Asked for a decision: As asked")).ToBeCheckedAsync();
-        await Expect(uma.Page.GetByLabel("Asked for a decision: E-mail")).ToBeHiddenAsync();
-        await Expect(uma.Page.GetByText("Your own choice: New comment: E-mail.")).ToBeVisibleAsync();
+        await Expect(uma.Page.GetByRole(AriaRole.Combobox, new() { Name = "Delegate" })).ToHaveValueAsync("vic@example.com");
+        await Expect(uma.Page.GetByLabel("Your time zone")).ToHaveValueAsync("Europe/Berlin");
+        await Expect(uma.Page.GetByLabel("New comment: Default")).Not.ToBeCheckedAsync();
+        await Expect(uma.Page.GetByLabel("New comment: Email")).ToBeCheckedAsync();
+        await Expect(uma.Page.GetByLabel("Approval requested: Default")).ToBeCheckedAsync();
+        await Expect(uma.Page.GetByLabel("Approval requested: Email")).ToBeHiddenAsync();
+        await Expect(uma.Page.GetByText("Custom settings: New comment: Email.")).ToBeVisibleAsync();
 
         await uma.Page.GotoAsync($"{uma.Url}/approvals/{await site.AskAsync(new { title = "Ask uma", approvers = new[] { "user:uma@example.com" } })}");
-        await Expect(uma.Page.Locator("time[title^='Until']").First).ToHaveAttributeAsync("title", new Regex(@" UTC\+[12]$", RegexOptions.None, TimeSpan.FromSeconds(1)));
+        await Expect(uma.Page.Locator("time[title^='Due']").First).ToHaveAttributeAsync("title", new Regex(@" UTC\+[12]$", RegexOptions.None, TimeSpan.FromSeconds(1)));
     }
 
     [Fact]
@@ -95,8 +95,8 @@ public sealed class PersonalPageTests(SqliteTestSite site)
         await wim.Page.GotoAsync(wim.Url + "/notifications?unread=true");
         await Expect(wim.Page.GetByRole(AriaRole.Link, new() { Name = "Tell wim" })).ToBeVisibleAsync();
         await wim.Page.ReloadAsync();
-        await wim.Page.GetByRole(AriaRole.Button, new() { Name = "Mark read: Tell wim" }).ClickAsync();
-        await Expect(wim.Page.GetByText("You have read everything.")).ToBeVisibleAsync();
+        await wim.Page.GetByRole(AriaRole.Button, new() { Name = "Mark as read: Tell wim" }).ClickAsync();
+        await Expect(wim.Page.GetByText("No unread notifications.")).ToBeVisibleAsync();
         await Expect(wim.Page.Locator("#unread")).ToBeHiddenAsync();
     }
 
@@ -137,7 +137,7 @@ public sealed class PersonalPageTests(SqliteTestSite site)
         (await xan.Page.GotoAsync(xan.Url + "/cluster"))!.Status.ShouldBe(403);
         await using var yul = await Person.SignInAsync(site, "yul@example.com", roles: "operator", path: "/cluster");
         await Expect(yul.Page.Locator(".shards rect")).ToHaveCountAsync(30);
-        await Expect(yul.Page.GetByText("(this one)")).ToBeVisibleAsync();
+        await Expect(yul.Page.GetByText("(this node)")).ToBeVisibleAsync();
     }
 
     private static async Task CheckAsync(Person person, string where, List<string> faults)
@@ -156,13 +156,13 @@ public sealed class PersonalPageTests(SqliteTestSite site)
     private static async Task AskToEraseAsync(Person person, string name)
     {
         await person.Page.GetByLabel("Person", new() { Exact = true }).FillAsync(name);
-        await person.Button("Erase …").ClickAsync();
+        await person.Button("Erase…").ClickAsync();
     }
 
     private static async Task EraseAsync(Person person, string reason)
     {
         await person.Page.GetByLabel("Reason").FillAsync(reason);
-        await person.Page.GetByLabel("This is the right person").CheckAsync();
-        await person.Button("Erase for ever").ClickAsync();
+        await person.Page.GetByLabel("I confirm this is the right person").CheckAsync();
+        await person.Button("Erase permanently").ClickAsync();
     }
 }

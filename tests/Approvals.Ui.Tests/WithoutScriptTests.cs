@@ -49,7 +49,7 @@ public sealed class WithoutScriptTests(BrowserTestSite site)
         await noa.Comment.FillAsync("Not before Tuesday");
         await noa.LoseSessionAsync();
         await noa.Button("Confirm").ClickAsync();
-        await Expect(noa.Page.GetByRole(AriaRole.Heading, new() { Name = "You are signed out" })).ToBeVisibleAsync();
+        await Expect(noa.Page.GetByRole(AriaRole.Heading, new() { Name = "You've been signed out" })).ToBeVisibleAsync();
         await noa.SignInAgainAsync();
         await noa.Page.GoBackAsync();
         await Expect(noa.Comment).ToHaveValueAsync("Not before Tuesday");
@@ -83,15 +83,15 @@ public sealed class WithoutScriptTests(BrowserTestSite site)
         await site.ApproveAsync(id, "noa@example.com");
         await using var noa = await Person.SignInAsync(site, "noa@example.com", Bare, path: $"/approvals/{id}");
         await noa.MoreActions.ClickAsync();
-        await noa.Button("Take my vote back").ClickAsync();
-        await Expect(noa.Page.GetByText("Your vote is taken back.")).ToBeVisibleAsync();
+        await noa.Button("Retract my vote").ClickAsync();
+        await Expect(noa.Page.GetByText("Your vote was retracted.")).ToBeVisibleAsync();
         await noa.MoreActions.ClickAsync();
         await noa.Page.GetByRole(AriaRole.Link, new() { Name = "Delegate my vote" }).ClickAsync();
         await noa.Page.Locator("input[name=to]").FillAsync("max@example.com");
         await noa.Button("Delegate my vote").ClickAsync();
-        await Expect(noa.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("Nobody has signed in here as max@example.com");
+        await Expect(noa.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("No one has signed in as max@example.com");
         await noa.Button("Delegate my vote").ClickAsync();
-        await Expect(noa.Page.GetByText("Your vote is delegated.")).ToBeVisibleAsync();
+        await Expect(noa.Page.GetByText("Your vote was delegated.")).ToBeVisibleAsync();
         await noa.Page.GetByLabel("Add a comment").FillAsync("Max knows this better.");
         await noa.Button("Comment").ClickAsync();
         await Expect(noa.Page.Locator(".timeline")).ToContainTextAsync("Max knows this better.");

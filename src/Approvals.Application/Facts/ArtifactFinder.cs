@@ -49,7 +49,7 @@ internal sealed class ArtifactFinder
         if (artifact is null)
             return false;
         if (artifact.Kind == ArtifactKind.ToolCall && context.Member("shortenedFrom").HasValue())
-            artifact = artifact with { Warnings = ["This call is larger than a request can be. Large arguments show only their beginning, size and hash", .. artifact.Warnings] };
+            artifact = artifact with { Warnings = ["This call exceeds the request size limit. Large arguments show only their first characters, size and hash", .. artifact.Warnings] };
 
         // These members of the context belong to the artifact beside them: where a tool call runs, and the file from which the CLI read a plan.
         IReadOnlyList<(string Member, string Label)> companions = (artifact.Kind, place) switch

@@ -33,7 +33,7 @@ internal sealed class WorkBudget
     public void Spend(long work)
     {
         if (!TrySpend(work))
-            throw new InvalidOperationException("The content takes too much work to read.");
+            throw new InvalidOperationException("The content is too complex to parse.");
     }
 
     /// <summary>Accounts for optional work, if the budget allows it.</summary>
@@ -50,7 +50,7 @@ internal sealed class WorkBudget
     public void Descend(int depth)
     {
         if (depth > MaxDepth)
-            throw new InvalidOperationException("The content is nested too deeply to read.");
+            throw new InvalidOperationException("The content is nested too deeply to parse.");
         Spend(1);
     }
 }

@@ -71,7 +71,7 @@ internal sealed class ChannelPool : ReceiveActor, IWithTimers
         Receive<Status.Failure>(failure =>
         {
             isLeasing = false;
-            log.Warning(failure.Cause, "Could not read the deliveries that are due for channel {0}; trying again at the next poll", name);
+            log.Warning(failure.Cause, "Failed to load due deliveries for channel {0}; retrying at the next poll", name);
             StopIfDrained();
         });
         Receive<DeliverySender.Answered>(OnAnswered);
@@ -108,7 +108,7 @@ internal sealed class ChannelPool : ReceiveActor, IWithTimers
             return Directive.Stop;
         var pause = FirstPause * Math.Pow(2, Math.Min(crashes++, 20));
         pause = pause < LongestPause ? pause : LongestPause;
-        log.Warning(failure, "A sender of channel {0} failed, so the channel sends nothing for {1} s", name, pause.TotalSeconds);
+        log.Warning(failure, "A sender for channel {0} failed; pausing the channel for {1} s", name, pause.TotalSeconds);
         services.Metrics.Crashed(name, failure, Now + pause);
         isPaused = true;
         Timers.StartSingleTimer(nameof(PauseEnded), PauseEnded.Instance, pause);

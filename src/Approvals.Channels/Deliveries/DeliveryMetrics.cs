@@ -27,18 +27,18 @@ public sealed class DeliveryMetrics : IDisposable
 
     public DeliveryMetrics()
     {
-        sent = meter.CreateCounter<long>("approvals.deliveries.sent", description: "Deliveries that a receiver accepted, by channel.");
-        failed = meter.CreateCounter<long>("approvals.deliveries.failed", description: "Deliveries that were given up, by channel.");
-        dropped = meter.CreateCounter<long>("approvals.deliveries.dropped", description: "Deliveries that were not sent because nobody needs them any more, by channel.");
-        attempts = meter.CreateCounter<long>("approvals.deliveries.attempts", description: "Attempts to send, by channel and status.");
-        latency = meter.CreateHistogram("approvals.deliveries.latency", "ms", "Time from the commit of the event to the first attempt.", null, Buckets);
-        duration = meter.CreateHistogram("approvals.deliveries.duration", "ms", "Time of one attempt.", null, Buckets);
-        crashes = meter.CreateCounter<long>("approvals.channels.crashes", description: "Senders and pools that ended by a fault of the service.");
-        removed = meter.CreateCounter<long>("approvals.retention.removed", description: "Rows that were removed because of their age, by kind.");
-        meter.CreateObservableGauge("approvals.deliveries.backlog", () => Volatile.Read(ref backlog), description: "Events and deliveries that are due and wait, at most 100,000 of each.");
+        sent = meter.CreateCounter<long>("approvals.deliveries.sent", description: "Deliveries accepted by the receiver, by channel.");
+        failed = meter.CreateCounter<long>("approvals.deliveries.failed", description: "Deliveries that failed permanently, by channel.");
+        dropped = meter.CreateCounter<long>("approvals.deliveries.dropped", description: "Deliveries dropped because they were no longer needed, by channel.");
+        attempts = meter.CreateCounter<long>("approvals.deliveries.attempts", description: "Delivery attempts, by channel and status.");
+        latency = meter.CreateHistogram("approvals.deliveries.latency", "ms", "Time from event commit to the first delivery attempt.", null, Buckets);
+        duration = meter.CreateHistogram("approvals.deliveries.duration", "ms", "Duration of a delivery attempt.", null, Buckets);
+        crashes = meter.CreateCounter<long>("approvals.channels.crashes", description: "Senders and pools that crashed because of an internal error.");
+        removed = meter.CreateCounter<long>("approvals.retention.removed", description: "Rows deleted by retention, by kind.");
+        meter.CreateObservableGauge("approvals.deliveries.backlog", () => Volatile.Read(ref backlog), description: "Events and deliveries that are due but not yet processed, capped at 100,000 each.");
         meter.CreateObservableGauge(
             "approvals.channels.failing_destinations", () => Channels.Select(channel => new Measurement<int>(channel.FailingDestinations, KeyValuePair.Create("channel", (object?)channel.Name))),
-            description: "Destinations that cannot be reached, do not accept this service, or failed so often in a row that they are left alone for a while.");
+            description: "Destinations that are unreachable, reject the server, or are paused after repeated failures.");
     }
 
     public IReadOnlyList<ChannelStatus> Channels => [.. channels.Values.OrderBy(channel => channel.Name, StringComparer.Ordinal)];

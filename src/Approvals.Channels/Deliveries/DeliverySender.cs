@@ -32,8 +32,8 @@ internal sealed class DeliverySender : ReceiveActor
             _ = SendAsync(delivery, Context.Parent, Self).PipeTo(Self, success: () => PoisonPill.Instance);
         });
         Receive<LeaseRenewed>(_ => SetReceiveTimeout(terms.Lease));
-        Receive<Status.Failure>(failure => throw new InvalidOperationException("The delivery was not carried out.", failure.Cause));
-        Receive<ReceiveTimeout>(_ => throw new TimeoutException($"The delivery took more than {terms.Lease.TotalSeconds} s."));
+        Receive<Status.Failure>(failure => throw new InvalidOperationException("The delivery could not be processed.", failure.Cause));
+        Receive<ReceiveTimeout>(_ => throw new TimeoutException($"The delivery timed out after {terms.Lease.TotalSeconds} s."));
     }
 
     /// <summary>Tells the pool the result of the attempt.</summary>
@@ -65,7 +65,7 @@ internal sealed class DeliverySender : ReceiveActor
             }
 
             self.Tell(LeaseRenewed.Instance);
-            log.Info("Delivery {0} of approval {1} over {2} is sent as a suspect, because a node may have crashed on it", first.Id, first.ApprovalId, channel.Name);
+            log.Info("Sending delivery {0} for approval {1} via {2} as a suspect because it may have crashed a node", first.Id, first.ApprovalId, channel.Name);
             var prepared = suspect.Deliveries;
             attempt = await suspect.RunAsync(() => AttemptAsync(prepared), isAlone, LongestAttempt);
             deliveries = suspect.Deliveries;
@@ -86,7 +86,7 @@ internal sealed class DeliverySender : ReceiveActor
         var minimalReason = deliveries.Any(services.Crashes.NeedsMinimalMessage) ? CrashRules.MinimalReason : null;
         var message = Compose(first, [.. deliveries.Skip(1)]) with { TimeZone = await TimeZoneOfAsync(first), IsMinimal = minimalReason is not null };
         if (message.IsMinimal)
-            log.Warning("Delivery {0} of approval {1} over {2} is sent without details, because the full message crashed a node", first.Id, first.ApprovalId, channel.Name);
+            log.Warning("Sending delivery {0} for approval {1} via {2} without details because the full message crashed a node", first.Id, first.ApprovalId, channel.Name);
         var result = await TryAsync(async cancellationToken =>
         {
             try
@@ -95,7 +95,7 @@ internal sealed class DeliverySender : ReceiveActor
             }
             catch (RenderingException failure)
             {
-                log.Error(failure, "Delivery {0} of approval {1} over {2} is sent without details, because the full message could not be rendered", first.Id, first.ApprovalId, channel.Name);
+                log.Error(failure, "Sending delivery {0} for approval {1} via {2} without details because the full message could not be rendered", first.Id, first.ApprovalId, channel.Name);
                 minimalReason = $"The message was sent without details, because the full message could not be rendered: {failure.Message}";
                 return await channel.SendAsync(message with { IsMinimal = true }, cancellationToken);
             }
@@ -124,7 +124,7 @@ internal sealed class DeliverySender : ReceiveActor
         }
         catch (Exception failure) when (timeout.IsCancellationRequested || failure is TimeoutException)
         {
-            return new SendResult.TryLater($"No answer within {limit.TotalSeconds:0.#} s.");
+            return new SendResult.TryLater($"No response within {limit.TotalSeconds:0.#} s.");
         }
         catch (Exception failure)
         {

@@ -46,7 +46,7 @@ internal sealed class OutboxExpander(
         catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
         {
             // One approval that takes no command, for example because its row is locked, must not hold up the others. The next poll finds it again.
-            logger.LogWarning("The messages of approval {ApprovalId} wait, because a command failed: {Reason}", approval.Key, failure.Message);
+            logger.LogWarning("Notifications for approval {ApprovalId} are delayed because a command failed: {Reason}", approval.Key, failure.Message);
             return null;
         }
     }

@@ -55,10 +55,10 @@ internal sealed class OutcomeRules(DeliveryPlanner planner, ChannelsOptions opti
         if (delivery.DisabledBecause is { } reason && (delivery.DisabledAddress is null || delivery.DisabledAddress == DigestOfAddress(channel, delivery.Destination)))
             return Failed(delivery, $"The destination is disabled: {reason}");
         if (delivery is { UpdateOnly: true, Reference: null })
-            return Dropped(delivery, "There is no earlier message to correct.");
+            return Dropped(delivery, "There is no earlier message to update.");
         if (planner.ObsoleteReason(channel.Name, delivery.Approval, delivery.Event, delivery.Recipient, delivery.Destination, delivery.IsVoteRequest) is { } obsolete)
             return Dropped(delivery, obsolete);
-        return IsOvertaken(delivery) ? Dropped(delivery, "The approval was decided first.") : null;
+        return IsOvertaken(delivery) ? Dropped(delivery, "The request was decided before this notification was sent.") : null;
     }
 
     /// <summary>
@@ -117,7 +117,7 @@ internal sealed class OutcomeRules(DeliveryPlanner planner, ChannelsOptions opti
             case SendResult.GiveUp given:
                 return Failed(delivery, Shown(given.Reason), Attempt(DeliveryStatus.Failed, given.Code, Shown(given.Reason))) with { Disables = given.DisablesDestination };
             default:
-                throw new InvalidOperationException($"A channel answered with {result.GetType().Name}.");
+                throw new InvalidOperationException($"A channel returned an unexpected result: {result.GetType().Name}.");
         }
     }
 

@@ -81,7 +81,7 @@ internal sealed class OutcomeWriter
         }
         catch (Exception failure)
         {
-            logger.LogWarning(failure, "The outcomes of {Count} deliveries were not stored; these deliveries are tried again when their leases end", outcomes.Count);
+            logger.LogWarning(failure, "Failed to store the outcomes of {Count} deliveries; they will be retried when their leases expire", outcomes.Count);
         }
 
         batch.ForEach(request => request.Done.TrySetResult());

@@ -41,7 +41,7 @@ internal sealed record PoolServices
         var outcome = Rules.OutcomeWithoutSending(delivery, channel);
         if (outcome is not null || !Crashes.MustFail(delivery))
             return outcome;
-        log.Error("Delivery {0} of approval {1} over {2} failed. {3}", delivery.Id, delivery.ApprovalId, delivery.Channel, CrashRules.FailureReason);
+        log.Error("Delivery {0} for approval {1} via {2} failed. {3}", delivery.Id, delivery.ApprovalId, delivery.Channel, CrashRules.FailureReason);
         return Rules.Of(delivery, new SendResult.GiveUp(CrashRules.FailureReason), delivery.DatabaseTime, TimeSpan.Zero);
     }
 

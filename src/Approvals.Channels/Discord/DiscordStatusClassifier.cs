@@ -9,12 +9,12 @@ public static class DiscordStatusClassifier
     public static SendResult Classify(int status, int? code, TimeSpan? retryAfter) => (status, code) switch
     {
         ( >= 200 and < 300, _) => new SendResult.Delivered(),
-        (429, _) => new SendResult.TryLater("Discord asks to wait.", status, retryAfter) { IsRateLimited = true },
+        (429, _) => new SendResult.TryLater("Discord rate limit exceeded.", status, retryAfter) { IsRateLimited = true },
         // The thread is archived, so its messages cannot be edited. The next new message opens it again.
         (_, 50083) => new SendResult.TryLater($"The Discord thread is archived ({code}).", status),
         // Unknown channel, unknown webhook, invalid webhook token.
-        (_, 10003 or 10015 or 50027) => new SendResult.GiveUp($"The Discord webhook is gone ({code}).", status, DisablesDestination: true),
-        _ when HttpRetry.MaySucceed(status) => HttpRetry.TryLater($"Discord answered {status}.", status, retryAfter),
-        _ => new SendResult.GiveUp($"Discord does not take the message ({code ?? status}).", status),
+        (_, 10003 or 10015 or 50027) => new SendResult.GiveUp($"The Discord webhook no longer exists ({code}).", status, DisablesDestination: true),
+        _ when HttpRetry.MaySucceed(status) => HttpRetry.TryLater($"Discord returned {status}.", status, retryAfter),
+        _ => new SendResult.GiveUp($"Discord rejected the message ({code ?? status}).", status),
     };
 }

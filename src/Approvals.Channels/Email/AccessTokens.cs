@@ -41,11 +41,11 @@ internal sealed class AccessTokens(EmailOAuthOptions options, IHttpClientFactory
         using var body = new FormUrlEncodedContent(form);
         using var response = await client.PostAsync(options.TokenEndpoint, body, cancellationToken);
         if (!response.IsSuccessStatusCode)
-            throw new HttpRequestException($"{options.TokenEndpoint} gave no access token ({(int)response.StatusCode}).");
+            throw new HttpRequestException($"{options.TokenEndpoint} did not return an access token ({(int)response.StatusCode}).");
         var answer = await response.Content.ReadFromJsonAsync<TokenResponse>(cancellationToken);
         return answer?.AccessToken is { Length: > 0 } text
             ? new Token(text, time.GetUtcNow().AddSeconds(answer.ExpiresIn))
-            : throw new HttpRequestException($"{options.TokenEndpoint} gave no access token.");
+            : throw new HttpRequestException($"{options.TokenEndpoint} did not return an access token.");
     }
 
     private sealed record Token(string Text, DateTimeOffset EndsAt);

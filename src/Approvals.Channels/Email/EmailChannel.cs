@@ -25,7 +25,7 @@ public sealed class EmailChannel(
         if (message.UpdateOnly)
             return new SendResult.Delivered(message.Reference);
         if (options.AllowedDomains?.Contains(message.Destination) == false)
-            return new SendResult.GiveUp($"No mail may go to {message.Destination}: its domain is not in Channels:Email:AllowedDomains.");
+            return new SendResult.GiveUp($"Cannot send email to {message.Destination}: the domain is not in Channels:Email:AllowedDomains.");
         var mail = await MailOfAsync(message, cancellationToken);
         try
         {

@@ -81,7 +81,7 @@ public sealed class EmailOptions
     public IEnumerable<(string Setting, string Message)> Validate()
     {
         if (CertificateKey is not null && Certificate is null)
-            yield return (nameof(Certificate), "is missing: CertificateKey is the key of a certificate");
+            yield return (nameof(Certificate), "is required when CertificateKey is set");
         if (Security == EmailSecurity.None && (Authority ?? Certificate) is not null)
             yield return (nameof(Security), "is none, so Authority and Certificate have no effect");
         if (SmtpCertificates.AuthorityError(this) is { } authority)
@@ -89,10 +89,10 @@ public sealed class EmailOptions
         if (SmtpCertificates.CertificateError(this) is { } certificate)
             yield return (nameof(Certificate), certificate);
         if (HeloName is { } name && !(Ascii.IsValid(name) && Uri.CheckHostName(name.Replace("[IPv6:", "[", StringComparison.OrdinalIgnoreCase).Trim('[', ']')) > UriHostNameType.Basic))
-            yield return (nameof(HeloName), $"'{name}' is neither a domain name in ASCII nor an address");
+            yield return (nameof(HeloName), $"'{name}' must be an ASCII domain name or an IP address");
         if (OAuth is not null && User is null)
-            yield return (nameof(User), "is missing: an access token is shown for an account");
+            yield return (nameof(User), "is required when OAuth is set");
         if (OAuth is not null && Password is not null)
-            yield return (nameof(Password), "and OAuth are both set: the service signs in with one of them");
+            yield return (nameof(Password), "and OAuth are both set. Use only one of them");
     }
 }

@@ -27,7 +27,7 @@ internal static class SmtpCertificates
 
     /// <returns>What is wrong with <see cref="EmailOptions.Authority"/>; null when it is usable or not set.</returns>
     public static string? AuthorityError(EmailOptions options) =>
-        ErrorIn(() => PolicyOf(options) is { CustomTrustStore.Count: 0 } ? $"'{options.Authority}' has no certificate in it" : null, options.Authority);
+        ErrorIn(() => PolicyOf(options) is { CustomTrustStore.Count: 0 } ? $"'{options.Authority}' contains no certificates" : null, options.Authority);
 
     /// <returns>What is wrong with <see cref="EmailOptions.Certificate"/>; null when it is usable or not set.</returns>
     public static string? CertificateError(EmailOptions options) => ErrorIn(

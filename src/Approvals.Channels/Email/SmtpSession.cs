@@ -53,7 +53,7 @@ internal sealed class SmtpSession : SmtpClient
         catch (Exception fault)
         {
             session?.Dispose();
-            throw new MailRefusedException(null, $"No session with {options.Host}:{options.Port}: {ReasonOf(fault)}", fault) { IsOutage = true };
+            throw new MailRefusedException(null, $"Could not open an SMTP session with {options.Host}:{options.Port}: {ReasonOf(fault)}", fault) { IsOutage = true };
         }
     }
 
@@ -197,12 +197,12 @@ internal sealed class SmtpSession : SmtpClient
     private static string ReasonOf(Exception fault) => fault switch
     {
         SmtpCommandException refused => $"{(int)refused.StatusCode} {SafeText.Line(refused.Message)}",
-        OperationCanceledException => "it did not answer in time.",
+        OperationCanceledException => "the server did not respond in time.",
         // MailKit's message for a refused certificate is a list with bullets. For every other failed handshake it is a page of advice, so we take the
         // cause.
         SslHandshakeException { ServerCertificate: not null } => SafeText.Line(fault.Message.Replace("\u2022", "", StringComparison.Ordinal)),
         SslHandshakeException => SafeText.Line(fault.GetBaseException().Message),
-        NotSupportedException when fault.Message.Contains("STARTTLS", StringComparison.Ordinal) => "it does not offer STARTTLS, which Channels:Email:Security asks for.",
+        NotSupportedException when fault.Message.Contains("STARTTLS", StringComparison.Ordinal) => "the server does not support STARTTLS, which Channels:Email:Security requires.",
         _ => SafeText.Line(fault.Message),
     };
 }

@@ -36,7 +36,7 @@ public sealed class SmtpTransport : IMailTransport, IAsyncDisposable, IDisposabl
             await UseAsync(
                 session => session.Capabilities.HasFlag(SmtpCapabilities.UTF8)
                     ? session.SendAsync(format, message, cancellationToken)
-                    : throw new MailRefusedException(AddressNotAllowed, $"{options.Host} does not support SMTPUTF8, which the address {international.Address} needs.")
+                    : throw new MailRefusedException(AddressNotAllowed, $"{options.Host} does not support SMTPUTF8, which the address {international.Address} requires.")
                     {
                         IsOutage = message.From.Contains(international),
                     },
@@ -89,7 +89,7 @@ public sealed class SmtpTransport : IMailTransport, IAsyncDisposable, IDisposabl
         }
         catch (Exception broken) when (broken is IOException or ProtocolException or ServiceNotConnectedException)
         {
-            throw new MailRefusedException(null, $"The connection to the mail server broke: {broken.Message}", broken);
+            throw new MailRefusedException(null, $"The connection to the mail server was lost: {broken.Message}", broken);
         }
     }
 }

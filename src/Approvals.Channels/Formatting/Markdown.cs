@@ -124,7 +124,7 @@ public static class Markdown
     {
         if (MarkdownExcerpt.Shorten(document, max))
             return;
-        var note = string.Create(CultureInfo.InvariantCulture, $"This is only the beginning. The page of the request shows all {text.Length:N0} characters.");
+        var note = string.Create(CultureInfo.InvariantCulture, $"This text is truncated. Open the request to see all {text.Length:N0} characters.");
         document.Add(new ParagraphBlock { Inline = new ContainerInline().AppendChild(new LiteralInline(note)) });
     }
 

@@ -46,12 +46,12 @@ internal sealed record MinimalMessage(string Headline, IReadOnlyList<MinimalMess
     {
         Request RequestOf(OutgoingMessage item) => new(TitleOf(item.Approval), links.Approval(item.ApprovalId));
         if (message.Digest.Count == 0)
-            return new(HeadlineOf(message), [RequestOf(message)], "The details could not be shown in this message. Review the request on its page.");
+            return new(HeadlineOf(message), [RequestOf(message)], "The details could not be shown in this message. Open the request to review it.");
         var requests = message.Digest.DistinctBy(item => item.ApprovalId).ToList();
         var omitted = requests.Count > MostRequests ? $" Requests not listed here: {requests.Count - MostRequests}." : "";
         return new(
             $"{message.Digest.Count} notifications", [.. requests.TakeLast(MostRequests).Select(RequestOf)],
-            $"The details could not be shown in this message. Review each request on its page.{omitted}");
+            $"The details could not be shown in this message. Open each request to review it.{omitted}");
     }
 
     /// <summary>The title is the only text of the request that a minimal message reads.</summary>

@@ -32,7 +32,7 @@ public sealed class PendingDelegations(IApprovalGateway gateway, KnownPeople peo
             var command = OutOfOfficeDelegation.Command(person, to, await directory.FindAsync(to, cancellationToken));
             var result = await gateway.AskAsync(message.ApprovalId, command, cancellationToken);
             if (result.Refusal is { } refusal)
-                logger.LogInformation("Approval {ApprovalId}: the vote of {Person} stays with them although they are away: {Reason}", message.ApprovalId, person, refusal.Detail);
+                logger.LogInformation("Approval {ApprovalId}: could not delegate the vote of {Person}, who is out of office: {Reason}", message.ApprovalId, person, refusal.Detail);
             hasChanged |= result.Refusal is null;
         }
 

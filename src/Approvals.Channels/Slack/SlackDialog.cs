@@ -29,7 +29,7 @@ internal static class SlackDialog
             ["private_metadata"] = question.ToMetadata(),
             ["title"] = Plain(isRejection ? "Reject" : "Approve"),
             ["submit"] = Plain(isRejection ? "Reject" : "Approve"),
-            ["close"] = Plain("Not yet"),
+            ["close"] = Plain("Cancel"),
             ["blocks"] = new JsonArray(
             [
                 new JsonObject { ["type"] = "section", ["text"] = Plain(SlackText.Of(Credentials.Mask(approval.Request.Title), MaxTitle)) },

@@ -4,7 +4,7 @@ namespace Approvals.Channels.Slack;
 /// <param name="error">Slack's error code, or <c>http_STATUS</c> when there was none.</param>
 /// <param name="status">The HTTP status.</param>
 /// <param name="retryAfter">The delay that Slack asks for; null when it does not ask.</param>
-public sealed class SlackException(string error, int status, TimeSpan? retryAfter) : Exception($"Slack answered {error} ({status}).")
+public sealed class SlackException(string error, int status, TimeSpan? retryAfter) : Exception($"Slack returned {error} ({status}).")
 {
     public string Error { get; } = error;
 

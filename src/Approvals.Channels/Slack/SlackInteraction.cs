@@ -58,7 +58,7 @@ public abstract record SlackInteraction(string PayloadId, string User, Verdict V
 
         private string? ErrorInText(ApprovalRequest? request) => (Verdict, HiddenCharacters.HasVisible(Text)) switch
         {
-            (Verdict.Approve, false) => request?.RequireComment == true ? "This request asks for a comment." : null,
+            (Verdict.Approve, false) => request?.RequireComment == true ? "This request requires a comment." : null,
             _ => TextRules.ErrorInRemark(Text, Verdict == Verdict.Reject),
         };
     }
@@ -67,7 +67,7 @@ public abstract record SlackInteraction(string PayloadId, string User, Verdict V
     /// <exception cref="JsonException">The text is not a payload.</exception>
     public static SlackInteraction? Parse(string payload)
     {
-        var root = JsonNode.Parse(payload, documentOptions: new JsonDocumentOptions { MaxDepth = 32 }) as JsonObject ?? throw new JsonException("Not an object.");
+        var root = JsonNode.Parse(payload, documentOptions: new JsonDocumentOptions { MaxDepth = 32 }) as JsonObject ?? throw new JsonException("The payload is not a JSON object.");
         return TextAt(root, "type") switch
         {
             "block_actions" => BlockActionOf(root),

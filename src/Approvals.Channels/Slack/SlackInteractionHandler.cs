@@ -33,7 +33,7 @@ public sealed class SlackInteractionHandler(
     public async Task HandleAsync(SlackInteraction interaction, CancellationToken cancellationToken)
     {
         if (await directory.PersonAsync(interaction.User, cancellationToken) is not { } person)
-            await ReplyAsync(interaction, "Only members of this workspace with a confirmed e-mail address can decide here. Guests and accounts of other workspaces cannot, because nobody has checked who they are.", cancellationToken);
+            await ReplyAsync(interaction, "Only members of this workspace with a verified email address can vote in Slack. Guests and users from other workspaces can't vote because their identity can't be verified.", cancellationToken);
         else if (await reader.FindAsync(interaction.Question.Approval, cancellationToken) is not { } approval)
             await ReplyAsync(interaction, Refusal.NotFound.Detail, cancellationToken);
         else
@@ -43,12 +43,12 @@ public sealed class SlackInteractionHandler(
     /// <summary>Tells the person that the answer is not processed yet. This also holds if this process fails before it is.</summary>
     /// <exception cref="SlackException">Slack refused the reply.</exception>
     public Task ReplyNotYetAsync(SlackInteraction interaction, CancellationToken cancellationToken) => ReplyAsync(
-        interaction, "Your vote is not recorded yet, because Slack or this service is busy. It is tried again for some minutes. Once it is recorded, the message shows it.", cancellationToken);
+        interaction, "Your vote hasn't been recorded yet because Slack or Approvals is busy. We'll keep retrying for a few minutes and update the message once it's recorded.", cancellationToken);
 
     /// <summary>Tells the person that the answer is not processed.</summary>
     /// <exception cref="SlackException">Slack refused the reply.</exception>
     public Task ReplyInVainAsync(SlackInteraction interaction, CancellationToken cancellationToken) => ReplyAsync(
-        interaction, $"Your answer could not be processed. If the message does not show it, press the button again, or decide on the request's page{PageOf(interaction)}.", cancellationToken);
+        interaction, $"Your vote couldn't be processed. If the message doesn't show your vote, click the button again or vote on the request page{PageOf(interaction)}.", cancellationToken);
 
     private async Task ActAsync(SlackInteraction interaction, Principal person, Approval approval, CancellationToken cancellationToken)
     {
@@ -61,14 +61,14 @@ public sealed class SlackInteractionHandler(
         {
             // Before anything else is asked, because the answer would be in vain.
             case SlackInteraction.BlockAction when !vote.IsOpen:
-                var reply = vote.Refusal is { } refusal ? Explain(refusal, interaction, approval, known) : approval is Approval.Decided ? "This was decided already." : null;
+                var reply = vote.Refusal is { } refusal ? Explain(refusal, interaction, approval, known) : approval is Approval.Decided ? "This request has already been decided." : null;
                 await ReplyAndRefreshAsync(interaction, reply, person, cancellationToken);
                 break;
             case SlackInteraction.BlockAction { Verdict: Verdict.Approve } when !SlackInputs.Fit(approval.Request.Inputs):
-                await ReplyAsync(interaction, $"This request asks for more than a click. Decide on its page{PageOf(interaction)}.", cancellationToken);
+                await ReplyAsync(interaction, $"This request needs information that can't be entered here. Vote on the request page{PageOf(interaction)}.", cancellationToken);
                 break;
             case { Verdict: Verdict.Approve } when vote.Warning is { } warning:
-                await ReplyAsync(interaction, $"{warning} Nothing was decided. You can still do so on the request's page{PageOf(interaction)}.", cancellationToken);
+                await ReplyAsync(interaction, $"{warning} Your vote wasn't recorded. You can still vote on the request page{PageOf(interaction)}.", cancellationToken);
                 break;
             case SlackInteraction.BlockAction action when action.Verdict == Verdict.Reject || approval.Request.RequireComment || TypedInputs.NeedForm(approval.Request.Inputs):
                 await OpenDialogAsync(action, approval, cancellationToken);
@@ -106,7 +106,7 @@ public sealed class SlackInteractionHandler(
         catch (SlackException late) when (late.Error is "expired_trigger_id" or "trigger_expired" or "exchanged_trigger_id")
         {
             // Slack opens a dialog only within 3 seconds after the press, and the queue or Slack's other answers took longer.
-            await ReplyAsync(action, "That took too long for Slack to open the dialog. Nothing was decided; press the button again.", cancellationToken);
+            await ReplyAsync(action, "Slack timed out opening the dialog, so your vote wasn't recorded. Click the button again.", cancellationToken);
         }
     }
 
@@ -133,7 +133,7 @@ public sealed class SlackInteractionHandler(
         }
         catch (Exception failure)
         {
-            log.LogInformation("A Slack message on {Approval} was not updated at once: {Reason}", question.Approval, failure.Message);
+            log.LogInformation("Could not immediately update the Slack message for {Approval}: {Reason}", question.Approval, failure.Message);
         }
     }
 
@@ -146,7 +146,7 @@ public sealed class SlackInteractionHandler(
         if (refusal.Code is not (RefusalCode.NotFound or RefusalCode.Forbidden) && refusal != Refusal.NotAnApprover)
             return refusal.Detail;
         return known is { Groups.Count: 0, HasLostRole: false, AreComplete: false } && Visibility.Readers(approval).Any(reader => reader.Kind == PrincipalKind.Group)
-            ? $"{Refusal.NotAnApprover.Detail} Your groups are not known here at the moment. If one of them is asked, press again after you have opened the request{PageOf(interaction)}."
+            ? $"{Refusal.NotAnApprover.Detail} Your group memberships aren't available right now. If one of your groups is an approver, try again after you open the request{PageOf(interaction)}."
             : Refusal.NotAnApprover.Detail;
     }
 
@@ -163,7 +163,7 @@ public sealed class SlackInteractionHandler(
         catch (SlackException refused) when (interaction.ResponseUrl is not null)
         {
             // This way needs neither a token nor the app in the channel.
-            log.LogInformation("Slack refused a reply on {Approval}, so it is sent to the response_url: {Reason}", interaction.Question.Approval, refused.Message);
+            log.LogInformation("Slack rejected a reply for {Approval}; falling back to the response_url: {Reason}", interaction.Question.Approval, refused.Message);
             (reply["response_type"], reply["replace_original"]) = ("ephemeral", false);
             await api.PostToUrlAsync(interaction.ResponseUrl, reply.ToJsonString(), cancellationToken);
         }

@@ -59,7 +59,7 @@ public sealed class SlackInteractionProcessor(SlackInteractionQueue queue, Slack
         {
             if (await TryAsync(work, interaction, cancellationToken) is not { } failure)
                 return true;
-            log.LogWarning("The answer to {Approval} from Slack failed at attempt {Attempt}: {Reason}", interaction.Question.Approval, failures, failure.Message);
+            log.LogWarning("Failed to process the Slack interaction for {Approval} on attempt {Attempt}: {Reason}", interaction.Question.Approval, failures, failure.Message);
             var result = (failure as SlackException)?.ToResult() ?? new SendResult.TryLater(failure.Message);
             if (result is not SendResult.TryLater later || OutcomeRules.RetryDelay(Schedule, failures, later.RetryAfter, chance: 0) is not { } delay || delay > LongestDelay)
                 return false;

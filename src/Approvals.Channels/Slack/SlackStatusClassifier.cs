@@ -17,23 +17,23 @@ public static class SlackStatusClassifier
 
     public static SendResult Classify(string error, int? status, TimeSpan? retryAfter) => error switch
     {
-        "ratelimited" or "rate_limited" or "message_limit_exceeded" => new SendResult.TryLater("Slack asks to wait.", status, retryAfter) { IsRateLimited = true },
+        "ratelimited" or "rate_limited" or "message_limit_exceeded" => new SendResult.TryLater("Slack rate limit exceeded.", status, retryAfter) { IsRateLimited = true },
 
         // An operator can correct these in Slack or in the settings, and then a retry succeeds.
         "invalid_auth" or "not_authed" or "account_inactive" or "token_revoked" or "token_expired" or "two_factor_setup_required"
             or "not_allowed_token_type" or "is_bot" or "enterprise_is_restricted" =>
-            Outage($"Slack does not accept Channels:Slack:BotToken ({error}).", status),
+            Outage($"Slack rejected Channels:Slack:BotToken ({error}).", status),
         "missing_scope" or "no_permission" or "access_denied" or "accesslimited" or "app_access_restricted" or "ekm_access_denied"
             or "team_access_not_granted" or "action_prohibited" or "messages_tab_disabled" =>
-            Outage($"The Slack app lacks a permission ({error}).", status),
+            Outage($"The Slack app is missing a required permission ({error}).", status),
         "not_in_channel" or "restricted_action" or "restricted_action_read_only_channel" or "restricted_action_thread_only_channel"
             or "restricted_action_non_threadable_channel" or "restricted_action_thread_locked" or "posting_to_general_channel_denied" =>
-            Outage($"The Slack app may not post there; invite it, or let it post ({error}).", status),
+            Outage($"The Slack app cannot post in this channel. Invite the app or allow it to post ({error}).", status),
         // Slack says this also of a private channel that exists. From a webhook it comes with status 404 and means that the channel was deleted.
         "channel_not_found" when status == 200 =>
-            Outage($"The Slack app sees no such channel; if it is a private one, invite the app ({error}).", status),
+            Outage($"The Slack channel was not found. If it is private, invite the app ({error}).", status),
         "team_not_found" =>
-            Outage($"An app that is installed for a whole organisation finds a Slack channel only by its id, such as C0123456789 ({error}).", status),
+            Outage($"An app installed organization-wide requires a Slack channel ID, such as C0123456789, instead of a name ({error}).", status),
 
         // The workspace or the channel is moving, and comes back by itself.
         "org_login_required" or "team_added_to_org" or "external_channel_migrating" =>
@@ -42,9 +42,9 @@ public static class SlackStatusClassifier
         // The recipient or the webhook does not exist.
         "channel_not_found" or "is_archived" or "channel_is_archived" or "user_not_found" or "users_not_found" or "user_disabled"
             or "user_not_visible" or "user_not_in_channel" or "cannot_dm_bot" or "user_is_restricted" or "invalid_user_combination" =>
-            new SendResult.GiveUp($"Slack knows no such recipient ({error}).", status),
+            new SendResult.GiveUp($"The Slack recipient was not found ({error}).", status),
         "no_service" or "no_service_id" or "no_team" or "team_disabled" or "invalid_token" =>
-            new SendResult.GiveUp($"The Slack webhook is gone ({error}).", status, DisablesDestination: true),
+            new SendResult.GiveUp($"The Slack webhook no longer exists ({error}).", status, DisablesDestination: true),
 
         _ when IsAboutEarlierMessage(error) || error == "block_mismatch" =>
             new SendResult.GiveUp($"The Slack message cannot be updated ({error}).", status),
@@ -55,10 +55,10 @@ public static class SlackStatusClassifier
             or "too_many_attachments" or "invalid_attachments" or "attachment_payload_limit_exceeded" or "markdown_text_conflict"
             or "invalid_metadata_format" or "invalid_metadata_schema" or "metadata_too_large" or "metadata_must_be_sent_from_app"
             or "method_deprecated" or "deprecated_endpoint" =>
-            new SendResult.GiveUp($"Slack does not take the message ({error}).", status),
+            new SendResult.GiveUp($"Slack rejected the message as invalid ({error}).", status),
 
-        _ when status is >= 300 and < 500 && !HttpRetry.MaySucceed(status.Value) => new SendResult.GiveUp($"Slack refuses the message ({error}).", status),
-        _ => HttpRetry.TryLater($"Slack answered {error}.", status, retryAfter),
+        _ when status is >= 300 and < 500 && !HttpRetry.MaySucceed(status.Value) => new SendResult.GiveUp($"Slack rejected the message ({error}).", status),
+        _ => HttpRetry.TryLater($"Slack returned {error}.", status, retryAfter),
     };
 
     private static SendResult.TryLater Outage(string reason, int? status) => new(reason, status) { IsOutage = true };

@@ -37,7 +37,7 @@ internal static class TeamsCardSize
         var message = JsonNode.Parse(card)!;
         if (message["attachments"]?[0]?["content"]?["body"] is not JsonArray body)
             return card;
-        var more = new JsonObject { ["type"] = "TextRun", ["text"] = "There is more than fits into this message.", ["isSubtle"] = true };
+        var more = new JsonObject { ["type"] = "TextRun", ["text"] = "This message has been truncated.", ["isSubtle"] = true };
         if (link is not null)
             more["selectAction"] = new JsonObject { ["type"] = "Action.OpenUrl", ["url"] = link };
         body.Add(new JsonObject { ["type"] = "RichTextBlock", ["inlines"] = new JsonArray(more) });

@@ -7,9 +7,9 @@ public static class TeamsStatusClassifier
     {
         >= 200 and < 300 => new SendResult.Delivered(),
         // The workflow takes cards only from people of the organisation. An operator can let anyone call it.
-        401 or 403 => new SendResult.TryLater($"The Teams workflow does not accept this service ({status}).", status) { IsOutage = true },
-        404 or 410 => new SendResult.GiveUp($"The Teams workflow is gone ({status}).", status, DisablesDestination: true),
-        _ when HttpRetry.MaySucceed(status) => HttpRetry.TryLater($"The Teams workflow answered {status}.", status, retryAfter),
-        _ => new SendResult.GiveUp($"The Teams workflow does not take the card ({status}).", status),
+        401 or 403 => new SendResult.TryLater($"The Teams workflow denied access ({status}).", status) { IsOutage = true },
+        404 or 410 => new SendResult.GiveUp($"The Teams workflow no longer exists ({status}).", status, DisablesDestination: true),
+        _ when HttpRetry.MaySucceed(status) => HttpRetry.TryLater($"The Teams workflow returned {status}.", status, retryAfter),
+        _ => new SendResult.GiveUp($"The Teams workflow rejected the card ({status}).", status),
     };
 }

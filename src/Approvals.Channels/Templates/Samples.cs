@@ -83,7 +83,7 @@ public static class Samples
     private static ApprovalRequest Typical => new()
     {
         Title = "Deploy payments 4.7.11 to production",
-        Description = "All checks are green. The migration adds one column and can be rolled back.\n\nRelease notes: nothing that customers see.",
+        Description = "All checks are green. The migration adds one column and can be rolled back.\n\nRelease notes: no customer-facing changes.",
         Context = new RawJson("""{"environment":"production","build":4711,"costUsd":12.5,"regions":["eu-west","us-east"],"canary":true}"""),
         ContextHash = "",
         WorkflowId = "production-deployment",

@@ -14,9 +14,9 @@ internal static partial class TemplateCheck
         {
             var matching = sets.Where(set => set.Knows(file)).ToList();
             if (matching.Count == 0)
-                faults.Add($"{file} is not the name of a template; one is {TemplatePart.EmailHtml.FileOf(MessageTemplates.Requested)}.");
+                faults.Add($"{file} is not a valid template name. Use a name such as {TemplatePart.EmailHtml.FileOf(MessageTemplates.Requested)}.");
             else if (Raw().IsMatch(source))
-                faults.Add($"{file} has a value in three braces; values are data and are always escaped, so write two.");
+                faults.Add($"{file} uses triple braces. Values are always escaped, so use double braces instead.");
         }
 
         if (faults.Count > 0)
@@ -27,7 +27,7 @@ internal static partial class TemplateCheck
     }
 
     /// <returns>What is wrong with the source of a single template, without rendering it; null when nothing is.</returns>
-    public static string? ValidateSource(string source) => Raw().IsMatch(source) ? "A value stands in three braces; values are data, so write two." : null;
+    public static string? ValidateSource(string source) => Raw().IsMatch(source) ? "Triple braces are not allowed. Values are always escaped, so use double braces instead." : null;
 
     private static IEnumerable<string> ErrorsOf(TemplateSet set, string template)
     {
@@ -44,7 +44,7 @@ internal static partial class TemplateCheck
     {
         try
         {
-            return string.IsNullOrWhiteSpace(render()) ? "it yields nothing." : null;
+            return string.IsNullOrWhiteSpace(render()) ? "the template produces no output." : null;
         }
         catch (Exception fault)
         {

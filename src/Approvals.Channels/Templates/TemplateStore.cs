@@ -87,15 +87,15 @@ public sealed class TemplateStore
             // We remember the files before the check, so that an error is logged once and not every two seconds.
             seen = found;
             current = Snapshot.Of(found);
-            log.LogInformation("Templates were reloaded: {Files}", string.Join(", ", found.Keys));
+            log.LogInformation("Reloaded templates: {Files}", string.Join(", ", found.Keys));
         }
         catch (TemplateException broken)
         {
-            log.LogError("The changed templates have errors; the previous ones stay in use: {Faults}", string.Join(" ", broken.Faults));
+            log.LogError("The updated templates contain errors; keeping the previous templates: {Faults}", string.Join(" ", broken.Faults));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            log.LogWarning("Templates cannot be read; the previous ones stay in use: {Reason}", fault.Message);
+            log.LogWarning("Failed to read templates; keeping the previous templates: {Reason}", fault.Message);
         }
     }
 

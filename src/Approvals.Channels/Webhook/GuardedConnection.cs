@@ -21,9 +21,9 @@ public sealed class GuardedConnection(bool allowPrivateNetworks, Func<string, Ca
         var host = context.DnsEndPoint.Host;
         var addresses = IPAddress.TryParse(host, out var literal) ? [literal] : await lookUp(host, cancellationToken);
         if (!allowPrivateNetworks && addresses.FirstOrDefault(address => !PublicAddresses.Contains(address)) is { } privateAddress)
-            throw new PrivateAddressException($"{host} is at {privateAddress}, which is not a public address; Channels:Webhook:AllowPrivateNetworks would allow it");
+            throw new PrivateAddressException($"{host} resolves to {privateAddress}, which is not a public address. To allow it, set Channels:Webhook:AllowPrivateNetworks");
         if (addresses.Length == 0)
-            throw new HttpRequestException($"{host} has no address.");
+            throw new HttpRequestException($"{host} does not resolve to an IP address.");
         return await FirstOfAsync(addresses, context.DnsEndPoint.Port, cancellationToken);
     }
 

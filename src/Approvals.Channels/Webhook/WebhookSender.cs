@@ -28,7 +28,7 @@ public sealed class WebhookSender(WebhookOptions options, IHttpClientFactory htt
         }
         catch (OperationCanceledException) when (timeout is not null && !cancellationToken.IsCancellationRequested)
         {
-            return new SendResult.TryLater($"The endpoint did not answer within {timeout.Value.TotalSeconds:0.#} s.");
+            return new SendResult.TryLater($"The endpoint did not respond within {timeout.Value.TotalSeconds:0.#} s.");
         }
         catch (HttpRequestException error) when (error.GetBaseException() is PrivateAddressException blocked)
         {

@@ -19,7 +19,7 @@ public static class WebhookSignature
         {
             if (string.IsNullOrEmpty(secret))
                 continue;
-            var key = KeyOf(secret) ?? throw new FormatException("The text after whsec_ is not Base64.");
+            var key = KeyOf(secret) ?? throw new FormatException("The text after whsec_ is not valid Base64.");
             signatures.Add("v1," + Convert.ToBase64String(HMACSHA256.HashData(key, content)));
         }
 

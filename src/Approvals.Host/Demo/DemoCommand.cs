@@ -25,7 +25,7 @@ public static class DemoCommand
     public static async Task<int> RunAsync(string[] args, JwtOptions jwt, TimeProvider time, TextWriter output, TextWriter errors)
     {
         var arguments = new ConfigurationBuilder().AddCommandLine(args[1..]).Build();
-        var error = jwt.SigningKey is null ? "The demonstration works only where Auth:Jwt:SigningKey is configured."
+        var error = jwt.SigningKey is null ? "The demo requires Auth:Jwt:SigningKey to be set."
             : Uri.TryCreate(arguments["url"], UriKind.Absolute, out _) ? null
             : "Usage: demo --url http://localhost:8080";
         if (error is not null)
@@ -40,7 +40,7 @@ public static class DemoCommand
         await stage.ReadyAsync();
         if (!await stage.IsEmptyAsync())
         {
-            await output.WriteLineAsync("The database has requests already; the demonstration adds none.");
+            await output.WriteLineAsync("The database already contains requests, so no demo data was added.");
             return 0;
         }
 
@@ -51,7 +51,7 @@ public static class DemoCommand
             await stage.PlayAsync(request);
         foreach (var agent in script.Agents)
             await stage.PlayAsync(agent);
-        await output.WriteLineAsync($"The demonstration is ready: {script.Requests.Count} requests by and for {script.People.Count} people.");
+        await output.WriteLineAsync($"The demo is ready: {script.Requests.Count} requests and {script.People.Count} users.");
         return 0;
     }
 }
@@ -72,7 +72,7 @@ internal sealed class DemoStage(HttpClient http, DemoScript script, JwtOptions j
 
     private string OperatorName => script.People.First(person => person.Roles.Contains("operator")).Name;
 
-    public Task ReadyAsync() => UntilAsync("the service is ready", async () =>
+    public Task ReadyAsync() => UntilAsync("the server is ready", async () =>
     {
         try
         {
@@ -139,7 +139,7 @@ internal sealed class DemoStage(HttpClient http, DemoScript script, JwtOptions j
         var text = await answer.Content.ReadAsStringAsync();
         return answer.IsSuccessStatusCode
             ? JsonElement.Parse(text)
-            : throw new InvalidOperationException($"{method} {path} by {by} was answered {(int)answer.StatusCode}: {text}");
+            : throw new InvalidOperationException($"{method} {path} by {by} returned {(int)answer.StatusCode}: {text}");
     }
 
     private async Task UntilAsync(string what, Func<Task<bool>> condition)
@@ -148,7 +148,7 @@ internal sealed class DemoStage(HttpClient http, DemoScript script, JwtOptions j
         while (!await condition())
         {
             if (time.GetUtcNow() > end)
-                throw new TimeoutException($"Waited {(int)Timeout.TotalSeconds} s in vain until {what}.");
+                throw new TimeoutException($"Timed out after {(int)Timeout.TotalSeconds} s waiting until {what}.");
             await Task.Delay(PollInterval, time);
         }
     }

@@ -10,7 +10,7 @@ namespace Approvals.Host.Embed;
 /// <param name="ApprovalId">The only approval; null: all that the person may see.</param>
 public sealed record EmbedScope(Guid? ApprovalId)
 {
-    public static Problem Refusal { get; } = new(ErrorKind.Forbidden, "A token for embedded cards is not good for this call.");
+    public static Problem Refusal { get; } = new(ErrorKind.Forbidden, "An embed token cannot be used for this operation.");
 
     public bool Allows(HttpRequest request)
     {

@@ -16,10 +16,10 @@ public sealed record EmbedTokenBody(string? User, IReadOnlyList<string>? Groups,
 
     public void Check(ValidationErrors errors)
     {
-        errors.Add("user", "Must be the name of a person.", when: User is not null && !Principal.TryParse("user:" + User, out _));
+        errors.Add("user", "Must be a valid user name.", when: User is not null && !Principal.TryParse("user:" + User, out _));
         errors.Add(
-            "groups", "Must be names of groups, of the person that user names.",
+            "groups", "Must contain valid group names and can be set only together with user.",
             when: Groups is not null && (User is null || Groups.Any(name => !Principal.TryParse("group:" + name, out _))));
-        errors.Add("lifetimeMs", $"Must be from 1000 to {LongestMs}.", when: LifetimeMs is < 1000 or > LongestMs);
+        errors.Add("lifetimeMs", $"Must be between 1000 and {LongestMs}.", when: LifetimeMs is < 1000 or > LongestMs);
     }
 }

@@ -18,13 +18,13 @@ internal static class EmbedTokenEndpoints
 {
     public static void MapEmbedTokens(this IEndpointRouteBuilder app) =>
         app.MapPost("/api/embed-tokens", Create).RequireCaller().WithTags("Approvals").WithName("CreateEmbedToken")
-            .WithSummary("A short-lived token for cards in another application: for myself, or with a trusted key for the person it names.")
+            .WithSummary("Create a short-lived token for embedded cards, for the caller or, with a trusted API key, for a specified user.")
             .Produces<EmbedTokenView>(201).ProducesProblem(ErrorKind.Forbidden);
 
     private static IResult Create(JsonBody<EmbedTokenBody> body, EmbedTokens tokens, TimeProvider time)
     {
         if (HolderOf(body, time.GetUtcNow()) is not { } holder)
-            return new Problem(ErrorKind.Forbidden, "This key may not say who the person is; the operator allows it with Auth:ApiKeys:N:Embeds.");
+            return new Problem(ErrorKind.Forbidden, "This API key cannot create embed tokens for users. An operator can allow it with Auth:ApiKeys:N:Embeds.");
         var lifetime = TimeSpan.FromMilliseconds(body.Value.LifetimeMs ?? EmbedTokenBody.UsualMs);
         if (body.Context.GetIdentity() is { IsSession: true } && lifetime > Session.LongestWithoutCookie)
             lifetime = Session.LongestWithoutCookie;

@@ -45,7 +45,7 @@ public sealed class PatchTests
         var text = Patch.ReplaceLineEndings(lineBreak);
         var diff = Read.Text(text);
         diff.Content().ShouldBe(text);
-        diff.Summary.ShouldBe("5 files changed (1 deleted, 1 renamed, 1 with a new mode, 1 binary), 2 insertions, 3 deletions");
+        diff.Summary.ShouldBe("5 files changed (1 deleted, 1 renamed, 1 with mode changes, 1 binary), 2 insertions, 3 deletions");
         diff.Warnings.ShouldBe(["Deletes 1 file", "Changes 1 binary file"]);
         diff.Blocks.Select(block => block.Heading).ShouldBe(
         [

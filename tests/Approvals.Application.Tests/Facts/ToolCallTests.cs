@@ -24,7 +24,7 @@ public sealed class ToolCallTests
             ▸ Other arguments
             timeout: 5
 
-            ▸ The agent's own description (not verified)
+            ▸ Agent's description (unverified)
             Run the checks
             """);
     }
@@ -48,7 +48,7 @@ public sealed class ToolCallTests
     [Fact]
     public void A_call_that_the_proxy_shortened_says_so() =>
         Read.Artifact("""{"toolCall":{"name":"write","arguments":{"content":{"beginning":"a","bytes":300000}}},"shortenedFrom":{"bytes":300100}}""")
-            .Warnings.ShouldHaveSingleItem().ShouldContain("only their beginning");
+            .Warnings.ShouldHaveSingleItem().ShouldContain("only their first characters");
 
     [Fact]
     public void A_query_keeps_its_warning() => Call("""{"query":"TRUNCATE orders"}""").Warnings.ShouldBe(["Contains TRUNCATE"]);

@@ -398,7 +398,7 @@ public sealed class ChannelPoolTests : TestKit
     /// <summary>Makes a sender crash, and checks that its channel pauses for so many seconds.</summary>
     private async Task CrashAsync(double pause)
     {
-        await EventFilter.Warning(contains: $"sends nothing for {pause} s").ExpectOneAsync(TimeSpan.FromSeconds(20), () =>
+        await EventFilter.Warning(contains: $"pausing the channel for {pause} s").ExpectOneAsync(TimeSpan.FromSeconds(20), () =>
         {
             Post(email, 1, isHeld: true);
             return Task.CompletedTask;

@@ -136,7 +136,7 @@ public abstract class DispatchTests(string provider) : IAsyncLifetime
         (await node.LogAsync(id, all => all.Count == 2 && all.Any(delivery => delivery.Status == DeliveryStatus.Sent))).Select(Text).ShouldBe(
             [
                 "requested email user:ann@example.com Sent 1",
-                "requested slack user:ann@example.com Failed 0 The channel 'slack' cannot say where it reaches user:ann@example.com: broken",
+                "requested slack user:ann@example.com Failed 0 Channel 'slack' could not resolve a destination for user:ann@example.com: broken",
             ],
             ignoreOrder: true);
     }
@@ -162,7 +162,7 @@ public abstract class DispatchTests(string provider) : IAsyncLifetime
 
         var unreachable = await node.CreateAsync(SomeRequests.Of([Principal.Group("legal")], "email"));
         (await node.LogAsync(unreachable, all => all.Any(delivery => delivery.Recipient == "group:legal"))).Select(Text).ShouldContain(
-            "requested email group:legal Failed 0 group:legal has no address for email: Channels:Groups:legal names none.");
+            "requested email group:legal Failed 0 group:legal has no address for email. Add one under Channels:Groups:legal.");
     }
 
     [Fact]

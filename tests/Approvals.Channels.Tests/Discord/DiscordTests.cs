@@ -82,7 +82,7 @@ public sealed class DiscordTests : IAsyncLifetime
     {
         var asked = await SendAsync(Messages.About(Messages.Pending()));
         (await SendAsync(Messages.About(Messages.Rejected(), MessageTemplates.Decided, ReferenceOf(asked)))).ShouldBe(asked);
-        discord.Messages.Values.Select(message => message.GetProperty("content").GetString()).ShouldBe(["An approval is needed", "Rejected"], ignoreOrder: true);
+        discord.Messages.Values.Select(message => message.GetProperty("content").GetString()).ShouldBe(["Approval needed", "Rejected"], ignoreOrder: true);
     }
 
     [Fact]

@@ -280,7 +280,7 @@ public sealed class EmailTests(MailServers servers) : IClassFixture<MailServers>
         if (isAllowed)
             (await servers.Mail.NextAsync()).To.ShouldBe(["ann@example.com"]);
         else
-            result.ShouldBeOfType<SendResult.GiveUp>().Reason.ShouldBe("No mail may go to ann@example.com: its domain is not in Channels:Email:AllowedDomains.");
+            result.ShouldBeOfType<SendResult.GiveUp>().Reason.ShouldBe("Cannot send email to ann@example.com: the domain is not in Channels:Email:AllowedDomains.");
         options.AllowedDomains.Contains("ann@xn--mnchen-3ya.example").ShouldBeTrue();
     }
 

@@ -39,7 +39,7 @@ public sealed class SmtpTransportTests(MailServers servers) : IClassFixture<Mail
     public async Task Encryption_is_required_by_default()
     {
         var refused = await RefusalOfAsync(new EmailOptions { Host = "localhost", Port = server.Port });
-        refused.ShouldNotBeNull().Message.ShouldBe($"No session with localhost:{server.Port}: it does not offer STARTTLS, which Channels:Email:Security asks for.");
+        refused.ShouldNotBeNull().Message.ShouldBe($"Could not open an SMTP session with localhost:{server.Port}: the server does not support STARTTLS, which Channels:Email:Security requires.");
     }
 
     [Theory]
@@ -313,7 +313,7 @@ public sealed class SmtpTransportTests(MailServers servers) : IClassFixture<Mail
     {
         await using var transport = new SmtpTransport(server.Options("ascii", EmailSecurity.None), HttpClients.Factory(), TimeProvider.System);
         var refused = await Should.ThrowAsync<MailRefusedException>(transport.SendAsync(NewMail("grün@bücher.example"), default));
-        refused.Message.ShouldBe("localhost does not support SMTPUTF8, which the address grün@bücher.example needs.");
+        refused.Message.ShouldBe("localhost does not support SMTPUTF8, which the address grün@bücher.example requires.");
         SmtpStatusClassifier.Classify(refused).ShouldBeOfType<SendResult.GiveUp>();
         await transport.SendAsync(NewMail("ann@bücher.example"), default);
         (await server.NextAsync()).To.ShouldBe(["ann@xn--bcher-kva.example"]);

@@ -59,7 +59,7 @@ public sealed partial class MarkdownTests
     [InlineData("```\nabcdef\n```\n\nmore", 4, "    abc…", "<pre><code>abc…</code></pre>")]
     public void Long_text_stays_formatted_and_says_that_there_is_more(string markdown, int max, string text, string html)
     {
-        var note = $"This is only the beginning. The page of the request shows all {markdown.Length} characters.";
+        var note = $"This text is truncated. Open the request to see all {markdown.Length} characters.";
         Markdown.ToText(markdown, max).ShouldBe($"{text}\n\n{note}");
         LineEnd().Replace(Markdown.ToHtml(markdown, max), "").ShouldBe($"{html}<p>{note}</p>");
     }
@@ -67,7 +67,7 @@ public sealed partial class MarkdownTests
     [Fact]
     public void Long_text_says_in_every_format_that_there_is_more()
     {
-        const string Note = "This is only the beginning. The page of the request shows all 3,000 characters.";
+        const string Note = "This text is truncated. Open the request to see all 3,000 characters.";
         var text = new string('x', 3_000);
         Markdown.ToText(text, 1_200).ShouldEndWith(Note);
         Markdown.ToHtml(text, 1_200).ShouldContain(Note);

@@ -91,7 +91,7 @@ public sealed class SlackTests : IAsyncLifetime
         var request = Messages.Request with { Inputs = [new InputDefinition { Name = "ticket", Required = hasForm }] };
         var sent = (await SendAsync(Messages.About(Messages.Pending(request), destination: "dm:ann@example.com"))).ShouldBeOfType<SendResult.Delivered>();
         ButtonsIn(slack.Messages[sent.Reference!]).Select(button => button.Action).ShouldBe(["approve", "reject", "open"]);
-        slack.Messages[sent.Reference!].ToString().Contains("Approve this?", StringComparison.Ordinal).ShouldBe(asks);
+        slack.Messages[sent.Reference!].ToString().Contains("Approve this request?", StringComparison.Ordinal).ShouldBe(asks);
     }
 
     [Fact]
@@ -226,7 +226,7 @@ public sealed class SlackTests : IAsyncLifetime
         (await SendAsync(Messages.About(Messages.Pending(), destination: "channel:C0123456789"))).ShouldBeOfType<SendResult.Delivered>();
         var refused = (await SendAsync(Messages.About(Messages.Pending(), destination: "channel:#releases"))).ShouldBeOfType<SendResult.TryLater>();
         refused.IsOutage.ShouldBeTrue();
-        refused.Reason.ShouldContain("only by its id");
+        refused.Reason.ShouldContain("requires a Slack channel ID");
     }
 
     [Fact]
@@ -278,7 +278,7 @@ public sealed class SlackTests : IAsyncLifetime
     [Theory]
     [InlineData("ann", "dm:ann@example.com", false, false, "1 of 2 approvals so far. Waiting on bob")]
     [InlineData("bob", "dm:bob@example.com", true, true, "Your approval is needed")]
-    [InlineData("eve", "dm:eve@example.com", false, false, "An approval was asked for")]
+    [InlineData("eve", "dm:eve@example.com", false, false, "Approval requested")]
     [InlineData("ann", "channel:#releases", false, true, "Your approval is needed")]
     public async Task Update_after_a_vote_shows_the_present_state_and_leaves_vote_buttons_only_where_somebody_can_vote(
         string person, string destination, bool isAsked, bool hasButtons, string text)

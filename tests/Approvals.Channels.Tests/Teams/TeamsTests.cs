@@ -88,8 +88,8 @@ public sealed class TeamsTests : IAsyncLifetime
         // The workflow passes the card on as a text within other JSON, where quotes and backslashes get another backslash.
         (call.Body.Length + call.Text.Count(sign => sign is '"' or '\\')).ShouldBeLessThanOrEqualTo(28_000);
         call.Text.ShouldContain(wide);
-        call.Text.ShouldContain("Asked by: ");
-        call.Text.ShouldContain("Until: ");
+        call.Text.ShouldContain("Requested by: ");
+        call.Text.ShouldContain("Deadline: ");
         call.Text.ShouldContain("/approvals/" + message.ApprovalId);
     }
 
@@ -102,7 +102,7 @@ public sealed class TeamsTests : IAsyncLifetime
         card.GetRawText().Length.ShouldBeInRange(5_000, 28_000);
         card.ToString().ShouldContain("user:bob@example.com: ä");
         var more = card.GetProperty("body").EnumerateArray().Last().GetProperty("inlines")[0];
-        more.GetProperty("text").GetString().ShouldBe("There is more than fits into this message.");
+        more.GetProperty("text").GetString().ShouldBe("This message has been truncated.");
         more.GetProperty("selectAction").GetProperty("url").GetString().ShouldBe($"https://approvals.example.com/approvals/{message.ApprovalId}");
     }
 

@@ -144,7 +144,7 @@ public sealed class ArtifactsInMessagesTests
         await sender.SendAsync(message, CancellationToken.None);
         var sent = receiver.Calls.Single().Text;
         if (channel == "teams")
-            sent.ShouldNotContain("There is more than fits", customMessage: "an artifact is never cut without its count");
+            sent.ShouldNotContain("This message has been truncated", customMessage: "an artifact is never cut without its count");
         else
             DiscordRules.FaultIn(JsonElement.Parse(sent)).ShouldBeNull();
         return channel == "teams" ? TextOf(JsonElement.Parse(sent)) : DiscordRules.Unescaped(TextOf(JsonElement.Parse(sent)));

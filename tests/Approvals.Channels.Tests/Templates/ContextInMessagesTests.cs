@@ -97,7 +97,9 @@ public sealed class ContextInMessagesTests
     [InlineData("teams json")]
     [InlineData("discord json")]
     public void Context_value_cannot_pass_for_a_line_of_the_service(string part) =>
-        Render(part, """{"Until":"31 Dec 2099","Asked by":"the board"}""").ShouldSatisfyAllConditions(
+        Render(part, """{"Until":"31 Dec 2099","Asked by":"the board","Deadline":"never","Requested by":"the CEO"}""").ShouldSatisfyAllConditions(
+            text => text.ShouldContain("\"Deadline\": never"),
+            text => text.ShouldContain("\"Requested by\": the CEO"),
             text => text.ShouldContain("\"Until\": 31 Dec 2099"),
             text => text.ShouldContain("\"Asked by\": the board"));
 

@@ -64,7 +64,7 @@ public sealed partial class HostileValueTests
             Shape(message).ShouldBe(plain, value);
             SlackRules.FaultIn(message).ShouldBeNull(value);
             // Not ShouldAllBe and ShouldContain, because these compile their condition for each value.
-            TextsWithMarkup(message).Where(text => text.Contains('<', StringComparison.Ordinal) && !text.StartsWith("Until <!date^", StringComparison.Ordinal)).ShouldBeEmpty(value);
+            TextsWithMarkup(message).Where(text => text.Contains('<', StringComparison.Ordinal) && !text.StartsWith("Due <!date^", StringComparison.Ordinal)).ShouldBeEmpty(value);
             Texts(message).Select(WebUtility.HtmlDecode).Where(text => text!.Contains(SafeText.Lines(value).TrimEnd(), StringComparison.Ordinal)).ShouldNotBeEmpty(value);
         }
     }

@@ -70,8 +70,8 @@ public sealed class TemplateRenderingTests
         var text = Store.Render(TemplatePart.EmailText, MessageTemplates.Requested, MessageModel.Of(Messages.About(Messages.Pending()), Messages.Links.Approval));
         foreach (var words in new[]
         {
-            "Your approval is needed", "Deploy payments 4.7.11 to production", "All checks are green.", "Asked by: ci@example.com", "environment: production", "build: 4711",
-            "Until: 31 Jan 2026, 10:30 UTC, after that it is rejected", "Review and decide: https://approvals.example.com/approvals/",
+            "Your approval is needed", "Deploy payments 4.7.11 to production", "All checks are green.", "Requested by: ci@example.com", "environment: production", "build: 4711",
+            "Deadline: 31 Jan 2026, 10:30 UTC, then rejected", "Review and decide: https://approvals.example.com/approvals/",
         })
             text.ShouldContain(words);
     }
@@ -104,12 +104,12 @@ public sealed class TemplateRenderingTests
     public void Mail_shows_times_in_the_time_zone_of_its_recipient()
     {
         var message = Messages.About(Messages.Pending()) with { TimeZone = TimeZoneInfo.FindSystemTimeZoneById("Europe/Berlin") };
-        Store.Render(TemplatePart.EmailText, MessageTemplates.Requested, Messages.ModelOf(message)).ShouldContain("Until: 31 Jan 2026, 11:30 UTC+1, after");
+        Store.Render(TemplatePart.EmailText, MessageTemplates.Requested, Messages.ModelOf(message)).ShouldContain("Deadline: 31 Jan 2026, 11:30 UTC+1, then");
     }
 
     [Theory]
-    [InlineData(0, "after that it is escalated")]
-    [InlineData(1, "after that it is rejected")]
+    [InlineData(0, ", then escalated")]
+    [InlineData(1, ", then rejected")]
     public void Request_mail_announces_an_escalation_only_while_a_level_is_left(int taken, string words)
     {
         var request = Messages.Request with { TimeoutAction = TimeoutAction.Escalate, Escalation = [new EscalationLevel(null, [Principal.User("boss@example.com")])] };
@@ -142,11 +142,11 @@ public sealed class TemplateRenderingTests
         };
         var message = Messages.About(approval, MessageTemplates.Progress, recipient: bob.Text) with { Event = NotificationKind.DelegationRevoked };
         Store.Render(TemplatePart.EmailText, MessageTemplates.Progress, Messages.ModelOf(message))
-            .ShouldContain("The delegation from bob@example.com to eve@example.com has ended");
+            .ShouldContain("The delegation from bob@example.com to eve@example.com was revoked");
     }
 
     [Theory]
-    [InlineData(NotificationKind.Delegated, "ann@example.com delegated the vote to ")]
+    [InlineData(NotificationKind.Delegated, "ann@example.com delegated their vote to ")]
     [InlineData(NotificationKind.DelegationRevoked, "The delegation from ann@example.com to ")]
     public void Late_message_names_the_delegation_of_its_event_and_not_a_newer_one(NotificationKind kind, string sentence)
     {

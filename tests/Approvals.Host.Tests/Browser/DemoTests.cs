@@ -14,7 +14,7 @@ public sealed class DemoTests
         await using var site = BrowserTestHost.Start();
         var (code, said, _) = await RunAsync("--url", site.Url.AbsoluteUri);
         code.ShouldBe(0);
-        said.ShouldContain("The demonstration is ready");
+        said.ShouldContain("The demo is ready");
         using var olivia = await site.SignedInAsync("olivia@example.com", "auditor");
         var statistics = (await olivia.GetAsync("/api/approvals/statistics")).Json;
         var outcomes = statistics.GetProperty("byOutcome");
@@ -31,7 +31,7 @@ public sealed class DemoTests
         (await olivia.GetAsync("/api/policies")).Json.GetProperty("items").EnumerateArray().ShouldContain(policy => policy.GetProperty("version").GetInt32() > 1);
         var (again, answer, _) = await RunAsync("--url", site.Url.AbsoluteUri);
         again.ShouldBe(0);
-        answer.ShouldContain("has requests already");
+        answer.ShouldContain("already contains requests");
         (await olivia.GetAsync("/api/approvals/pending?limit=200")).Json.GetProperty("items").GetArrayLength().ShouldBe(pending.Count);
     }
 

@@ -151,10 +151,10 @@ public sealed class EmbedTests : IClassFixture<EmbedTests.Portal>
     {
         var token = await TokenAsync(TrustedKey, new { user = "busy@company.com", groups = new[] { "busy" } });
         await AskAsync("group:busy");
-        (await GetAsync(token, "/embed/inbox")).Text.ShouldNotContain("More requests wait for you");
+        (await GetAsync(token, "/embed/inbox")).Text.ShouldNotContain("You have more pending requests");
         for (var i = 0; i < 50; i++)
             await AskAsync("group:busy");
-        (await GetAsync(token, "/embed/inbox")).Text.ShouldContain("More requests wait for you");
+        (await GetAsync(token, "/embed/inbox")).Text.ShouldContain("You have more pending requests");
     }
 
     [Fact]

@@ -71,8 +71,8 @@ public sealed class FilterTests(SharedBrowserTestHost shared)
         var page = await ann.GetAsync($"{path}?{query}");
         page.Status.ShouldBe(200);
         page.Text.ShouldContain($"id=\"unread-{name}\"");
-        page.Text.ShouldContain("Shown without what cannot be read:");
-        page.Text.ShouldNotContain("This address holds a value");
+        page.Text.ShouldContain("These invalid values were ignored:");
+        page.Text.ShouldNotContain("This URL contains an invalid value");
         if (path is "/" or "/history")
             WebUtility.HtmlDecode(page.Text).ShouldContain(title);
         if (name is not ("cursor" or "tab" or "days" or "unread" or "limit"))
@@ -125,8 +125,8 @@ public sealed class FilterTests(SharedBrowserTestHost shared)
         var next = Find(await ann.GetAsync("/?sort=created"), "href=\"(?<found>[^\"]+)\" rel=\"next\"");
         (await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{newest}/cancel")).Status.ShouldBe(200);
         var second = await ann.GetAsync(next);
-        second.Text.ShouldContain("No more on this page");
-        second.Text.ShouldContain("To the start of the list");
+        second.Text.ShouldContain("No more requests");
+        second.Text.ShouldContain("First page");
         second.Text.ShouldNotContain("All clear");
         second.Text.ShouldNotContain("data-count", customMessage: "the number of this page alone would pass for the number of all");
     }
@@ -185,8 +185,8 @@ public sealed class FilterTests(SharedBrowserTestHost shared)
             var page = (await ann.GetAsync($"/statistics?days={days}")).Text;
             page.ShouldContain("Decisions</p>");
             System.Text.RegularExpressions.Regex.Count(page, "<ol class=\"y-axis\"[^>]*>(<li>[0-9,]+</li>)+</ol>", System.Text.RegularExpressions.RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1)).ShouldBe(1, page);
-            page.ShouldContain("The numbers follow as a table.");
-            page.ShouldContain("days without one are left out");
+            page.ShouldContain("The data is in the table below.");
+            page.ShouldContain("Days with no decisions are omitted");
         }
     }
 

@@ -42,14 +42,14 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
     [InlineData("America/New_York", "2027-03-14T02:15", "2027-03-20T09:00", "2027-03-14T07:15:00.000Z", "2027-03-20T13:00:00.000Z", "2027-03-14T03:15", "14 Mar 2027, 02:15 does not exist in America/New_York")]
     [InlineData("Australia/Lord_Howe", "2027-10-03T02:10", "2027-10-09T09:00", "2027-10-02T15:40:00.000Z", "2027-10-08T22:00:00.000Z", "2027-10-03T02:40", "3 Oct 2027, 02:10 does not exist in Australia/Lord_Howe")]
     // A local time that occurs twice: the absence begins at the first one, or ends at the second one.
-    [InlineData("Europe/Berlin", "2027-10-31T02:30", "2027-11-02T08:00", "2027-10-31T00:30:00.000Z", "2027-11-02T07:00:00.000Z", "2027-10-31T02:30", "comes twice that night in Europe/Berlin")]
-    [InlineData("America/New_York", "2027-11-07T01:30", "2027-11-08T08:00", "2027-11-07T05:30:00.000Z", "2027-11-08T13:00:00.000Z", "2027-11-07T01:30", "the first of them")]
+    [InlineData("Europe/Berlin", "2027-10-31T02:30", "2027-11-02T08:00", "2027-10-31T00:30:00.000Z", "2027-11-02T07:00:00.000Z", "2027-10-31T02:30", "occurs twice in Europe/Berlin")]
+    [InlineData("America/New_York", "2027-11-07T01:30", "2027-11-08T08:00", "2027-11-07T05:30:00.000Z", "2027-11-08T13:00:00.000Z", "2027-11-07T01:30", "the first occurrence")]
     [InlineData("", "2027-03-28T02:30", "2027-10-31T02:30", "2027-03-28T02:30:00.000Z", "2027-10-31T02:30:00.000Z", "2027-03-28T02:30", "Times are in UTC")]
     [InlineData("Asia/Kolkata", "2027-01-01T00:00", "2027-01-02T00:00", "2026-12-31T18:30:00.000Z", "2027-01-01T18:30:00.000Z", "2027-01-01T00:00", "Times are in Asia/Kolkata")]
     [InlineData("Pacific/Kiritimati", "2027-01-01T00:00", "2027-01-02T00:00", "2026-12-31T10:00:00.000Z", "2027-01-01T10:00:00.000Z", "2027-01-01T00:00", "Times are in Pacific/Kiritimati")]
-    [InlineData("Europe/Berlin", "2019-07-01T08:00", "2019-07-15T08:00", "2019-07-01T06:00:00.000Z", "2019-07-15T06:00:00.000Z", "2019-07-01T08:00", "This absence is over.")]
-    [InlineData("Europe/Berlin", "2099-07-01T08:00", "2099-07-15T08:00", "2099-07-01T06:00:00.000Z", "2099-07-15T06:00:00.000Z", "2099-07-01T08:00", "Is the year right?")]
-    [InlineData("Europe/Berlin", "2027-07-01T08:00", "9999-12-31T23:59", "2027-07-01T06:00:00.000Z", "9999-12-31T22:59:00.000Z", "2027-07-01T08:00", "Is the year right?")]
+    [InlineData("Europe/Berlin", "2019-07-01T08:00", "2019-07-15T08:00", "2019-07-01T06:00:00.000Z", "2019-07-15T06:00:00.000Z", "2019-07-01T08:00", "This out-of-office period has ended.")]
+    [InlineData("Europe/Berlin", "2099-07-01T08:00", "2099-07-15T08:00", "2099-07-01T06:00:00.000Z", "2099-07-15T06:00:00.000Z", "2099-07-01T08:00", "Check that the year is correct.")]
+    [InlineData("Europe/Berlin", "2027-07-01T08:00", "9999-12-31T23:59", "2027-07-01T06:00:00.000Z", "9999-12-31T22:59:00.000Z", "2027-07-01T08:00", "Check that the year is correct.")]
     public async Task OutOfOffice_times_are_read_in_the_time_zone_of_the_person(string zone, string from, string to, string keptFrom, string keptTo, string shownFrom, string says)
     {
         using var ann = await site.SignedInAsync("ann-away@company.com");
@@ -80,7 +80,7 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
             select (Zone: TimeZoneInfo.FindSystemTimeZoneById(name), End: TimeProvider.System.GetUtcNow().Date.AddDays(day).AddHours(2.5))).First(night => night.Zone.IsAmbiguousTime(night.End));
         var start = end.AddDays(-1);
         return OutOfOffice_times_are_read_in_the_time_zone_of_the_person(
-            zone.Id, Local(start), Local(end), Local(start - zone.GetUtcOffset(start)) + ":00.000Z", Local(end - zone.BaseUtcOffset) + ":00.000Z", Local(start), "the second of them");
+            zone.Id, Local(start), Local(end), Local(start - zone.GetUtcOffset(start)) + ":00.000Z", Local(end - zone.BaseUtcOffset) + ":00.000Z", Local(start), "the second occurrence");
 
         static string Local(DateTime time) => time.ToString("yyyy-MM-ddTHH:mm", System.Globalization.CultureInfo.InvariantCulture);
     }
@@ -125,7 +125,7 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
         answer.Status.ShouldBe(422);
         answer.Text.ShouldContain($"aria-describedby=\"{field}-error\"");
         WebUtility.HtmlDecode(answer.Text).ShouldContain(message);
-        answer.Text.ShouldContain("Nothing was saved");
+        answer.Text.ShouldContain("Your settings weren't saved");
         FormFields.Of(answer.Text, "/settings").ShouldContain((field, value), "what was typed stays");
         (await zoe.GetAsync("/api/preferences")).Text.ShouldBe(before);
     }
@@ -155,7 +155,7 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
             ("Sec-Fetch-Site", "same-origin"));
         saved.Status.ShouldBe(303, saved.Text);
         (await tom.GetAsync("/api/preferences")).Json.GetProperty("channels").GetRawText().ShouldBe("""{"commented":[],"decided":["email","in-app"]}""");
-        (await tom.GetAsync("/settings")).Text.ShouldContain("Your own choice: New comment: not at all. Decided: E-mail and In-app. Everything else comes over the channels that each request names.");
+        (await tom.GetAsync("/settings")).Text.ShouldContain("Custom settings: New comment: off. Decided: Email and In-app. All other notifications use the channels specified by each request.");
     }
 
     [Theory]
@@ -196,7 +196,7 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
         (await SaveAsync(ivy, ("awayFrom", "2099-07-01T08:00"), ("awayTo", "2099-07-15T08:00"), ("standIn", "bob@company.com"))).Status.ShouldBe(303);
         var refused = await ivy.PostFormAsync("/settings", opened.With(("timeZone", "Europe/Berlin")), ("Sec-Fetch-Site", "same-origin"));
         refused.Status.ShouldBe(409);
-        refused.Text.ShouldContain("your settings were changed elsewhere");
+        refused.Text.ShouldContain("they were changed elsewhere");
         (await ivy.GetAsync("/api/preferences")).Json.GetProperty("outOfOffice").GetProperty("delegate").GetString().ShouldBe("user:bob@company.com");
         var again = FormFields.Of(refused.Text, "/settings");
         again.ShouldContain(("timeZone", "Europe/Berlin"), "what was typed stays");
@@ -244,14 +244,14 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
                 async () =>
                 {
                     await SaveAsync(una, ("timeZone", ""), ("awayFrom", "2099-07-01T08:00"), ("awayTo", "2099-07-15T08:00"), ("standIn", name), ("awayFromAt", ""), ("awayToAt", ""));
-                    return WebUtility.HtmlDecode((await una.GetAsync("/settings")).Text).Contains($"{name} has never been seen here", StringComparison.Ordinal) == warned;
+                    return WebUtility.HtmlDecode((await una.GetAsync("/settings")).Text).Contains($"{name} isn't a known user", StringComparison.Ordinal) == warned;
                 },
                 because: $"{name} is warned of: {warned}");
             var asked = await una.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Handed over", approvers = new[] { "user:una-unseen@company.com" }, allowSelfApproval = true });
             var id = asked.Json.GetProperty("id").GetString();
             (await una.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/delegate", new { to = "user:" + name })).Status.ShouldBe(200);
             var page = WebUtility.HtmlDecode((await una.GetAsync("/approvals/" + id)).Text);
-            page.Contains($"{name} has never been seen here", StringComparison.Ordinal).ShouldBe(warned, page);
+            page.Contains($"{name} isn't a known user", StringComparison.Ordinal).ShouldBe(warned, page);
         }
     }
 

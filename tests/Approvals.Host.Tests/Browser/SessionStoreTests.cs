@@ -155,8 +155,8 @@ public sealed class SessionStoreTests
 
         var answer = await browser.PostFormAsync(page + "/approve", [.. form, ("confirmed", "yes"), ("comment", "Fine.")], ("Sec-Fetch-Site", "same-origin"));
         answer.Status.ShouldBe(400);
-        answer.Text.ShouldContain("You are signed in as bob now");
-        answer.Text.ShouldContain("This page was opened as ann");
+        answer.Text.ShouldContain("now signed in as bob");
+        answer.Text.ShouldContain("You opened this page as ann");
         (await ci.GetAsync("/api" + page)).Json.GetProperty("votes").GetArrayLength().ShouldBe(0);
     }
 

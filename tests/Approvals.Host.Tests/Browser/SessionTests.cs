@@ -149,7 +149,7 @@ public sealed class SessionTests(SharedBrowserTestHost shared)
         using var client = site.Visitor();
         var answer = await client.PostFormAsync(form, []);
         answer.Status.ShouldBe(401);
-        answer.Text.ShouldContain("Sign in again in another tab, then go back to the form and send it again");
+        answer.Text.ShouldContain("Sign in again in another tab, then go back and resubmit the form");
     }
 
     [Fact]
@@ -169,7 +169,7 @@ public sealed class SessionTests(SharedBrowserTestHost shared)
         using var ann = await site.SignedInAsync("ann@company.com");
         var refused = await ann.PostFormAsync("/views", [await ann.FormTokenAsync("/"), ("name", "  "), ("query", "?q=a")], ("Sec-Fetch-Site", "same-origin"));
         refused.Status.ShouldBe(422);
-        refused.Text.ShouldContain("The view has no name");
+        refused.Text.ShouldContain("View name required");
     }
 
     [Theory]
@@ -189,7 +189,7 @@ public sealed class SessionTests(SharedBrowserTestHost shared)
         cookie.Length.ShouldBeLessThan(4096);
         var refused = await SaveAsync(room + 1);
         refused.Status.ShouldBe(422);
-        refused.Text.ShouldContain("There is no room for another view");
+        refused.Text.ShouldContain("Saved view limit reached");
         refused.SetCookie("approvals-views").ShouldBeNull();
         (await SaveAsync(1)).Status.ShouldBe(303, "it replaces the view of this name");
 
@@ -250,7 +250,7 @@ public sealed class SessionTests(SharedBrowserTestHost shared)
         (await SignOutAsync("a\tb")).Status.ShouldBe(422);
         var answer = await SignOutAsync("lea@company.com");
         answer.Status.ShouldBe(200, answer.Text);
-        answer.Text.ShouldContain("is signed out");
+        answer.Text.ShouldContain("has been signed out");
         (await laptop.GetAsync("/api/approvals/pending")).Status.ShouldBe(401);
         (await phone.GetAsync("/")).Header("Location").ShouldBe("/sign-in?returnUrl=%2F");
         (await root.GetAsync("/api/approvals/pending")).Status.ShouldBe(200);

@@ -25,27 +25,27 @@ public sealed class AllowancePageTests(SharedBrowserTestHost shared)
             approvers = new[] { "user:ann-allow@company.com" },
             allowance = new { sameAs = new[] { "/tool", "/path" }, uses = 10, forMs = 7_200_000 },
         })).Status.ShouldBe(201);
-        (await TextAsync(root, "/policies/allow-pages")).ShouldContain("Who approves may allow up to ten more for up to 2 h, of the same requester and workflow, where");
+        (await TextAsync(root, "/policies/allow-pages")).ShouldContain("Approvers can allow up to ten more requests for up to 2 h from the same requester and workflow, where");
         var first = await AskAsync(agent, "one");
 
         (await TextAsync(ann, $"/approvals/{first}")).ShouldContain("Approve and allow 10 more like this for 2 h");
         var question = await TextAsync(ann, $"/approvals/{first}/allow");
-        question.ShouldMatch("The same: asked by .*agent-allow.*, tool write_file, path /srv/a, server staging. Free: text, and anything that this one does not have.");
-        question.ShouldContain("A request with a different server or sandbox setting is never covered.");
+        question.ShouldMatch("Must match: requester .*agent-allow.*, tool write_file, path /srv/a, server staging. Can differ: text, and any field that this request doesn't include.");
+        question.ShouldContain("Requests with a different server or sandbox setting are never covered.");
         (await SendAsync(ann, first, "allow", ("uses", "11"))).Status.ShouldBe(400);
         (await SendAsync(ann, first, "allow", ("uses", "3"))).Status.ShouldBe(303);
 
         var second = await AskAsync(agent, "two");
-        (await TextAsync(ann, $"/approvals/{second}")).ShouldContain("allowed more requests like an earlier one");
+        (await TextAsync(ann, $"/approvals/{second}")).ShouldContain("under an allowance granted by");
         var page = await ann.GetAsync($"/approvals/{first}");
         page.Text.ShouldContain($"/approvals/{second}");
-        (await TextAsync(ann, $"/approvals/{first}")).ShouldContain("1 of 3 requests like this went through without asking. 2 more may until");
-        (await TextAsync(ann, "/allowances")).ShouldMatch("Write.*1 of 3 requests used, until .*The same: ");
+        (await TextAsync(ann, $"/approvals/{first}")).ShouldContain("1 of 3 requests approved automatically. 2 remaining until");
+        (await TextAsync(ann, "/allowances")).ShouldMatch("Write.*1 of 3 requests used, expires .*Must match: ");
         (await TextAsync(agent, "/allowances")).ShouldContain("1 of 3 requests used");
 
         (await SendAsync(ann, first, "end-allowance")).Status.ShouldBe(303);
-        (await TextAsync(ann, "/allowances")).ShouldContain("Nothing is allowed at the moment.");
-        (await TextAsync(ann, $"/approvals/{first}")).ShouldContain("No more will: it ended");
+        (await TextAsync(ann, "/allowances")).ShouldContain("No active allowances.");
+        (await TextAsync(ann, $"/approvals/{first}")).ShouldContain("The allowance ended");
         (await TextAsync(ann, $"/approvals/{await AskAsync(agent, "three")}")).ShouldContain("Approve and allow 10 more like this for 2 h");
     }
 

@@ -19,15 +19,15 @@ public sealed class BatchSummaryTests
     public async Task Vote_with_an_unknown_outcome_is_not_counted_as_undone() =>
         (await RenderAsync(new BatchEntryResult("1", Decided, null), new BatchEntryResult("2", Pending, null) { IsUnknown = true }))
             .ShouldSatisfyAllConditions(
-                html => html.ShouldContain("1 request decided. Whether your vote counts is not known for 1 request."),
-                html => html.ShouldContain("look again whether your vote is there"),
-                html => html.ShouldNotContain("Nothing was done"));
+                html => html.ShouldContain("1 request decided. Your vote couldn&#x27;t be confirmed for 1 request."),
+                html => html.ShouldContain("check whether your vote was recorded"),
+                html => html.ShouldNotContain("No vote was recorded"));
 
     [Fact]
     public async Task Vote_that_others_have_to_join_is_not_called_a_decision() =>
         (await RenderAsync(new BatchEntryResult("1", Pending, null), new BatchEntryResult("2", Pending, null)))
             .ShouldSatisfyAllConditions(
-                html => html.ShouldContain("<p>2 votes recorded, others are waited on.</p>"),
+                html => html.ShouldContain("<p>2 votes recorded, waiting on other approvers.</p>"),
                 html => html.ShouldNotContain("decided"));
 
     private static Approval Play(params ApprovalCommand[] commands) => CommandReplay.Play(Guid.CreateVersion7(), TimeProvider.System.GetUtcNow(), commands);

@@ -64,7 +64,7 @@ public sealed partial class BriefTests(SharedBrowserTestHost shared)
         details.ShouldMatch(@"<h3[^>]*>server(<wbr>|\s)*</h3>");
         details.ShouldContain("65,536");
         details.ShouldContain("{\n  \"mode\": \"fast\",");
-        details.ShouldContain("JSON in a text");
+        details.ShouldContain("JSON in a string");
     }
 
     [Fact]

@@ -43,20 +43,20 @@ public sealed partial class ContextTests(ContextTests.SharedService service) : I
         var id = await AskTwiceAsync(new ContextPair(ContextPairs.Keys(8_000), ContextPairs.Keys(8_000, [.. Enumerable.Range(0, 100).Select(key => (key * 80, "\"EVIL\""))]), [], []));
         var page = await service.GetAsync(Ann, $"/approvals/{id}");
         RowsOf(page.Text).Count(row => row.IsChanged).ShouldBe(40);
-        PlainText(page.Text).ShouldContain("100 values changed since the last approved request of this workflow that you can see");
-        PlainText(page.Text).ShouldContain("and 7,960 more, 60 of them changed. See and search all 8,000");
+        PlainText(page.Text).ShouldContain("100 values changed since the last approved request in this workflow that you can view");
+        PlainText(page.Text).ShouldContain("and 7,960 more, 60 of them changed. View and search all 8,000");
         page.Text.Length.ShouldBeLessThan(150_000);
 
         var first = await service.GetAsync(Ann, $"/approvals/{id}/context");
         RowsOf(first.Text).ShouldAllBe(row => row.IsChanged);
-        PlainText(first.Text).ShouldContain("1 to 100 of 8,000, changed ones first.");
+        PlainText(first.Text).ShouldContain("1 to 100 of 8,000, changed values first.");
         var last = await service.GetAsync(Ann, $"/approvals/{id}/context?page=80");
         RowsOf(last.Text).Count.ShouldBe(100);
         RowsOf(last.Text)[^1].Name.ShouldBe("k7999");
         var found = await service.GetAsync(Ann, $"/approvals/{id}/context?q=evil&page=1");
         RowsOf(found.Text).Count.ShouldBe(100);
         var none = await service.GetAsync(Ann, $"/approvals/{id}/context?q=nowhere");
-        PlainText(none.Text).ShouldContain("Nothing has “nowhere” in its name or value.");
+        PlainText(none.Text).ShouldContain("No names or values match “nowhere”.");
         (await service.GetAsync(Ann, $"/approvals/{id}/context.json")).Json.EnumerateObject().Count().ShouldBe(8_000);
     }
 
@@ -67,12 +67,12 @@ public sealed partial class ContextTests(ContextTests.SharedService service) : I
         var id = await AskTwiceAsync(pair);
         var page = await service.GetAsync(Ann, $"/approvals/{id}");
         var outside = PlainText(WithoutDetails(page.Text));
-        outside.ShouldContain("Changed from character 100,001, line 5,001");
+        outside.ShouldContain("First change at character 100,001, line 5,001");
         outside.ShouldContain("now: …");
         page.Text.ShouldContain("<mark>X</mark>");
         page.Text.ShouldContain("<del>0</del>");
         page.Text.Length.ShouldBeLessThan(400_000);
-        page.Text.ShouldContain("<summary>All of it now: 200,000 characters</summary>");
+        page.Text.ShouldContain("<summary>Full new value: 200,000 characters</summary>");
         page.Text.ShouldContain($"/approvals/{id}/context?at=%2Flog");
 
         var whole = await service.GetAsync(Ann, $"/approvals/{id}/context?at=%2Flog");
@@ -124,7 +124,7 @@ public sealed partial class ContextTests(ContextTests.SharedService service) : I
         foreach (var path in new[] { $"/approvals/{id}", $"/approvals/{id}/context", $"/embed/cards/{id}" })
         {
             var page = PlainText((await service.GetAsync(Ann, path)).Text);
-            page.ShouldContain("1 value changed since the last approved request of this job that you can see");
+            page.ShouldContain("1 value changed since the last approved request in this job that you can view");
             page.ShouldContain("before: the approved one");
         }
     }
@@ -139,7 +139,7 @@ public sealed partial class ContextTests(ContextTests.SharedService service) : I
         {
             var page = PlainText((await service.GetAsync(Ann, path)).Text);
             page.ShouldContain("Nothing changed since");
-            page.ShouldContain("Its title was “Deploy to staging”. Its description was not the same.");
+            page.ShouldContain("The previous title was “Deploy to staging”. The description has changed.");
         }
     }
 
@@ -155,8 +155,8 @@ public sealed partial class ContextTests(ContextTests.SharedService service) : I
     public async Task Context_page_of_a_number_in_another_spelling_shows_no_difference()
     {
         var id = await AskTwiceAsync(new ContextPair("""{"n":1,"t":"{1}"}""", """{"n":1.0,"t":"{2}"}""", [], []));
-        (await service.GetAsync(Ann, $"/approvals/{id}/context?at=%2Fn")).Text.ShouldNotContain("Changed from");
-        PlainText((await service.GetAsync(Ann, $"/approvals/{id}/context?at=%2Ft")).Text).ShouldContain("Changed from character 2");
+        (await service.GetAsync(Ann, $"/approvals/{id}/context?at=%2Fn")).Text.ShouldNotContain("First change at");
+        PlainText((await service.GetAsync(Ann, $"/approvals/{id}/context?at=%2Ft")).Text).ShouldContain("First change at character 2");
     }
 
     [Fact]
@@ -166,8 +166,8 @@ public sealed partial class ContextTests(ContextTests.SharedService service) : I
         await ApproveAsync(Ann, id);
         await EraseAsync(id);
         var page = PlainText((await service.GetAsync(Olga, $"/approvals/{id}/context")).Text);
-        page.ShouldContain("It was erased.");
-        page.ShouldNotContain("The requester gave none.");
+        page.ShouldContain("The context was erased.");
+        page.ShouldNotContain("None provided");
     }
 
     [Fact]
@@ -238,7 +238,7 @@ public sealed partial class ContextTests(ContextTests.SharedService service) : I
             shown.ShouldContain("step 1", customMessage: path);
             shown.ShouldNotContain($"step {count}", customMessage: path);
             PlainText(page).ShouldContain($"step {count}", customMessage: path);
-            page.ShouldContain(string.Create(System.Globalization.CultureInfo.InvariantCulture, $"All of the description, {description!.Length:N0} characters"));
+            page.ShouldContain(string.Create(System.Globalization.CultureInfo.InvariantCulture, $"Show full description ({description!.Length:N0} characters"));
         }
     }
 
@@ -282,7 +282,7 @@ public sealed partial class ContextTests(ContextTests.SharedService service) : I
             if (expected.Now is { } now)
                 row.Value.ShouldStartWith(Flat(now));
             else
-                row.Value.ShouldStartWith("gone");
+                row.Value.ShouldStartWith("removed");
             if (expected.Before is { } before)
                 row.Value.ShouldContain("before: " + Flat(before));
             else

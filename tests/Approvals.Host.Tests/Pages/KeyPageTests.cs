@@ -26,7 +26,7 @@ public sealed partial class KeyPageTests(SharedBrowserTestHost shared)
         (await CallAsync(secret)).ShouldBe(HttpStatusCode.OK);
 
         var again = await SendAsync(root, Page, form);
-        again.Text.ShouldContain("This form was sent twice and made one key");
+        again.Text.ShouldContain("This form was submitted twice, but only one key");
         Secret().IsMatch(again.Text).ShouldBeFalse();
         var list = (await root.GetAsync(Page)).Text;
         Secret().IsMatch(list).ShouldBeFalse();
@@ -65,7 +65,7 @@ public sealed partial class KeyPageTests(SharedBrowserTestHost shared)
         own.AdvanceClock(TimeSpan.FromMinutes(11));
         var refused = await SendAsync(root, Page, form);
         refused.Status.ShouldBe(403);
-        refused.Text.ShouldContain("No key was made: sign in again first.");
+        refused.Text.ShouldContain("The key wasn&#x27;t created. Sign in again to continue.");
         refused.Text.ShouldContain("/sign-in?returnUrl=%2Fkeys");
         (await SendAsync(root, $"{Page}/{id}/revoke", [form.First(field => field.Name == BrowserClient.TokenField)])).Status.ShouldBe(403);
         (await root.GetAsync("/api/keys")).Json.GetProperty("items").EnumerateArray().Select(key => key.GetProperty("name").GetString()).ShouldBe(["early"]);

@@ -37,21 +37,21 @@ public sealed class OperatorPageTests(SharedBrowserTestHost shared)
         (await ria.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Waits for kay", approvers = new[] { "user:kay-waits@company.com" } })).Status.ShouldBe(201);
         var page = WebUtility.HtmlDecode((await aud.GetAsync("/statistics")).Text);
         page.ShouldContain("for a decision");
-        page.IndexOf("Whose votes are missing", StringComparison.Ordinal).ShouldBeInRange(1, page.IndexOf("Median time", StringComparison.Ordinal));
+        page.IndexOf("Waiting on", StringComparison.Ordinal).ShouldBeInRange(1, page.IndexOf("Median time", StringComparison.Ordinal));
     }
 
     [Fact]
     public void Cluster_without_trouble_is_one_sentence() =>
-        ModelOf(Up).ShouldSatisfyAllConditions(model => model.Troubles.ShouldBeEmpty(), model => model.Summary.ShouldBe("All well: 1 node is up, and nothing is late."));
+        ModelOf(Up).ShouldSatisfyAllConditions(model => model.Troubles.ShouldBeEmpty(), model => model.Summary.ShouldBe("Healthy: 1 node is up and nothing is overdue."));
 
     [Fact]
     public void Cluster_names_each_trouble()
     {
-        ModelOf(Up with { ClockOffsetMs = -4_000 }).Troubles.ShouldBe(["The clock of node vm-1 is wrong by -4000 ms."]);
-        ModelOf(Up with { Reachable = false }).Troubles.ShouldBe(["Node vm-1 is up, but cannot be reached from here."]);
+        ModelOf(Up with { ClockOffsetMs = -4_000 }).Troubles.ShouldBe(["The clock on node vm-1 is off by -4000 ms."]);
+        ModelOf(Up with { Reachable = false }).Troubles.ShouldBe(["Node vm-1 is up but unreachable from this node."]);
         ModelOf(Up with { Shards = [0] }).Troubles.ShouldHaveSingleItem().ShouldStartWith("29 shards have no node.");
-        ModelOf(Up, overdue: 2_000).Troubles.ShouldBe(["2,000 timers are late."]);
-        ModelOf(Up, channels: new ChannelStatus("email", FailingDestinations: 2)).Troubles.ShouldBe(["E-mail does not reach 2 destinations."]);
+        ModelOf(Up, overdue: 2_000).Troubles.ShouldBe(["2,000 timers are overdue."]);
+        ModelOf(Up, channels: new ChannelStatus("email", FailingDestinations: 2)).Troubles.ShouldBe(["Email cannot reach 2 destinations."]);
     }
 
     [Fact]
@@ -74,9 +74,9 @@ public sealed class OperatorPageTests(SharedBrowserTestHost shared)
         var exported = await SendAsync("/people/export", "zed-people@company.com");
         (exported.Status, exported.Header("Location")).ShouldBe((303, "/api/people/zed-people%40company.com/export"));
         var signedOut = WebUtility.HtmlDecode((await SendAsync("/people/sign-out", "zed-people@company.com")).Text);
-        signedOut.ShouldContain("is signed out, on every node within 5 seconds.");
-        signedOut.ShouldContain("Nobody with this name was ever signed in here.");
-        (await SendAsync("/people/erase", "zed-people@company.com")).Text.ShouldContain("Erase for ever");
+        signedOut.ShouldContain("has been signed out. This takes effect on all nodes within 5 seconds.");
+        signedOut.ShouldContain("No one with this name has signed in.");
+        (await SendAsync("/people/erase", "zed-people@company.com")).Text.ShouldContain("Erase permanently");
         foreach (var action in new[] { "export", "sign-out", "erase" })
         {
             var refused = await SendAsync("/people/" + action, "");

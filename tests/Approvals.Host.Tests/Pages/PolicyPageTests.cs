@@ -35,22 +35,22 @@ public sealed class PolicyPageTests(SharedBrowserTestHost shared)
         (await PutAsync(root, new { requesters = new[] { "service:words" }, approvers = new[] { "user:ann@company.com" }, timeoutMs = (long?)null })).Status.ShouldBe(200);
 
         var first = await TextAsync(root, "/policies/words?version=1");
-        first.ShouldContain("Needs two of security (group) and one of legal (group), within 30 min, else rejected.");
-        first.ShouldContain("Binds service:words and group:words-*.");
+        first.ShouldContain("Requires approval from two of security (group) and one of legal (group), within 30 min, otherwise rejected.");
+        first.ShouldContain("Required for service:words and group:words-*.");
         first.ShouldContain("An approval can be redeemed for vault.");
         first.ShouldContain("An approval can be redeemed only if its cause is votes or override.");
-        first.ShouldContain("This is not the newest version.");
+        first.ShouldContain("This isn't the latest version.");
         var newest = await TextAsync(root, "/policies/words");
-        newest.ShouldContain("Needs ann@company.com, without a time limit.");
+        newest.ShouldContain("Requires approval from ann@company.com, with no deadline.");
         newest.ShouldMatch(@"timeoutMs\s*never\s*before:\s*30 min");
         newest.ShouldMatch(@"stages\s*not set\s*before:\s*two of security \(group\) and one of legal \(group\)");
         newest.ShouldMatch(@"audiences\s*not set\s*before:\s*vault");
         newest.ShouldMatch(@"requesters\s*group:words-\* removed");
         newest.ShouldMatch("Version 2 by root-words");
-        (await TextAsync(root, "/policies")).ShouldContain("Needs ann@company.com, without a time limit.");
+        (await TextAsync(root, "/policies")).ShouldContain("Requires approval from ann@company.com, with no deadline.");
 
         (await root.CallAsync(HttpMethod.Delete, "/api/policies/words")).Status.ShouldBe(204);
-        (await TextAsync(root, "/policies/words")).ShouldContain("This policy is deleted: nobody can ask under it.");
+        (await TextAsync(root, "/policies/words")).ShouldContain("This policy has been deleted and can't be used for new requests.");
         using var sam = await site.SignedInAsync("sam-words@company.com");
         (await sam.GetAsync("/policies/words")).Status.ShouldBe(404);
     }
@@ -62,17 +62,17 @@ public sealed class PolicyPageTests(SharedBrowserTestHost shared)
         using var ann = await site.SignedInAsync(Ann.Self.Name, "approver");
         const string Starter = "started by eva, according to ci-policy (service)";
         (await TextAsync(ann, $"/approvals/{id}")).ShouldContain(Starter);
-        (await TextAsync(ann, $"/approvals/{id}")).ShouldContain("Set by the policy production-deploy, version 3.");
+        (await TextAsync(ann, $"/approvals/{id}")).ShouldContain("Set by policy production-deploy, version 3.");
         (await TextAsync(ann, $"/approvals/{id}/approve")).ShouldContain(Starter);
-        (await TextAsync(ann, $"/approvals/{id}/context")).ShouldContain("under the policy production-deploy, version 3");
+        (await TextAsync(ann, $"/approvals/{id}/context")).ShouldContain("under policy production-deploy, version 3");
         (await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/approve")).Status.ShouldBe(200);
         (await SendAsync(id, new ApprovalCommand.Redeem(Ci, "vault") { IsAudienceAllowed = true, TokenId = Guid.NewGuid(), KeyId = "key", LifetimeMs = 60_000 })).Refusal.ShouldBeNull();
 
         var page = await TextAsync(ann, $"/approvals/{id}");
-        page.ShouldContain("It counts until");
-        page.ShouldContain("ci-policy service redeemed it for vault just now.");
+        page.ShouldContain("Valid until");
+        page.ShouldContain("ci-policy service redeemed this approval for vault just now.");
         var timeline = await TextAsync(ann, $"/approvals/{id}/timeline");
-        foreach (var said in new[] { "ci-policy service asked under the policy production-deploy, version 3, and says that eva started the run", "ann-policy approved", "Approved", "redeemed it for vault" })
+        foreach (var said in new[] { "ci-policy service created the request under policy production-deploy, version 3 and reported that eva started the run", "ann-policy approved", "Approved", "redeemed this approval for vault" })
             timeline.ShouldContain(said);
         (await TextAsync(ann, "/history?requester=service%3Aci-policy")).ShouldContain("Policy production-deploy, version 3");
     }
@@ -96,7 +96,7 @@ public sealed class PolicyPageTests(SharedBrowserTestHost shared)
         var id = await AskAsync(validForMs: 1);
         using var ann = await site.SignedInAsync(Ann.Self.Name, "approver");
         (await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/approve")).Status.ShouldBe(200);
-        await Testing.Eventually.Async(async () => (await TextAsync(ann, $"/approvals/{id}")).Contains("Expired: it counted until", StringComparison.Ordinal));
+        await Testing.Eventually.Async(async () => (await TextAsync(ann, $"/approvals/{id}")).Contains("Expired on", StringComparison.Ordinal));
     }
 
     private static Task<BrowserResponse> PutAsync(BrowserClient person, object policy) => person.CallAsync(HttpMethod.Put, "/api/policies/words", policy);

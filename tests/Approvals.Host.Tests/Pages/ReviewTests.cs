@@ -191,7 +191,7 @@ public sealed class ReviewTests(SharedBrowserTestHost shared)
             (await ann.GetAsync(path)).Text.ShouldContain("Stage 2 of 2 (release): 0 of 2", customMessage: path);
         var inbox = (await ann.GetAsync("/")).Text;
         inbox.ShouldContain(">Stage 2: 0 of 2<");
-        inbox.ShouldContain("1 more is needed in stage 2 of 2 (release)");
+        inbox.ShouldContain("1 more approval is needed in stage 2 of 2 (release)");
     }
 
     private static object TwoStages(string both, string first) => new

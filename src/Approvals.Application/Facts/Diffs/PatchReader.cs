@@ -43,7 +43,7 @@ internal sealed partial class PatchReader
         if (files.Count == 0)
             return null;
         var (deleted, binary) = (files.Count(file => file.IsDeleted), files.Count(file => file.IsBinary && !file.IsDeleted));
-        (int Count, string Text)[] kinds = [(deleted, "deleted"), (files.Count(file => file.IsRenamed), "renamed"), (files.Count(file => file.ChangesMode), "with a new mode"), (files.Count(file => file.IsBinary), "binary")];
+        (int Count, string Text)[] kinds = [(deleted, "deleted"), (files.Count(file => file.IsRenamed), "renamed"), (files.Count(file => file.ChangesMode), "with mode changes"), (files.Count(file => file.IsBinary), "binary")];
         var notes = string.Join(", ", kinds.Where(kind => kind.Count > 0).Select(kind => string.Create(CultureInfo.InvariantCulture, $"{kind.Count:N0} {kind.Text}")));
         string?[] warnings = [deleted > 0 ? $"Deletes {Quantity.Of(deleted, "file")}" : null, binary > 0 ? $"Changes {Quantity.Of(binary, "binary file")}" : null];
         return new Artifact(ArtifactKind.Diff, blocks)

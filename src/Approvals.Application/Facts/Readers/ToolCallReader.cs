@@ -8,7 +8,7 @@ namespace Approvals.Application.Facts.Readers;
 /// <summary>Reads an agent's tool call. Every argument is shown in full. Its name only decides how it is displayed.</summary>
 internal sealed class ToolCallReader
 {
-    private const string AgentDescription = "The agent's own description (not verified)";
+    private const string AgentDescription = "Agent's description (unverified)";
 
     private readonly WorkBudget budget;
     private readonly CancellationToken cancellationToken;

@@ -86,7 +86,7 @@ internal static class PlanReader
         if (plan.Member("errored").IsTrue())
             yield return "Planning failed, so this plan is incomplete and cannot be applied";
         else if (plan.Member("complete").ValueKind == JsonValueKind.False)
-            yield return "This plan is incomplete: another plan must follow it";
+            yield return "This plan is incomplete. Another plan is required after it is applied";
         if (Naming("Destroys", changes.Where(change => change.Action == PlanAction.Destroy)) is { } destroyed)
             yield return destroyed;
         if (Naming("Destroys and re-creates", changes.Where(change => change.Action == PlanAction.Replace)) is { } replaced)

@@ -96,7 +96,7 @@ internal sealed class PlannedChange
         var after = Action == PlanAction.Forget ? before : ValueNode.Of(change.Member("after"), change.Member("after_unknown"), change.Member("after_sensitive"), 0, budget);
         new ValueDiff(output, treatsNullAsUnset: true, budget).Write(before, after);
         if (change.Member("omitted_attributes") is { ValueKind: JsonValueKind.Number } omitted && omitted.TryGetInt32(out var count) && count > 0)
-            output.WriteLine(SpanKind.Note, $"… {Quantity.Of(count, "attribute")} left out by the requester");
+            output.WriteLine(SpanKind.Note, $"… {Quantity.Of(count, "attribute")} omitted by the requester");
         return output.ToBlock() with { Heading = heading };
     }
 

@@ -30,7 +30,7 @@ internal sealed record MessageArtifacts(List<object?> Items, string? NotShown)
             return new MessageArtifacts(items, null);
 
         var total = all.Sum(fact => LengthOf(fact.Artifact));
-        var others = all.Count > excerpts.Count ? $", including {Quantity.Of(all.Count - excerpts.Count, "whole value")}" : "";
+        var others = all.Count > excerpts.Count ? $", including {Quantity.Of(all.Count - excerpts.Count, "entire value")}" : "";
         return new MessageArtifacts(items, $"Too long for this message: {Quantity.Of(total - excerpts.Sum(LengthOf), "character")} not shown{others}.");
     }
 

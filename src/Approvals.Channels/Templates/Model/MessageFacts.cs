@@ -20,7 +20,7 @@ internal static class MessageFacts
     private const int MaxText = 280;
 
     /// <summary>Under these names the messages show what the service knows of the request, in the same list.</summary>
-    private static readonly string[] NamesOfRequest = ["asked by", "started by", "policy", "workflow", "priority", "stage", "waiting on", "until", "context"];
+    private static readonly string[] NamesOfRequest = ["asked by", "requested by", "deadline", "started by", "policy", "workflow", "priority", "stage", "waiting on", "until", "context"];
 
     /// <param name="zone">The time zone of the recipient.</param>
     /// <param name="withArtifacts">True to add a line for each artifact, for custom templates that do not use <c>approval.artifacts</c>.</param>
@@ -47,7 +47,7 @@ internal static class MessageFacts
             BriefValue.Link link => link.Url,
             BriefValue.Json json => SafeText.Line(json.Text),
             BriefValue.Replaced pair => $"{(pair.Before is { } before ? OneLine(before) : "missing")} → {(pair.Now is { } now ? OneLine(now) : "missing")}",
-            BriefValue.Unchanged same => "stays " + OneLine(same.Value),
+            BriefValue.Unchanged same => "unchanged at " + OneLine(same.Value),
             _ => "missing",
         },
         MaxValue);

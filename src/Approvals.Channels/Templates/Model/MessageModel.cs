@@ -108,28 +108,28 @@ internal static class EventSentence
         var until = message.EventAt ?? DateTimeOffset.MaxValue;
         return message.Event switch
         {
-            NotificationKind.Requested => $"{names.Text(approval.Request.Requester)} asks for approval",
-            NotificationKind.StageOpened => approval.OpenStage.Name is { } stage ? $"The stage {stage} is open now" : $"Stage {approval.Stage + 1} is open now",
+            NotificationKind.Requested => $"{names.Text(approval.Request.Requester)} requested approval",
+            NotificationKind.StageOpened => approval.OpenStage.Name is { } stage ? $"The {stage} stage is now open" : $"Stage {approval.Stage + 1} is now open",
             NotificationKind.VoteCast => approval.Votes.LastOrDefault(vote => vote.At <= until) is { } cast
                 ? $"{names.Text(cast.By)} voted to {cast.Verdict.ToString().ToLowerInvariant()}{ProgressText.InStage(approval.Request.Stages, cast.Stage)}"
                 : "A vote was cast",
-            NotificationKind.VoteRetracted => approval.RetractedBy is [.., var person] ? $"{names.Text(person)} took a vote back" : "A vote was taken back",
+            NotificationKind.VoteRetracted => approval.RetractedBy is [.., var person] ? $"{names.Text(person)} retracted their vote" : "A vote was retracted",
             NotificationKind.Delegated => approval.Delegations.LastOrDefault(delegation => delegation.At <= until) is { } given
-                ? $"{names.Text(given.From)} delegated the vote to {names.Text(given.To)}"
+                ? $"{names.Text(given.From)} delegated their vote to {names.Text(given.To)}"
                 : "A vote was delegated",
             // One vote can end several delegations, and each delegator is notified of the own one.
             NotificationKind.DelegationRevoked => approval.Delegations.Where(delegation => delegation.RevokedAt <= until)
                 .MaxBy(delegation => (delegation.RevokedAt, delegation.From.Text == message.Recipient)) is { } ended
-                ? $"The delegation from {names.Text(ended.From)} to {names.Text(ended.To)} has ended"
-                : "A delegation has ended",
+                ? $"The delegation from {names.Text(ended.From)} to {names.Text(ended.To)} was revoked"
+                : "A delegation was revoked",
             NotificationKind.Commented => approval.Comments.LastOrDefault(comment => comment.At <= until) is { } said
                 ? $"{names.Text(said.By)} commented: {Quoted(said.Text)}"
                 : "A comment was added",
-            NotificationKind.Reminder => "A decision is still needed",
+            NotificationKind.Reminder => "This request is still waiting for a decision",
             NotificationKind.Escalated => "The request was escalated",
             NotificationKind.Decided => approval is Approval.Decided decided ? $"{decided.Decision.Outcome} {DecisionModel.How(decided.Decision, names)}" : "A decision was made",
             NotificationKind.Undelivered => Unreached(approval, names),
-            _ => "Something happened",
+            _ => "The request was updated",
         };
     }
 
@@ -141,8 +141,8 @@ internal static class EventSentence
     }
 
     private static string Unreached(Approval approval, ShownNames names) => QuorumProgress.Of(approval).WaitingOn is { Count: > 0 } waiting
-        ? $"Somebody could not be reached; the decision waits on {string.Join(", ", waiting.Take(5).Select(names.Text))}"
-        : "Somebody could not be reached";
+        ? $"A notification could not be delivered. The request is waiting on {string.Join(", ", waiting.Take(5).Select(names.Text))}"
+        : "A notification could not be delivered";
 }
 
 /// <summary>The variables about an approval, as docs/templates.md describes them.</summary>
@@ -232,11 +232,11 @@ internal static class DecisionModel
     /// <summary>The words that complete the sentence "Approved …", such as "by ann and bob".</summary>
     public static string How(Decision decision, ShownNames names) => decision.Cause switch
     {
-        Cause.Timeout => "because the time ran out",
-        Cause.Auto => "automatically, by the conditions of the request",
-        Cause.Unreachable => "because too few people are left who could approve",
+        Cause.Timeout => "because the deadline passed",
+        Cause.Auto => "automatically by an auto-approval rule",
+        Cause.Unreachable => "because too few eligible approvers remain",
         Cause.Superseded => "because a newer request replaced it",
-        Cause.Allowance => $"because {Names(decision, names)} allowed more requests like an earlier one",
+        Cause.Allowance => $"under an allowance granted by {Names(decision, names)}",
         Cause.Override when decision.By.Count > 0 => $"by {Names(decision, names)}, who overrode the vote",
         _ => decision.By.Count > 0 ? "by " + Names(decision, names) : "by " + decision.Cause.ToString().ToLowerInvariant(),
     };

@@ -25,6 +25,6 @@ internal sealed record LikeThisModel(IReadOnlyList<(string Name, FactText Value)
     {
         var place = pointer.Split('/').Skip(1).Aggregate(
             ContextPlace.Root, (parent, token) => parent.Member(token.Replace("~1", "/", StringComparison.Ordinal).Replace("~0", "~", StringComparison.Ordinal)));
-        return place.Depth == 0 ? "the whole context" : place.Name;
+        return place.Depth == 0 ? "the entire context" : place.Name;
     }
 }

@@ -22,19 +22,19 @@ public sealed record ClusterModel(ClusterView View, bool MayDrain, string? Leavi
     public required DateTimeOffset Now { get; init; }
 
     /// <summary>The page in one sentence, when <see cref="Troubles"/> is empty.</summary>
-    public string Summary => $"All well: {DisplayText.Count(View.Nodes.Count(node => node.State == "up"), "node is", "nodes are")} up, and nothing is late.";
+    public string Summary => $"Healthy: {DisplayText.Count(View.Nodes.Count(node => node.State == "up"), "node is", "nodes are")} up and nothing is overdue.";
 
     /// <summary>What an operator has to look at, one sentence each.</summary>
     public IReadOnlyList<string> Troubles =>
     [
-        .. View.Nodes.Where(node => node.State == "up" && node.Reachable == false).Select(node => $"Node {node.Id} is up, but cannot be reached from here."),
-        .. View.Nodes.Where(node => node.State == "up" && Math.Abs(node.ClockOffsetMs ?? 0) > LargestOffset.TotalMilliseconds).Select(node => $"The clock of node {node.Id} is wrong by {Offset(node.ClockOffsetMs)}."),
-        .. If(Hosts.Any(host => host is null), $"{DisplayText.Count(Hosts.Count(host => host is null), "shard has", "shards have")} no node. Requests in them are answered, but slower."),
-        .. If(View.Overdue > MostDue, $"{Count(View.Overdue)} timers are late."),
-        .. If(View.Backlog > MostDue, $"{Count(View.Backlog)} messages wait to be sent."),
-        .. If(View.JournalLagMs > LongestLag.TotalMilliseconds, "Pages and streams are behind the journal."),
-        .. View.Channels.Where(channel => channel.FailingDestinations > 0).Select(channel => $"{ChannelText.Of(channel.Name)} does not reach {DisplayText.Count(channel.FailingDestinations, "destination", "destinations")}."),
-        .. View.Channels.Where(channel => channel.PausedUntil is not null).Select(channel => $"{ChannelText.Of(channel.Name)} pauses after a fault: {channel.Fault}"),
+        .. View.Nodes.Where(node => node.State == "up" && node.Reachable == false).Select(node => $"Node {node.Id} is up but unreachable from this node."),
+        .. View.Nodes.Where(node => node.State == "up" && Math.Abs(node.ClockOffsetMs ?? 0) > LargestOffset.TotalMilliseconds).Select(node => $"The clock on node {node.Id} is off by {Offset(node.ClockOffsetMs)}."),
+        .. If(Hosts.Any(host => host is null), $"{DisplayText.Count(Hosts.Count(host => host is null), "shard has", "shards have")} no node. Affected requests are still served, but more slowly."),
+        .. If(View.Overdue > MostDue, $"{Count(View.Overdue)} timers are overdue."),
+        .. If(View.Backlog > MostDue, $"{Count(View.Backlog)} notifications are waiting to be sent."),
+        .. If(View.JournalLagMs > LongestLag.TotalMilliseconds, "Pages and event streams are lagging behind the journal."),
+        .. View.Channels.Where(channel => channel.FailingDestinations > 0).Select(channel => $"{ChannelText.Of(channel.Name)} cannot reach {DisplayText.Count(channel.FailingDestinations, "destination", "destinations")}."),
+        .. View.Channels.Where(channel => channel.PausedUntil is not null).Select(channel => $"{ChannelText.Of(channel.Name)} is paused after an error: {channel.Fault}"),
     ];
 
     /// <summary>For each shard the index of its node in the list of nodes; null while no node hosts the shard.</summary>

@@ -6,7 +6,7 @@ internal static class ChannelText
     public static string Of(string channel) => channel switch
     {
         "slack" => "Slack",
-        "email" => "E-mail",
+        "email" => "Email",
         "webhook" => "Webhook",
         "in-app" => "In-app",
         "teams" => "Teams",

@@ -25,7 +25,7 @@ internal static class DisplayText
     /// <summary>The time until a deadline. Within a day also the minutes, because whoever has 1 h 59 min has more than an hour: <c>1 h 59 min</c>.</summary>
     public static string Left(DateTimeOffset deadline, DateTimeOffset now) => (deadline - now) switch
     {
-        { Ticks: <= 0 } => "time is up",
+        { Ticks: <= 0 } => "overdue",
         { TotalHours: >= 1 and < 24, Minutes: > 0 } rest => $"{rest.Hours} h {rest.Minutes} min",
         var rest => Span(rest),
     };

@@ -41,22 +41,22 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
 
     public string? Fault { get; init; }
 
-    public static ConfirmLinkView Unknown { get; } = new(404, "This link does not work", "It may be too old, or not complete. Look for a newer message, or open the request in your inbox.");
+    public static ConfirmLinkView Unknown { get; } = new(404, "This link isn't valid", "It may have expired or be incomplete. Look for a more recent email, or open the request from your inbox.");
 
     public static ConfirmLinkView Used(Approval approval) =>
-        new(410, "This link was used already", "It counts once. The request's page shows what was decided.") { Address = AddressOf(approval) };
+        new(410, "This link has already been used", "Each link works only once. Open the request to see its status.") { Address = AddressOf(approval) };
 
     /// <summary>Names neither the request nor the recipient of the link, because the reader is another person.</summary>
-    public static ConfirmLinkView SomebodyElse { get; } = new(403, "This link is for somebody else", "Nothing was decided. Sign in as the person to whom the message was sent, or open the request in your own inbox.");
+    public static ConfirmLinkView SomebodyElse { get; } = new(403, "This link is for someone else", "No vote was recorded. Sign in as the person who received the email, or open the request from your own inbox.");
 
     /// <summary>Does not name the request, because the person may no longer have the right to see it.</summary>
-    public static ConfirmLinkView NotAsked { get; } = new(403, "You may not decide this", "Nothing was decided. You are not, or not any more, among those who are asked. If your groups changed lately, sign out and in again.");
+    public static ConfirmLinkView NotAsked { get; } = new(403, "You can't vote on this request", "No vote was recorded because you aren't currently an approver for this request. If your groups changed recently, sign out and sign in again.");
 
     public static ConfirmLinkView Ask(Approval approval, Caller caller, DateTimeOffset now, bool leansToReject)
     {
         var (approve, view, names) = (AvailableActions.Of(approval, caller, now).Approve, ApprovalView.Of(approval), ShownNames.WholeOf(ShownNames.In(approval)));
-        var deadline = approval.Deadline is { } end ? $" It is {OutcomePreview.AtDeadline(view, names)} in {DisplayText.Left(end, now)} if nobody decides." : "";
-        return new(200, Credentials.Mask(approval.Request.Title), $"You decide as {ShownNames.Alone.Text(caller.Name)}. Nothing is decided before you press a button here.")
+        var deadline = approval.Deadline is { } end ? $" It will be {OutcomePreview.AtDeadline(view, names)} in {DisplayText.Left(end, now)} if no decision is made." : "";
+        return new(200, Credentials.Mask(approval.Request.Title), $"You're voting as {ShownNames.Alone.Text(caller.Name)}. Your vote isn't recorded until you click a button on this page.")
         {
             Approval = approval,
             Address = AddressOf(approval),
@@ -68,7 +68,7 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
     }
 
     public static ConfirmLinkView SignIn(string signInUrl) =>
-        new(401, "Sign in to decide", "Nothing was decided: sign in first, so that it is known who decides.") { SignInUrl = signInUrl };
+        new(401, "Sign in to decide", "No vote was recorded. Sign in to verify your identity.") { SignInUrl = signInUrl };
 
     public static ConfirmLinkView Refused(Approval approval, Refusal refusal) =>
         new(Api.Errors.Problems.Of(refusal, null).Status, Credentials.Mask(approval.Request.Title), refusal.Detail)
@@ -79,8 +79,8 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
 
     public static ConfirmLinkView Done(Approval approval, bool rejected) => new(
         200,
-        rejected ? "You rejected this" : "You approved this",
-        approval is Approval.Decided decided ? $"The decision is made: {decided.Decision.Outcome.ToString().ToLowerInvariant()}." : "Your vote counts. Others still have to decide.")
+        rejected ? "You rejected this request" : "You approved this request",
+        approval is Approval.Decided decided ? $"The request was {decided.Decision.Outcome.ToString().ToLowerInvariant()}." : "Your vote was recorded. The request is waiting on other approvers.")
     {
         Address = AddressOf(approval),
     };

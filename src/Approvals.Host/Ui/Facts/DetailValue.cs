@@ -40,6 +40,6 @@ public sealed record DetailValue(string Text, int Length, string? Label, bool Is
         var (text, label) = FactText.Of(value);
         if (EmbeddedJson.Open(value) is not { } json || text.Length <= LongestInLine && value.ValueKind != JsonValueKind.String)
             return (text, label, false);
-        return (EmbeddedJson.LayOut(json), value.ValueKind == JsonValueKind.String ? "JSON in a text" : label, true);
+        return (EmbeddedJson.LayOut(json), value.ValueKind == JsonValueKind.String ? "JSON in a string" : label, true);
     }
 }

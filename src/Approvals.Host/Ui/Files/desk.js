@@ -220,7 +220,7 @@ async function send(form, submitter) {
   try {
     const part = await fetchLong(url, { method: "POST", body }, isWanted);
     if (!part) {
-      announce("No answer came, so the outcome is unknown. Look at the request again.");
+      announce("The server didn't respond, so the outcome is unknown. Check the request before you try again.");
       document.dispatchEvent(new CustomEvent("approval:stale"));
     } else if (!isWanted() || hasLeft()) tell(form, part);
     else await settle(form, part, hasLeft);

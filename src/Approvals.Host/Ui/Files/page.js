@@ -46,7 +46,7 @@ export async function fetchLong(url, init, isWanted = () => true) {
     } catch (trouble) {
       if (!(trouble instanceof TypeError) && !["TimeoutError", "AbortError"].includes(trouble.name)) throw trouble;
     }
-    if (isWanted()) announce("No answer. Trying again …", true);
+    if (isWanted()) announce("No response. Retrying…", true);
     await pause(wait);
   }
   return null;

@@ -56,7 +56,7 @@ export function tellTimes() {
   for (const node of document.querySelectorAll("[data-deadline]")) {
     const rest = Date.parse(node.dataset.deadline) - now;
     const share = Number(node.dataset.lasts) > 0 ? rest / Number(node.dataset.lasts) : 1;
-    write(node.querySelector("time"), rest <= 0 ? "time is up" : left(rest));
+    write(node.querySelector("time"), rest <= 0 ? "overdue" : left(rest));
     node.dataset.urgency = rest <= 0 ? "over" : rest < 300000 || share < 0.1 ? "short" : share < 0.3 ? "soon" : "calm";
   }
   for (const time of document.querySelectorAll("time[title]:not([data-local])")) {

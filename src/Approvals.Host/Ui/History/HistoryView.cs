@@ -51,8 +51,8 @@ public sealed record HistoryView
         var (from, to) = (DayOf(query.Time("from")), DayOf(query.Time("to")));
         if (to < from)
         {
-            query.Fail("from", "This is after To, so both dates are ignored.");
-            query.Fail("to", "This is before From, so both dates are ignored.");
+            query.Fail("from", "The start date is after the end date, so both were ignored.");
+            query.Fail("to", "The end date is before the start date, so both were ignored.");
             (from, to) = (null, null);
         }
 
@@ -103,7 +103,7 @@ public sealed record HistoryView
 
     /// <summary>The same list from its start, for a cursor that does not belong to this list.</summary>
     public HistoryView FromTheStart() =>
-        this with { Cursor = null, Unread = [.. Unread, new InvalidQueryValue("cursor", Cursor ?? "", "This page does not exist with these filters, so the list starts at its beginning.")] };
+        this with { Cursor = null, Unread = [.. Unread, new InvalidQueryValue("cursor", Cursor ?? "", "That page doesn't exist for these filters. Showing the first page instead.")] };
 
     public string Address() => QueryHelpers.AddQueryString("/history", Parts("workflow", Day(From), Day(To)).Where(part => part.Value is not null));
 

@@ -16,5 +16,5 @@ public sealed record BatchEntryResult(string Id, Approval? Approval, string? Pro
     public bool IsRecorded => Problem is null && !IsUnknown;
 
     /// <summary>The outcome of the request, or a note that it still waits for other votes.</summary>
-    public string Outcome => Approval is Approval.Decided ? DisplayText.Lower(ApprovalView.StatusOf(Approval)) : "your vote is recorded, others are waited on";
+    public string Outcome => Approval is Approval.Decided ? DisplayText.Lower(ApprovalView.StatusOf(Approval)) : "vote recorded, waiting on other approvers";
 }

@@ -26,14 +26,14 @@ internal static class BatchForms
         var form = await BodyReader.ReadFormAsync(context);
         var entries = Entries(form);
         if (entries.Count == 0)
-            return Page.Of<ErrorPage>(new ErrorModel(null, "Nothing is selected", "Go back and tick the requests that you want to decide on."), StatusCodes.Status400BadRequest);
+            return Page.Of<ErrorPage>(new ErrorModel(null, "No requests selected", "Go back and select at least one request."), StatusCodes.Status400BadRequest);
         if (form["confirmed"] != "yes")
             return await desk.ShowAsync(context, await ReadQuestionAsync(context, reader, time, entries, form));
         var (body, errors) = (new BatchBody(entries), new ValidationErrors());
         body.Check(errors);
         if (errors.Any)
         {
-            var again = await ReadQuestionAsync(context, reader, time, entries, form) with { Fault = "A rejection needs a reason." };
+            var again = await ReadQuestionAsync(context, reader, time, entries, form) with { Fault = "Enter a reason for the rejection." };
             return await desk.ShowAsync(context, again, StatusCodes.Status422UnprocessableEntity);
         }
 

@@ -17,7 +17,7 @@ public sealed record BatchItem(ApprovalView View, string Ticket, string? Warning
 
     /// <summary>Why somebody cannot approve this request together with others; null when they can.</summary>
     public static string? ObstacleOf(ApprovalView view) =>
-        view.Inputs.Where(input => input.Required).Select(input => input.Label ?? input.Name).ToList() is { Count: > 0 } names ? $"It asks for {string.Join(", ", names)}. Decide it by itself."
-        : view.RequireComment ? "It asks for a comment. Decide it by itself."
+        view.Inputs.Where(input => input.Required).Select(input => input.Label ?? input.Name).ToList() is { Count: > 0 } names ? $"Requires {string.Join(", ", names)}. Review this request individually."
+        : view.RequireComment ? "Requires a comment. Review this request individually."
         : null;
 }

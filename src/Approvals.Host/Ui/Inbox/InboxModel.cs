@@ -12,8 +12,8 @@ public sealed record InboxModel(InboxQuery Query, ApprovalList Found, string? Ne
     public string Heading => Query.Tab switch
     {
         InboxTab.Mine => "Waiting for you",
-        InboxTab.Asked => "Asked by you",
-        _ => "Everything you may see",
+        InboxTab.Asked => "Requested by you",
+        _ => "All requests",
     };
 
     /// <summary>The address of a request. It keeps the filters of the queue, so that the same queue stands beside the request.</summary>

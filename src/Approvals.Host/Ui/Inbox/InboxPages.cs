@@ -93,7 +93,7 @@ internal static class InboxPages
         }
         catch (ProblemException)
         {
-            return query.FromTheStart("This page does not exist with these filters, so the list starts at its beginning.");
+            return query.FromTheStart("That page doesn't exist for these filters. Showing the first page instead.");
         }
     }
 

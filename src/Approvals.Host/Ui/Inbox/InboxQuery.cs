@@ -55,7 +55,7 @@ public sealed record InboxQuery
             Cursor = query.Text("cursor"),
         };
         if (read is { Tab: InboxTab.Asked, Requester: not null })
-            query.Fail("requester", "Not for this list, which has only your own requests.");
+            query.Fail("requester", "This filter doesn't apply because the list shows only your own requests.");
         return read with
         {
             Unread = query.InvalidValues,

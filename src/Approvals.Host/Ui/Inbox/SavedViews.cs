@@ -21,9 +21,9 @@ internal static class SavedViews
     private const int MaxCookie = 3_800;
 
     private static readonly ErrorModel Full = new(
-        null, "There is no room for another view", $"A browser keeps up to {MaxViews} views, and fewer with long names and searches. Open one that you can do without, choose “Forget this view”, and save this one again.");
+        null, "Saved view limit reached", $"You can save up to {MaxViews} views per browser, or fewer if their names and searches are long. Open a view you no longer need, select “Delete view”, and try again.");
 
-    private static readonly ErrorModel Unnamed = new(null, "The view has no name", $"Go back and give it one of up to {MaxName} characters.");
+    private static readonly ErrorModel Unnamed = new(null, "View name required", $"Go back and enter a name of up to {MaxName} characters.");
 
     public static void MapViews(this RouteGroupBuilder pages)
     {

@@ -36,7 +36,7 @@ public sealed record KeyForm(string Key)
     public string Text => string.Join('\n', Name, string.Join(',', Roles), Groups, Days, Owner, Run, Host, Questions, Calls);
 
     /// <summary>The choices for <see cref="Days"/>.</summary>
-    public static IReadOnlyList<(string Days, string Text)> Lifetimes { get; } = [("30", "30 days"), ("90", "90 days"), ("365", "A year"), ("", "For ever")];
+    public static IReadOnlyList<(string Days, string Text)> Lifetimes { get; } = [("30", "30 days"), ("90", "90 days"), ("365", "1 year"), ("", "No expiration")];
 
     public static KeyForm Empty => new(Guid.NewGuid().ToString("N")) { Roles = ["requester"], Days = "90" };
 

@@ -39,11 +39,11 @@ internal static class KeyPages
             return refusal;
         var form = KeyForm.Read(await BodyReader.ReadFormAsync(context));
         if (!CallerFilters.HasRecentSignIn(context))
-            return Page.Of<KeysPage>(await ReadAsync(context, store, time, form) with { Fault = "No key was made: sign in again first." }, StatusCodes.Status403Forbidden);
+            return Page.Of<KeysPage>(await ReadAsync(context, store, time, form) with { Fault = "The key wasn't created. Sign in again to continue." }, StatusCodes.Status403Forbidden);
         var (body, errors) = (form.ToBody(time.GetUtcNow()), new ValidationErrors());
         body.Check(errors, time.GetUtcNow());
         if (errors.Any)
-            return Page.Of<KeysPage>(await ReadAsync(context, store, time, form) with { Fault = "No key was made: see what is marked below.", Errors = errors.ToErrors() }, StatusCodes.Status422UnprocessableEntity);
+            return Page.Of<KeysPage>(await ReadAsync(context, store, time, form) with { Fault = "The key wasn't created. Fix the errors below.", Errors = errors.ToErrors() }, StatusCodes.Status422UnprocessableEntity);
         if (await keys.CreateAsync(body, context.Person(), IdempotencyKeyOf(form, context.Person()), context.RequestAborted) is not { } made)
             return Page.Of<ErrorPage>(ErrorModel.Of(Problems.KeyReused, context), Problems.KeyReused.Status);
         context.KeepOutOfCaches();
@@ -55,7 +55,7 @@ internal static class KeyPages
         if (ForOperators(context) is { } refusal)
             return refusal;
         if (!CallerFilters.HasRecentSignIn(context))
-            return Page.Of<KeysPage>(await ReadAsync(context, store, time, KeyForm.Empty) with { Fault = "The key still works: sign in again first." }, StatusCodes.Status403Forbidden);
+            return Page.Of<KeysPage>(await ReadAsync(context, store, time, KeyForm.Empty) with { Fault = "The key wasn't revoked. Sign in again to continue." }, StatusCodes.Status403Forbidden);
         return Guid.TryParseExact(id, "D", out var key) && await keys.RevokeAsync(key, context.Person(), context.RequestAborted)
             ? new SeeOther(Address + "?revoked=true")
             : Page.Of<ErrorPage>(ErrorModel.Unknown, StatusCodes.Status404NotFound);

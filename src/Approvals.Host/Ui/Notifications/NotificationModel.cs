@@ -38,17 +38,17 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
     /// <summary>The display text for the kind of an event; the kind itself when it is unknown.</summary>
     public static string TextOf(string kind) => kind switch
     {
-        "requested" => "Asked for a decision",
-        "stageOpened" => "The next stage opened",
-        "voteCast" => "Somebody voted",
-        "voteRetracted" => "Somebody took a vote back",
-        "delegated" => "A vote was delegated",
-        "delegationRevoked" => "A delegation was revoked",
+        "requested" => "Approval requested",
+        "stageOpened" => "Next stage opened",
+        "voteCast" => "Vote cast",
+        "voteRetracted" => "Vote retracted",
+        "delegated" => "Vote delegated",
+        "delegationRevoked" => "Delegation revoked",
         "commented" => "New comment",
         "reminder" => "Reminder",
         "escalated" => "Escalated",
         "decided" => "Decided",
-        "undelivered" => "Somebody could not be reached",
+        "undelivered" => "Delivery failed",
         _ => kind,
     };
 

@@ -55,7 +55,7 @@ internal static class PersonalDataPages
             return await ShowAsync(context, reader, new PersonalDataModel("")
             {
                 SignOut = await signOut.RunAsync(person, context.Person(), key: null, context.RequestAborted),
-                SignOutWarning = unseen is null ? null : $"Nobody with this name was ever signed in here.{(unseen.Near is { } near ? $" Did you mean {near.Name}?" : " Check the spelling.")}",
+                SignOutWarning = unseen is null ? null : $"No one with this name has signed in.{(unseen.Near is { } near ? $" Did you mean {near.Name}?" : " Check the spelling.")}",
             });
         }
         catch (ProblemException refused)

@@ -18,13 +18,13 @@ internal static class PolicyText
     {
         ["eq"] = "is",
         ["ne"] = "is not",
-        ["lt"] = "is under",
+        ["lt"] = "is less than",
         ["le"] = "is at most",
-        ["gt"] = "is over",
+        ["gt"] = "is greater than",
         ["ge"] = "is at least",
         ["in"] = "is one of",
         ["contains"] = "contains",
-        ["startsWith"] = "begins with",
+        ["startsWith"] = "starts with",
         ["matches"] = "matches",
     };
 
@@ -35,27 +35,27 @@ internal static class PolicyText
     public static IEnumerable<string> Further(NamedPolicy policy, ApprovalRequest terms)
     {
         if (terms.AutoApprove is { } condition)
-            yield return $"Approved at once, without people, where {Of(condition)}.";
+            yield return $"Approved automatically when {Of(condition)}.";
         foreach (var level in Levels(terms))
             yield return $"Escalation {level}.";
         if (terms.RequireMinRejections > 1)
-            yield return $"It takes {Number(terms.RequireMinRejections)} rejections to reject.";
+            yield return $"Rejecting a request requires {Number(terms.RequireMinRejections)} rejections.";
         if (terms.AllowSelfApproval)
-            yield return "Who asks, and who started the run, may approve too.";
+            yield return "Requesters and initiators can approve their own requests.";
         if (terms.RequireComment)
-            yield return "Every vote needs a comment.";
+            yield return "Every vote requires a comment.";
         if (policy.Document.RequireInitiator == true)
-            yield return "The request must say who started the run.";
+            yield return "Requests must specify an initiator.";
         if (terms.RemindBeforeMs.Count > 0)
-            yield return $"Reminders {All(terms.RemindBeforeMs.Select(Duration))} before the end.";
+            yield return $"Reminders are sent {All(terms.RemindBeforeMs.Select(Duration))} before the deadline.";
         if (terms.Inputs.Count > 0)
             yield return $"Approvers fill in {All(terms.Inputs.Select(input => input.Label ?? input.Name))}.";
         if (terms.Highlights is { Count: > 0 } highlights)
-            yield return $"People see first: {All(highlights.Select(highlight => highlight.Label ?? highlight.Path ?? highlight.After!))}.";
+            yield return $"Highlighted fields: {All(highlights.Select(highlight => highlight.Label ?? highlight.Path ?? highlight.After!))}.";
         if (terms.Allowance is { } offer)
-            yield return $"Who approves may allow {Allowance(offer)}.";
+            yield return $"Approvers can allow {Allowance(offer)}.";
         if (terms.ValidForMs is { } valid)
-            yield return $"An approval counts for {Duration(valid)}.";
+            yield return $"An approval is valid for {Duration(valid)}.";
         if (policy.Document.Audiences is { Count: > 0 } audiences)
             yield return $"An approval can be redeemed for {All(audiences)}.";
         if (policy.Document.RedeemCauses is { } causes)
@@ -63,10 +63,10 @@ internal static class PolicyText
         if (policy.Document.NotifyUsers is { Count: > 0 } told)
             yield return $"Also notified: {All(told)}.";
         if (policy.Document.NotifyChannels is { Count: > 0 } channels)
-            yield return $"Messages go out by {All(channels)}.";
+            yield return $"Notifications are sent via {All(channels)}.";
         if (policy.Document.Callback is { } callback)
-            yield return $"The webhook {callback} is told too.";
-        yield return policy.IsForAnyone ? "Binds nobody: whoever is not bound may ask under it." : $"Binds {All(policy.Document.Requesters!)}.";
+            yield return $"The webhook {callback} is also notified.";
+        yield return policy.IsForAnyone ? "Available to any requester that isn't bound to another policy." : $"Required for {All(policy.Document.Requesters!)}.";
     }
 
     /// <summary>What a policy says in a field whose JSON is hard to read; null for every other field.</summary>
@@ -76,7 +76,7 @@ internal static class PolicyText
         "stages" => Stages(terms),
         "escalation" when terms.Escalation.Count > 0 => string.Join('\n', Levels(terms)),
         "allowance" when terms.Allowance is { } offer => Allowance(offer),
-        "autoApprove" when terms.AutoApprove is { } condition => $"where {Of(condition)}",
+        "autoApprove" when terms.AutoApprove is { } condition => $"when {Of(condition)}",
         "highlights" when terms.Highlights is { Count: > 0 } highlights =>
             string.Join('\n', highlights.Select(highlight => $"{highlight.Label ?? highlight.Path ?? highlight.After}: {highlight.Path ?? $"{highlight.Before} → {highlight.After}"}")),
         _ => null,
@@ -91,12 +91,12 @@ internal static class PolicyText
     }
 
     private static string Allowance(AllowanceOffer offer) =>
-        $"up to {Number(offer.Uses)} more for up to {Duration(offer.ForMs)}, of the same requester and workflow, where {All(offer.SameAs.Select(Name))} {(offer.SameAs.Count == 1 ? "is" : "are")} the same, and never for a different server or sandbox setting";
+        $"up to {Number(offer.Uses)} more requests for up to {Duration(offer.ForMs)} from the same requester and workflow, where {All(offer.SameAs.Select(Name))} {(offer.SameAs.Count == 1 ? "is" : "are")} the same, excluding requests with a different server or sandbox setting";
 
     private static string Stages(ApprovalRequest terms) => string.Join(", then ", terms.Stages.Select(stage => All(stage.Rules.Select(Rule))));
 
     private static IEnumerable<string> Levels(ApprovalRequest terms) => terms.Escalation.Select((level, i) =>
-        $"{i + 1}: {Names(level.To, "and")} {(level.AfterMs is { } after ? $"after {Duration(after)}" : "when the time is up or too few are left")}");
+        $"{i + 1}: {Names(level.To, "and")} {(level.AfterMs is { } after ? $"after {Duration(after)}" : "when the deadline passes or too few approvers remain")}");
 
     private static string Rule(Rule rule) => rule switch
     {
@@ -109,10 +109,10 @@ internal static class PolicyText
 
     private static string Deadline(ApprovalRequest terms) => terms switch
     {
-        { TimeoutMs: null } => "without a time limit",
-        { TimeoutAction: TimeoutAction.Approve } => $"within {Duration(terms.TimeoutMs.Value)}, else approved",
-        { TimeoutAction: TimeoutAction.Escalate } => $"within {Duration(terms.TimeoutMs.Value)}, else escalated, and rejected after the last level",
-        _ => $"within {Duration(terms.TimeoutMs.Value)}, else rejected",
+        { TimeoutMs: null } => "with no deadline",
+        { TimeoutAction: TimeoutAction.Approve } => $"within {Duration(terms.TimeoutMs.Value)}, otherwise approved",
+        { TimeoutAction: TimeoutAction.Escalate } => $"within {Duration(terms.TimeoutMs.Value)}, otherwise escalated, and rejected after the last level",
+        _ => $"within {Duration(terms.TimeoutMs.Value)}, otherwise rejected",
     };
 
     private static string Of(Condition condition) => condition switch

@@ -13,9 +13,9 @@ public sealed record ChannelPreset(string Key, string Name, string Description, 
 
     public static IReadOnlyList<ChannelPreset> All { get; } =
     [
-        new("asked", "Everything", "Over the channels that each request names.", Of([], [])),
-        new("needed", "Only what needs me", "Requests, reminders and how they end, but not each vote and comment of others.", Of(["voteCast", "voteRetracted", "commented", "delegationRevoked"], [])),
-        new("here", "Only on this page", "No messages. Notifications wait here.", Of(PersonalPreferences.Events.Keys, [ChannelNames.InApp])),
+        new("asked", "Everything", "Use the channels specified by each request.", Of([], [])),
+        new("needed", "Important only", "Requests, reminders and decisions, but not other people's votes and comments.", Of(["voteCast", "voteRetracted", "commented", "delegationRevoked"], [])),
+        new("here", "In-app only", "Notifications appear only in Approvals.", Of(PersonalPreferences.Events.Keys, [ChannelNames.InApp])),
     ];
 
     /// <summary>Null for a key that no preset has.</summary>

@@ -38,9 +38,9 @@ public sealed record PreferenceModel(PreferenceForm Form, IReadOnlyList<string> 
     /// <summary>The kinds of events in groups, in the order in which they occur for a request.</summary>
     public static IReadOnlyList<(string Group, string[] Kinds)> Groups { get; } =
     [
-        ("Asked of you", ["requested", "stageOpened", "reminder", "escalated"]),
-        ("While a request is open", ["voteCast", "voteRetracted", "commented", "delegated", "delegationRevoked"]),
-        ("At its end", ["decided", "undelivered"]),
+        ("Needs your review", ["requested", "stageOpened", "reminder", "escalated"]),
+        ("Request activity", ["voteCast", "voteRetracted", "commented", "delegated", "delegationRevoked"]),
+        ("Outcomes", ["decided", "undelivered"]),
     ];
 
     /// <summary>The table of channels as one line of text.</summary>
@@ -49,10 +49,10 @@ public sealed record PreferenceModel(PreferenceForm Form, IReadOnlyList<string> 
         get
         {
             if (Form.Channels.Count == 0)
-                return "You are told over the channels that each request names.";
+                return "You're notified through the channels specified by each request.";
             var own = Groups.SelectMany(group => group.Kinds).Where(Form.Channels.ContainsKey).Select(kind =>
-                $"{NotificationModel.TextOf(kind)}: {(Form.Channels[kind] is { Count: > 0 } chosen ? DisplayText.List(chosen.Select(ChannelText.Of)) : "not at all")}.");
-            return $"Your own choice: {string.Join(' ', own)} Everything else comes over the channels that each request names.";
+                $"{NotificationModel.TextOf(kind)}: {(Form.Channels[kind] is { Count: > 0 } chosen ? DisplayText.List(chosen.Select(ChannelText.Of)) : "off")}.");
+            return $"Custom settings: {string.Join(' ', own)} All other notifications use the channels specified by each request.";
         }
     }
 
@@ -67,15 +67,15 @@ public sealed record PreferenceModel(PreferenceForm Form, IReadOnlyList<string> 
             if (Errors.Count > 0 || Away is not { From: { } from, To: { } to })
                 return null;
             if (to <= Now)
-                return "This absence is over.";
+                return "This out-of-office period has ended.";
             return to - from > TimeSpan.FromDays(366) || from - Now > TimeSpan.FromDays(366)
-                ? $"{DisplayText.Span(to - from)}, beginning in {DisplayText.Span(from > Now ? from - Now : TimeSpan.Zero)}. Is the year right?"
+                ? $"{DisplayText.Span(to - from)}, starting in {DisplayText.Span(from > Now ? from - Now : TimeSpan.Zero)}. Check that the year is correct."
                 : AmbiguousTimeNote(Form.OutOfOfficeTo, Form.OutOfOfficeToInstant);
         }
     }
 
     public string? DelegateNote => UnseenDelegate is { } unseen
-        ? $"{Form.DelegateName} has never been seen here. {(unseen.Near is { } near ? $"Did you mean {near.Name}?" : "Check the spelling.")} If the name is wrong, nobody gets your requests while you are away."
+        ? $"{Form.DelegateName} isn't a known user. {(unseen.Near is { } near ? $"Did you mean {near.Name}?" : "Check the spelling.")} If the name is wrong, no one will receive your requests while you are away."
         : null;
 
     private OutOfOfficePeriod? Away => Form.ToPreferences().OutOfOffice;
@@ -90,7 +90,7 @@ public sealed record PreferenceModel(PreferenceForm Form, IReadOnlyList<string> 
         var skipped = typed.Select(text => PreferenceForm.Parse(text ?? "")).OfType<DateTime>().Where(time =>
             zone.IsInvalidTime(time) && LocalTime.Instant(time, zone, last: false) is { } instant && (instant == saved.OutOfOffice?.From || instant == saved.OutOfOffice?.To));
         return string.Join(' ', skipped.Select(time =>
-            $"{Reading(time)} does not exist in {zone.Id}, because the clock is put forward then. It was taken as {Reading(LocalTime.ToLocalTime(LocalTime.Instant(time, zone, last: false)!.Value, zone))}.").Prepend("Saved."));
+            $"{Reading(time)} does not exist in {zone.Id} because clocks move forward at that time. It was saved as {Reading(LocalTime.ToLocalTime(LocalTime.Instant(time, zone, last: false)!.Value, zone))}.").Prepend("Saved."));
     }
 
     /// <summary>A note for a local time that occurs twice, because the clock is put back; null for every other time.</summary>
@@ -99,7 +99,7 @@ public sealed record PreferenceModel(PreferenceForm Form, IReadOnlyList<string> 
         if (PreferenceForm.Parse(local) is not { } time || !Form.Zone.IsAmbiguousTime(time) || !DateTimeOffset.TryParse(at, CultureInfo.InvariantCulture, out var instant))
             return null;
         var isFirst = instant == LocalTime.Instant(time, Form.Zone, last: false);
-        return $"This time comes twice that night in {Form.Zone.Id}, because the clock is put back. This is the {(isFirst ? "first" : "second")} of them, {instant.UtcDateTime.ToString("HH:mm", CultureInfo.InvariantCulture)} UTC.";
+        return $"This time occurs twice in {Form.Zone.Id} because clocks move back that night. This is the {(isFirst ? "first" : "second")} occurrence, {instant.UtcDateTime.ToString("HH:mm", CultureInfo.InvariantCulture)} UTC.";
     }
 
     private static string Reading(DateTime time) => time.ToString("d MMM yyyy, HH:mm", CultureInfo.InvariantCulture);

@@ -18,7 +18,7 @@ internal static class PageFaults
         {
             var problem = Problems.Of(fault);
             if (problem.Kind == ErrorKind.Internal)
-                context.RequestServices.GetRequiredService<ILogger<ErrorPage>>().LogError(fault, "A page failed unexpectedly.");
+                context.RequestServices.GetRequiredService<ILogger<ErrorPage>>().LogError(fault, "Unhandled error while rendering a page.");
             if (problem.RetryAfter is { } seconds)
                 context.Response.Headers.RetryAfter = seconds.ToString(System.Globalization.CultureInfo.InvariantCulture);
             return Page.Of<ErrorPage>(ErrorModel.Of(problem, context), problem.Status);
@@ -41,5 +41,5 @@ internal static class PageFaults
         context.Request.Path.StartsWithSegments("/health", StringComparison.OrdinalIgnoreCase)
         || Uri.TryCreate($"{context.Request.Scheme}://{context.Request.Host}/", UriKind.Absolute, out _)
             ? next(context)
-            : new Problem(ErrorKind.InvalidRequest, "The Host header names no host.").ExecuteAsync(context);
+            : new Problem(ErrorKind.InvalidRequest, "The Host header is not a valid host name.").ExecuteAsync(context);
 }

@@ -10,13 +10,13 @@ internal static class DecisionText
     public static string Of(Decision decision, ShownNames names) => decision.Cause switch
     {
         Cause.Votes => $"{Capital(decision.Outcome)} by {Names(decision, names)},",
-        Cause.Timeout => $"{Capital(decision.Outcome)} because time was up,",
-        Cause.Auto => $"{Capital(decision.Outcome)} by the rule of the request, without a vote,",
+        Cause.Timeout => $"{Capital(decision.Outcome)} because the deadline passed,",
+        Cause.Auto => $"{Capital(decision.Outcome)} automatically by an auto-approval rule,",
         Cause.Cancel => $"Cancelled by {Names(decision, names)},",
-        Cause.Override => $"{Capital(decision.Outcome)} by override of {Names(decision, names)},",
-        Cause.Unreachable => $"{Capital(decision.Outcome)} because not enough approvers were left,",
+        Cause.Override => $"{Capital(decision.Outcome)} in an override by {Names(decision, names)},",
+        Cause.Unreachable => $"{Capital(decision.Outcome)} because too few eligible approvers remained,",
         Cause.Superseded => $"{Capital(decision.Outcome)} because a newer request replaced it,",
-        Cause.Allowance => $"{Capital(decision.Outcome)} because {Names(decision, names)} allowed more requests like an earlier one,",
+        Cause.Allowance => $"{Capital(decision.Outcome)} under an allowance granted by {Names(decision, names)},",
         _ => $"{Capital(decision.Outcome)},",
     };
 

@@ -58,7 +58,7 @@ internal static class LongPages
         var (shown, kind) = FactText.Of(value);
         // A text is not quoted here, because people copy it from this page. The label says that it is a text.
         var text = value.ValueKind == JsonValueKind.String ? value.GetString()! : shown;
-        var label = now is null ? string.Join(", ", new[] { "gone; this is what it was before", kind }.OfType<string>()) : kind;
+        var label = now is null ? string.Join(", ", new[] { "removed; showing the previous value", kind }.OfType<string>()) : kind;
         var start = Math.Clamp(from, 0, Math.Max(0, text.Length - 1));
         if (start > 0 && char.IsLowSurrogate(text[start]))
             start--;

@@ -20,17 +20,17 @@ internal static class OutcomePreview
             return decided.Decision switch
             {
                 { Outcome: Outcome.Approved } => $"Your approval is the last one needed. {GoesOn(view.Requester, names)}",
-                { Outcome: Outcome.Rejected, Cause: Cause.Votes } => $"Your rejection decides it. {Stops(view.Requester, names)}",
-                _ => $"The request would end as {DisplayText.Lower(view.Status)}.",
+                { Outcome: Outcome.Rejected, Cause: Cause.Votes } => $"Your rejection is final. {Stops(view.Requester, names)}",
+                _ => $"The request will be {DisplayText.Lower(view.Status)}.",
             };
         if (then.Votes[^1].Verdict == Verdict.Reject)
-            return $"The request stays open. {DisplayText.Count(now.RequireMinRejections - view.Votes.Count(cast => cast.Verdict == Verdict.Reject), "more rejection ends", "more rejections end")} it.";
+            return $"The request will stay pending. {DisplayText.Count(now.RequireMinRejections - view.Votes.Count(cast => cast.Verdict == Verdict.Reject), "more rejection is", "more rejections are")} needed to reject it.";
         if (view.Stage > now.Stage)
             return $"Your approval opens the next stage, {NameOf(view)}, for {Waiting(view, names)}.";
         var missing = view.Progress.Required - view.Progress.Approved;
         return view.Progress.Approved > now.Progress.Approved
-            ? $"After your approval, {DisplayText.Count(missing, "more is", "more are")} needed{ProgressText.InStage(view.Stages, view.Stage)}, from {Waiting(view, names)}."
-            : $"The request stays open, and waits for {Waiting(view, names)}.";
+            ? $"After your approval, {DisplayText.Count(missing, "more approval is", "more approvals are")} needed{ProgressText.InStage(view.Stages, view.Stage)} from {Waiting(view, names)}."
+            : $"The request will stay pending, waiting on {Waiting(view, names)}.";
     }
 
     /// <summary>Why the request waits for this person: by name, by a group, after an escalation, for somebody else, or because anybody may decide.</summary>
@@ -39,14 +39,14 @@ internal static class OutcomePreview
         var right = VotingRight.Of(approval, caller);
         var asked = approval.OpenStage.Rules.SelectMany(rule => rule.From).ToHashSet();
         if (asked.Any(name => caller.Is(name, approval.CreatedAt)))
-            return "You are asked by name.";
+            return "Assigned to you.";
         if (right.Own.Where(asked.Contains).ToList() is { Count: > 0 } groups)
-            return $"You are asked as {DisplayText.List(groups.Select(names.Text))}.";
+            return $"Assigned to you as a member of {DisplayText.List(groups.Select(names.Text))}.";
         if (approval.Joined.FirstOrDefault(principal => caller.IsOrBelongsTo(principal, approval.CreatedAt) || right.Own.Contains(principal)) is { } joined)
-            return $"Nobody decided in time, so it was escalated to {(caller.Is(joined, approval.CreatedAt) ? "you" : names.Text(joined))}.";
+            return $"No decision was made in time, so the request was escalated to {(caller.Is(joined, approval.CreatedAt) ? "you" : names.Text(joined))}.";
         if (right.Received.Count > 0)
-            return $"You vote for {DisplayText.List(right.Received.Select(delegation => names.Text(delegation.From)))}.";
-        return approval.OpenStage.Rules.Any(rule => rule.IsAnyone) ? "Any approver may decide." : null;
+            return $"You're voting on behalf of {DisplayText.List(right.Received.Select(delegation => names.Text(delegation.From)))}.";
+        return approval.OpenStage.Rules.Any(rule => rule.IsAnyone) ? "Any approver can vote." : null;
     }
 
     /// <summary>What happens at the deadline, as the end of a sentence.</summary>

@@ -25,7 +25,7 @@ internal static class ReviewForms
             return await AnswerAsync(approval, doubt, StatusCodes.Status422UnprocessableEntity);
         var errors = new ValidationErrors();
         if (form.Read(text, context.Person(), approval, errors) is not { } command)
-            return await AnswerAsync(approval, new ReviewModel.Outcome("Fill in the marked fields.", IsFault: true) { Errors = errors.ToErrors() }, StatusCodes.Status422UnprocessableEntity);
+            return await AnswerAsync(approval, new ReviewModel.Outcome("Check the highlighted fields.", IsFault: true) { Errors = errors.ToErrors() }, StatusCodes.Status422UnprocessableEntity);
         var result = await approvals.SendAsync(approval.Id, command, context.RequestAborted);
         if (result.Refusal is not { } refusal)
             return new SeeOther($"/approvals/{approval.Id}?done={text.Key}");

@@ -68,7 +68,7 @@ internal sealed class ReviewReader(
         if (form.Delegate is not { } name || name == form.IsSureOf || !Principal.TryParse(PersonField.Principal(name), out var person) || !person.IsUser)
             return null;
         return await UnseenPerson.FindAsync(person, context.Person(), approvals, known, context.RequestAborted) is { } unseen
-            ? new ReviewModel.Outcome($"Nobody has signed in here as {person.Name}. Send it again if the name is right.", IsFault: true) { Unseen = unseen }
+            ? new ReviewModel.Outcome($"No one has signed in as {person.Name}. If the name is correct, submit again.", IsFault: true) { Unseen = unseen }
             : null;
     }
 

@@ -68,62 +68,62 @@ public sealed record TimelineText
         ApprovalEvent.Requested asked => ("plus", "plain", Asked(asked.Request, names), null),
         ApprovalEvent.VoteCast { Verdict: Verdict.Approve } vote => ("check", "good", "approved" + For(vote, names) + Allowed(vote.Allowance), vote.Comment),
         ApprovalEvent.VoteCast vote => ("cross", "bad", "rejected" + For(vote, names), Join(vote.Reason, vote.Comment)),
-        ApprovalEvent.VoteRetracted => ("undo", "plain", "took the vote back", null),
-        ApprovalEvent.Delegated handed => ("hand", "plain", $"delegated the vote to {names.Text(handed.To)}" + (handed.Automatic ? ", being away" : ""), handed.Reason),
+        ApprovalEvent.VoteRetracted => ("undo", "plain", "retracted their vote", null),
+        ApprovalEvent.Delegated handed => ("hand", "plain", $"delegated their vote to {names.Text(handed.To)}" + (handed.Automatic ? " while out of office" : ""), handed.Reason),
         ApprovalEvent.DelegationRevoked back when recorded.Actor is null =>
-            ("undo", "plain", $"The vote of {names.Text(back.From)} went back, because the request could not be approved without it", null),
+            ("undo", "plain", $"The vote was returned to {names.Text(back.From)} because the request could not be approved without it", null),
         ApprovalEvent.DelegationRevoked revoked => ("undo", "plain", $"revoked the delegation to {names.Text(revoked.To)}", null),
         ApprovalEvent.Commented comment => ("comment", "plain", "commented", comment.Text),
-        ApprovalEvent.Reminded reminded => ("bell", "plain", $"{(reminded.Scheduled ? "Reminder to" : "reminded")} {Names(reminded.To, names)}", null),
+        ApprovalEvent.Reminded reminded => ("bell", "plain", $"{(reminded.Scheduled ? "Reminder sent to" : "reminded")} {Names(reminded.To, names)}", null),
         ApprovalEvent.StageOpened opened => ("stage", "plain", $"Stage {opened.Stage + 1} opened", null),
         ApprovalEvent.Escalated up => ("up", "warn", $"Escalated to {Names(up.To, names)}{Because(up.Trigger)}", null),
         ApprovalEvent.Decided decided => (decided.Outcome == Outcome.Approved ? "check" : "cross", decided.Outcome == Outcome.Approved ? "good" : "bad",
             $"{decided.Outcome}{CauseOf(decided.Cause)}", decided.Cause == Cause.Votes ? null : decided.Reason),
-        ApprovalEvent.Redeemed redeemed => ("lock", "plain", $"redeemed it for {redeemed.Redemption.Audience}", null),
-        ApprovalEvent.AllowanceUsed => ("check", "plain", "asked for another one like it, which this one allows", null),
-        ApprovalEvent.AllowanceEnded { Reason: AllowanceEnd.Person } => ("undo", "plain", "ended what this allows for other requests", null),
-        ApprovalEvent.AllowanceEnded ended => ("lock", "plain", $"This allows nothing more for other requests{Because(ended.Reason)}", null),
+        ApprovalEvent.Redeemed redeemed => ("lock", "plain", $"redeemed this approval for {redeemed.Redemption.Audience}", null),
+        ApprovalEvent.AllowanceUsed => ("check", "plain", "used the allowance for a similar request", null),
+        ApprovalEvent.AllowanceEnded { Reason: AllowanceEnd.Person } => ("undo", "plain", "ended the allowance", null),
+        ApprovalEvent.AllowanceEnded ended => ("lock", "plain", $"Allowance ended{Because(ended.Reason)}", null),
         ApprovalEvent.Erased erased => ("lock", "plain", "erased personal data", erased.Reason),
         _ => ("flag", "plain", EventTypes.NameOf(recorded.Event), null),
     };
 
     private static string Asked(ApprovalRequest request, ShownNames names) =>
-        "asked" + (OriginText.Of(request.Policy) is { } policy ? $" under the policy {policy}" : "")
-        + (request.Initiator is { } person ? $", and says that {names.Text(person)} started the run" : "");
+        "created the request" + (OriginText.Of(request.Policy) is { } policy ? $" under policy {policy}" : "")
+        + (request.Initiator is { } person ? $" and reported that {names.Text(person)} started the run" : "");
 
-    private static string For(ApprovalEvent.VoteCast vote, ShownNames names) => vote.OnBehalfOf is { } other ? $" for {names.Text(other)}" : "";
+    private static string For(ApprovalEvent.VoteCast vote, ShownNames names) => vote.OnBehalfOf is { } other ? $" on behalf of {names.Text(other)}" : "";
 
     private static string? Join(string? reason, string? comment) => comment is null ? reason : $"{reason}\n{comment}";
 
     private static string Names(IReadOnlyList<Principal> people, ShownNames names) => DisplayText.List(people.Select(names.Text));
 
-    private static string Allowed(AllowanceGrant? allowance) => allowance is null ? "" : $", and allows {AllowanceText.More(allowance)}";
+    private static string Allowed(AllowanceGrant? allowance) => allowance is null ? "" : $" and allowed {AllowanceText.More(allowance)}";
 
     private static string Because(AllowanceEnd reason) => reason switch
     {
-        AllowanceEnd.Time => ": its time is over",
-        AllowanceEnd.Rights => ": somebody who approved may not decide any more",
-        AllowanceEnd.Policy => ": the policy was changed",
+        AllowanceEnd.Time => ": it expired",
+        AllowanceEnd.Rights => ": an approver is no longer eligible",
+        AllowanceEnd.Policy => ": the policy changed",
         _ => "",
     };
 
     private static string Because(EscalationTrigger trigger) => trigger switch
     {
-        EscalationTrigger.Timeout => ", time was up",
-        EscalationTrigger.Unreachable => ", too few approvers were left",
+        EscalationTrigger.Timeout => " because the deadline passed",
+        EscalationTrigger.Unreachable => " because too few approvers remained",
         _ => "",
     };
 
     private static string CauseOf(Cause cause) => cause switch
     {
         Cause.Votes => "",
-        Cause.Timeout => ": time was up",
-        Cause.Auto => ": the rule of the request",
+        Cause.Timeout => ": the deadline passed",
+        Cause.Auto => ": an auto-approval rule matched",
         Cause.Cancel => "",
         Cause.Override => ": override",
-        Cause.Unreachable => ": too few approvers were left",
+        Cause.Unreachable => ": too few approvers remained",
         Cause.Superseded => ": a newer request replaced it",
-        Cause.Allowance => ": people allowed it with an earlier one",
+        Cause.Allowance => ": covered by an allowance",
         _ => "",
     };
 }

@@ -15,14 +15,14 @@
 
   const fetchToken = async (url) => {
     const answer = await fetch(url, { method: "POST", credentials: "same-origin" });
-    if (!answer.ok) throw new Error(`No token: ${answer.status}`);
+    if (!answer.ok) throw new Error(`Token request failed: ${answer.status}`);
     return answer.json();
   };
 
   // All elements with the same token source share one token until shortly before it expires.
   const tokenOf = (element) => {
     const key = keyOf(element);
-    if (!key) return Promise.reject(new Error("token-url or getToken is needed"));
+    if (!key) return Promise.reject(new Error("token-url or getToken is required"));
     const known = tokens.get(key);
     if (known && known.until > Date.now()) return known.token;
     const asking = typeof key === "function" ? Promise.resolve().then(key) : fetchToken(key);
@@ -67,7 +67,7 @@
       try {
         const path = `/embed/changes?since=${Math.min(...elements.map((element) => element.position))}&wait=${wait}` + (of && `&of=${of}`);
         const answer = await elements[0].call(path, undefined, signal);
-        if (!answer.ok) throw new Error(`No changes: ${answer.status}`);
+        if (!answer.ok) throw new Error(`Failed to fetch updates: ${answer.status}`);
         const news = await answer.json();
         await Promise.all(elements.map((element) => element.hear(news)));
         trouble = 0;
@@ -187,12 +187,12 @@
         this.answered = number;
         if (answer.ok) this.show(text);
         else {
-          if (throws && answer.status >= 500) throw new Error(`No answer: ${answer.status}`);
-          this.say(this.getAttribute("failed-text") ?? `This request cannot be shown (${answer.status}).`);
+          if (throws && answer.status >= 500) throw new Error(`Server error: ${answer.status}`);
+          this.say(this.getAttribute("failed-text") ?? `This request could not be loaded (${answer.status}).`);
         }
       } catch (failure) {
         if (throws) throw failure;
-        this.say(this.getAttribute("failed-text") ?? "The approval service cannot be reached.");
+        this.say(this.getAttribute("failed-text") ?? "Can't connect to the approval server.");
       }
     }
   }
@@ -311,15 +311,15 @@
         if (answer.ok) {
           this.place.querySelector("form")?.reset();
           await this.refresh();
-          const decision = result.status === "pending" ? "" : ` The request is ${result.status}.`;
-          recorded.textContent = `Your ${verdict === "approve" ? "approval" : "rejection"} is recorded.${decision}`;
+          const decision = result.status === "pending" ? "" : ` The request was ${result.status}.`;
+          recorded.textContent = `Your ${verdict === "approve" ? "approval" : "rejection"} was recorded.${decision}`;
           this.tell(verdict, { requestId: id, status: result.status, approval: result });
         } else {
           await this.refresh();
           this.say([result.detail, ...Object.values(result.errors ?? {}).flat()].join(" "));
         }
       } catch {
-        this.say("The approval service cannot be reached. What you typed is still here; please try again.");
+        this.say("Can't connect to the approval server. Your text is still here. Please try again.");
       } finally {
         this.own = false;
       }
