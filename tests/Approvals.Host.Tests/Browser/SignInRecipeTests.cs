@@ -52,7 +52,7 @@ public sealed class SignInRecipeTests(SignInRecipeTests.SharedProvider shared) :
             var refused = await ann.GetAsync(await site.AtProviderAsync(ann, "Ann"));
             refused.SetCookie("approvals").ShouldBeNull();
             var page = (await ann.GetAsync(refused.Header("Location")!)).Text;
-            page.ShouldContain("Your organisation signed you in as");
+            page.ShouldContain("Your identity provider signed you in as");
             WebUtility.HtmlDecode(page).ShouldContain($"the token has no claim '{claim}'");
             page.ShouldContain("Auth:Jwt:NameClaim");
         }
@@ -78,7 +78,7 @@ public sealed class SignInRecipeTests(SignInRecipeTests.SharedProvider shared) :
             await site.SignInAsync(ann, "Ann");
             var page = await ann.GetAsync("/");
             page.Status.ShouldBe(403);
-            foreach (var text in new[] { "ann@example.com", "have no role here", named, "Auth__Roles__requester__0=user:ann@example.com", $"Auth__Roles__approver__0={group}" })
+            foreach (var text in new[] { "ann@example.com", "have a role yet", named, "Auth__Roles__requester__0=user:ann@example.com", $"Auth__Roles__approver__0={group}" })
                 page.Text.ShouldContain(text);
             (await ann.GetAsync("/settings")).Status.ShouldBe(200, "the person can end the session");
         }
@@ -115,7 +115,7 @@ public sealed class SignInRecipeTests(SignInRecipeTests.SharedProvider shared) :
         await using var site = shared.Site.StartAnother(new { Ann = shape }, [.. RecipeOf("Microsoft Entra ID"), ("Auth:Roles:auditor:0", "group:engineering")]);
         using var before = site.Service.Visitor();
         await site.SignInAsync(before, "Ann");
-        (await before.GetAsync("/")).Text.ShouldNotContain("so many groups");
+        (await before.GetAsync("/")).Text.ShouldNotContain("you belong to too many");
 
         site.Provider.SetAccounts(new
         {
@@ -126,7 +126,7 @@ public sealed class SignInRecipeTests(SignInRecipeTests.SharedProvider shared) :
         using var ann = site.Service.Visitor();
         await site.SignInAsync(ann, "Ann");
         var inbox = (await ann.GetAsync("/")).Text;
-        inbox.ShouldContain("so many groups");
+        inbox.ShouldContain("you belong to too many");
         inbox.ShouldNotContain("All clear");
         (await ann.GetAsync("/api/approvals/statistics")).Status.ShouldBe(200, "the group gives the role auditor");
         var voted = await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{await AskAsync(site, "group:engineering")}/approve");

@@ -107,7 +107,7 @@ public abstract partial class AllowanceTests(SharedServices services)
         (await first.Approve(User.Issued(TimeProvider.System.GetUtcNow().AddMinutes(-2), name, ["approver"], "release"), new { allowance = new { uses = 5, forMs = 60_000 } })).Expect(200).Cause.ShouldBe("votes");
         (await (await AskAsync(agent, "/a")).Get(agent)).Cause.ShouldBe("allowance");
         (await services.One.GetAsync(User.Issued(TimeProvider.System.GetUtcNow().AddMinutes(-1), name, ["approver"], "other"), "/api/approvals/pending")).Expect(200);
-        (await services.One.GetAsync(Root, "/approvals/" + first.Id)).Expect(200).Text.ShouldContain("No more will");
+        (await services.One.GetAsync(Root, "/approvals/" + first.Id)).Expect(200).Text.ShouldContain("The allowance ended because");
         // The rights of a person are written shortly after they were seen. The list shows it without a use.
         await Eventually.Async(async () => (await services.Two.GetAsync(agent, "/api/allowances")).Expect(200).Json.GetProperty("items").GetArrayLength() == 0);
         await Eventually.Async(async () => TypesOf(await first.Get(agent, "/audit"))[^1] == "allowance-ended");

@@ -20,13 +20,13 @@ public sealed class ChangedStateTests(ChangedStateTests.SharedService shared) : 
     {
         var approval = await AskAsync();
         (await approval.Approve(Ann, new { comment = "Looks fine" })).Expect(200);
-        await ShouldShowAsync(approval, "Chain verified", hidden: "Check failed");
+        await ShouldShowAsync(approval, "Chain verified", hidden: "Verification failed");
         (await approval.Get(Ann, "/receipt")).Expect(200);
 
         await ExecuteAsync($"UPDATE approval_requests SET {column} = replace({column}, '{before}', '{after}') WHERE id = '{approval.Id}'");
 
         (await approval.Get(Ann)).Text.ShouldContain(after);
-        await ShouldShowAsync(approval, "Check failed: " + difference, hidden: "Chain verified");
+        await ShouldShowAsync(approval, "Verification failed: " + difference, hidden: "Chain verified");
         var refused = await approval.Get(Ann, "/receipt");
         refused.ExpectProblem(409, "not-verified");
         refused.String("detail").ShouldEndWith(difference);
@@ -41,7 +41,7 @@ public sealed class ChangedStateTests(ChangedStateTests.SharedService shared) : 
         await ExecuteAsync($"UPDATE approval_requests SET state = (SELECT state FROM earlier WHERE id = '{approval.Id}') WHERE id = '{approval.Id}'");
 
         (await approval.Get(Ann)).String("status").ShouldBe("pending");
-        await ShouldShowAsync(approval, "Check failed: The journal goes on after the approval's version.", hidden: "Chain verified");
+        await ShouldShowAsync(approval, "Verification failed: The journal goes on after the approval's version.", hidden: "Chain verified");
     }
 
     private Task<Approval> AskAsync() => service.CreateAsync(Ci, new { title = "Deploy", context = new { build = 4711 }, approvers = new[] { "user:" + Ann.Name } });

@@ -5,7 +5,7 @@ namespace Approvals.Host.Tests.EndToEnd;
 /// <summary>One approval whose state this version cannot read. Every list shows that it exists, and shows the others as usual.</summary>
 public sealed class UnreadableTests : IAsyncLifetime
 {
-    private const string Explanation = "This version of the service cannot read it";
+    private const string Explanation = "This server version cannot read this request";
 
     private static readonly User Ci = User.Of("ci@example.com", ["requester"]);
     private static readonly User Ann = User.Of("ann@example.com", ["approver"]);

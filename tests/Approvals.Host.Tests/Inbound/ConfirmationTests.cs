@@ -62,7 +62,7 @@ public sealed class ConfirmationTests(ConfirmationTests.Services services) : ICl
         var page = await GetAsync(strict, token, Ann);
         page.Status.ShouldBe(200);
         page.Text.ShouldContain("Deploy &lt;b&gt;&amp;");
-        page.Text.ShouldContain("You decide as ann@example.com");
+        page.Text.ShouldContain("voting as ann@example.com");
         (await PostAsync(strict, token, "verdict=approve&comment=fine", Ann)).Status.ShouldBe(200);
 
         var vote = (await approval.Get(Ci)).Json.GetProperty("votes")[0];
@@ -85,7 +85,7 @@ public sealed class ConfirmationTests(ConfirmationTests.Services services) : ICl
         var folded = page.IndexOf("<details", StringComparison.Ordinal);
         page[..folded].ShouldContain("<li>step 1</li>");
         page[..folded].ShouldNotContain("step 40");
-        page[folded..].ShouldContain($"All of the description, {description.Length} characters");
+        page[folded..].ShouldContain($"Show full description ({description.Length} characters)");
         page[folded..].ShouldContain("<li>step 40</li>");
     }
 
@@ -254,7 +254,7 @@ public sealed class ConfirmationTests(ConfirmationTests.Services services) : ICl
             foreach (var answer in new[] { await GetAsync(strict, token, eve), await PostAsync(strict, token, "verdict=approve", eve) })
             {
                 answer.Status.ShouldBe(403, kind);
-                answer.Text.ShouldContain("somebody else");
+                answer.Text.ShouldContain("someone else");
                 answer.Text.ShouldNotContain("harbour");
                 answer.Text.ShouldNotContain("ann@example.com");
             }

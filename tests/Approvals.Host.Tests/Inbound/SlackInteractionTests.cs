@@ -112,7 +112,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         try
         {
             await PressAsync("reject", approval, message, ann);
-            await Eventually.Async(() => AnswersTo(ann).Any(text => text.Contains("press the button again", StringComparison.Ordinal)));
+            await Eventually.Async(() => AnswersTo(ann).Any(text => text.Contains("Click the button again", StringComparison.Ordinal)));
         }
         finally
         {
@@ -137,11 +137,11 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
     }
 
     [Theory]
-    [InlineData(429, "ratelimited", 30, "is not recorded yet")]
-    [InlineData(429, "ratelimited", 3600, "could not be processed")]
-    [InlineData(200, "user_not_found", null, "could not be processed")]
-    [InlineData(200, "missing_scope", null, "is not recorded yet")]
-    [InlineData(500, "fatal_error", null, "is not recorded yet")]
+    [InlineData(429, "ratelimited", 30, "hasn't been recorded yet")]
+    [InlineData(429, "ratelimited", 3600, "couldn't be processed")]
+    [InlineData(200, "user_not_found", null, "couldn't be processed")]
+    [InlineData(200, "missing_scope", null, "hasn't been recorded yet")]
+    [InlineData(500, "fatal_error", null, "hasn't been recorded yet")]
     public async Task Slack_user_is_told_when_the_vote_cannot_be_cast(int status, string error, int? retryAfter, string text)
     {
         var approval = await AskAsync();
@@ -176,7 +176,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         }
 
         await approval.Decided(Ci);
-        slack.CallsOf("response_url trigger-revoked").Single().Body.GetProperty("text").GetString()!.ShouldContain("is not recorded yet");
+        slack.CallsOf("response_url trigger-revoked").Single().Body.GetProperty("text").GetString()!.ShouldContain("hasn't been recorded yet");
     }
 
     [Fact]
@@ -190,7 +190,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
             await PressAsync("approve", approval, message, ann);
             (await approval.Decided(Ci)).Decision.GetProperty("outcome").GetString().ShouldBe("approved");
             await PressAsync("approve", approval, message, ann);
-            await Eventually.Async(() => AnswersTo(ann).Contains("This was decided already."));
+            await Eventually.Async(() => AnswersTo(ann).Contains("This request has already been decided."));
         }
         finally
         {
@@ -330,7 +330,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         var message = await PostAsync(approval, "#approvals");
         await PressAsync("approve", approval, message, ann);
         await Eventually.Async(() => AnswersTo(ann).Count() == 1);
-        AnswersTo(ann).Single().ShouldContain($"press again after you have opened the request: <https://approvals.example.com/approvals/{approval.Id}>");
+        AnswersTo(ann).Single().ShouldContain($"try again after you open the request: <https://approvals.example.com/approvals/{approval.Id}>");
         await ShouldBeUndecidedAsync(approval);
 
         await approval.Get(User.Approver(ann.Email, "security"));
