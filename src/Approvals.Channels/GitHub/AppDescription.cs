@@ -1,15 +1,16 @@
+using Octokit;
+
 namespace Approvals.Channels.GitHub;
 
-/// <summary>The app, as GitHub knows it.</summary>
-/// <param name="Permissions">What it may do, such as <c>deployments</c>: <c>write</c>.</param>
-/// <param name="Events">What it is told of.</param>
-public sealed record AppDescription(string? Slug, IReadOnlyDictionary<string, string> Permissions, IReadOnlyList<string> Events)
+/// <summary>The GitHub App's registration.</summary>
+/// <param name="Missing">The permissions and event subscriptions that the app needs to review deployments but does not have.</param>
+public sealed record AppDescription(string? Slug, IReadOnlyList<string> Missing)
 {
-    /// <summary>What the app lacks to answer deployments.</summary>
-    public IEnumerable<string> Missing =>
-    [
-        .. Permissions.GetValueOrDefault("deployments") == "write" ? [] : (string[])["the permission to write deployments"],
-        .. Permissions.ContainsKey("actions") ? [] : (string[])["the permission to read actions"],
-        .. Events.Contains("deployment_protection_rule") ? [] : (string[])["the event 'Deployment protection rule'"],
-    ];
+    internal static AppDescription Of(GitHubApp app) => new(
+        app.Slug,
+        [
+            .. app.Permissions.Deployments?.StringValue == "write" ? [] : (string[])["the permission to write deployments"],
+            .. app.Permissions.Actions is not null ? [] : (string[])["the permission to read actions"],
+            .. app.Events.Contains("deployment_protection_rule") ? [] : (string[])["a subscription to the 'Deployment protection rule' event"],
+        ]);
 }

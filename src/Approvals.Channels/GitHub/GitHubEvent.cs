@@ -1,5 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
+using Octokit.Webhooks.Events.Deployment;
+using Octokit.Webhooks.Events.DeploymentProtectionRule;
+using Octokit.Webhooks.Events.WorkflowRun;
 
 namespace Approvals.Channels.GitHub;
 
@@ -51,35 +54,42 @@ public abstract record GitHubEvent(string Repository)
     {
         if (!IsKnown(name))
             return null;
-        var sent = JsonSerializer.Deserialize(body, GitHubJson.Default.GitHubPayload);
-        return (name, sent) switch
+        if (WebhookPayloads.ReadEnvelope(body) is not { Action: { } action, Repository.FullName: { } repository })
+            throw new JsonException("The event has no action or no repository.");
+        return (name, action) switch
         {
-            ("deployment_protection_rule", { Action: "requested", Repository: { } repository, Environment: { } environment, DeploymentCallbackUrl: { } answerTo }) =>
-                new RuleRequested(repository.FullName, environment, RunIn(answerTo, api)),
-            ("workflow_run", { Action: "completed", Repository: { } repository, WorkflowRun: { } run }) => new RunEnded(repository.FullName, run.Id),
-            ("deployment", { Action: "created", Repository: { DefaultBranch: { } branch, HtmlUrl: { } page } repository, Deployment: { Environment: { } environment, Task: { } task, Sha: { } commit } made })
-                when task.EndsWith(".yml", StringComparison.Ordinal) || task.EndsWith(".yaml", StringComparison.Ordinal) =>
-                new DeploymentCreated(repository.FullName)
-                {
-                    Deployment = made.Id,
-                    Environment = environment,
-                    Workflow = task,
-                    Branch = branch,
-                    Commit = commit,
-                    Page = page,
-                    Creator = made.Creator is { Type: "User", Login: var login } ? login : null,
-                    Run = RunIn(made.Payload),
-                },
-            (_, { Action: not null, Repository: not null }) => null,
-            _ => throw new JsonException("The event has no action or no repository."),
+            ("deployment_protection_rule", DeploymentProtectionRuleActionValue.Requested)
+                when WebhookPayloads.Read<DeploymentProtectionRuleRequestedEvent>(body) is { Environment: { } environment, DeploymentCallbackUrl: { } callback } =>
+                new RuleRequested(repository, environment, RunIn(callback, api)),
+            ("workflow_run", WorkflowRunActionValue.Completed) when WebhookPayloads.Read<WorkflowRunCompletedEvent>(body) is { WorkflowRun: { } run } => new RunEnded(repository, run.Id),
+            ("deployment", DeploymentActionValue.Created) => DeploymentIn(WebhookPayloads.Read<DeploymentCreatedEvent>(body)),
+            _ => null,
         };
     }
 
-    /// <summary>The answer goes to <c>…/actions/runs/ID/deployment_protection_rule</c>, and the event names the run only there.</summary>
-    private static long RunIn(Uri answerTo, Uri api) =>
-        api.IsBaseOf(answerTo) && answerTo.Segments is [.., "runs/", var run, "deployment_protection_rule"] && long.TryParse(run.TrimEnd('/'), NumberStyles.None, CultureInfo.InvariantCulture, out var id)
+    /// <returns>Null for a deployment whose task is not a workflow file.</returns>
+    private static DeploymentCreated? DeploymentIn(DeploymentCreatedEvent sent) =>
+        sent is { Repository: { DefaultBranch: { } branch, HtmlUrl: { } page } repository, Deployment: { Environment: { } environment, Task: { } task, Sha: { } commit } deployment }
+        && (task.EndsWith(".yml", StringComparison.Ordinal) || task.EndsWith(".yaml", StringComparison.Ordinal))
+            ? new DeploymentCreated(repository.FullName)
+            {
+                Deployment = deployment.Id,
+                Environment = environment,
+                Workflow = task,
+                Branch = branch,
+                Commit = commit,
+                Page = page,
+                Creator = deployment.Creator is { Type.StringValue: "User", Login: var login } ? login : null,
+                Run = RunIn(deployment.Payload.GetValueOrDefault()),
+            }
+            : null;
+
+    /// <summary>The event names the run only in its callback URL, <c>…/actions/runs/ID/deployment_protection_rule</c>.</summary>
+    private static long RunIn(string callback, Uri api) =>
+        Uri.TryCreate(callback, UriKind.Absolute, out var url) && api.IsBaseOf(url) && url.Segments is [.., "runs/", var run, "deployment_protection_rule"]
+        && long.TryParse(run.TrimEnd('/'), NumberStyles.None, CultureInfo.InvariantCulture, out var id)
             ? id
-            : throw new JsonException("The address for the answer is not one of this GitHub.");
+            : throw new JsonException("The callback URL does not name a workflow run on the configured GitHub server.");
 
     private static long? RunIn(JsonElement payload) =>
         payload.ValueKind == JsonValueKind.Object && payload.TryGetProperty("run", out var run) && long.TryParse(run.ToString(), NumberStyles.None, CultureInfo.InvariantCulture, out var id)

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Tokens;
+using Octokit;
 
 namespace Approvals.Channels.GitHub;
 
@@ -21,21 +22,22 @@ public sealed class GitHubTokens(GitHubConnection connection, GitHubOptions opti
     private readonly Lazy<SigningCredentials> key = new(() => new SigningCredentials(new RsaSecurityKey(KeyOf(options.PrivateKey!)), SecurityAlgorithms.RsaSha256));
 
     /// <summary>The token with which the app speaks for itself.</summary>
-    public string OfApp()
+    internal GitHubCredential OfApp()
     {
         var now = time.GetUtcNow().UtcDateTime;
-        return new JsonWebTokenHandler { SetDefaultTimesOnTokenCreation = false }.CreateToken(new SecurityTokenDescriptor
+        var token = new JsonWebTokenHandler { SetDefaultTimesOnTokenCreation = false }.CreateToken(new SecurityTokenDescriptor
         {
             Issuer = options.AppId,
             IssuedAt = now - ClockDifference,
             Expires = now + Lifetime,
             SigningCredentials = key.Value,
         });
+        return new GitHubCredential(token, GitHubCredential.App);
     }
 
     /// <summary>The token for a repository, which is that of the installation to which it belongs.</summary>
     /// <exception cref="GitHubException">The app is not installed there, or GitHub does not take its key. Never 404.</exception>
-    public async Task<string> OfRepositoryAsync(string repository, CancellationToken cancellationToken) =>
+    internal async Task<GitHubCredential> OfRepositoryAsync(string repository, CancellationToken cancellationToken) =>
         // Because an app that was installed anew has another installation, we look once more.
         await FindTokenAsync(repository, cancellationToken) ?? await FindTokenAsync(repository, cancellationToken)
         // Because 404 would say that the run is gone, we say what a missing permission says: this too is for an operator to correct.
@@ -49,26 +51,34 @@ public sealed class GitHubTokens(GitHubConnection connection, GitHubOptions opti
         cache.Remove(InstallationKey(repository));
     }
 
+    /// <summary>Splits a full name such as <c>acme/checkout</c>.</summary>
+    internal static (string Owner, string Name) Split(string repository) => repository.Split('/') is [{ Length: > 0 } owner, { Length: > 0 } name]
+        ? (owner, name)
+        : throw new GitHubException(400, $"'{repository}' is not a repository name of the form OWNER/NAME.", isRateLimited: false, retryAfter: null);
+
     /// <summary>Because GitHub ignores the case of a repository's name, we do too.</summary>
     private static (string Owner, string Repository) InstallationKey(string repository) => (nameof(GitHubTokens), repository.ToUpperInvariant());
 
     private static (string Owner, long Installation) TokenKey(long installation) => (nameof(GitHubTokens), installation);
 
     /// <returns>Null when GitHub knows no installation for the repository, or not the one that it had.</returns>
-    private async Task<string?> FindTokenAsync(string repository, CancellationToken cancellationToken)
+    private async Task<GitHubCredential?> FindTokenAsync(string repository, CancellationToken cancellationToken)
     {
         try
         {
             if (!cache.TryGetValue(InstallationKey(repository), out long installation))
             {
-                var found = await connection.SendAsync(HttpMethod.Get, new Uri($"repos/{repository}/installation", UriKind.Relative), OfApp(), null, cancellationToken);
-                installation = cache.Set(InstallationKey(repository), found.Read(GitHubJson.Default.Installation).Id, WhileUsed);
+                var (owner, name) = Split(repository);
+                var found = await connection.CallAsync(OfApp(), github => github.GitHubApps.GetRepositoryInstallationForCurrent(owner, name), cancellationToken);
+                installation = cache.Set(InstallationKey(repository), found.Id, WhileUsed);
             }
 
-            if (cache.Get<InstallationToken>(TokenKey(installation)) is { } token && token.ExpiresAt - Margin > time.GetUtcNow())
-                return token.Token;
-            var made = await connection.SendAsync(HttpMethod.Post, new Uri($"app/installations/{installation}/access_tokens", UriKind.Relative), OfApp(), null, cancellationToken);
-            return cache.Set(TokenKey(installation), made.Read(GitHubJson.Default.InstallationToken), WhileUsed).Token;
+            if (cache.Get<AccessToken>(TokenKey(installation)) is { } token && token.ExpiresAt > time.GetUtcNow() + Margin)
+                return new GitHubCredential(token.Token, installation);
+            var created = await connection.CallAsync(OfApp(), github => github.GitHubApps.CreateInstallationToken(installation), cancellationToken);
+            if (string.IsNullOrEmpty(created.Token))
+                throw new GitHubException(502, "GitHub's response contains no installation token.", isRateLimited: false, retryAfter: null);
+            return new GitHubCredential(cache.Set(TokenKey(installation), created, WhileUsed).Token, installation);
         }
         catch (GitHubException absent) when (absent.Status == 404)
         {

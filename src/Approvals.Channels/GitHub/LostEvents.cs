@@ -76,7 +76,7 @@ public sealed class LostEvents(
         }
         catch (OperationCanceledException late) when (timeout.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
         {
-            throw new TimeoutException($"no answer within {Timeout.TotalSeconds} s", late);
+            throw new TimeoutException($"GitHub did not respond within {Timeout.TotalSeconds} s", late);
         }
     }
 

@@ -11,19 +11,19 @@ namespace Approvals.Cli.Commands;
 /// <summary><c>approvals github</c>: sets up deployments at GitHub that wait for approvals.</summary>
 internal static class GitHubCommands
 {
-    public static Command Build(Session session) => new("github", "Deployments at GitHub that wait for approvals.") { Attach(session) };
+    public static Command Build(Session session) => new("github", "Set up approvals for GitHub deployments.") { Attach(session) };
 
     private static Command Attach(Session session)
     {
-        var organization = new Option<string>("--org") { Description = "The organisation at GitHub.", HelpName = "NAME", Required = true };
-        var environment = new Option<string>("--environment") { Description = "The environment whose deployments shall wait, such as production.", HelpName = "NAME", Required = true };
-        var repositories = new Option<string[]>("--repository") { Description = "Only this repository of the organisation. Can be repeated. Default: all that are not archived.", HelpName = "NAME" };
-        var app = new Option<string?>("--app") { Description = "The short name of the GitHub App. Default: the service is asked which app it is.", HelpName = "SLUG" };
-        var check = new Option<bool>("--check") { Description = "Change nothing, and end with exit code 1 if something would change." };
-        var command = new Command("attach", "Let the deployments of many repositories wait for approvals. It calls GitHub with GITHUB_TOKEN.") { organization, environment, repositories, app, check };
+        var organization = new Option<string>("--org") { Description = "The GitHub organization.", HelpName = "NAME", Required = true };
+        var environment = new Option<string>("--environment") { Description = "The environment to protect, such as production.", HelpName = "NAME", Required = true };
+        var repositories = new Option<string[]>("--repository") { Description = "Limit the command to this repository. Can be repeated. Default: all repositories that are not archived.", HelpName = "NAME" };
+        var app = new Option<string?>("--app") { Description = "The GitHub App's slug. Default: the app that the service is configured with.", HelpName = "SLUG" };
+        var check = new Option<bool>("--check") { Description = "Make no changes, and exit with code 1 if a change is needed." };
+        var command = new Command("attach", "Require approval for deployments in an organization's repositories. Calls GitHub with GITHUB_TOKEN.") { organization, environment, repositories, app, check };
         command.SetAction(async (parsed, cancellationToken) =>
         {
-            using var github = new GitHubClient(session);
+            using var github = new GitHubAdmin(session, TimeProvider.System);
             var slug = parsed.GetValue(app) ?? await OwnAppAsync(session, parsed, cancellationToken);
             var rule = new ProtectionRule(github, parsed.GetValue(organization)!, parsed.GetValue(environment)!, slug, parsed.GetValue(check));
             var named = parsed.GetValue(repositories) ?? [];
@@ -47,7 +47,7 @@ internal static class GitHubCommands
             }
 
             if (outcomes.TrueForAll(outcome => outcome.Result == AttachOutcome.Skipped))
-                throw new InvalidOperationException($"No repository of {parsed.GetValue(organization)} has the environment {parsed.GetValue(environment)}, or the token may not see it.");
+                throw new InvalidOperationException($"No repository in {parsed.GetValue(organization)} has the environment {parsed.GetValue(environment)}, or the token cannot access it.");
             return outcomes.Exists(outcome => outcome.Result == AttachOutcome.Failed || parsed.GetValue(check) && outcome.Result == AttachOutcome.Attached) ? ExitCodes.Error : ExitCodes.Ok;
         });
         return command;
@@ -56,7 +56,7 @@ internal static class GitHubCommands
     /// <summary>Because GitHub does not tell the app of this service from those of others, we ask the service.</summary>
     private static async Task<string> OwnAppAsync(Session session, ParseResult parsed, CancellationToken cancellationToken)
     {
-        const string unknown = "The service did not say which GitHub App it is; --app names it instead.";
+        const string unknown = "Could not get the GitHub App from the service. Specify the app with --app.";
         try
         {
             return (await session.Api(parsed).GetAsync("api/github/app", AnswerJson.Default.OwnApp, cancellationToken)).Slug ?? throw new InvalidOperationException(unknown);

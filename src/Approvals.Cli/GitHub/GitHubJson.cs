@@ -2,12 +2,10 @@ using System.Text.Json.Serialization;
 
 namespace Approvals.Cli.GitHub;
 
-/// <summary>Reads the answers of GitHub's REST API, and writes what it takes.</summary>
+/// <summary>The types of the protection rule endpoints, which Octokit lacks, and the command's JSON output.</summary>
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower)]
 [JsonSerializable(typeof(AppList))]
 [JsonSerializable(typeof(IReadOnlyList<AttachOutcome>))]
 [JsonSerializable(typeof(NewRule))]
-[JsonSerializable(typeof(Refusal))]
-[JsonSerializable(typeof(IReadOnlyList<Repository>))]
 [JsonSerializable(typeof(RuleList))]
 internal sealed partial class GitHubJson : JsonSerializerContext;

@@ -14,6 +14,8 @@ public sealed class GitHubTests
 {
     private const string Api = "https://api.github.example/";
 
+    private static readonly GitHubCredential Credential = new("token", GitHubCredential.App);
+
     /// <summary>With the headers that GitHub documents for its limits; <c>reset</c> is in a minute.</summary>
     [Theory]
     [InlineData(400, "", typeof(SendResult.GiveUp), false, null)]
@@ -38,8 +40,8 @@ public sealed class GitHubTests
             return context.Response.WriteAsync("""{"message":"No."}""");
         };
         var connection = new GitHubConnection(new GitHubOptions { BaseUrl = github.Url }, HttpClients.Factory(), time);
-        var refused = await Should.ThrowAsync<GitHubException>(() => connection.SendAsync(HttpMethod.Get, new Uri("app", UriKind.Relative), "token", null, CancellationToken.None));
-        refused.Message.ShouldBe($"GitHub answered {status}: No.");
+        var refused = await Should.ThrowAsync<GitHubException>(() => connection.CallAsync(Credential, client => client.GitHubApps.GetCurrent(), CancellationToken.None));
+        refused.Message.ShouldBe($"GitHub returned {status}: No.");
         var told = refused.ToResult();
         told.GetType().ShouldBe(result);
         if (told is not SendResult.TryLater later)
@@ -65,7 +67,7 @@ public sealed class GitHubTests
             return Task.CompletedTask;
         };
         var connection = new GitHubConnection(new GitHubOptions { BaseUrl = new Uri(github.Url, "api/v3") }, HttpClients.Factory(), TimeProvider.System);
-        var sending = connection.SendAsync(HttpMethod.Post, new Uri("repos/a/b", UriKind.Relative), "token", [(byte)'1'], CancellationToken.None);
+        var sending = connection.CallAsync(Credential, client => client.Connection.Post(new Uri("repos/a/b", UriKind.Relative), "1", null, CancellationToken.None), CancellationToken.None);
         if (calls == 1)
             (await Should.ThrowAsync<GitHubException>(() => sending)).Status.ShouldBe(307);
         else

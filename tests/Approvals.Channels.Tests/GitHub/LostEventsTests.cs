@@ -25,6 +25,7 @@ public sealed class LostEventsTests
         {
             var page = int.Parse(context.Request.Query["cursor"].FirstOrDefault() ?? "1", CultureInfo.InvariantCulture);
             var delivery = $$"""{"id":{{page}},"guid":"{{page}}","delivered_at":"{{time.GetUtcNow():O}}","status_code":502,"event":"workflow_run"}""";
+            context.Response.ContentType = "application/json";
             if (context.Request.Path != List)
                 return context.Response.WriteAsync(delivery);
             // Three pages take longer than the limit together, and the fourth does so alone.

@@ -3,7 +3,6 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
-using Approvals.Channels.GitHub;
 using Approvals.Channels.Tests.Support;
 using Approvals.Host.Tests.EndToEnd;
 using Microsoft.AspNetCore.Http;
@@ -152,7 +151,8 @@ internal sealed class FakeGitHub : IAsyncDisposable
 
     /// <param name="service">Null: GitHub cannot reach it.</param>
     /// <param name="delivery">The id of an event that is delivered again.</param>
-    public async Task<Reply?> SendAsync(Service? service, string name, JsonObject payload, Guid? delivery = null)
+    /// <param name="lostStatus">The status that GitHub records when it cannot reach the service.</param>
+    public async Task<Reply?> SendAsync(Service? service, string name, JsonObject payload, Guid? delivery = null, int lostStatus = 502)
     {
         var body = payload.ToJsonString();
         GitHubDescription.Published.FaultInEvent(name, body).ShouldBeNull();
@@ -165,7 +165,7 @@ internal sealed class FakeGitHub : IAsyncDisposable
                 ["id"] = Interlocked.Increment(ref lastId),
                 ["guid"] = id.ToString(),
                 ["delivered_at"] = TimeProvider.System.GetUtcNow().ToString("O"),
-                ["status_code"] = reply?.Status ?? 502,
+                ["status_code"] = reply?.Status ?? lostStatus,
                 ["event"] = name,
                 ["request"] = new JsonObject { ["payload"] = payload.DeepClone() },
             });
@@ -191,7 +191,7 @@ internal sealed class FakeGitHub : IAsyncDisposable
     {
         var call = context.Features.Get<Received>()!;
         var (method, path, query) = (call.Method, call.Path, context.Request.Query.Keys);
-        var (status, answer) = RefusalOf(context, call) ?? (GitHubDescription.Published.FaultIn(method, path, query, call.Text) is { } fault ? Fault($"{method} {path} {fault}: {call.Text}") : await AnswerAsync(call));
+        var (status, answer) = RefusalOf(context, call) ?? (GitHubDescription.Published.FaultIn(method, path, query, call.Text) is { } fault ? Fault($"{method} {path} {fault}: {call.Text}") : await AnswerAsync(call, context.Request.Query));
         if (status < 300 && GitHubDescription.Published.FaultInAnswer(method, path, answer) is { } own)
             Fault($"the fake: {method} {path} {own}");
         context.Response.StatusCode = status;
@@ -222,7 +222,7 @@ internal sealed class FakeGitHub : IAsyncDisposable
         return Refuse(403, "API rate limit exceeded for installation.");
     }
 
-    private async Task<(int Status, string Answer)> AnswerAsync(Received call)
+    private async Task<(int Status, string Answer)> AnswerAsync(Received call, IQueryCollection query)
     {
         var status = GitHubDescription.Published.StatusOf(call.Method, call.Path);
         var parts = call.Path.Split('/');
@@ -237,7 +237,7 @@ internal sealed class FakeGitHub : IAsyncDisposable
                 return long.Parse(parts[^2], CultureInfo.InvariantCulture) == Interlocked.Read(ref installation) ? (status, NewToken().ToJsonString()) : Refuse(404, "Not Found");
             case "/app/hook/deliveries":
                 lock (gate)
-                    return (status, new JsonArray([.. deliveries.Where(one => one["status_code"]!.GetValue<int>() >= 300).Select(one => Without(one, "request"))]).ToJsonString());
+                    return (status, new JsonArray([.. deliveries.Where(one => Matches(query["status"], one["status_code"]!.GetValue<int>())).Select(one => Without(one, "request"))]).ToJsonString());
             case "/app/hook/deliveries/{delivery_id}":
                 lock (gate)
                     return (status, deliveries.Single(one => one["id"]!.ToString() == parts[^1]).ToJsonString());
@@ -261,6 +261,14 @@ internal sealed class FakeGitHub : IAsyncDisposable
                 return Fault($"{call.Method} {call.Path} is not played");
         }
     }
+
+    /// <summary>The <c>status</c> filter of the delivery list, as GitHub documents it.</summary>
+    private static bool Matches(string? filter, int status) => filter switch
+    {
+        "success" => status is >= 200 and <= 399,
+        "failure" => status is >= 400 and <= 599,
+        _ => true,
+    };
 
     private static (int Status, string Answer) Review(FakeRun run, JsonObject review, int status)
     {

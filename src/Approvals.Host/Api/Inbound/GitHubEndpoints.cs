@@ -4,6 +4,7 @@ using Approvals.Host.Api.Answers;
 using Approvals.Host.Api.Binding;
 using Approvals.Host.Api.Errors;
 using Microsoft.Extensions.Caching.Memory;
+using Octokit.Webhooks;
 
 namespace Approvals.Host.Api.Inbound;
 
@@ -13,9 +14,9 @@ namespace Approvals.Host.Api.Inbound;
 /// </summary>
 internal static class GitHubEndpoints
 {
-    private static readonly Problem Forged = new(ErrorKind.Unauthenticated, "The call carries no valid signature of GitHub.");
-    private static readonly Problem Malformed = new(ErrorKind.InvalidRequest, "The body is not what GitHub sends.");
-    private static readonly Problem NoApp = new(ErrorKind.NotFound, "The service is no GitHub App: Integrations:GitHub is not set.");
+    private static readonly Problem Forged = new(ErrorKind.Unauthenticated, "The request has no valid GitHub webhook signature.");
+    private static readonly Problem Malformed = new(ErrorKind.InvalidRequest, "The request body is not a valid GitHub webhook payload.");
+    private static readonly Problem NoApp = new(ErrorKind.NotFound, "No GitHub App is configured. Set Integrations:GitHub.");
 
     /// <summary>Below the 10 seconds after which GitHub hangs up.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(9);
@@ -44,15 +45,16 @@ internal static class GitHubEndpoints
         }
         catch (Exception failure) when (failure is GitHubException or HttpRequestException or OperationCanceledException)
         {
-            return new Problem(ErrorKind.Unavailable, $"GitHub's API did not say which app this is. {failure.Message}") { RetryAfter = 1 };
+            return new Problem(ErrorKind.Unavailable, $"Could not read the app's details from GitHub. {failure.Message}") { RetryAfter = 1 };
         }
     }
 
     private static async Task<IResult> Take(HttpContext context, GitHubOptions options, TimeProvider time)
     {
         var headers = context.Request.Headers;
-        if (options is not { IsConfigured: true, WebhookSecret: { } secret } || await SignedBody.ReadAsync(context.Request) is not { } body
-            || !GitHubSignature.IsValid(secret, body, headers["X-Hub-Signature-256"]))
+        // Octokit accepts an unsigned request when the secret is empty.
+        if (options is not { IsConfigured: true, WebhookSecret: { Length: > 0 } secret } || await SignedBody.ReadAsync(context.Request) is not { } body
+            || WebhookSignatureValidator.Verify(headers["X-Hub-Signature-256"], secret, body) != WebhookSignatureValidationResult.Valid)
             return Forged;
         using var limit = new CancellationTokenSource(Timeout, time);
         try
@@ -66,7 +68,7 @@ internal static class GitHubEndpoints
         }
         catch (Exception failure) when (failure is GitHubException or HttpRequestException or OperationCanceledException)
         {
-            return new Problem(ErrorKind.Unavailable, $"GitHub's API did not answer; the event is fetched again. {failure.Message}") { RetryAfter = 60 };
+            return new Problem(ErrorKind.Unavailable, $"A GitHub API call failed. The service will fetch this event again. {failure.Message}") { RetryAfter = 60 };
         }
     }
 }
