@@ -254,13 +254,17 @@ internal sealed class FakeGitHub : IAsyncDisposable
                 var states = States[long.Parse(parts[^2], CultureInfo.InvariantCulture)];
                 if (call.Method == "GET")
                     return (status, new JsonArray([.. states.Select(state => state.DeepClone())]).ToJsonString());
-                states.Insert(0, JsonNode.Parse(call.Text)!.AsObject());
+                states.Insert(0, InResponseOrder(JsonNode.Parse(call.Text)!.AsObject()));
                 return (status, states[0].ToJsonString());
             default:
                 await Task.CompletedTask;
                 return Fault($"{call.Method} {call.Path} is not played");
         }
     }
+
+    /// <summary>A deployment status with its fields in a fixed order, regardless of their order in the request.</summary>
+    private static JsonObject InResponseOrder(JsonObject status) =>
+        new(status.OrderBy(field => field.Key != "state").ThenBy(field => field.Key, StringComparer.Ordinal).Select(field => KeyValuePair.Create(field.Key, field.Value?.DeepClone())));
 
     /// <summary>The <c>status</c> filter of the delivery list, as GitHub documents it.</summary>
     private static bool Matches(string? filter, int status) => filter switch
