@@ -29,9 +29,15 @@ public sealed class ApiKeyOptions
         var groups = section.Groups(nameof(Groups));
         var embeds = section.Flag(nameof(Embeds)) ?? false;
         if (key is null || !key.StartsWith(Prefix, StringComparison.Ordinal) || key.Length < MinLength)
-            section.AddError("Key", $"must start with {Prefix} and have at least {MinLength} characters");
+            section.AddError("Key", $"must start with {Prefix} and be at least {MinLength} characters long");
         if (!Principal.TryParse("service:" + name, out var self))
-            section.AddError("Name", name is null ? "is missing" : $"'{name}' is not the name of a service");
+        {
+            if (name is null)
+                section.AddError("Name", "is missing. Set it to the name of the service that uses the key");
+            else
+                section.AddInvalidValue("Name", name, "a service name such as ci");
+        }
+
         return key is null || self is null
             ? null
             : new() { Digest = SHA256.HashData(Encoding.UTF8.GetBytes(key)), Self = self, Groups = groups, Roles = roles, Embeds = embeds };

@@ -25,7 +25,8 @@ public sealed class ApprovalsOptions
 
     /// <summary>A warning when an entry of <see cref="Policies"/> does not allow the defaults; otherwise null.</summary>
     public string? Notice => Policies.Rules.FirstOrDefault(rule => rule.Policy is null && RefusesDefaults(rule)) is { } rule
-        ? $"Approvals:Policies does not allow DefaultTimeout with DefaultTimeoutAction for the workflow '{rule.WorkflowId}': its requests are refused unless they name others."
+        ? $"The minimum policy for workflow '{rule.WorkflowId}' does not allow the default timeout or timeout action, so requests that rely on the defaults will fail. "
+            + "Change Approvals:DefaultTimeout, Approvals:DefaultTimeoutAction or the entry in Approvals:Policies."
         : null;
 
     public static ApprovalsOptions Read(SectionReader section)
@@ -40,7 +41,7 @@ public sealed class ApprovalsOptions
             Policies = new MinimumPolicy([.. section.Children(nameof(Policies)).Select(ReadRule)]),
         };
         if (section.Flag(LegacyEnvironmentVariables.AuditLogKey) == false)
-            section.AddError(LegacyEnvironmentVariables.AuditLogKey, "(APPROVAL_ENABLE_AUDIT_LOG) cannot be false: the audit log is the journal");
+            section.AddError(LegacyEnvironmentVariables.AuditLogKey, "(APPROVAL_ENABLE_AUDIT_LOG) cannot be false because the audit log is always on. Remove the setting");
         return options;
     }
 
@@ -65,12 +66,12 @@ public sealed class ApprovalsOptions
             AllowAllowances = section.Flag(nameof(MinimumPolicyRule.AllowAllowances)) ?? true,
         };
         if (rule.Policy is not null && section.Text(nameof(MinimumPolicyRule.WorkflowId)) is not null)
-            section.AddError(nameof(MinimumPolicyRule.Policy), "and WorkflowId exclude each other: an entry is for the requests of a named policy, or for those of a workflow");
+            section.AddError(nameof(MinimumPolicyRule.Policy), "cannot be combined with WorkflowId. Use a separate entry for each");
         if (rule.Policy is { } name && !PolicyValidator.IsName(name.Replace("*", "", StringComparison.Ordinal)) && name != "*")
-            section.AddError(nameof(MinimumPolicyRule.Policy), $"'{name}' is not the name of a policy, which has only a-z, 0-9, '.', '_' and '-'; * stands for any text");
+            section.AddInvalidValue(nameof(MinimumPolicyRule.Policy), name, "a policy name that contains only a-z, 0-9, '.', '_', '-' and the wildcard *");
         var people = rule.Approvers.Distinct().Count();
         if (people > 0 && people < rule.MinApprovers && rule.Approvers.All(principal => principal.Kind != PrincipalKind.Group))
-            section.AddError(nameof(MinimumPolicyRule.MinApprovers), $"is {rule.MinApprovers}, but Approvers names only {people}: every request would be refused");
+            section.AddError(nameof(MinimumPolicyRule.MinApprovers), $"is {rule.MinApprovers}, but Approvers lists only {people}, so every request would fail. Add approvers or lower MinApprovers");
         return rule;
     }
 }

@@ -43,7 +43,7 @@ public sealed class AuthOptions
             MembershipTrust = section.PositiveDuration(nameof(MembershipTrust)) ?? MembershipOptions.Default.Trust,
         };
         if (options.DevSignIn && !development)
-            section.AddError(nameof(DevSignIn), "is for the Development environment only");
+            section.AddError(nameof(DevSignIn), "is allowed only in the Development environment. Remove it and set up single sign-on with Auth:Oidc");
         return options;
     }
 
@@ -59,7 +59,7 @@ public sealed class AuthOptions
                 if (!text.StartsWith("service:", StringComparison.OrdinalIgnoreCase) && PrincipalPattern.TryParse(text, out var who))
                     grants.Add((who, role));
                 else
-                    section.AddError(name, $"'{text}' is not group:NAME or user:NAME");
+                    section.AddInvalidValue(name, text, "group:NAME or user:NAME");
             }
         }
 
@@ -74,7 +74,7 @@ public sealed class AuthOptions
             if (ApiKeyOptions.Read(child) is not { } key)
                 continue;
             if (keys.Exists(other => other.Digest.AsSpan().SequenceEqual(key.Digest)))
-                child.AddError("Key", $"is the key of {keys.Find(other => other.Digest.AsSpan().SequenceEqual(key.Digest))!.Self} too");
+                child.AddError("Key", $"is already used by {keys.Find(other => other.Digest.AsSpan().SequenceEqual(key.Digest))!.Self}. Give each entry a unique key");
             keys.Add(key);
         }
 

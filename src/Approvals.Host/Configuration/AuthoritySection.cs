@@ -9,7 +9,7 @@ internal static class AuthoritySection
     {
         var url = section.Url(key);
         if (url is { Scheme: "http", IsLoopback: false })
-            section.AddError(key, "must be https, or on this machine");
+            section.AddError(key, "must use https. Plain http is allowed only for localhost");
         return url;
     }
 }

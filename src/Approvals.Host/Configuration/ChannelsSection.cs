@@ -42,9 +42,9 @@ public static class ChannelsSection
         {
             var group = ReadGroup(child);
             if (!Principal.TryParse("group:" + child.Name, out var principal))
-                section.AddError(key, $"'{child.Name}' is not the name of a group");
+                section.AddInvalidValue(key, child.Name, "a group name");
             else if (!groups.TryAdd(principal, group))
-                section.AddError(key, $"'{child.Name}' is there twice");
+                section.AddError(key, $"contains the group '{child.Name}' more than once. Merge the entries");
         }
 
         return groups;
@@ -59,9 +59,9 @@ public static class ChannelsSection
             Users = section.Principals(nameof(GroupOptions.Users)),
         };
         foreach (var email in options.Emails.Where(email => !MailAddresses.IsAddress(email)))
-            section.AddError(nameof(GroupOptions.Emails), $"'{email}' is not an e-mail address");
+            section.AddInvalidValue(nameof(GroupOptions.Emails), email, "an email address");
         foreach (var principal in options.Users.Where(principal => !principal.IsUser))
-            section.AddError(nameof(GroupOptions.Users), $"'{principal}' is not user:NAME");
+            section.AddInvalidValue(nameof(GroupOptions.Users), principal.ToString(), "user:NAME");
         return options;
     }
 }
@@ -116,7 +116,7 @@ public static class WebhookSection
             PreviousSecret = ReadSecret(section, nameof(WebhookEndpointOptions.PreviousSecret)),
         };
         if (section.Text(url) is null && section.Text(url + "_FILE") is null)
-            section.AddError(url, "is missing");
+            section.AddError(url, "is missing. Set it to the URL that receives the webhooks");
         return options;
     }
 
@@ -124,7 +124,7 @@ public static class WebhookSection
     {
         var secret = section.Secret(key);
         if (secret is not null && WebhookSignature.KeyOf(secret) is null)
-            section.AddError(key, "begins with whsec_, so the rest must be Base64 (A-Z, a-z, 0-9, + and /)");
+            section.AddError(key, "must be valid Base64 after the whsec_ prefix (A-Z, a-z, 0-9, + and /)");
         return secret;
     }
 }
@@ -145,7 +145,7 @@ public static class DeliverySections
             BatchSize = section.Integer(nameof(defaults.BatchSize), 1, 2_000) ?? defaults.BatchSize,
         };
         if (options.Lease < options.SendTimeout * 1.5)
-            section.AddError(nameof(defaults.Lease), "must be at least one and a half times SendTimeout, or what is under way is sent twice");
+            section.AddError(nameof(defaults.Lease), "must be at least 1.5 times SendTimeout. A shorter lease can cause duplicate deliveries");
         return options;
     }
 
@@ -201,7 +201,7 @@ public static class RetrySection
             if (Duration.TryParse(text, out var delay))
                 delays.Add(delay);
             else
-                section.AddError(key, $"'{text}' is not a duration such as 30s, 5m or 1h");
+                section.AddInvalidValue(key, text, "a duration such as 30s, 5m or 1h");
         }
 
         return delays.Count > 0 ? new() { Schedule = delays } : new();

@@ -37,7 +37,7 @@ public static class ConfigurationSources
             return null;
         var hidden = hocon.Keys.Where(key => hocon.TryGet(key, out var value) && configuration[key] == value
             && configuration.Providers.OfType<JsonConfigurationProvider>().Any(json => json.TryGet(key, out var other) && other != value)).ToList();
-        return hidden.Count == 0 ? null : $"{ClusterFile} wins over appsettings.json, which has other values of {string.Join(", ", hidden)}.";
+        return hidden.Count == 0 ? null : $"{ClusterFile} overrides these settings in appsettings.json: {string.Join(", ", hidden)}. Define each setting in only one file.";
     }
 
     private static HoconConfigurationSource ClusterHocon(string directory)

@@ -10,7 +10,7 @@ public sealed class CorsOptions
     {
         var options = new CorsOptions { Origins = section.List(nameof(Origins)) };
         foreach (var origin in options.Origins.Where(origin => !IsOrigin(origin)))
-            section.AddError(nameof(Origins), $"'{origin}' is not an origin such as https://portal.example.com");
+            section.AddInvalidValue(nameof(Origins), origin, "an origin such as https://portal.example.com, with no path or trailing slash");
         return options;
     }
 

@@ -25,14 +25,14 @@ public sealed class DataProtectionSection
         var password = section.Secret("CertificatePassword");
         var keyFile = section.Text("KeyFile");
         if (certificate is not null && keyFile is not null)
-            section.AddError("KeyFile", "cannot be set together with DataProtection:Certificate");
+            section.AddError("KeyFile", "cannot be combined with DataProtection:Certificate. Remove one of the two settings");
         return new()
         {
             Certificate = certificate is null ? null : Load(section, certificate, password),
             Key = keyFile is null ? null : LoadKey(section, keyFile),
             Notice = development || certificate is not null || keyFile is not null
                 ? null
-                : "Neither DataProtection:KeyFile nor DataProtection:Certificate is set: whoever may read the database can read the keys of sessions and receipts.",
+                : "Neither DataProtection:KeyFile nor DataProtection:Certificate is set, so session and receipt keys are stored unencrypted in the database. Set one of them to encrypt the keys.",
         };
     }
 
@@ -46,11 +46,11 @@ public sealed class DataProtectionSection
             using var key = certificate.GetRSAPrivateKey();
             if (key is not null)
                 return certificate;
-            section.AddError(nameof(Certificate), $"'{path}' has no RSA private key");
+            section.AddError(nameof(Certificate), $"points to '{path}', which has no RSA private key. Use an RSA certificate that includes its private key");
         }
         catch (Exception fault) when (fault is CryptographicException or IOException or UnauthorizedAccessException)
         {
-            section.AddError(nameof(Certificate), $"cannot read '{path}' as PKCS#12 or PEM with a private key; is DataProtection:CertificatePassword right?");
+            section.AddError(nameof(Certificate), $"points to '{path}', which cannot be read as a PKCS #12 or PEM certificate with a private key. Check the file and DataProtection:CertificatePassword");
         }
 
         return null;
@@ -63,11 +63,11 @@ public sealed class DataProtectionSection
             var key = File.ReadAllBytes(path).AsMemory().TrimEnd("\r\n"u8);
             if (key.Length >= MinKeyBytes)
                 return key;
-            section.AddError("KeyFile", $"'{path}' must have at least {MinKeyBytes} bytes, such as the output of: openssl rand -base64 48");
+            section.AddError("KeyFile", $"points to '{path}', which is shorter than {MinKeyBytes} bytes. Generate a key with 'openssl rand -base64 48'");
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            section.AddError("KeyFile", $"cannot read '{path}'");
+            section.AddError("KeyFile", $"points to '{path}', which cannot be read. Check the path and the file permissions");
         }
 
         return null;

@@ -13,9 +13,9 @@ public static class DatabaseSection
         var provider = section.Text(nameof(DatabaseOptions.Provider))?.ToLowerInvariant() ?? defaults.Provider;
         var connection = section.Secret(nameof(DatabaseOptions.ConnectionString));
         if (provider is not (DatabaseOptions.Sqlite or DatabaseOptions.Postgres))
-            section.AddError(nameof(DatabaseOptions.Provider), $"'{provider}' is not one of {DatabaseOptions.Sqlite}, {DatabaseOptions.Postgres}");
+            section.AddInvalidValue(nameof(DatabaseOptions.Provider), provider, $"one of: {DatabaseOptions.Sqlite}, {DatabaseOptions.Postgres}");
         if (provider == DatabaseOptions.Postgres && connection is null)
-            section.AddError(nameof(DatabaseOptions.ConnectionString), "is missing; postgres needs one");
+            section.AddError(nameof(DatabaseOptions.ConnectionString), "is missing. It is required when Database:Provider is postgres");
         if (connection is not null && ErrorIn(provider, connection) is { } error)
             section.AddError(nameof(DatabaseOptions.ConnectionString), error);
         return new()
@@ -42,8 +42,8 @@ public static class DatabaseSection
         catch (Exception fault) when (fault is ArgumentException or NotSupportedException or FormatException)
         {
             return provider == DatabaseOptions.Sqlite && ErrorIn(DatabaseOptions.Postgres, text) is null
-                ? "is for PostgreSQL: set Database:Provider=postgres"
-                : $"is refused: {fault.Message.TrimEnd('.')}";
+                ? "looks like a PostgreSQL connection string. Set Database:Provider to postgres"
+                : $"is invalid: {fault.Message.TrimEnd('.')}";
         }
     }
 }

@@ -38,9 +38,9 @@ public static class EmailSection
             ConfirmLifetime = section.PositiveDuration(nameof(EmailOptions.ConfirmLifetime)) ?? defaults.ConfirmLifetime,
         };
         if (options.FromEmail is { } from && !MailAddresses.IsAddress(from))
-            section.AddError(nameof(EmailOptions.FromEmail), $"'{from}' is not an e-mail address");
+            section.AddInvalidValue(nameof(EmailOptions.FromEmail), from, "an email address");
         if (options.FromName is { } name && name.Any(char.IsControl))
-            section.AddError(nameof(EmailOptions.FromName), "must be one line");
+            section.AddError(nameof(EmailOptions.FromName), "must not contain line breaks or other control characters");
         foreach (var (key, message) in options.Validate())
             section.AddError(key, message);
         return options;
@@ -50,7 +50,7 @@ public static class EmailSection
     {
         var names = section.List(nameof(EmailOptions.AllowedDomains));
         foreach (var name in names.Where(name => !MailDomains.IsDomain(name)))
-            section.AddError(nameof(EmailOptions.AllowedDomains), $"'{name}' is not a domain such as example.com");
+            section.AddInvalidValue(nameof(EmailOptions.AllowedDomains), name, "a domain such as example.com");
         return names.Count == 0 ? null : new MailDomains(names);
     }
 
@@ -67,11 +67,11 @@ public static class EmailSection
             Scope = section.Text(nameof(EmailOAuthOptions.Scope)),
         };
         if (options.TokenFile is null == section.Text(nameof(EmailOAuthOptions.TokenEndpoint)) is null)
-            section.AddError(nameof(EmailOAuthOptions.TokenFile), "or TokenEndpoint must say where the access token comes from, and not both");
+            section.AddError(nameof(EmailOAuthOptions.TokenFile), "or TokenEndpoint is required for OAuth. Set exactly one of them");
         if (options.TokenFile is { } file && !File.Exists(file))
-            section.AddError(nameof(EmailOAuthOptions.TokenFile), $"'{file}' does not exist");
+            section.AddError(nameof(EmailOAuthOptions.TokenFile), $"points to '{file}', which does not exist. Check the path");
         if (options.TokenEndpoint is not null && (options.ClientId is null || options.ClientSecret is null))
-            section.AddError(options.ClientId is null ? nameof(EmailOAuthOptions.ClientId) : nameof(EmailOAuthOptions.ClientSecret), "is missing");
+            section.AddError(options.ClientId is null ? nameof(EmailOAuthOptions.ClientId) : nameof(EmailOAuthOptions.ClientSecret), "is missing. TokenEndpoint requires both ClientId and ClientSecret");
         return options;
     }
 
@@ -83,14 +83,14 @@ public static class EmailSection
         foreach (var (name, value) in new[] { (nameof(DkimOptions.Domain), domain), (nameof(DkimOptions.Selector), selector), (nameof(DkimOptions.PrivateKey), key) })
         {
             if (value is null)
-                section.AddError(name, "is missing");
+                section.AddError(name, "is missing. DKIM signing requires Domain, Selector and PrivateKey");
         }
 
         if (domain is null || selector is null || key is null)
             return null;
         var options = new DkimOptions { Domain = domain, Selector = selector, PrivateKey = key };
         if (!options.IsUsable())
-            section.AddError(nameof(DkimOptions.PrivateKey), "is not an RSA key as PEM");
+            section.AddError(nameof(DkimOptions.PrivateKey), "must be an RSA private key in PEM format");
         return options;
     }
 }

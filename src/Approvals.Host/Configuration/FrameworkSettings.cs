@@ -16,7 +16,7 @@ internal static class FrameworkSettings
         var endpoints = configuration.GetSection("Kestrel:Endpoints").GetChildren().Select(endpoint => (endpoint.Path + ":Url", endpoint["Url"]));
         var addresses = (configuration[Addresses] ?? "").Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(address => (Addresses, (string?)address));
         foreach (var (key, address) in addresses.Concat(endpoints).Where(item => !IsAddress(item.Item2)))
-            yield return $"{key} '{address}' is not an address such as http://0.0.0.0:8080.";
+            yield return $"{key} has an invalid value: '{address}'. Expected a URL such as http://0.0.0.0:8080.";
         if (LogError(configuration) is { } error)
             yield return $"Serilog: {error}";
     }

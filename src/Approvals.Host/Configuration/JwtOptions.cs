@@ -28,7 +28,7 @@ public sealed class JwtOptions
 
     /// <summary>A warning for the log when tokens for any service are accepted, which only Development allows; otherwise null.</summary>
     public string? Notice => AcceptsAnyAudience
-        ? "Auth:Jwt:Audience is not set: every token of Auth:Jwt:Authority is accepted, whichever service it was issued for."
+        ? "Auth:Jwt:Audience is not set, so the server accepts tokens that Auth:Jwt:Authority issued for any application. Set an audience before you go to production."
         : null;
 
     /// <summary>An authority signs tokens for many services. Without an audience, this service accepts all of them.</summary>
@@ -49,11 +49,11 @@ public sealed class JwtOptions
             RoleClaim = auth.Text(nameof(RoleClaim)) ?? "roles",
         };
         if (options.SigningKey is { Length: < MinKeyBytes })
-            section.AddError(nameof(SigningKey), $"must have at least {MinKeyBytes} bytes");
+            section.AddError(nameof(SigningKey), $"must be at least {MinKeyBytes} bytes long");
         if (options.AcceptsAnyAudience && !development)
-            section.AddError(nameof(Audience), "is missing: without it every token of Auth:Jwt:Authority is accepted, whichever service it was issued for");
+            section.AddError(nameof(Audience), "is missing. Set it so that the server rejects tokens that were issued for other applications");
         if (options.SigningKey is null && section.Text(nameof(Authority)) is null && (options.Audience ?? options.Issuer) is not null)
-            section.AddError(nameof(Authority), "is missing: Audience and Issuer say what is asked of tokens, and neither an authority nor a SigningKey could sign one");
+            section.AddError(nameof(Authority), "is missing. Set Authority or SigningKey so that the server can verify tokens, or remove Audience and Issuer");
         return options;
     }
 }

@@ -47,7 +47,7 @@ public sealed class LegacyEnvironmentVariables(IDictionary environment) : Config
     public static string? NoticeOf(IConfiguration configuration)
     {
         var found = Ignored.Where(name => !string.IsNullOrEmpty(configuration[name])).ToList();
-        return found.Count == 0 ? null : $"{string.Join(" and ", found)}: ignored; the database is set by Database:ConnectionString.";
+        return found.Count == 0 ? null : $"The server ignores {string.Join(" and ", found)}. Use Database:ConnectionString to configure the database.";
     }
 
     private void Take(string name, string key)

@@ -21,11 +21,11 @@ public sealed class OidcOptions
         if (!section.Exists)
             return null;
         if (scopes.Count > 0 && !scopes.Contains("openid", StringComparer.Ordinal))
-            section.AddError(nameof(Scopes), "must contain openid");
+            section.AddError(nameof(Scopes), "must include openid");
         if (section.Text(nameof(Authority)) is null)
-            section.AddError(nameof(Authority), "is missing");
+            section.AddError(nameof(Authority), "is missing. Set it to the issuer URL of your identity provider");
         if (client is null)
-            section.AddError(nameof(ClientId), "is missing");
+            section.AddError(nameof(ClientId), "is missing. Set it to the client ID from your identity provider");
         if (authority is null || client is null)
             return null;
         var options = new OidcOptions { Authority = authority, ClientId = client, ClientSecret = secret };

@@ -21,7 +21,7 @@ public sealed class ProxyOptions
             else if (IPAddress.TryParse(text, out var address))
                 known.Add(new IPNetwork(address, address.GetAddressBytes().Length * 8));
             else
-                section.AddError(nameof(Known), $"'{text}' is not an address such as 10.0.0.7 or a network such as 10.0.0.0/8");
+                section.AddInvalidValue(nameof(Known), text, "an IP address such as 10.0.0.7 or a CIDR range such as 10.0.0.0/8");
         }
 
         return new() { Known = known };

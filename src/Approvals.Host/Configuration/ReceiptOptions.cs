@@ -13,7 +13,7 @@ public sealed class ReceiptOptions
         var lifetime = section.Duration(nameof(TokenLifetime)) ?? LongestTokenLifetime;
         // The times in a token are whole seconds.
         if (lifetime < TimeSpan.FromSeconds(1) || lifetime > LongestTokenLifetime)
-            section.AddError(nameof(TokenLifetime), "must be from 1s to 5m; a number without a unit is milliseconds");
+            section.AddError(nameof(TokenLifetime), "must be between 1s and 5m. A number without a unit is read as milliseconds");
         return new() { TokenLifetime = lifetime };
     }
 }

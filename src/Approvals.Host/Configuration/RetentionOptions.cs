@@ -11,7 +11,7 @@ public sealed class RetentionOptions
     public static RetentionOptions Read(SectionReader section)
     {
         if (section.Text(nameof(Approvals)) is not null)
-            section.AddError(nameof(Approvals), "has no value of its own: set Approved, Rejected, TimedOut or Cancelled below it");
+            section.AddError(nameof(Approvals), "is a section and cannot have a value. Set Approved, Rejected, TimedOut or Cancelled inside it");
         var approvals = section.Section(nameof(Approvals));
         return new()
         {
@@ -27,7 +27,7 @@ public sealed class RetentionOptions
     {
         var age = section.Duration(key, Duration.LongestRetention);
         if (age > TimeSpan.Zero && age < TimeSpan.FromDays(1))
-            section.AddError(key, "must be at least 1d, or 0 for ever; a number without a unit is milliseconds, and m is minutes");
+            section.AddError(key, "must be at least 1d, or 0 to keep data indefinitely. A number without a unit is read as milliseconds, and m means minutes");
         return age;
     }
 }

@@ -24,5 +24,5 @@ public sealed record ScimOptions(TokenDigest Token)
 
     private static string? NoticeOf(string token) => token.Length >= SafeLength
         ? null
-        : $"Auth:Scim:Token has only {token.Length} characters. Whoever guesses it decides who may approve: use the output of openssl rand -hex 32.";
+        : $"Auth:Scim:Token is only {token.Length} characters long. Anyone who guesses it can change who may approve requests. Generate a token with 'openssl rand -hex 32'.";
 }

@@ -36,12 +36,12 @@ public sealed class SectionReader(IConfigurationRoot root, string path, List<str
     /// are no errors, because other programs have variables there too.
     /// </summary>
     public string? EnvironmentNotice => UnreadSections(isEnvironment: true) is { Count: > 0 } unread
-        ? $"The environment has variables that begin with {string.Join(", ", unread.Select(section => section + "__"))}, which are not settings of this service."
+        ? $"Environment variables that start with {string.Join(" or ", unread.Select(section => section + "__"))} are ignored because they match no setting. Check their spelling."
         : null;
 
     /// <summary>A warning about settings that are given under an earlier name; null when there are none.</summary>
-    public string? EarlierNamesNotice => EarlierNames.Where(name => root[name.Value] is not null).Select(name => $"{name.Value} is called {name.Key} now").ToList() is { Count: > 0 } found
-        ? string.Join("; ", found) + "."
+    public string? EarlierNamesNotice => EarlierNames.Where(name => root[name.Value] is not null).Select(name => $"{name.Value} is deprecated. Use {name.Key} instead.").ToList() is { Count: > 0 } found
+        ? string.Join(' ', found)
         : null;
 
     public SectionReader Section(string key)
@@ -74,7 +74,7 @@ public sealed class SectionReader(IConfigurationRoot root, string path, List<str
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            AddError(key + FileSuffix, $"cannot read '{file}': {fault.Message.TrimEnd('.')}");
+            AddError(key + FileSuffix, $"points to '{file}', which cannot be read: {fault.Message.TrimEnd('.')}");
             return direct;
         }
     }
@@ -83,7 +83,7 @@ public sealed class SectionReader(IConfigurationRoot root, string path, List<str
     public TimeSpan? Duration(string key, TimeSpan? longest = null)
     {
         var limit = longest ?? Configuration.Duration.Longest;
-        return Parsed(key, string.Create(CultureInfo.InvariantCulture, $"is not a duration of at most {limit.TotalDays:0}d, such as 30s, 5m, 1h, 00:30:00 or a number of ms"), text =>
+        return Parsed(key, string.Create(CultureInfo.InvariantCulture, $"a duration of at most {limit.TotalDays:0}d, such as 30s, 5m, 1h, 00:30:00 or a number of milliseconds"), text =>
             Configuration.Duration.TryParse(text, limit, out var value) ? value : (TimeSpan?)null);
     }
 
@@ -92,13 +92,13 @@ public sealed class SectionReader(IConfigurationRoot root, string path, List<str
     {
         var value = Duration(key);
         if (value == TimeSpan.Zero)
-            AddError(key, "must be more than 0");
+            AddError(key, "must be greater than 0");
         return value;
     }
 
-    public bool? Flag(string key) => Parsed(key, "is not true or false", text => bool.TryParse(text, out var value) ? value : (bool?)null);
+    public bool? Flag(string key) => Parsed(key, "true or false", text => bool.TryParse(text, out var value) ? value : (bool?)null);
 
-    public int? Integer(string key, int least, int most) => Parsed(key, $"is not a whole number from {least} to {most}", text =>
+    public int? Integer(string key, int least, int most) => Parsed(key, $"an integer from {least} to {most}", text =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value) && value >= least && value <= most ? value : (int?)null);
 
     /// <summary>An absolute http or https address. The error message does not contain the value, because some addresses are secrets.</summary>
@@ -118,6 +118,10 @@ public sealed class SectionReader(IConfigurationRoot root, string path, List<str
 
     public void AddError(string key, string message) => faults.Add($"{PathOf(key)} {message}.");
 
+    /// <summary>Reports an invalid value. The message includes the value, so do not use this for secrets.</summary>
+    /// <param name="expected">A noun phrase that describes the valid values, such as "an email address".</param>
+    public void AddInvalidValue(string key, string value, string expected) => AddError(key, $"has an invalid value: '{value}'. Expected {expected}");
+
     /// <summary>
     /// Adds an error for every key that was not read in a section that was, and for every section that was not read. It is called once, after everything
     /// was read. <see cref="EnvironmentNotice"/> has the sections of the environment.
@@ -128,11 +132,11 @@ public sealed class SectionReader(IConfigurationRoot root, string path, List<str
         foreach (var (section, keys) in keysRead.Where(entry => entry.Key.Length > 0 && entry.Key != shared))
         {
             foreach (var child in root.GetSection(section).GetChildren().Where(child => !keys.Contains(child.Key) && !EarlierNames.Values.Contains(child.Path, StringComparer.OrdinalIgnoreCase)))
-                faults.Add($"{child.Path} is not a setting; {section} knows {string.Join(", ", keys.Where(key => !key.EndsWith(FileSuffix, StringComparison.Ordinal)))}.");
+                faults.Add($"{child.Path} is not a known setting. Valid settings in {section}: {string.Join(", ", keys.Where(key => !key.EndsWith(FileSuffix, StringComparison.Ordinal)))}.");
         }
 
         foreach (var section in UnreadSections(isEnvironment: false))
-            faults.Add($"{section} is not a setting; the configuration knows {string.Join(", ", keysRead[""])}.");
+            faults.Add($"{section} is not a known section. Valid top-level names: {string.Join(", ", keysRead[""])}.");
     }
 
     /// <summary>Single keys at the root are left out, because the framework reads many, and the options of commands are there too.</summary>
@@ -160,14 +164,14 @@ public sealed class SectionReader(IConfigurationRoot root, string path, List<str
 
     private string PathOf(string key) => path.Length == 0 ? key : ConfigurationPath.Combine(path, key);
 
-    private T? Parsed<T>(string key, string error, Func<string, T?> parse)
+    private T? Parsed<T>(string key, string expected, Func<string, T?> parse)
         where T : struct
     {
         if (Text(key) is not { } text)
             return null;
         var value = parse(text);
         if (value is null)
-            AddError(key, $"'{text}' {error}");
+            AddInvalidValue(key, text, expected);
         return value;
     }
 

@@ -13,7 +13,7 @@ public static class SectionVocabulary
             return fallback;
         if (TryChoose<T>(text, out var value))
             return value;
-        section.AddError(key, $"'{text}' is not one of {Known<T>()}");
+        section.AddInvalidValue(key, text, $"one of: {Known<T>()}");
         return fallback;
     }
 
@@ -25,7 +25,7 @@ public static class SectionVocabulary
             if (Principal.TryParse(text, out var principal))
                 principals.Add(principal);
             else
-                section.AddError(key, $"'{text}' is not user:NAME, group:NAME or service:NAME");
+                section.AddInvalidValue(key, text, "user:NAME, group:NAME or service:NAME");
         }
 
         return principals;
@@ -41,7 +41,7 @@ public static class SectionVocabulary
             if (Principal.TryParse("group:" + name, out var group))
                 groups.Add(group);
             else
-                section.AddError(key, $"'{text}' is not the name of a group");
+                section.AddInvalidValue(key, text, "a group name");
         }
 
         return groups;
@@ -55,7 +55,7 @@ public static class SectionVocabulary
             if (TryChoose<Roles>(text, out var role) && role != Domain.Principals.Roles.None)
                 roles |= role;
             else
-                section.AddError(key, $"'{text}' is not one of requester, approver, auditor, operator");
+                section.AddInvalidValue(key, text, "one of: requester, approver, auditor, operator");
         }
 
         return roles;
@@ -74,7 +74,7 @@ public static class SectionVocabulary
     public static void CheckChannel(this SectionReader section, string key, string name)
     {
         if (!ChannelNames.All.Contains(name))
-            section.AddError(key, $"'{name}' is not one of {string.Join(", ", ChannelNames.All)}");
+            section.AddInvalidValue(key, name, $"one of: {string.Join(", ", ChannelNames.All)}");
     }
 
     /// <summary>Accepts exactly one name, because Enum.TryParse also accepts numbers and lists.</summary>

@@ -64,8 +64,8 @@ public sealed class ServiceSettings
 
     /// <summary>Why no approval can be exchanged for a token; null if it can.</summary>
     public string? RedeemingObstacle => PublicUrl is null
-        ? "PublicUrl is not set, which a token names as its issuer"
-        : DataProtection.Notice is null ? null : "neither DataProtection:KeyFile nor DataProtection:Certificate is set, so that whoever may read the database could make tokens";
+        ? "PublicUrl is not set (tokens use it as their issuer)"
+        : DataProtection.Notice is null ? null : "neither DataProtection:KeyFile nor DataProtection:Certificate is set (anyone who can read the database could forge tokens)";
 
     /// <summary>Warnings for the log about settings that have no effect, or that are probably a mistake.</summary>
     public IReadOnlyList<string> Notices { get; private set; } = [];
@@ -104,7 +104,7 @@ public sealed class ServiceSettings
             ClockOffsetFile = configuration["Testing:ClockOffsetFile"],
         };
         if (settings.Channels.Retention > TimeSpan.Zero && settings.Channels.Retention < settings.Auth.MembershipTrust)
-            root.Section(nameof(Channels)).AddError(nameof(ChannelsOptions.Retention), "must be at least Auth:MembershipTrust, or 0 to keep everything, because the groups of a person are forgotten with the person");
+            root.Section(nameof(Channels)).AddError(nameof(ChannelsOptions.Retention), "must be at least Auth:MembershipTrust, or 0 to keep data indefinitely. A shorter period would delete group memberships that are still valid");
         root.AddErrorsForUnreadKeys(shared: nameof(Logging));
         errors.AddRange(ApprovalsClusterSettings.FindErrorsIn(hocon));
         errors.AddRange(FrameworkSettings.FindErrors(configuration));
@@ -118,11 +118,11 @@ public sealed class ServiceSettings
     }
 
     private string? LinkNotice => PublicUrl is null && (Channels.Email.IsConfigured || Channels.Slack.IsConfigured || Channels.Teams.WebhookUrl is not null || Channels.Discord.WebhookUrl is not null)
-        ? "PublicUrl is not set: messages to people carry no link to the page on which they decide."
+        ? "PublicUrl is not set, so notifications will not link to the request. Set it to the URL where users reach this server."
         : null;
 
     private string? SenderNotice => Channels.Email is { IsConfigured: true, Sender: EmailOptions.LocalSender }
-        ? $"Channels:Email:FromEmail is missing: mails come from {EmailOptions.LocalSender}, which most mail servers refuse."
+        ? $"Channels:Email:FromEmail is missing, so emails are sent from {EmailOptions.LocalSender}, which most mail servers reject. Set it to an address in your domain."
         : null;
 
     /// <summary>
@@ -131,8 +131,8 @@ public sealed class ServiceSettings
     /// </summary>
     private string? NameNotice => Auth.Jwt.NameClaim == "sub" && (Auth.Oidc is not null || Auth.Jwt.Authority is not null)
         && (Channels.Slack.TakesDecisions || Channels.Email is { ConfirmLinks: true, ConfirmWithoutSignIn: true })
-        ? "Auth:Jwt:NameClaim is sub, but in Slack and with the links of mails people vote under their mail address. "
-            + "Where these names differ, one person counts as two and can approve the own request: set it to email."
+        ? "Auth:Jwt:NameClaim is sub, but Slack and email links identify users by email address. "
+            + "If the two names differ, one person counts as two users and can approve their own requests. Set Auth:Jwt:NameClaim to email."
         : null;
 
     private static Uri? ReadPublicUrl(SectionReader root)

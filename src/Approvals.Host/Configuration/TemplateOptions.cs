@@ -10,7 +10,7 @@ public sealed class TemplateOptions
     {
         var options = new TemplateOptions { Directory = section.Text(nameof(Directory)) };
         if (options.Directory is { } directory && !System.IO.Directory.Exists(directory))
-            section.AddError(nameof(Directory), $"'{directory}' does not exist");
+            section.AddError(nameof(Directory), $"points to '{directory}', which does not exist. Create the directory or correct the path");
         return options;
     }
 }

@@ -46,9 +46,9 @@ public sealed class KeyProtectionTests : IDisposable
     public void Invalid_key_file_or_certificate_is_a_configuration_error()
     {
         var brief = Written("brief", [1, 2, 3]);
-        Support.Settings.Faults(("DataProtection:KeyFile", brief)).ShouldHaveSingleItem().ShouldStartWith($"DataProtection:KeyFile '{brief}' must have at least 32 bytes");
-        Support.Settings.Faults(("DataProtection:KeyFile", "/nowhere")).ShouldBe(["DataProtection:KeyFile cannot read '/nowhere'."]);
-        Support.Settings.Faults(("DataProtection:Certificate", brief)).ShouldHaveSingleItem().ShouldStartWith($"DataProtection:Certificate cannot read '{brief}'");
+        Support.Settings.Faults(("DataProtection:KeyFile", brief)).ShouldHaveSingleItem().ShouldStartWith($"DataProtection:KeyFile points to '{brief}', which is shorter than 32 bytes");
+        Support.Settings.Faults(("DataProtection:KeyFile", "/nowhere")).ShouldBe(["DataProtection:KeyFile points to '/nowhere', which cannot be read. Check the path and the file permissions."]);
+        Support.Settings.Faults(("DataProtection:Certificate", brief)).ShouldHaveSingleItem().ShouldStartWith($"DataProtection:Certificate points to '{brief}', which cannot be read");
         var certificate = Written("keys.pfx", NewCertificate("secret"));
         Support.Settings.Faults(("DataProtection:Certificate", certificate), ("DataProtection:CertificatePassword", "wrong")).ShouldHaveSingleItem().ShouldNotContain("wrong");
     }

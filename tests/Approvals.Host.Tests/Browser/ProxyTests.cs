@@ -24,7 +24,7 @@ public sealed class ProxyTests
 
     [Fact]
     public void Configuration_error_names_an_invalid_proxy_address() =>
-        Settings.Faults(("Proxies:Known:0", "my-proxy")).ShouldBe(["Proxies:Known 'my-proxy' is not an address such as 10.0.0.7 or a network such as 10.0.0.0/8."]);
+        Settings.Faults(("Proxies:Known:0", "my-proxy")).ShouldBe(["Proxies:Known has an invalid value: 'my-proxy'. Expected an IP address such as 10.0.0.7 or a CIDR range such as 10.0.0.0/8."]);
 
     private static async Task<string?> WithChain(string known, string forwarded)
     {

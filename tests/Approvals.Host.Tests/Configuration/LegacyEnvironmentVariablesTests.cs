@@ -37,7 +37,7 @@ public sealed class LegacyEnvironmentVariablesTests
     public void Audit_log_cannot_be_disabled()
     {
         Should.Throw<ConfigurationException>(() => Settings.Read(Settings.FromEnvironment([("APPROVAL_ENABLE_AUDIT_LOG", "false")])))
-            .Errors.Single().ShouldContain("the audit log is the journal");
+            .Errors.Single().ShouldContain("the audit log is always on");
         Settings.Read(Settings.FromEnvironment([("APPROVAL_ENABLE_AUDIT_LOG", "true")])).ShouldNotBeNull();
     }
 
@@ -46,7 +46,7 @@ public sealed class LegacyEnvironmentVariablesTests
     {
         var settings = Settings.Read(Settings.FromEnvironment(
             [("NEXT_PUBLIC_SUPABASE_URL", "https://x.example.com"), ("SUPABASE_SERVICE_ROLE_KEY", "hunter2")]));
-        settings.OtherNotices().ShouldBe(["NEXT_PUBLIC_SUPABASE_URL and SUPABASE_SERVICE_ROLE_KEY: ignored; the database is set by Database:ConnectionString."]);
+        settings.OtherNotices().ShouldBe(["The server ignores NEXT_PUBLIC_SUPABASE_URL and SUPABASE_SERVICE_ROLE_KEY. Use Database:ConnectionString to configure the database."]);
     }
 
     [Fact]

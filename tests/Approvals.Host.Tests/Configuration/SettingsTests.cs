@@ -29,7 +29,7 @@ public sealed class SettingsTests
         var settings = Settings.Read(("Database:Lanes", "3"), ("Channels:Slack:GroupsLast", "2h"));
         settings.Database.WriterConnections.ShouldBe(3);
         settings.Auth.MembershipTrust.ShouldBe(TimeSpan.FromHours(2));
-        settings.OtherNotices().ShouldHaveSingleItem().ShouldBe("Channels:Slack:GroupsLast is called Auth:MembershipTrust now; Database:Lanes is called Database:WriterConnections now.");
+        settings.OtherNotices().ShouldHaveSingleItem().ShouldBe("Channels:Slack:GroupsLast is deprecated. Use Auth:MembershipTrust instead. Database:Lanes is deprecated. Use Database:WriterConnections instead.");
         Settings.Read(("DATABASE:LANES", "3"), ("Channels:Slack:groupsLast", "2h")).Database.WriterConnections.ShouldBe(3, "the case of a name means nothing");
         Settings.Read(("Database:Lanes", "3"), ("Database:WriterConnections", "5")).Database.WriterConnections.ShouldBe(5);
     }
@@ -159,9 +159,9 @@ public sealed class SettingsTests
     public void Policy_that_no_request_can_meet_is_an_error_and_one_that_refuses_the_defaults_a_warning()
     {
         (string, string) approvers = ("Approvals:Policies:0:Approvers", "user:ann,user:bob");
-        Settings.Faults(approvers, ("Approvals:Policies:0:MinApprovers", "3")).ShouldHaveSingleItem().ShouldContain("Approvers names only 2");
+        Settings.Faults(approvers, ("Approvals:Policies:0:MinApprovers", "3")).ShouldHaveSingleItem().ShouldContain("Approvers lists only 2");
         Settings.Read(approvers, ("Approvals:Policies:0:MinApprovers", "2")).OtherNotices().ShouldBeEmpty();
-        Settings.Read(("Approvals:Policies:0:MinTimeout", "2h")).OtherNotices().ShouldHaveSingleItem().ShouldContain("does not allow DefaultTimeout");
+        Settings.Read(("Approvals:Policies:0:MinTimeout", "2h")).OtherNotices().ShouldHaveSingleItem().ShouldContain("does not allow the default timeout");
         (string, string) approving = ("Approvals:DefaultTimeoutAction", "approve");
         Settings.Read(approving, ("Approvals:Policies:0:WorkflowId", "prod-*")).OtherNotices().ShouldHaveSingleItem().ShouldContain("'prod-*'");
         Settings.Read(approving, ("Approvals:Policies:0:AllowTimeoutApprove", "true")).OtherNotices().ShouldBeEmpty();
@@ -175,7 +175,7 @@ public sealed class SettingsTests
         environment["Approvals:DefaultTimeout"] = "5m";
         environment["ASPNETCORE_Kestrel:Limits:MaxRequestLineSize"] = "16384";
         environment["HOME"] = "/root";
-        Settings.Read(environment).OtherNotices().ShouldBe(["The environment has variables that begin with Approval__, which are not settings of this service."]);
+        Settings.Read(environment).OtherNotices().ShouldBe(["Environment variables that start with Approval__ are ignored because they match no setting. Check their spelling."]);
     }
 
     [Fact]
