@@ -4,7 +4,9 @@ using System.Text.RegularExpressions;
 using Approvals.Host.Addresses;
 using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Deploy;
+using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Ui.Guide;
+using Approvals.Storage;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Pages;
@@ -26,7 +28,8 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
         var folder = Repository.PathOf("docs");
         foreach (var file in Directory.GetFiles(folder, "*.md", SearchOption.AllDirectories))
         {
-            var address = $"{Root}/{Path.GetRelativePath(folder, file)[..^".md".Length].Replace('/', '-')}";
+            var name = Path.GetRelativePath(folder, file)[..^".md".Length].Replace('/', '-');
+            var address = $"{Root}/{(name == "metrics" ? "metrics-reference" : name)}";
             contents.Text.ShouldContain($"href=\"{address}\"");
             var title = FirstHeading().Match(await File.ReadAllTextAsync(file)).Groups["title"].Value;
             var page = await visitor.GetAsync(address);
@@ -107,40 +110,58 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
         using var visitor = shared.Site.Visitor();
         var page = await visitor.GetAsync(Root + path);
         page.Status.ShouldBe(404);
-        page.Text.ShouldContain("There is no such page");
+        page.Text.ShouldContain("Page not found");
         page.Text.ShouldContain($"href=\"{Root}/user-guide\"");
     }
 
     [Theory]
-    [InlineData("troubleshooting", "troubleshooting", "troubleshooting")]
-    [InlineData("  EXIT   codes rejected ", "command-line", "exit-codes")]
-    [InlineData("userinfo endpoint signed", "sign-in", "what-is-read")]
-    [InlineData("thumbprints AUTHORITY", "admin-guide", "the-cluster")]
-    public void Search_finds_the_section_that_has_all_words_and_prefers_its_heading(string query, string page, string anchor)
+    [InlineData("browsers", "reverse-proxy")]
+    [InlineData("glossary", "concepts")]
+    [InlineData("keys-and-receipts", "api-keys")]
+    [InlineData("messages", "slack")]
+    [InlineData("notifications", "delivery")]
+    [InlineData("pages", "user-guide")]
+    [InlineData("reliability", "guarantees")]
+    [InlineData("text-and-names", "identity")]
+    [InlineData("unusual", "architecture")]
+    public async Task Removed_page_redirects_permanently_to_its_successor(string removed, string successor)
     {
-        var first = GuideSearch.Find(Library.Groups, query).Hits[0];
-        (first.Page.Name, first.Section.Anchor).ShouldBe((page, anchor));
-    }
-
-    [Theory]
-    [InlineData("How do I revoke an API key?", "key")]
-    [InlineData("where is the journal of an unfindableword approval", "journal")]
-    public void Search_finds_what_has_most_of_the_words_of_a_question(string question, string word)
-    {
-        var results = GuideSearch.Find(Library.Groups, question);
-        results.Hits.ShouldNotBeEmpty();
-        (results.Hits[0].Section.Heading + results.Hits[0].Section.Text).ShouldContain(word, Case.Insensitive);
+        using var client = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false }) { BaseAddress = shared.Site.Url };
+        using var response = await client.GetAsync($"{Root}/{removed}");
+        response.StatusCode.ShouldBe(HttpStatusCode.MovedPermanently);
+        response.Headers.Location!.OriginalString.ShouldBe($"{Root}/{successor}");
+        Library.Find(successor).ShouldNotBeNull();
     }
 
     [Fact]
-    public void Search_marks_the_words_in_a_part_of_the_text()
+    public async Task Metrics_reference_is_readable_when_metrics_have_a_dedicated_port()
     {
-        var hit = GuideSearch.Find(Library.Groups, "fsync standby").Hits[0];
-        var marked = hit.Excerpt.Where((_, index) => index % 2 == 1).Select(word => word.ToLowerInvariant()).ToList();
-        marked.ShouldNotBeEmpty();
-        marked.ShouldBeSubsetOf(["fsync", "standby"]);
-        string.Concat(hit.Excerpt).Length.ShouldBeInRange(50, 230);
+        await using var service = new Service(DatabaseOptions.Sqlite, null, ("Metrics:Port", "9090"));
+        var page = Library.Groups.SelectMany(group => group.Pages).Single(page => page.Sections[0].Heading == "Metrics reference");
+        (await service.Client.GetStringAsync($"{Root}/{page.Name}")).ShouldContain("approvals_pending");
     }
+
+    [Fact]
+    public void Markers_of_generated_tables_are_not_shown()
+    {
+        Repository.Read("docs/settings.md").ShouldContain("<!-- generated: ");
+        var page = Library.Find("settings")!;
+        page.Html.ShouldContain("<table>");
+        page.Html.ShouldNotContain("<!--");
+        page.Sections.ShouldAllBe(section => !section.Text.Contains("end generated"));
+    }
+
+    [Theory]
+    [InlineData("troubleshooting", "troubleshooting")]
+    [InlineData("How do I rotate an API key?", "api-keys")]
+    [InlineData("set up Okta", "sign-in")]
+    [InlineData("retry a webhook", "webhooks")]
+    [InlineData("rolling upgrade", "upgrade")]
+    [InlineData("handle a GDPR request", "privacy")]
+    [InlineData("pagination", "api")]
+    [InlineData("what is the maximum size of a request body", "limits")]
+    [InlineData("Cluster:Remoting:PublicPort", "settings")]
+    public void Search_puts_the_page_that_answers_a_question_first(string question, string page) => Library.Search(question).Hits[0].Page.Name.ShouldBe(page);
 
     [Fact]
     public async Task Search_shows_what_was_looked_for_as_text()
@@ -148,7 +169,7 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
         using var visitor = shared.Site.Visitor();
         var none = await visitor.GetAsync($"{Root}?q=%3Cscript%3Exyz");
         none.Status.ShouldBe(200);
-        none.Text.ShouldContain("Nothing found");
+        none.Text.ShouldContain("No results");
         none.Text.ShouldNotContain("<script>xyz");
         var some = await visitor.GetAsync($"{Root}?q=idempotency-key");
         some.Text.ShouldContain("<mark>Idempotency-Key</mark>");
@@ -158,14 +179,14 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
     [Fact]
     public async Task Search_takes_less_than_5_ms()
     {
-        string[] queries = ["approval", "database connection string", "a e i o u", new('x', GuideSearch.MaxQuery), string.Join(' ', "abcdefghijklmnopqrstuvwxyz".AsEnumerable())];
+        string[] queries = ["approval", "database connection string", "a e i o u", "request server approval user setting node default", new('x', GuideSearch.MaxQuery), string.Join(' ', "abcdefghijklmnopqrstuvwxyz".AsEnumerable())];
         foreach (var query in queries)
         {
             // The shortest of many, because the others may have waited for the processor.
             await Measurement.ShouldBeBelowAsync(TimeSpan.FromMilliseconds(5), () => Task.FromResult(Enumerable.Range(0, 40).Min(_ =>
             {
                 var started = Stopwatch.GetTimestamp();
-                GuideSearch.Find(Library.Groups, query);
+                Library.Search(query);
                 return Stopwatch.GetElapsedTime(started);
             })));
         }

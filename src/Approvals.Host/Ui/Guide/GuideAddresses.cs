@@ -10,11 +10,28 @@ internal sealed class GuideAddresses(Links links)
 
     private static readonly Dictionary<string, string> Names = GuideFiles.Documents.ToDictionary(document => document, NameOf, StringComparer.Ordinal);
 
+    /// <summary>The pages that took over the content of removed pages, so that bookmarks and links from earlier releases keep working.</summary>
+    public static IReadOnlyDictionary<string, string> Moved { get; } = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase)
+    {
+        ["browsers"] = "reverse-proxy",
+        ["glossary"] = "concepts",
+        ["keys-and-receipts"] = "api-keys",
+        ["messages"] = "slack",
+        ["notifications"] = "delivery",
+        ["pages"] = "user-guide",
+        ["reliability"] = "guarantees",
+        ["text-and-names"] = "identity",
+        ["unusual"] = "architecture",
+    };
+
     /// <summary>
     /// The last part of the address of a page: <c>api</c> for <c>docs/api.md</c>, <c>samples-shell</c> for <c>samples/shell/README.md</c>.
     /// </summary>
     public static string NameOf(string document)
     {
+        // Metrics:Port and the proxy configurations in deploy/ block every path that ends in /metrics.
+        if (document == "docs/metrics.md")
+            return "metrics-reference";
         var path = document[..^".md".Length];
         if (path.EndsWith("/README", StringComparison.Ordinal))
             path = path[..^"/README".Length];

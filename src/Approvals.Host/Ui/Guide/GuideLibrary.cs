@@ -9,24 +9,35 @@ namespace Approvals.Host.Ui.Guide;
 /// The pages of the documentation in their groups. They belong to this version of the service, and need neither a database nor a network. They are rendered
 /// together at the first request for one of them.
 /// </summary>
-public sealed class GuideLibrary
+public sealed class GuideLibrary : IDisposable
 {
     private const string Overview = "README.md";
 
     private readonly GuideAddresses addresses;
     private readonly Lazy<IReadOnlyList<GuideGroup>> groups;
     private readonly Lazy<Dictionary<string, GuidePage>> pages;
+    private readonly Lazy<GuideSearch> search;
 
     public GuideLibrary(Links links)
     {
         addresses = new GuideAddresses(links);
         groups = new(ReadGroups);
         pages = new(() => Groups.SelectMany(group => group.Pages).ToDictionary(page => page.Name, StringComparer.OrdinalIgnoreCase));
+        search = new(() => new GuideSearch(Groups.SelectMany(group => group.Pages)));
     }
 
     public IReadOnlyList<GuideGroup> Groups => groups.Value;
 
     public GuidePage? Find(string name) => pages.Value.GetValueOrDefault(name);
+
+    /// <summary>The first search builds the index, because most nodes never get one.</summary>
+    public GuideResults Search(string query) => search.Value.Find(query);
+
+    public void Dispose()
+    {
+        if (search.IsValueCreated)
+            search.Value.Dispose();
+    }
 
     /// <summary>
     /// The table of README.md that says where to read on is the table of contents here too, so that there is one order and one short title for each document.
@@ -36,10 +47,13 @@ public sealed class GuideLibrary
     {
         var documents = GuideFiles.Documents.ToDictionary(path => path, path => GuideMarkdown.Parse(GuideFiles.Read(path)), StringComparer.Ordinal);
         var rest = new HashSet<string>(documents.Keys, StringComparer.Ordinal);
-        var found = new List<GuideGroup> { new("Start", [PageOf(Overview, "Overview")]) };
+        var overview = PageOf(Overview, "Overview");
+        var found = new List<GuideGroup>();
         foreach (var row in ContentsOf(documents[Overview]).Skip(1).Cast<TableRow>())
             found.Add(new GuideGroup(Capital(GuideMarkdown.TextOf(row[0])), [.. row[1].Descendants<LinkInline>().SelectMany(link => PagesOf(link))]));
-        found.Add(new GuideGroup("More", [.. rest.Order(StringComparer.Ordinal).ToList().Select(path => PageOf(path, HeadingOf(path)))]));
+        found[0] = found[0] with { Pages = [overview, .. found[0].Pages] };
+        if (rest.Count > 0)
+            found.Add(new GuideGroup("More", [.. rest.Order(StringComparer.Ordinal).ToList().Select(path => PageOf(path, HeadingOf(path)))]));
         return found;
 
         // A link to a folder stands for all documents in it.
@@ -70,7 +84,7 @@ public sealed class GuideLibrary
     }
 
     private static Table ContentsOf(MarkdownDocument overview) =>
-        overview.Descendants<Table>().First(table => table.Descendants<LinkInline>().Any(link => link.Url == "docs/user-guide.md"));
+        overview.Descendants<Table>().Last(table => table.Descendants<LinkInline>().Any(link => link.Url == "docs/user-guide.md"));
 
     /// <summary>A title for a file whose heading is a long sentence: <c>0005 Journal tail</c> for <c>0005-journal-tail.md</c>.</summary>
     private static string TitleOfFile(string path)

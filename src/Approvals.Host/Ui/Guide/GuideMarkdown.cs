@@ -24,6 +24,9 @@ internal static class GuideMarkdown
         // In a table a bar inside of code is escaped on GitHub, and Markdig shows the backslash.
         foreach (var code in document.Descendants<Table>().SelectMany(table => table.Descendants<CodeInline>()))
             code.Content = code.Content.Replace("\\|", "|", StringComparison.Ordinal);
+        // Comments, such as the markers around generated tables, are for authors.
+        foreach (var comment in document.Descendants<HtmlBlock>().Where(block => block.Type == HtmlBlockType.Comment).ToList())
+            comment.Parent!.Remove(comment);
         return document;
     }
 

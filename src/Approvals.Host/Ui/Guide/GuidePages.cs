@@ -1,3 +1,4 @@
+using Approvals.Host.Addresses;
 using Approvals.Host.Ui.Rendering;
 
 namespace Approvals.Host.Ui.Guide;
@@ -17,11 +18,13 @@ internal static class GuidePages
     }
 
     private static IResult ShowContents(string? q, GuideLibrary library) =>
-        Page.Of<ContentsPage>(new ContentsModel(library.Groups, GuideSearch.Find(library.Groups, q ?? "") is { Query.Length: > 0 } results ? results : null));
+        Page.Of<ContentsPage>(new ContentsModel(library.Groups, string.IsNullOrWhiteSpace(q) ? null : library.Search(q)));
 
-    private static IResult ShowPage(string name, GuideLibrary library)
+    private static IResult ShowPage(string name, GuideLibrary library, HttpContext context)
     {
         var page = library.Find(name);
+        if (page is null && GuideAddresses.Moved.TryGetValue(name, out var successor))
+            return Results.Redirect(context.Links().To($"{GuideAddresses.Root}/{successor}"), permanent: true);
         return Page.Of<DocumentPage>(new DocumentModel(library.Groups, page), page is null ? StatusCodes.Status404NotFound : StatusCodes.Status200OK);
     }
 

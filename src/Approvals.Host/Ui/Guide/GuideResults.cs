@@ -1,5 +1,5 @@
 namespace Approvals.Host.Ui.Guide;
 
-/// <param name="Query">The words that were looked for.</param>
-/// <param name="Count">How many sections were found. <paramref name="Hits"/> has only the first of them.</param>
-public sealed record GuideResults(string Query, int Count, IReadOnlyList<GuideHit> Hits);
+/// <param name="Query">The query as it was searched: trimmed, and truncated if it was too long.</param>
+/// <param name="Hits">The best matches first.</param>
+public sealed record GuideResults(string Query, IReadOnlyList<GuideHit> Hits);

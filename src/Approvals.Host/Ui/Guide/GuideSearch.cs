@@ -1,93 +1,94 @@
 using System.Collections.Frozen;
-using System.Numerics;
 
 namespace Approvals.Host.Ui.Guide;
 
 /// <summary>
-/// Finds the sections that have most words of a query, or words that begin with them, in any case; those with all of them come first.
+/// Ranks the guide's sections for a few keywords or a whole question. No word is required: a section ranks higher the more of the words it contains, the rarer they
+/// are, and when they appear in its heading or its page's title.
 /// </summary>
-public static class GuideSearch
+public sealed class GuideSearch : IDisposable
 {
-    /// <summary>Longer queries are cut, because everybody may search. In characters.</summary>
+    /// <summary>Longer queries are truncated, because searching needs no sign-in. In characters.</summary>
     public const int MaxQuery = 100;
 
     private const int MaxWords = 7;
+    private const int MaxHits = 15;
+    private const int MaxHitsPerPage = 3;
 
-    /// <summary>Single letters and words that stand everywhere take the most time and tell the least.</summary>
-    private const int MaxCommonWords = 2;
+    /// <summary>A shorter word is the prefix of too many others.</summary>
+    private const int MinPrefixLength = 3;
 
-    private const int MaxHits = 20;
-    private const int ExcerptLength = 220;
+    private const double TitleWeight = 1.2;
+    private const double HeadingWeight = 1.5;
 
-    /// <summary>What comes before the first hit in an excerpt, and shows what it is about.</summary>
-    private const int LeadLength = 50;
+    /// <summary>Sections below this share of the best score are not shown.</summary>
+    private const double MinShareOfBest = 0.15;
 
-    /// <summary>People ask whole questions, and these words of a question stand everywhere.</summary>
-    private static readonly FrozenSet<string> Common = FrozenSet.ToFrozenSet(
-        ["a", "an", "and", "are", "be", "can", "do", "does", "for", "how", "i", "if", "in", "is", "it", "my", "of", "on", "or", "that", "the", "to", "we", "what", "when", "where", "which", "who", "why", "with", "you"],
+    private static readonly FrozenSet<string> StopWords = FrozenSet.ToFrozenSet(
+        ("a about am an and any are as at be been but by can can't could did do does doesn't don't for from get had has have how i i'm if in into is isn't it its me my need of on "
+            + "or our should so that the their them there these they this to up us want was way we were what what's when where which who why will with would you your").Split(' '),
         StringComparer.OrdinalIgnoreCase);
 
-    public static GuideResults Find(IEnumerable<GuideGroup> groups, string query)
+    private readonly (GuidePage Page, GuideSection Section)[] sections;
+    private readonly GuideIndex index;
+    private readonly Lock searching = new();
+
+    public GuideSearch(IEnumerable<GuidePage> pages)
     {
-        string[] asked =
-        [
-            .. (query.Length > MaxQuery ? query[..MaxQuery] : query).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
-                .Select(word => word.TrimEnd('?', '!', '.', ',', ';', ':')).Where(word => word.Length > 0).Distinct(StringComparer.OrdinalIgnoreCase),
-        ];
-        string[] telling = [.. asked.Where(word => word.Length > 1 && !Common.Contains(word)).Take(MaxWords)];
-        var words = telling.Length > 0 ? telling : [.. asked.Take(MaxCommonWords)];
-        if (words.Length == 0)
-            return new GuideResults("", 0, []);
-        var found = (
-            from page in groups.SelectMany(entry => entry.Pages)
-            from section in page.Sections
-            let inHeading = words.Count(word => section.HeadingWords.PlacesOf(word).Any())
-            // Counted once, because the texts take most of the time.
-            let places = Array.ConvertAll(words, word => Places(section, word).Count())
-            let inAll = inHeading == words.Length ? inHeading : words.Where((word, i) => places[i] > 0 || section.HeadingWords.PlacesOf(word).Any()).Count()
-            where inAll > 0 && inAll * 2 >= words.Length
-            orderby inAll descending, inHeading descending, inHeading > 0 ? section.Level : 0, places.Sum() descending
-            select (page, section)).ToList();
-        return new GuideResults(string.Join(' ', asked), found.Count, [.. found.Take(MaxHits).Select(hit => new GuideHit(hit.page, hit.section, Mark(Excerpt(hit.section, words), words)))]);
+        sections = [.. pages.SelectMany(page => page.Sections.Select(section => (page, section)))];
+        index = new GuideIndex(sections);
     }
 
-    /// <summary>The first places of the word. Further ones of a common word would only cost time.</summary>
-    private static IEnumerable<int> Places(GuideSection section, string word) => section.Words.PlacesOf(word).Take(5);
-
-    /// <summary>The part of the text that has most of the words, cut between words.</summary>
-    private static string Excerpt(GuideSection section, string[] words)
+    public GuideResults Find(string query)
     {
-        var text = section.Text;
-        if (text.Length <= ExcerptLength)
-            return text;
-        var places = words.SelectMany((word, index) => Places(section, word).Select(at => (At: at, Word: 1 << index))).ToList();
-        var first = places.Select(place => place.At).DefaultIfEmpty(0).MaxBy(start => BitOperations.PopCount((uint)places
-            .Where(place => place.At >= start && place.At < start + ExcerptLength - LeadLength).Aggregate(0, (seen, place) => seen | place.Word)));
-        var from = first <= LeadLength ? 0 : text.IndexOf(' ', first - LeadLength, LeadLength) is >= 0 and var space ? space + 1 : first;
-        var to = Math.Min(text.Length, from + ExcerptLength);
-        if (to < text.Length && text.LastIndexOf(' ', to) is var end && end > first)
-            to = end;
-        return (from > 0 ? "… " : "") + text[from..to] + (to < text.Length ? " …" : "");
+        var text = string.Concat(query.Take(MaxQuery).Select(character => char.IsControl(character) ? ' ' : character));
+        var typed = text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
+        lock (searching)
+            return new GuideResults(string.Join(' ', typed), Rank(KeywordsOf(typed)));
     }
 
-    private static List<string> Mark(string excerpt, string[] words)
+    public void Dispose() => index.Dispose();
+
+    private static List<string> KeywordsOf(string[] typed) =>
+    [
+        .. typed.Select(word => word.Replace('’', '\'').TrimEnd('?', '!', '.', ',', ';', ':'))
+            .Where(word => word.Length > 1 && !StopWords.Contains(word)).Distinct(StringComparer.OrdinalIgnoreCase).Take(MaxWords),
+    ];
+
+    /// <summary>The changelog and the architecture decision records mention every topic, but the manual has the answers, so they come last.</summary>
+    private static bool IsHistory(GuidePage page) => page.Name == "changelog" || page.Name.StartsWith("adr-", StringComparison.Ordinal);
+
+    private List<GuideHit> Rank(List<string> keywords)
     {
-        var pieces = new List<string>();
-        var (from, at) = (0, 0);
-        while (at < excerpt.Length)
+        var terms = new List<string>();
+        var matches = new List<(int Id, double Score, double Rarity)>();
+        foreach (var word in keywords)
         {
-            var length = WordIndex.IsWordStart(excerpt, at) ? words.Where(word => excerpt.AsSpan(at).StartsWith(word, StringComparison.OrdinalIgnoreCase)).Select(word => word.Length).DefaultIfEmpty(0).Max() : 0;
-            if (length == 0)
+            var term = GuideIndex.TermOf(word);
+            var found = index.Find(term);
+            if (found.Count == 0 && word.Length >= MinPrefixLength)
             {
-                at++;
-                continue;
+                term = GuideIndex.TermOf(word, isPrefix: true);
+                found = index.Find(term);
             }
 
-            pieces.AddRange([excerpt[from..at], excerpt.Substring(at, length)]);
-            from = at += length;
+            if (found.Count == 0)
+                continue;
+            terms.Add(term);
+            var rarity = Math.Log(1 + ((double)sections.Length / found.Count));
+            matches.AddRange(found.Select(match => (match.Id, match.BodyScore + (rarity * ((match.InTitle ? TitleWeight : 0) + (match.InHeading ? HeadingWeight : 0))), rarity)));
         }
 
-        pieces.Add(excerpt[from..]);
-        return pieces;
+        // The second factor favors a section that covers the whole question over one that repeats a single word.
+        var ranked = matches.GroupBy(match => match.Id)
+            .Select(section => (Id: section.Key, Score: section.Sum(match => match.Score) * section.Sum(match => match.Rarity)))
+            .OrderByDescending(section => section.Score).ToList();
+        return
+        [
+            .. ranked.TakeWhile(section => section.Score >= ranked[0].Score * MinShareOfBest)
+                .GroupBy(section => sections[section.Id].Page.Name, StringComparer.Ordinal).SelectMany(page => page.Take(MaxHitsPerPage))
+                .OrderBy(section => IsHistory(sections[section.Id].Page)).ThenByDescending(section => section.Score).Take(MaxHits)
+                .Select(section => new GuideHit(sections[section.Id].Page, sections[section.Id].Section, index.ExcerptOf(section.Id, terms))),
+        ];
     }
 }
