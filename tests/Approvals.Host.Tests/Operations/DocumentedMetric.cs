@@ -1,8 +1,9 @@
 using System.Diagnostics.Metrics;
+using Approvals.Host.Tests.Deploy;
 
 namespace Approvals.Host.Tests.Operations;
 
-/// <summary>One row of the tables in <c>docs/monitoring.md</c>.</summary>
+/// <summary>One row of the tables in <c>docs/metrics.md</c>.</summary>
 internal sealed record DocumentedMetric(string Name, string Type, string Unit, IReadOnlyList<string> Labels)
 {
     /// <summary>The names of its series in an export.</summary>
@@ -10,11 +11,8 @@ internal sealed record DocumentedMetric(string Name, string Type, string Unit, I
 
     public static IReadOnlyList<DocumentedMetric> Read() =>
     [
-        .. File.ReadLines(Path.Combine(AppContext.BaseDirectory, "monitoring.md"))
-            .Where(line => line.StartsWith("| `", StringComparison.Ordinal))
-            .Select(line => line.Split('|', StringSplitOptions.TrimEntries))
-            .Where(cells => cells[2] is "counter" or "gauge" or "histogram")
-            .Select(cells => new DocumentedMetric(cells[1].Trim('`'), cells[2], cells[3], [.. cells[4].Split(',', StringSplitOptions.TrimEntries).Select(label => label.Trim('`'))])),
+        .. new MarkdownPage("docs/metrics.md").Rows("Metric")
+            .Select(cells => new DocumentedMetric(cells[0].Trim('`'), cells[1], cells[2], [.. cells[3].Split(',', StringSplitOptions.TrimEntries).Select(label => label.Trim('`'))])),
     ];
 
     /// <summary>The name follows the rule of Prometheus: the unit at the end, and after it "total" for a counter.</summary>
@@ -22,14 +20,21 @@ internal sealed record DocumentedMetric(string Name, string Type, string Unit, I
     {
         var kind = instrument.GetType().Name;
         var type = kind.StartsWith("Histogram", StringComparison.Ordinal) ? "histogram" : kind.Contains("Counter", StringComparison.Ordinal) && !kind.Contains("UpDown", StringComparison.Ordinal) ? "counter" : "gauge";
-        var (suffix, unit) = instrument.Unit switch
+        return Of(instrument.Name, type, instrument.Unit);
+    }
+
+    /// <param name="name">The instrument's name, with dots.</param>
+    /// <param name="symbol">The instrument's unit, such as <c>ms</c>.</param>
+    public static DocumentedMetric Of(string name, string type, string? symbol)
+    {
+        var unit = symbol switch
         {
-            "s" => ("_seconds", "s"),
-            "ms" => ("_milliseconds", "ms"),
-            "By" => ("_bytes", "bytes"),
-            _ => ("", "number"),
+            "s" => "seconds",
+            "ms" => "milliseconds",
+            "By" => "bytes",
+            _ => null,
         };
-        return new DocumentedMetric(instrument.Name.Replace('.', '_') + suffix + (type == "counter" ? "_total" : ""), type, unit, []);
+        return new DocumentedMetric(name.Replace('.', '_') + (unit is null ? "" : "_" + unit) + (type == "counter" ? "_total" : ""), type, unit ?? "count", []);
     }
 
     public override string ToString() => $"{Name} {Type} {Unit}";

@@ -1,0 +1,201 @@
+namespace Approvals.Host.Configuration;
+
+/// <summary>
+/// Describes every setting that <see cref="ServiceSettings"/> reads. The tables in <c>docs/settings.md</c> are generated from this catalog, and a test fails if
+/// a setting is missing here or its default is wrong.
+/// </summary>
+public static class SettingCatalog
+{
+    /// <summary>The settings by the name of their table in the reference.</summary>
+    public static IReadOnlyDictionary<string, SettingDescription[]> Tables { get; } = new Dictionary<string, SettingDescription[]>(StringComparer.Ordinal)
+    {
+        ["general"] =
+        [
+            new("PublicUrl", "The URL where users reach the server. Without it, notifications contain no links and approvals cannot be redeemed for tokens."),
+            new("Database:Provider", "The database engine: `sqlite` or `postgres`.", "sqlite"),
+            new("Database:ConnectionString", "The SQLite or [Npgsql](https://www.npgsql.org/doc/connection-string-parameters.html) connection string. Required for PostgreSQL.", "Data Source=data/approvals.db"),
+            new("Database:WriterConnections", "The number of database connections that commit concurrently.", "1"),
+            new("Database:BatchSize", "The maximum number of commands in one commit.", "256"),
+            new("Database:QueueCapacity", "The maximum number of commands waiting to be committed. When the queue is full, the API returns 503.", "8192"),
+        ],
+        ["requests"] =
+        [
+            new("Approvals:DefaultTimeout", "The timeout for requests that do not set `timeoutMs`.", "1h"),
+            new("Approvals:DefaultTimeoutAction", "The action for requests that do not set `timeoutAction`: `reject`, `approve` or `escalate`. With `escalate`, a request without escalation levels is rejected.", "reject"),
+            new("Approvals:TimeoutCheckInterval", "How often the server checks for due timers. Values above `2s` are reduced to `2s`.", "2s"),
+            new("Approvals:PolicyRequired", "Requires every request to use a named policy.", "false"),
+            new("Approvals:Policies:N:WorkflowId", "The workflows that this minimum policy applies to. `*` matches any sequence of characters.", "*"),
+            new("Approvals:Policies:N:Policy", "The named policies that this minimum policy applies to, with `*` as a wildcard. Cannot be combined with `WorkflowId`."),
+            new("Approvals:Policies:N:Approvers", "The users, groups and services whose votes count toward `MinApprovers`. If the list is empty, all votes count."),
+            new("Approvals:Policies:N:MinApprovers", "The minimum number of approvals that a request must require.", "1"),
+            new("Approvals:Policies:N:MaxRejections", "The highest `requireMinRejections` that a request can set."),
+            new("Approvals:Policies:N:MinTimeout", "The shortest timeout that a request can set."),
+            new("Approvals:Policies:N:AllowSelfApproval", "Allows requests to set `allowSelfApproval`.", "false"),
+            new("Approvals:Policies:N:AllowAutoApprove", "Allows requests to set an `autoApprove` condition.", "false"),
+            new("Approvals:Policies:N:AllowTimeoutApprove", "Allows requests to set `timeoutAction` to `approve`.", "false"),
+            new("Approvals:Policies:N:AllowAllowances", "Allows approvers to grant allowances, and existing allowances to approve requests. `AllowAutoApprove` does not affect allowances.", "true"),
+        ],
+        ["authentication"] =
+        [
+            new("Auth:ApiKeys:N:Key", "The API key. It must start with `ak_` and be at least 20 characters long."),
+            new("Auth:ApiKeys:N:Name", "The name of the service that uses the key. The caller acts as `service:NAME`."),
+            new("Auth:ApiKeys:N:Roles", "The key's roles: any of `requester`, `approver`, `auditor` and `operator`."),
+            new("Auth:ApiKeys:N:Groups", "The groups that the service belongs to."),
+            new("Auth:ApiKeys:N:Embeds", "Allows the key to create tokens for [embedded cards](embedding.md) on behalf of users.", "false"),
+            new("Auth:Jwt:Authority", "The URL of the OpenID Connect provider whose tokens the API accepts."),
+            new("Auth:Jwt:Audience", "The audience (`aud`) that tokens must have. Required with `Authority`, except in the Development environment."),
+            new("Auth:Jwt:Issuer", "The issuer (`iss`) that tokens must have. Defaults to the issuer that `Authority` publishes."),
+            new("Auth:Jwt:SigningKey", "The shared secret for HS256 tokens. It must be at least 32 bytes long."),
+            new("Auth:Jwt:NameClaim", "The claim that contains the user name, such as `email`.", "sub"),
+            new("Auth:Oidc:Authority", "The issuer URL of the identity provider for browser sign-in."),
+            new("Auth:Oidc:ClientId", "The client ID that the identity provider assigned to this server."),
+            new("Auth:Oidc:ClientSecret", "The client secret that the identity provider assigned to this server."),
+            new("Auth:Oidc:Scopes", "The scopes to request at sign-in. The list must include `openid`. With `offline_access`, sessions last 8 hours instead of 1 hour.", "openid,profile,email"),
+            new("Auth:GroupClaim", "The claim that contains the user's groups.", "groups"),
+            new("Auth:RoleClaim", "The claim that contains the user's roles.", "roles"),
+            new("Auth:Roles:requester", "The users and groups that have the requester role without a role claim, such as `group:engineering`."),
+            new("Auth:Roles:approver", "The users and groups that have the approver role without a role claim."),
+            new("Auth:Roles:auditor", "The users and groups that have the auditor role without a role claim."),
+            new("Auth:Roles:operator", "The users and groups that have the operator role without a role claim."),
+            new("Auth:IdleTimeout", "How long a session can be inactive before it expires. By default, inactivity does not end a session."),
+            new("Auth:DevSignIn", "Enables a sign-in form that accepts any user name. Allowed only in the Development environment, where it is on by default.", "false"),
+            new("Auth:Scim:Token", "The bearer token that your directory uses for [SCIM provisioning](scim.md). Setting it enables `/scim/v2`."),
+            new("Auth:Scim:DecidesGroups", "Uses the directory as the source of group membership. Set it to `false` during the initial sync so that the groups in tokens still apply.", "true"),
+            new("Auth:MembershipTrust", "How long a user's last known groups stay valid for votes without a token, such as votes in Slack. Must not exceed `Channels:Retention`.", "4h"),
+            new("DataProtection:KeyFile", "The path to a file of at least 32 bytes that encrypts the session and signing keys in the database. Use the same file on every node."),
+            new("DataProtection:Certificate", "The path to an RSA certificate (PKCS #12 or PEM) to use instead of `KeyFile`."),
+            new("DataProtection:CertificatePassword", "The password for `DataProtection:Certificate`."),
+        ],
+        ["network"] =
+        [
+            new("RateLimits:PermitsPerMinute", "The maximum number of API calls, form submissions and opened email links per caller per minute. `0` disables the limit.", "6000"),
+            new("RateLimits:AnonymousPermitsPerMinute", "The maximum number of unauthenticated calls per IP address per minute, including calls with unknown API keys. Defaults to a tenth of `PermitsPerMinute`.", "600"),
+            new("RateLimits:SignInsPerMinute", "The maximum number of sign-in attempts and redirects to the identity provider per IP address per minute. Defaults to `AnonymousPermitsPerMinute`.", "600"),
+            new("RateLimits:CreatesPerMinute", "The maximum number of requests that one requester can create per minute across all nodes. Retries count, but GitHub deployments do not. `0` disables the limit.", "0"),
+            new("Connections:Limit", "The maximum number of open connections per node. WebSockets have a separate limit of the same size. Keep the open file limit above this value.", "16000"),
+            new("Connections:LimitPerAddress", "The maximum number of open connections per IP address, including WebSockets. Known proxies are exempt. Defaults to three quarters of `Limit`.", "12000"),
+            new("Cors:Origins", "The origins that can call the API from a browser (CORS), such as `https://portal.example.com`."),
+            new("Proxies:Known", "The IP addresses or CIDR ranges of proxies whose `X-Forwarded-*` headers are trusted, such as `10.0.0.7,10.1.0.0/16`."),
+        ],
+        ["cluster"] =
+        [
+            new("Cluster:HeartbeatInterval", "How often each node writes a heartbeat to the database. Increase it if many clusters share a database server.", "1s"),
+            new("Cluster:NodeTimeout", "How long a node can miss heartbeats before it is considered down. Increase it if nodes can be paused, for example by live migration.", "5s"),
+            new("Cluster:DrainDelay", "How long a stopping node keeps serving traffic. Set it above the time that your load balancer needs to detect an unready node. Defaults to `0` on SQLite and in Development.", "5s"),
+            new("Cluster:AdvertisedAddress", "The node's HTTP URL as shown in `/api/cluster`. Defaults to the first URL that the node listens on."),
+            new("Cluster:Remoting:Host", "The IP address or host name that the node listens on for traffic from other nodes.", "127.0.0.1"),
+            new("Cluster:Remoting:Port", "The port for traffic from other nodes. `0` selects a free port, which the other nodes read from the database.", "0"),
+            new("Cluster:Remoting:PublicHost", "The IP address or host name that other nodes connect to, if it differs from `Host` (for example, behind NAT)."),
+            new("Cluster:Remoting:PublicPort", "The port that other nodes connect to, if it differs from `Port`."),
+            new("Cluster:Remoting:Certificate", "The path to the node's certificate (PEM or PKCS #12) for mutual TLS between nodes."),
+            new("Cluster:Remoting:CertificateKey", "The path to the PEM private key, if the certificate file does not contain it."),
+            new("Cluster:Remoting:CertificatePassword", "The password for the node's certificate."),
+            new("Cluster:Remoting:Authority", "The path to a PEM file with the certificate authorities (CAs) that issue node certificates."),
+            new("Cluster:Remoting:TrustedThumbprints", "The SHA-1 or SHA-256 thumbprints of node certificates to trust, as an alternative to `Authority`."),
+            new("Cluster:Remoting:AllowPlaintext", "Allows traffic between nodes without TLS. Enable it only on a network that nothing but the nodes can reach.", "false"),
+        ],
+        ["notifications"] =
+        [
+            new("Channels:Default", "The channels for requests that do not set `notifyChannels`: any of `slack`, `email`, `webhook`, `teams`, `discord` and `in-app`.", "in-app"),
+            new("Channels:ApproveWhenTruncated", "Offers Approve in Slack and email even if the message cannot include the whole [artifact](artifacts.md).", "false"),
+            new("Channels:Groups:NAME:Emails", "The email addresses that receive the group's notifications."),
+            new("Channels:Groups:NAME:SlackChannel", "The Slack channel that receives the group's notifications."),
+            new("Channels:Groups:NAME:Users", "The group members to notify individually, each as `user:NAME`."),
+            new("Channels:Teams:WebhookUrl", "The URL of a Microsoft Teams workflow that accepts calls from anyone."),
+            new("Channels:Discord:WebhookUrl", "The URL of a Discord webhook."),
+            new("Templates:Directory", "The directory that contains your custom [message templates](templates.md)."),
+        ],
+        ["slack"] =
+        [
+            new("Channels:Slack:BotToken", "The bot token of your Slack app (`xoxb-…`)."),
+            new("Channels:Slack:SigningSecret", "The signing secret of your Slack app. Setting it enables voting buttons in messages."),
+            new("Channels:Slack:Channel", "The fallback channel for recipients who have no direct message or group channel."),
+            new("Channels:Slack:WebhookUrl", "An incoming webhook URL to use instead of a bot token. It posts to one channel, without buttons or message updates."),
+            new("Channels:Slack:BaseUrl", "The base URL of the Slack API.", "https://slack.com/api/"),
+            new("Channels:Slack:MembersAreApprovers", "Gives every workspace member, except guests, the approver role when voting in Slack.", "false"),
+        ],
+        ["email"] =
+        [
+            new("Channels:Email:Host", "The host name of the SMTP server. Setting it enables email."),
+            new("Channels:Email:Port", "The SMTP port. Defaults to `465` when `Security` is `tls`.", "587"),
+            new("Channels:Email:Security", "The encryption mode: `starttls`, `tls`, `auto` or `none`. Defaults to `tls` when `Port` is `465`.", "starttls"),
+            new("Channels:Email:User", "The user name for SMTP authentication."),
+            new("Channels:Email:Password", "The password for SMTP authentication."),
+            new("Channels:Email:OAuth:TokenFile", "The path to a file with an OAuth access token to use instead of a password. The server rereads the file each time it authenticates."),
+            new("Channels:Email:OAuth:TokenEndpoint", "The OAuth endpoint that issues access tokens for client credentials. Cannot be combined with `TokenFile`."),
+            new("Channels:Email:OAuth:ClientId", "The client ID for `TokenEndpoint`."),
+            new("Channels:Email:OAuth:ClientSecret", "The client secret for `TokenEndpoint`."),
+            new("Channels:Email:OAuth:Scope", "The scope to request from `TokenEndpoint`."),
+            new("Channels:Email:FromEmail", "The sender's email address. Defaults to `User` if that is an email address."),
+            new("Channels:Email:FromName", "The sender's display name."),
+            new("Channels:Email:AllowedDomains", "The domains that can receive email. Subdomains must be listed separately. If the list is empty, any requester can have email sent to any address."),
+            new("Channels:Email:HeloName", "The name that the server sends in the SMTP greeting. Defaults to the machine's fully qualified domain name or IP address."),
+            new("Channels:Email:Authority", "The path to a PEM file with the CAs to trust for the SMTP server, instead of the system's trust store."),
+            new("Channels:Email:Certificate", "The path to a PEM client certificate, for SMTP servers that require one."),
+            new("Channels:Email:CertificateKey", "The path to the PEM private key, if the client certificate file does not contain it."),
+            new("Channels:Email:CheckRevocation", "Checks whether the SMTP server's certificate has been revoked. If the CA is unreachable, no email is sent.", "false"),
+            new("Channels:Email:Connections", "The maximum number of concurrent SMTP connections per node.", "8"),
+            new("Channels:Email:Dkim:Domain", "The domain for DKIM signatures. Publish the public key in DNS at `SELECTOR._domainkey.DOMAIN`."),
+            new("Channels:Email:Dkim:Selector", "The DKIM selector."),
+            new("Channels:Email:Dkim:PrivateKey", "The RSA private key for DKIM signatures, in PEM format."),
+            new("Channels:Email:ConfirmLinks", "Adds approve and reject links to emails.", "false"),
+            new("Channels:Email:ConfirmWithoutSignIn", "Lets the links work without sign-in. Anyone who has the email can then vote.", "false"),
+            new("Channels:Email:ConfirmWithoutSignInUpTo", "The highest request priority that `ConfirmWithoutSignIn` applies to.", "normal"),
+            new("Channels:Email:ConfirmLifetime", "How long approve and reject links stay valid.", "7d"),
+        ],
+        ["webhooks"] =
+        [
+            new("Channels:Webhook:Url", "The URL of the `default` webhook endpoint."),
+            new("Channels:Webhook:SigningSecret", "The signing secret for the `default` endpoint: `whsec_` followed by Base64, or any other string."),
+            new("Channels:Webhook:PreviousSigningSecret", "A second signing secret for the `default` endpoint, for use during rotation."),
+            new("Channels:Webhook:Endpoints:NAME:Url", "The URL of a named endpoint, which a request can select with `callback`."),
+            new("Channels:Webhook:Endpoints:NAME:Secret", "The signing secret for the named endpoint."),
+            new("Channels:Webhook:Endpoints:NAME:PreviousSecret", "A second signing secret for the named endpoint, for use during rotation."),
+            new("Channels:Webhook:Timeout", "The timeout for one webhook call, if it should be shorter than `Channels:Delivery:SendTimeout`."),
+            new("Channels:Webhook:AllowPrivateNetworks", "Allows webhooks to private and other non-public IP addresses.", "false"),
+        ],
+        ["delivery"] =
+        [
+            new("Channels:Retry:Schedule", "The backoff schedule: the delay before each retry of a failed delivery.", "5s,30s,2m,10m,1h,6h,24h"),
+            new("Channels:Delivery:PollInterval", "How often each node checks for due deliveries.", "500ms"),
+            new("Channels:Delivery:SendTimeout", "The timeout for one delivery attempt.", "15s"),
+            new("Channels:Delivery:Lease", "How long a node holds a delivery before another node can take it over. Must be at least 1.5 times `SendTimeout`.", "30s"),
+            new("Channels:Delivery:Concurrency", "The maximum number of concurrent attempts per channel on each node.", "64"),
+            new("Channels:Delivery:PerDestination", "The maximum number of concurrent attempts per destination on each node.", "16"),
+            new("Channels:Delivery:BatchSize", "The number of requests whose deliveries are planned in one batch.", "200"),
+            new("Channels:Digest:After", "The number of notifications that a user receives within `Window` before further ones are combined into a digest. `0` disables digests.", "5"),
+            new("Channels:Digest:Window", "The period over which notifications are counted and combined.", "1m"),
+            new("Channels:Digest:Most", "The maximum number of notifications in one digest.", "50"),
+            new("Channels:Breaker:Failures", "The number of consecutive failures after which the circuit breaker pauses a destination.", "10"),
+            new("Channels:Breaker:Pause", "The length of the first pause. It doubles each time the destination fails again.", "30s"),
+            new("Channels:Breaker:LongestPause", "The maximum length of a pause.", "5m"),
+            new("Channels:Limits:NAME:PerSecond", "The maximum number of messages per second that each node sends on the channel `NAME`."),
+            new("Channels:Limits:NAME:PerRecipientPerMinute", "The maximum number of messages per minute that each node sends to one recipient on the channel `NAME`."),
+            new("Channels:Retention", "How long finished notifications are kept. Must be at least `Auth:MembershipTrust`, or `0` to keep them indefinitely.", "90d"),
+        ],
+        ["github"] =
+        [
+            new("Integrations:GitHub:AppId", "The ID of your GitHub App."),
+            new("Integrations:GitHub:PrivateKey", "The app's private key, in the PEM format that GitHub provides."),
+            new("Integrations:GitHub:WebhookSecret", "The app's webhook secret. Without it, the server rejects webhooks from GitHub and relies on polling."),
+            new("Integrations:GitHub:BaseUrl", "The base URL of the GitHub API. For GitHub Enterprise Server, use `https://HOST/api/v3`.", "https://api.github.com/"),
+            new("Integrations:GitHub:Initiator", "The pattern that maps a GitHub login to a user name, such as `{login}@company.com`.", "{login}"),
+            new("Integrations:GitHub:SweepInterval", "How often the server polls GitHub for events that were not delivered.", "1m"),
+        ],
+        ["audit"] =
+        [
+            new("Audit:RootsDirectory", "The directory where the node writes copies of the [audit log's](audit.md) signed roots."),
+            new("Receipts:TokenLifetime", "How long the token for a [redeemed approval](redeem.md) is valid, from `1s` to `5m`.", "5m"),
+            new("Retention:Approvals:Approved", "How long after the decision the content of approved requests is kept, from `1d` to `36525d`. If unset or `0`, it is kept indefinitely."),
+            new("Retention:Approvals:Rejected", "The retention period for requests that were rejected other than by a timeout."),
+            new("Retention:Approvals:TimedOut", "The retention period for requests that were rejected by a timeout."),
+            new("Retention:Approvals:Cancelled", "The retention period for cancelled requests."),
+        ],
+        ["monitoring"] =
+        [
+            new("Metrics:Port", "The port that serves `/metrics` and nothing else. The server must also listen on it (`--urls`). By default, every port serves `/metrics`."),
+            new("Logging:Format", "The log format: `json` or `text`. Defaults to `text` in the Development environment.", "json"),
+            new("Logging:SlowRequest", "The duration above which a successful HTTP request is logged at the Information level.", "1s"),
+        ],
+    };
+}

@@ -1,0 +1,7 @@
+namespace Approvals.Host.Configuration;
+
+/// <summary>One row of the settings reference.</summary>
+/// <param name="Name">The full name. <c>N</c> is a list index, and a part in capitals, such as <c>NAME</c>, is a key that the operator chooses.</param>
+/// <param name="Text">The description, in Markdown. Links are relative to <c>docs/</c>.</param>
+/// <param name="Default">The value that applies in production when the setting is absent; null if there is none.</param>
+public sealed record SettingDescription(string Name, string Text, string? Default = null);

@@ -1,0 +1,84 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Approvals.Host.Api.Errors;
+using Approvals.Host.Tests.EndToEnd;
+using Approvals.Storage;
+using Approvals.Testing;
+
+namespace Approvals.Host.Tests.Reference;
+
+/// <summary>Generates the tables in <c>docs/api.md</c> from the OpenAPI document and the error codes.</summary>
+[Trait("Tier", "Lint")]
+public sealed class ApiReferenceTests
+{
+    private static readonly Dictionary<ErrorKind, string> Remedies = new()
+    {
+        [ErrorKind.InvalidRequest] = "Correct the fields listed in `errors`.",
+        [ErrorKind.Unauthenticated] = "Send a valid API key or token. For an API key, `detail` says whether it is unknown, expired or revoked.",
+        [ErrorKind.Forbidden] = "Use credentials that have the required role.",
+        [ErrorKind.NotAnApprover] = "Ask one of the request's approvers to vote.",
+        [ErrorKind.SelfApproval] = "Ask someone other than the requester or initiator to vote.",
+        [ErrorKind.PolicyViolation] = "Change the request to meet the requirement in `detail`.",
+        [ErrorKind.NotFound] = "Check the ID, and that the caller has access to the resource.",
+        [ErrorKind.MethodNotAllowed] = "Use a method listed in the `Allow` header.",
+        [ErrorKind.AlreadyDecided] = "Read the decision from `approval`.",
+        [ErrorKind.AlreadyCollected] = "Another run used this decision. Create a new request.",
+        [ErrorKind.NotDecided] = "Wait for the decision.",
+        [ErrorKind.NotVerified] = "Contact an operator. The request was modified in the database.",
+        [ErrorKind.AlreadyVoted] = "Retract your vote first.",
+        [ErrorKind.TooMany] = "See the [limits per request](limits.md#activity-per-request).",
+        [ErrorKind.StageNotOpen] = "Vote after your stage opens.",
+        [ErrorKind.DelegationRefused] = "Read the reason in `detail` and choose another delegate.",
+        [ErrorKind.InFlight] = "Retry after a short delay.",
+        [ErrorKind.NotApproved] = "Create a new request. A rejected or cancelled request cannot be redeemed.",
+        [ErrorKind.AlreadyRedeemed] = "Create a new request. The token for this audience has expired.",
+        [ErrorKind.ContextMismatch] = "Request approval for the action that you are about to perform.",
+        [ErrorKind.ExpiredByKey] = "Create a new request with a different idempotency key.",
+        [ErrorKind.Expired] = "Create a new request.",
+        [ErrorKind.Erased] = "Do not retry. The content and receipt were permanently removed.",
+        [ErrorKind.VersionMismatch] = "Fetch the request again and review it before you retry.",
+        [ErrorKind.TooLarge] = "Reduce the body to the [size limit](limits.md#http).",
+        [ErrorKind.UnsupportedMediaType] = "Send uncompressed `application/json`.",
+        [ErrorKind.IdempotencyKeyReused] = "Use a new key for a new request. `approval` contains the original request, if available.",
+        [ErrorKind.CommentRequired] = "Add a comment.",
+        [ErrorKind.InvalidInputs] = "Correct the inputs listed in `errors`.",
+        [ErrorKind.RateLimited] = "Retry after the delay in `Retry-After`.",
+        [ErrorKind.Internal] = "Give the `traceId` to an operator, who can find the cause in the server log.",
+        [ErrorKind.Unavailable] = "Retry the same call after the delay in `Retry-After`.",
+    };
+
+    [Fact]
+    public async Task Page_is_up_to_date()
+    {
+        ErrorKind.All.Except(Remedies.Keys).ShouldBeEmpty("say in Remedies what a caller should do about these errors");
+        await using var service = new Service(DatabaseOptions.Sqlite, null);
+        var document = JsonNode.Parse(await service.Client.GetStringAsync("/openapi/v1.json"))!;
+        var endpoints =
+            from path in document["paths"]!.AsObject().OrderBy(path => path.Key, StringComparer.Ordinal)
+            from operation in path.Value!.AsObject()
+            group RowOf(operation.Key, path.Key, operation.Value!) by TableOf(path.Key);
+        var errors = ErrorKind.All.Select(kind => new[] { kind.Status.ToString(CultureInfo.InvariantCulture), $"`{kind.Code}`", kind.Title, Remedies[kind] });
+
+        ReferencePage.Verify(
+            "api.md",
+            [
+                .. endpoints.Select(table => (table.Key, ReferencePage.Table(["Endpoint", "Query parameters", "Description"], table))),
+                ("errors", ReferencePage.Table(["Status", "Code", "Meaning", "What to do"], errors)),
+            ]);
+    }
+
+    private static string TableOf(string path) => path.Split('/')[2] switch
+    {
+        "approvals" or "allowances" or "stream" => "request-endpoints",
+        "policies" => "policy-endpoints",
+        "notifications" or "preferences" or "deliveries" or "templates" or "webhooks" => "notification-endpoints",
+        _ => "administration-endpoints",
+    };
+
+    private static string[] RowOf(string method, string path, JsonNode operation)
+    {
+        var query = (operation["parameters"]?.AsArray() ?? []).Where(parameter => (string?)parameter!["in"] == "query").Select(parameter => (string)parameter!["name"]!);
+        var summary = ((string?)operation["summary"]).ShouldNotBeNull($"{method} {path} needs a summary");
+        return [$"`{method.ToUpperInvariant()} {path}`", ReferencePage.CodeList(query), summary];
+    }
+}
