@@ -29,6 +29,13 @@ public sealed class GuideSearchTests
     public void Section_with_all_words_ranks_above_one_that_repeats_a_word() =>
         Find("retry webhook", Page("one", "Retry, retry and retry."), Page("all", "Retry the webhook."), Page("other", "A webhook."))[0].ShouldBe("all");
 
+    [Fact]
+    public void Page_with_several_matching_sections_ranks_above_a_page_with_one()
+    {
+        var page = Page("several", "Use Okta.");
+        Find("okta", Page("one", "Use Okta."), page with { Sections = [page.Sections[0], page.Sections[0]] })[0].ShouldBe("several");
+    }
+
     [Theory]
     [InlineData("changelog")]
     [InlineData("adr-0001-upgrades")]

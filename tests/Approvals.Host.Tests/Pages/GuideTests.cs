@@ -154,7 +154,7 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
     [Theory]
     [InlineData("troubleshooting", "troubleshooting")]
     [InlineData("How do I rotate an API key?", "api-keys")]
-    [InlineData("set up Okta", "sign-in")]
+    [InlineData("single sign-on with Okta", "sign-in")]
     [InlineData("retry a webhook", "webhooks")]
     [InlineData("rolling upgrade", "upgrade")]
     [InlineData("handle a GDPR request", "privacy")]
@@ -162,6 +162,10 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
     [InlineData("what is the maximum size of a request body", "limits")]
     [InlineData("Cluster:Remoting:PublicPort", "settings")]
     public void Search_puts_the_page_that_answers_a_question_first(string question, string page) => Library.Search(question).Hits[0].Page.Name.ShouldBe(page);
+
+    [Fact]
+    public void Search_puts_both_Okta_guides_first() =>
+        Library.Search("set up Okta").Hits.Take(2).Select(hit => hit.Page.Name).ShouldBe(["sign-in", "scim"], ignoreOrder: true);
 
     [Fact]
     public async Task Search_shows_what_was_looked_for_as_text()

@@ -21,12 +21,15 @@ public sealed class GuideSearch : IDisposable
     private const double TitleWeight = 1.2;
     private const double HeadingWeight = 1.5;
 
+    /// <summary>A section also gets this share of the scores of its page's other hits, because a page that returns to a topic is more likely to be about it.</summary>
+    private const double PageWeight = 0.2;
+
     /// <summary>Sections below this share of the best score are not shown.</summary>
     private const double MinShareOfBest = 0.15;
 
     private static readonly FrozenSet<string> StopWords = FrozenSet.ToFrozenSet(
         ("a about am an and any are as at be been but by can can't could did do does doesn't don't for from get had has have how i i'm if in into is isn't it its me my need of on "
-            + "or our should so that the their them there these they this to up us want was way we were what what's when where which who why will with would you your").Split(' '),
+            + "or our should so that the their them there these they this to up us want was way we were what what's when where which who why will with won't would you your").Split(' '),
         StringComparer.OrdinalIgnoreCase);
 
     private readonly (GuidePage Page, GuideSection Section)[] sections;
@@ -86,7 +89,8 @@ public sealed class GuideSearch : IDisposable
         return
         [
             .. ranked.TakeWhile(section => section.Score >= ranked[0].Score * MinShareOfBest)
-                .GroupBy(section => sections[section.Id].Page.Name, StringComparer.Ordinal).SelectMany(page => page.Take(MaxHitsPerPage))
+                .GroupBy(section => sections[section.Id].Page.Name, StringComparer.Ordinal).Select(page => page.Take(MaxHitsPerPage).ToList())
+                .SelectMany(page => page.Select(section => (section.Id, Score: section.Score + (PageWeight * (page.Sum(other => other.Score) - section.Score)))))
                 .OrderBy(section => IsHistory(sections[section.Id].Page)).ThenByDescending(section => section.Score).Take(MaxHits)
                 .Select(section => new GuideHit(sections[section.Id].Page, sections[section.Id].Section, index.ExcerptOf(section.Id, terms))),
         ];
