@@ -68,7 +68,8 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
     {
         var page = Library.Find("command-line")!;
         page.Sections.Select(section => section.Anchor).ShouldBeSubsetOf(new MarkdownPage("docs/command-line.md").Anchors);
-        page.Sections.ShouldContain(section => section.Anchor == "approvals-approve-id");
+        Library.Find("settings")!.Sections.ShouldContain(section => section.Anchor == "rate-limits-connections-and-proxies");
+        Library.Find("metrics-reference")!.Sections.ShouldContain(section => section.Anchor == "net-runtime-metrics");
     }
 
     [Fact]
