@@ -180,6 +180,7 @@ public static class SettingCatalog
             new("Integrations:GitHub:WebhookSecret", "The app's webhook secret. Without it, the server rejects webhooks from GitHub and relies on polling."),
             new("Integrations:GitHub:BaseUrl", "The base URL of the GitHub API. For GitHub Enterprise Server, use `https://HOST/api/v3`.", "https://api.github.com/"),
             new("Integrations:GitHub:Initiator", "The pattern that maps a GitHub login to a user name, such as `{login}@company.com`.", "{login}"),
+            new("Integrations:GitHub:Users:LOGIN", "The user name of the person with this GitHub login. Takes precedence over `Initiator`."),
             new("Integrations:GitHub:SweepInterval", "How often the server polls GitHub for events that were not delivered.", "1m"),
         ],
         ["audit"] =
