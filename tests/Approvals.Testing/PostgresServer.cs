@@ -22,7 +22,7 @@ public sealed class PostgresServer : IAsyncDisposable
     }
 
     /// <summary>The directory with the programs of PostgreSQL.</summary>
-    public static string Programs { get; } = Binaries();
+    public static string Programs { get; } = Environment.GetEnvironmentVariable("APPROVALS_POSTGRES_BIN") ?? Binaries();
 
     private string Data => Path.Combine(directory, "data");
 
@@ -184,7 +184,7 @@ public sealed class PostgresServer : IAsyncDisposable
     {
         ProcessReaper.Remove(directory);
         if (Environment.IsPrivilegedProcess)
-            await Tool.RunAsync("chown", "postgres", directory);
+            await Tool.RunAsync("chown", Tool.PostgresUser, directory);
     }
 
     private static string Binaries()
@@ -194,6 +194,6 @@ public sealed class PostgresServer : IAsyncDisposable
             : [];
         var onPath = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(':');
         return installed.Concat(onPath).LastOrDefault(folder => File.Exists(Path.Combine(folder, "initdb")) && File.Exists(Path.Combine(folder, "pg_basebackup")))
-            ?? throw new InvalidOperationException("PostgreSQL is not installed: no initdb found.");
+            ?? throw new InvalidOperationException("PostgreSQL is not installed. Run ./test, which fetches it.");
     }
 }

@@ -5,11 +5,12 @@ namespace Approvals.Testing;
 /// <summary>Runs a program of the operating system and waits for its end.</summary>
 internal static class Tool
 {
-    /// <summary>
-    /// Runs a PostgreSQL program. If the tests run as root it runs as the user postgres, because PostgreSQL refuses to run as root.
-    /// </summary>
+    /// <summary>The user that runs PostgreSQL when the tests run as root, which PostgreSQL refuses. An unpacked server has no user of its own.</summary>
+    public static string PostgresUser { get; } = File.ReadLines("/etc/passwd").Any(user => user.StartsWith("postgres:", StringComparison.Ordinal)) ? "postgres" : "nobody";
+
+    /// <summary>Runs a PostgreSQL program.</summary>
     public static Task AsPostgresAsync(string file, params string[] arguments) =>
-        Environment.IsPrivilegedProcess ? RunAsync("runuser", ["-u", "postgres", "--", file, .. arguments]) : RunAsync(file, arguments);
+        Environment.IsPrivilegedProcess ? RunAsync("runuser", ["-u", PostgresUser, "--", file, .. arguments]) : RunAsync(file, arguments);
 
     public static async Task RunAsync(string file, params string[] arguments)
     {

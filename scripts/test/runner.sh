@@ -1,0 +1,61 @@
+# shellcheck shell=bash
+# Sourced by ./test and ./lint. Runs test projects, keeps their output in $results, and counts their results.
+results="$PWD/TestResults"
+passed=0 failed=0 skipped=0 coverage=no
+
+# Test processes live for seconds, so they skip the work that pays off only later: instrumented recompilation, W^X memory, and returning memory to the system.
+export DOTNET_TC_CallCountThreshold=200 DOTNET_TieredPGO=0 DOTNET_EnableWriteXorExecute=0
+export GLIBC_TUNABLES=glibc.malloc.hugetlb=1 MALLOC_ARENA_MAX=2 MALLOC_TOP_PAD_=4194304 DOTNET_GCRetainVM=1 DOTNET_gcConcurrent=0
+
+# Prints the names of the test projects in which a source file matches the regular expression.
+projects_with() { grep -rlE --include='*.cs' --exclude-dir={bin,obj} "$1" tests/*.Tests | sed -E 's#^tests/Approvals\.([^/]+)\.Tests/.*#\1#' | sort -u; }
+
+# Runs the tests of one project that match a filter.
+run_project() {
+  local label=$1 filter=$2 name=$3 code=0
+  local project="Approvals.$name.Tests" output="$results/$label-$name"
+  # Naming the assembly saves MSBuild more than a second.
+  local -a target=("tests/$project/bin/Release/net10.0/$project.dll") collector=() settings=()
+  # A 64 MiB nursery saves a tenth of the CPU time of an in-process server. Short-lived server processes would inherit it and start more slowly.
+  [ "$label" != fast ] || settings=(DOTNET_GCgen0size=4000000)
+  if [ "$coverage" = yes ]; then
+    # Only the project file knows where the collector is. It also names run settings that leave out the PostgreSQL tests.
+    target=("tests/$project/$project.csproj" -c Release --no-build -p:RunSettingsFilePath=)
+    collector=(--collect "XPlat Code Coverage" -- DataCollectionRunSettings.DataCollectors.DataCollector.Configuration.{'Include=[Approvals.*]*,[approvals]*','Exclude=[*.Tests]*,[Approvals.Testing]*',SingleHit=true})
+  fi
+  local verbosity=minimal
+  # The soak tests print their percentiles.
+  [ "$label" != soak ] || verbosity=detailed
+  env "${settings[@]}" dotnet test "${target[@]}" --nologo --filter "$filter" --logger "trx;LogFileName=$output.trx" --logger "console;verbosity=$verbosity" \
+    --results-directory "$results" "${collector[@]}" >"$output.log" 2>&1 || code=$?
+  echo "$code" >"$output.code"
+  grep -vE '^(VSTest version|Test run for|Starting test|A total of|Results File|$)' "$output.log" || true
+}
+
+counter() { sed -n "s/.*<Counters [^>]*\b$2=\"\([0-9]*\)\".*/\1/p" "$1" 2>/dev/null | head -n 1; }
+
+fail() { echo "$*" >&2; failed=$((failed + 1)); }
+
+# Adds the results of one project. A project that crashed or ran no test counts as a failure.
+count() {
+  local output="$results/$1" total ok bad
+  total=$(counter "$output.trx" total || true)
+  if [ "${total:-0}" = 0 ]; then fail "$1 ran no test"; return; fi
+  ok=$(counter "$output.trx" passed) bad=$(counter "$output.trx" failed)
+  passed=$((passed + ok)) failed=$((failed + bad)) skipped=$((skipped + total - ok - bad))
+  [ "$(cat "$output.code")" = 0 ] || [ "$bad" != 0 ] || fail "$1 exited with an error although no test failed"
+}
+
+# run_projects LABEL FILTER SLOTS NAME...: runs the projects in order, at most SLOTS at a time.
+run_projects() {
+  local label=$1 filter=$2 slots=$3 name
+  shift 3
+  mkdir -p "$results"
+  rm -f "$results/$label"-*
+  for name in "$@"; do
+    while [ "$(jobs -rp | wc -l)" -ge "$slots" ]; do wait -n || true; done
+    run_project "$label" "$filter" "$name" &
+  done
+  wait
+  for name in "$@"; do count "$label-$name"; done
+}

@@ -1,0 +1,71 @@
+# shellcheck shell=bash
+# Sourced by ./test and ./lint. Finds the programs that they need, and fetches missing ones into a cache folder without root.
+export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1
+cache="${XDG_CACHE_HOME:-$HOME/.cache}/approvals"
+# PostgreSQL does not run as root, and other users cannot enter root's home folder.
+if [ "$(id -u)" = 0 ]; then debian=/var/cache/approvals/debian; else debian="$cache/debian"; fi
+export PATH="$PATH:$debian/usr/bin"
+export LD_LIBRARY_PATH="${LD_LIBRARY_PATH:+$LD_LIBRARY_PATH:}$debian/usr/lib/$HOSTTYPE-linux-gnu:$debian/lib/$HOSTTYPE-linux-gnu"
+
+# Unpacks Debian packages, and those of their dependencies that are not installed, into the cache folder.
+unpack_packages() {
+  command -v apt-get >/dev/null || { echo "Install these programs first: $*" >&2; return 1; }
+  echo "Fetching $* into $debian"
+  local state="$debian/.apt" package
+  mkdir -p "$state"/{lists,archives}/partial
+  cat >"$state/apt.conf" <<CONFIGURATION
+Dir::State::Lists "$state/lists"; Dir::Cache "$state"; Dir::Cache::Archives "archives"; Debug::NoLocking "true"; APT::Sandbox::User "$(id -un)";
+#clear APT::Update::Post-Invoke;
+#clear APT::Update::Post-Invoke-Success;
+CONFIGURATION
+  apt-get -qq -c "$state/apt.conf" update
+  apt-get -qq -c "$state/apt.conf" install --yes --download-only --no-install-recommends "$@" >/dev/null
+  for package in "$state"/archives/*.deb; do dpkg-deb --extract "$package" "$debian"; done
+  rm -r "$state"
+}
+
+# .NET needs ICU to normalize names.
+provide_icu() {
+  [ "$(uname -s)" != Linux ] || [ -n "$(find /usr/lib /usr/lib64 /lib "$debian" -name 'libicuuc.so*' -print -quit 2>/dev/null)" ] \
+    || unpack_packages '?name(^libicu[0-9]+$)'
+}
+
+find_initdb() { command -v initdb || printf '%s\n' {"$debian",}/usr/lib/postgresql/*/bin/initdb | grep -vF '*' | tail -n 1 | grep .; }
+
+provide_postgres() {
+  find_initdb >/dev/null || unpack_packages postgresql
+  APPROVALS_POSTGRES_BIN=$(dirname "$(realpath "$(find_initdb)")")
+  export APPROVALS_POSTGRES_BIN
+}
+
+provide_python() { python3 -c 'import unittest' 2>/dev/null || unpack_packages python3; }
+
+has_node() { command -v npm >/dev/null && printf 'v%s.0\n%s\n' "$1" "$(node --version 2>/dev/null)" | sort --check=quiet --version-sort; }
+
+# Debian 12 has only Node.js 18, so a newer version comes from conda-forge.
+provide_node() {
+  local version=$1
+  if has_node "$version"; then return; fi
+  if [ ! -x "$cache/node/bin/node" ] && command -v micromamba >/dev/null; then
+    micromamba create --quiet --yes --prefix "$cache/node" --override-channels --channel conda-forge nodejs=22
+  fi
+  PATH="$cache/node/bin:$PATH"
+  has_node "$version" || { echo "Install Node.js $version or newer, or install micromamba so that this script can fetch it." >&2; return 1; }
+}
+
+# Installs the npm packages of each folder, unless they match its lock file.
+provide_npm_packages() {
+  local folder
+  for folder in "$@"; do
+    cmp -s "$folder/package-lock.json" "$folder/node_modules/.installed-lock" && continue
+    (cd "$folder" && npm ci --loglevel error && cp package-lock.json node_modules/.installed-lock) || return 1
+  done
+}
+
+# Builds the solution. The arguments go to MSBuild.
+build() {
+  # The compiler runs for about a minute, so it optimizes its hot methods without the usual delay.
+  DOTNET_TC_CallCountingDelayMs=0 DOTNET_TieredPGO=0 dotnet build Approvals.sln -c Release --nologo --verbosity quiet -clp:ErrorsOnly -p:UseSharedCompilation=true "$@"
+}
+
+step() { echo "== $* ($((SECONDS / 60))m$((SECONDS % 60))s)"; }
