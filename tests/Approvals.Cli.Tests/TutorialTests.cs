@@ -15,21 +15,21 @@ public sealed partial class TutorialTests(RealService service) : IClassFixture<R
     [Fact]
     public async Task Reader_of_the_tutorial_decides_asks_and_has_the_answers()
     {
-        // These two are the service, which the test starts itself, and the tool, which the build of the tests has made.
-        Blocks("").ShouldBe(["./run --demo\n", "dotnet build src/Approvals.Cli -c Release\n"]);
-        var demo = await Shell.RunAsync($"dotnet '{Built.Host}' demo --url {service.Url}", service.Settings.Select(setting => (setting.Key, setting.Value)));
+        // The test starts the server itself and uses the binaries of this build, so it skips the chapter that unpacks a release.
+        var blocks = Blocks("bash", Page[Page.IndexOf("\n## Load the sample data\n", StringComparison.Ordinal)..]).ToList();
+        var preamble = $"set -euo pipefail\napprovals-server() {{ dotnet '{Built.Host}' \"$@\"; }}\n";
+        List<(string, string)> environment = [.. service.Settings.Select(setting => (setting.Key, setting.Value)), ("APPROVALS_URL", service.Url)];
+        var demo = await Shell.RunAsync(preamble + blocks[0], environment);
         demo.Exit.ShouldBe(0, demo.Error);
 
-        var titles = BoldText().Matches(Page).Select(match => match.Groups["text"].Value).ToList();
+        var titles = RequestTitle().Matches(Page).Select(match => match.Groups["text"].Value).ToList();
         titles.Count.ShouldBe(5);
         using var http = new HttpClient { BaseAddress = new Uri(service.Url), DefaultRequestHeaders = { Authorization = new AuthenticationHeaderValue("Bearer", Ann) } };
         await VoteAsync(http, titles[0], "approve", "{}", "approved");
         await VoteAsync(http, titles[1], "reject", """{"reason":"Not before the audit."}""", "rejected");
         await VoteAsync(http, titles[2], "delegate", """{"to":"user:bob@example.com"}""", "pending");
 
-        using var shell = new Shell(
-            $"cd '{Built.Root}'\nset -euo pipefail\n{string.Concat(Blocks("bash"))}",
-            [("URL", service.Url), ("CI", "Authorization: Bearer " + Tokens.Create("ci", ["requester"], [])), ("ANN", "Authorization: Bearer " + Ann)]);
+        using var shell = new Shell(preamble + string.Concat(blocks.Skip(1)), environment);
         await VoteAsync(http, titles[3], "approve", "{}", "approved");
         await VoteAsync(http, titles[4], "approve", "{}", "approved");
         var run = await shell.EndAsync();
@@ -41,7 +41,7 @@ public sealed partial class TutorialTests(RealService service) : IClassFixture<R
         run.Output.ShouldMatch("Signature +good");
     }
 
-    /// <summary>./run prints the lines that the tutorial has its reader paste.</summary>
+    /// <summary>The example in README.md uses these variables.</summary>
     [Fact]
     public void Run_prints_the_address_the_program_and_Ann_first() =>
         File.ReadLines(Path.Combine(Built.Root, "run")).SkipWhile(line => !line.StartsWith("URL=", StringComparison.Ordinal)).Take(3).Select(line => line.Split('=')[0]).ShouldBe(["URL", "CI", "ANN"]);
@@ -63,11 +63,12 @@ public sealed partial class TutorialTests(RealService service) : IClassFixture<R
         approval.RootElement.GetProperty("status").GetString().ShouldBe(status, title);
     }
 
-    private static IEnumerable<string> Blocks(string language) => Fence().Matches(Page).Where(block => block.Groups["language"].Value == language).Select(block => block.Groups["code"].Value);
+    private static IEnumerable<string> Blocks(string language, string text) => Fence().Matches(text).Where(block => block.Groups["language"].Value == language).Select(block => block.Groups["code"].Value);
 
     [GeneratedRegex(@"^```(?<language>\w*)\n(?<code>.*?)^```", RegexOptions.ExplicitCapture | RegexOptions.Multiline | RegexOptions.Singleline, matchTimeoutMilliseconds: 1_000)]
     private static partial Regex Fence();
 
-    [GeneratedRegex(@"\*\*(?<text>[^*]+)\*\*", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
-    private static partial Regex BoldText();
+    /// <summary>The title of a request to open or approve.</summary>
+    [GeneratedRegex(@"(Open|[Aa]pprove) \*\*(?<text>[^*]+)\*\*", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    private static partial Regex RequestTitle();
 }

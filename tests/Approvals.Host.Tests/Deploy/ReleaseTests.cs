@@ -30,7 +30,7 @@ public sealed class ReleaseTests(CleanDebian debian) : IClassFixture<CleanDebian
         command.Environment["DIST"] = Path.Combine(command.Directory, "dist");
         command.Environment["RIDS"] = "linux-x64";
         await command.SucceedAsync(Repository.PathOf("package"), "server", "cli", "python");
-        var service = LineFor("the service, on any machine").Split(" && ");
+        var service = LineFor("Server").Split(" && ");
 
         var script = $$"""
             ln -s /files/* .
@@ -38,7 +38,7 @@ public sealed class ReleaseTests(CleanDebian debian) : IClassFixture<CleanDebian
             chmod -R a-w approvals-server
             export Auth__Jwt__SigningKey=only-for-this-test-only-for-this-test APPROVALS_URL=http://localhost:8080
             {{service[1]}} >log 2>&1 & trap 'cat log; kill %1' EXIT
-            {{LineFor("shells, pipelines, agents")}}
+            {{LineFor("CLI")}}
             token() { approvals-server/approvals-server token --name "$1" --roles "$2"; }
             until (exec 3<>/dev/tcp/localhost/8080) 2>/dev/null; do kill -0 %1; done
 
@@ -46,7 +46,7 @@ public sealed class ReleaseTests(CleanDebian debian) : IClassFixture<CleanDebian
             {{Ask}}
             python3 -m venv environment
             . environment/bin/activate
-            {{LineFor("programs in Python")}}
+            {{LineFor("Python client")}}
             ask() { APPROVALS_TOKEN=$(token ci@example.com requester) python -c 'from approvals import gate; gate.ask("Deploy", approvers=["user:ann@example.com"])'; }
             {{Ask}}
             """;
@@ -75,8 +75,8 @@ public sealed class ReleaseTests(CleanDebian debian) : IClassFixture<CleanDebian
 
     private static string Script(string name) => Repository.PathOf("tests/Approvals.Host.Tests/Deploy/Machine/" + name);
 
-    /// <summary>The command for these users. Another table of the page tells them what to read.</summary>
-    private static string LineFor(string whom) => new MarkdownPage("README.md").Rows("for").Where(row => row[0] == whom).Select(row => MarkdownPage.Code(row[1])).OfType<string>().Single();
+    /// <summary>The command that installs this component.</summary>
+    private static string LineFor(string component) => new MarkdownPage("README.md").Rows("Component").Where(row => row[0] == component).Select(row => MarkdownPage.Code(row[1])).OfType<string>().Single();
 
     private async Task BuildImageAsync(string architecture)
     {
