@@ -81,7 +81,7 @@ public sealed class StormTests(ITestOutputHelper output)
         }
     }
 
-    /// <summary>The long form contains the faults that docs/reliability.md requires. It ends earlier if its time is over.</summary>
+    /// <summary>The long form contains the faults that docs/testing.md requires. It ends earlier if its time is over.</summary>
     private static IEnumerable<Nemesis> Plan()
     {
         var random = new Random(Seed + 1);
