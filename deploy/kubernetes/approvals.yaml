@@ -1,6 +1,6 @@
-# Three nodes: what the chart in ../helm/approvals makes of its default values, for those who do not use Helm. Before it come two secrets:
-# "approvals" has the key Database__ConnectionString, and "approvals-node" has tls.crt, tls.key and ca.crt. docs/admin-guide.md makes both.
-# Further settings are further entries of "env", with __ for each colon.
+# A three-node cluster, equivalent to the Helm chart's defaults. See docs/kubernetes.md.
+# Create two Secrets first: "approvals" with Database__ConnectionString, and "approvals-node" with tls.crt, tls.key, and ca.crt.
+# Add other settings under "env", with __ in place of each colon.
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -15,7 +15,7 @@ spec:
     matchLabels:
       app.kubernetes.io/name: approvals
       app.kubernetes.io/instance: approvals
-  # One at a time, and the next one after the new node has taken its share of the approvals.
+  # Replace one pod at a time, and give each new node time to take over its shards.
   minReadySeconds: 5
   strategy:
     rollingUpdate:
@@ -29,8 +29,8 @@ spec:
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # At SIGTERM a node goes on serving for the drain delay, so no preStop hook has to wait. Then it finishes its requests and hands over its
-      # approvals, each step with a time limit of its own (cluster.hocon): 70 s in all at most.
+      # After SIGTERM, a node keeps serving for the drain delay, so no preStop hook is needed.
+      # It then takes up to 70 seconds to finish requests and hand over shards (see cluster.hocon).
       terminationGracePeriodSeconds: 80
       securityContext:
         runAsNonRoot: true
@@ -39,7 +39,7 @@ spec:
         fsGroup: 1654
         seccompProfile:
           type: RuntimeDefault
-      # These take the place of the cluster's own, so the zones are here too.
+      # These constraints replace the cluster's defaults, so they also cover zones.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -57,10 +57,10 @@ spec:
               app.kubernetes.io/instance: approvals
       containers:
         - name: approvals
-          # Put your registry before it, and the version in the place of "latest".
+          # Add your registry, and replace "latest" with a version.
           image: approvals:latest
           imagePullPolicy: IfNotPresent
-          # Metrics have a port of their own, so that no way of writing the path leads through an ingress to them.
+          # Serve metrics on a separate port, so that they are never reachable through the ingress.
           args: ["--urls", "http://+:8080;http://+:9090"]
           ports:
             - name: http
@@ -90,7 +90,7 @@ spec:
               value: /etc/approvals/node/ca.crt
             - name: Database__ConnectionString_FILE
               value: /etc/approvals/secret/Database__ConnectionString
-          # The schema is prepared before the node is ready, and an upgrade may build an index.
+          # A node is not ready until its migrations finish, which can include building an index.
           readinessProbe:
             httpGet:
               path: /health/ready
@@ -98,7 +98,7 @@ spec:
             periodSeconds: 1
             timeoutSeconds: 3
             failureThreshold: 2
-          # A start takes longer on a busy machine, and while the database does not answer.
+          # Startup takes longer on a busy machine or while the database is unavailable.
           startupProbe:
             httpGet:
               path: /health/live
@@ -106,7 +106,7 @@ spec:
             periodSeconds: 1
             timeoutSeconds: 5
             failureThreshold: 120
-          # Only the actors of this process. The database is no part of it, because a restart would not bring it back.
+          # Liveness does not check the database, because restarting the pod would not fix an outage.
           livenessProbe:
             httpGet:
               path: /health/live
@@ -132,7 +132,7 @@ spec:
             - name: node
               mountPath: /etc/approvals/node
               readOnly: true
-            # Large request bodies, and the socket of the .NET diagnostics tools.
+            # Holds large request bodies and the .NET diagnostics socket.
             - name: tmp
               mountPath: /tmp
       volumes:
@@ -161,12 +161,12 @@ spec:
   ingress:
     - ports:
         - port: http
-    # Numbers only, so every pod may read them.
+    # Metrics contain no personal data, so any pod can read them.
     - ports:
         - port: metrics
       from:
         - namespaceSelector: {}
-    # Nobody but the nodes reaches the port between them.
+    # Only the nodes can reach the cluster port.
     - ports:
         - port: akka
       from:
@@ -181,7 +181,7 @@ metadata:
   name: approvals
 spec:
   maxUnavailable: 1
-  # A node that is not ready serves nobody. So an outage of the database does not keep machines from being drained.
+  # Allow evicting unready pods, so that a database outage does not block draining a machine.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:

@@ -1,4 +1,4 @@
-# Prometheus for three nodes. Every node is asked itself, because a balancer would answer with another one each time.
+# Scrapes three nodes. Scrape each node directly, because a load balancer would route every scrape to a different node.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
@@ -10,18 +10,18 @@ scrape_configs:
     static_configs:
       - targets: ["10.0.0.11:8080", "10.0.0.12:8080", "10.0.0.13:8080"]
 
-  # The blackbox exporter connects to these and says when their certificates end. It needs these modules:
+  # The blackbox exporter reports when the certificates of these targets expire. It needs these modules:
   #
   #   tls: { prober: tcp, tcp: { tls: true } }
   #   tls_node:
   #     prober: tcp
   #     tcp: { tls: true, tls_config: { insecure_skip_verify: true, cert_file: node.crt, key_file: node.key } }
   #
-  # The nodes let in only who shows a certificate of their authority. Theirs has no address in it, so the exporter cannot verify it. Whoever has the key can
-  # join the cluster, so keep it as safe as on the nodes.
+  # Nodes require a client certificate from their CA. Their certificates contain no hostname, so the exporter cannot verify them.
+  # Anyone with node.key can join the cluster, so protect it as you do on the nodes.
   - job_name: approvals-certificates
     metrics_path: /probe
-    # Prometheus forgets a value after 5 minutes.
+    # Prometheus treats a sample as stale after 5 minutes.
     scrape_interval: 2m
     static_configs:
       - targets: ["approvals.example.com:443"]

@@ -1,5 +1,5 @@
 # promtool test rules rules.test.yml
-# Each alert is raised by what it is for, and is silent in an ordinary hour, which has a rolling restart in it.
+# Checks that each alert fires for its cause, and stays silent during a normal hour that includes a rolling restart.
 rule_files: [rules.yml]
 evaluation_interval: 15s
 
@@ -43,7 +43,7 @@ tests:
     alert_rule_test:
       - eval_time: 2m
         alertname: ApprovalsNodeDown
-        exp_alerts: [{ exp_labels: { severity: warning, job: approvals, instance: a }, exp_annotations: { summary: "a does not answer. The other nodes have taken over its work.", runbook: "docs/troubleshooting.md#a-node-is-down-or-starts-again-and-again" } }]
+        exp_alerts: [{ exp_labels: { severity: warning, job: approvals, instance: a }, exp_annotations: { summary: "a is down.", runbook: "docs/troubleshooting.md#a-node-is-down-or-keeps-restarting" } }]
       - { eval_time: 2m, alertname: ApprovalsAllNodesDown, exp_alerts: [] }
 
   - name: No node answers
@@ -117,7 +117,7 @@ tests:
     alert_rule_test:
       - eval_time: 2m
         alertname: ApprovalsTimersLate
-        exp_alerts: [{ exp_labels: { severity: critical }, exp_annotations: { summary: "7 deadlines, reminders or escalations are due and do not run.", runbook: "docs/troubleshooting.md#deadlines-are-late" } }]
+        exp_alerts: [{ exp_labels: { severity: critical }, exp_annotations: { summary: "7 deadlines, reminders, or escalations are overdue.", runbook: "docs/troubleshooting.md#deadlines-are-late" } }]
 
   - name: Timers that run late
     interval: 15s

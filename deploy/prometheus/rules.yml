@@ -1,4 +1,4 @@
-# Alerts for the nodes of one cluster, which are the targets of the job "approvals" (prometheus.yml). promtool test rules rules.test.yml tries each.
+# Alerts for one cluster, scraped as the job "approvals" (see prometheus.yml). To test them, run: promtool test rules rules.test.yml
 groups:
   - name: approvals
     rules:
@@ -7,10 +7,10 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} does not answer. The other nodes have taken over its work."
-          runbook: docs/troubleshooting.md#a-node-is-down-or-starts-again-and-again
+          summary: "{{ $labels.instance }} is down."
+          runbook: docs/troubleshooting.md#a-node-is-down-or-keeps-restarting
 
-      # Where Kubernetes names the targets, nodes that are gone have no series.
+      # With Kubernetes service discovery, deleted pods have no series.
       - alert: ApprovalsAllNodesDown
         expr: >-
           sum(up{job="approvals"}) == 0
@@ -18,34 +18,34 @@ groups:
         for: 30s
         labels: { severity: critical }
         annotations:
-          summary: No node answers. Nobody can ask or decide, and deadlines wait.
-          runbook: docs/troubleshooting.md#a-node-is-down-or-starts-again-and-again
+          summary: All nodes are down. Requests, votes, and deadlines are not being processed.
+          runbook: docs/troubleshooting.md#a-node-is-down-or-keeps-restarting
 
       - alert: ApprovalsNodeFlaps
         expr: max by (instance) (changes(process_start_time_seconds{job="approvals"}[15m])) >= 3
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} has started {{ $value }} times within 15 minutes."
-          runbook: docs/troubleshooting.md#a-node-is-down-or-starts-again-and-again
+          summary: "{{ $labels.instance }} has restarted {{ $value }} times in 15 minutes."
+          runbook: docs/troubleshooting.md#a-node-is-down-or-keeps-restarting
 
       - alert: ApprovalsNodeUnreachable
         expr: approvals_cluster_unreachable{job="approvals"} > 0
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} cannot reach {{ $value }} other nodes, and none of them was taken out of the cluster."
-          runbook: docs/troubleshooting.md#nodes-do-not-reach-each-other
+          summary: "{{ $labels.instance }} cannot reach {{ $value }} other nodes that are still cluster members."
+          runbook: docs/troubleshooting.md#nodes-cannot-reach-each-other
 
-      # A node that reaches the database but no other node has not joined, so for the others it is not unreachable.
+      # A node that never joined the cluster is not reported as unreachable.
       - alert: ApprovalsNodeNotJoined
         expr: min(approvals_cluster_members{job="approvals"}) < count(up{job="approvals"} == 1)
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: One node sees {{ $value }} members of the cluster, and more nodes than that answer.
-          runbook: docs/troubleshooting.md#nodes-do-not-reach-each-other
+          summary: A node sees only {{ $value }} cluster members, but more nodes are running.
+          runbook: docs/troubleshooting.md#nodes-cannot-reach-each-other
 
-      # What balancers and Kubernetes hear when they ask. So an outage of the database is seen while nobody works, too.
+      # Uses readiness probe results, so it detects a database outage even when there is no traffic.
       - alert: ApprovalsNotReady
         expr: >-
           sum by (instance) (rate(http_server_request_duration_seconds_count{job="approvals", http_route="/health/ready", http_response_status_code="503"}[1m])) > 0
@@ -53,24 +53,24 @@ groups:
         for: 30s
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} has not been ready for more than a minute. Most often its database does not answer."
-          runbook: docs/troubleshooting.md#the-database-does-not-answer
+          summary: "{{ $labels.instance }} has been failing readiness checks for over a minute. Check the database."
+          runbook: docs/troubleshooting.md#the-database-is-unavailable
 
-      # A database that answers now and then is away too, so the value need not be 1 all the time.
+      # Uses the maximum over 30 seconds, so it also detects intermittent failures.
       - alert: ApprovalsDatabaseAway
         expr: max by (instance, calls) (max_over_time(approvals_database_refusing{job="approvals"}[30s])) == 1
         for: 30s
         labels: { severity: critical }
         annotations:
-          summary: PostgreSQL does not answer the {{ $labels.calls }} of {{ $labels.instance }}, which are refused with 503.
-          runbook: docs/troubleshooting.md#the-database-does-not-answer
+          summary: PostgreSQL is not responding to {{ $labels.calls }} from {{ $labels.instance }}. These calls return 503.
+          runbook: docs/troubleshooting.md#the-database-is-unavailable
 
       - alert: ApprovalsTimersLate
         expr: max(approvals_timers_overdue{job="approvals"}) > 0
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $value }} deadlines, reminders or escalations are due and do not run."
+          summary: "{{ $value }} deadlines, reminders, or escalations are overdue."
           runbook: docs/troubleshooting.md#deadlines-are-late
 
       - alert: ApprovalsTimersSlow
@@ -78,34 +78,34 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: One of a hundred deadlines, reminders and escalations is late by more than {{ $value | humanizeDuration }}.
+          summary: The 99th percentile delay for deadlines, reminders, and escalations is {{ $value | humanizeDuration }}.
           runbook: docs/troubleshooting.md#deadlines-are-late
 
-      # Over a minute, so that the quarter of an hour does not begin anew when the metrics could not be read once.
+      # Uses the maximum over one minute, so that a failed scrape does not reset the 15-minute timer.
       - alert: ApprovalsChannelStuck
         expr: max by (channel) (max_over_time(approvals_channels_failing_destinations{job="approvals"}[1m])) > 0
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: The channel {{ $labels.channel }} has not reached {{ $value }} destinations for 15 minutes.
-          runbook: docs/troubleshooting.md#messages-do-not-arrive
+          summary: The {{ $labels.channel }} channel has been unable to reach {{ $value }} destinations for 15 minutes.
+          runbook: docs/troubleshooting.md#notifications-are-not-delivered
 
-      # A counter appears with its first event, and "increase" sees nothing in a first value. The same holds for deliveries below.
+      # increase() misses the first event of a new counter, so the second expression covers it. ApprovalsDeliveriesRejected does the same.
       - alert: ApprovalsChannelCrashes
         expr: >-
           sum by (channel) (increase(approvals_channels_crashes_total{job="approvals"}[15m])) > 0
           or sum by (channel) (approvals_channels_crashes_total{job="approvals"} unless approvals_channels_crashes_total{job="approvals"} offset 15m) > 0
         labels: { severity: warning }
         annotations:
-          summary: The channel {{ $labels.channel }} ended by a fault of the service and was started again.
-          runbook: docs/troubleshooting.md#messages-do-not-arrive
+          summary: The {{ $labels.channel }} channel crashed and was restarted.
+          runbook: docs/troubleshooting.md#notifications-are-not-delivered
 
       - alert: ApprovalsDeliveriesWait
         expr: min by (instance) (min_over_time(approvals_deliveries_backlog{job="approvals"}[10m])) > 100
         labels: { severity: warning }
         annotations:
-          summary: At least {{ $value }} messages have been due for 10 minutes and were not sent.
-          runbook: docs/troubleshooting.md#messages-do-not-arrive
+          summary: The delivery backlog has been at least {{ $value }} for 10 minutes.
+          runbook: docs/troubleshooting.md#notifications-are-not-delivered
 
       - alert: ApprovalsDeliveriesRejected
         expr: >-
@@ -113,19 +113,19 @@ groups:
           or sum by (channel) (approvals_deliveries_failed_total{job="approvals"} unless approvals_deliveries_failed_total{job="approvals"} offset 15m) > 0
         labels: { severity: warning }
         annotations:
-          summary: Messages over {{ $labels.channel }} were rejected or given up.
-          runbook: docs/troubleshooting.md#messages-do-not-arrive
+          summary: Deliveries on the {{ $labels.channel }} channel failed permanently.
+          runbook: docs/troubleshooting.md#notifications-are-not-delivered
 
-      # A node takes 8,000 commands at a time and refuses more.
+      # A node rejects commands once 8,000 are in flight.
       - alert: ApprovalsNearlyFull
         expr: approvals_commands_in_flight{job="approvals"} > 6000
         for: 30s
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} has {{ $value }} commands in flight and refuses them from 8,000 on."
-          runbook: docs/troubleshooting.md#requests-are-refused-with-503-or-429
+          summary: "{{ $labels.instance }} has {{ $value }} commands in flight. The limit is 8,000."
+          runbook: docs/troubleshooting.md#the-api-returns-503-or-429
 
-      # Callers of the gate choose the status that means "pending", which may be 503.
+      # Excludes /gate, because its callers can choose 503 as the status for a pending request.
       - alert: ApprovalsErrors
         expr: >-
           sum(rate(http_server_request_duration_seconds_count{job="approvals", http_response_status_code=~"5..", http_route!~"/health/.*|.*/gate"}[5m]))
@@ -133,46 +133,46 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $value | humanizePercentage }} of the requests end with an error of the service."
-          runbook: docs/troubleshooting.md#requests-are-refused-with-503-or-429
+          summary: "{{ $value | humanizePercentage }} of HTTP requests are failing with server errors."
+          runbook: docs/troubleshooting.md#the-api-returns-503-or-429
 
-      # Reads stay fast for some hours more.
+      # Reads start to slow down a few hours after this alert fires.
       - alert: ApprovalsOldSnapshot
         expr: max(approvals_database_snapshot_age_seconds{job="approvals"}) > 3600
         labels: { severity: warning }
         annotations:
-          summary: A transaction has been open in PostgreSQL for {{ $value | humanizeDuration }}. Until it ends, no removed row goes, and the service becomes slower.
-          runbook: docs/troubleshooting.md#a-transaction-stays-open
+          summary: A PostgreSQL transaction has been open for {{ $value | humanizeDuration }}. It blocks vacuuming and slows down queries.
+          runbook: docs/troubleshooting.md#a-long-running-transaction-slows-the-database
 
       - alert: ApprovalsEventsLag
         expr: approvals_events_lag_seconds{job="approvals"} > 10
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: Pages and streams of {{ $labels.instance }} are {{ $value | humanizeDuration }} behind.
-          runbook: docs/troubleshooting.md#pages-do-not-update-by-themselves
+          summary: Live updates on {{ $labels.instance }} are {{ $value | humanizeDuration }} behind.
+          runbook: docs/troubleshooting.md#pages-do-not-update-automatically
 
       - alert: ApprovalsClockWrong
         expr: abs(approvals_node_clock_offset_milliseconds{job="approvals"}) > 1000
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: The clock of {{ $labels.instance }} is {{ $value }} ms from the database's.
-          runbook: docs/troubleshooting.md#a-clock-is-wrong
+          summary: The clock on {{ $labels.instance }} differs from the database clock by {{ $value }} ms.
+          runbook: docs/troubleshooting.md#a-nodes-clock-is-out-of-sync
 
-      # From the blackbox exporter, which looks at the public address and at the port between the nodes.
+      # Requires the blackbox exporter, which probes the public URL and the cluster port.
       - alert: ApprovalsCertificateEnds
         expr: probe_ssl_earliest_cert_expiry{job="approvals-certificates"} - time() < 14 * 86400
         labels: { severity: warning }
         annotations:
-          summary: The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}.
-          runbook: docs/troubleshooting.md#a-certificate-ends
+          summary: The certificate for {{ $labels.instance }} expires in {{ $value | humanizeDuration }}.
+          runbook: docs/troubleshooting.md#a-certificate-is-expiring
 
-      # Over a quarter of an hour, because a node that restarts does not answer for a moment.
+      # Waits 15 minutes, because a restarting node is briefly unreachable.
       - alert: ApprovalsCertificateUnknown
         expr: probe_success{job="approvals-certificates"} == 0
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: The blackbox exporter gets no TLS connection to {{ $labels.instance }}, so nobody would hear of the end of its certificate.
-          runbook: docs/troubleshooting.md#a-certificate-ends
+          summary: The blackbox exporter cannot connect to {{ $labels.instance }} over TLS, so certificate expiration is not being monitored.
+          runbook: docs/troubleshooting.md#a-certificate-is-expiring

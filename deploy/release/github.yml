@@ -1,6 +1,6 @@
-# Copy this file to .github/workflows/release.yml. A tag that is the version, such as 1.2.3, then tests the commit, packs it and publishes a release with
-# all files, and the image in the registry of GitHub. Packages go to their registries as well, where the repository has these:
-#   variable NUGET_SOURCE with secret NUGET_API_KEY, secret NPM_TOKEN, secret PYPI_TOKEN
+# Copy this file to .github/workflows/release.yml. Pushing a version tag, such as 1.2.3, then tests, packages, and publishes a release,
+# and pushes the image to the GitHub container registry. To also publish the client packages, configure the following in the repository:
+#   NuGet: variable NUGET_SOURCE and secret NUGET_API_KEY. npm: secret NPM_TOKEN. PyPI: secret PYPI_TOKEN.
 name: Release
 on:
   push:
@@ -10,7 +10,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    # ./test installs packages of Debian, and its tests make networks of their own.
+    # ./test installs Debian packages and creates network namespaces.
     container:
       image: debian:12
       options: --privileged --shm-size 1g
@@ -20,7 +20,7 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
-      # That of Debian 12 is too old for the client and its linter.
+      # Debian 12's Node.js is too old for the client and its linter.
       - uses: actions/setup-node@v5
         with:
           node-version: 22
@@ -38,7 +38,7 @@ jobs:
         with:
           name: dist
           path: dist
-          # Archives, which do not get smaller.
+          # The files are already compressed.
           compression-level: 0
   publish:
     needs: [test, package]
@@ -81,6 +81,6 @@ jobs:
           TWINE_USERNAME: __token__
           TWINE_PASSWORD: ${{ secrets.PYPI_TOKEN }}
         run: '[ -z "$TWINE_PASSWORD" ] || pipx run twine upload dist/approvals_client-*'
-      # The last step, because nobody is to see a release of which something is missing.
+      # Publish the release last, so that it is never visible while incomplete.
       - name: Release with all files
         run: gh release create "$VERSION" dist/* --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes

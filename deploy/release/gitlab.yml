@@ -1,6 +1,6 @@
-# Copy this file to .gitlab-ci.yml, or include it there. A tag that is the version, such as 1.2.3, then tests the commit, packs it, and publishes everything in
-# the registries of the project and a release that links to it. The jobs "test" and "package" need a runner with privileged containers: the tests make
-# networks of their own, and the image is built in a container.
+# Copy this file to .gitlab-ci.yml, or include it there. Pushing a version tag, such as 1.2.3, then tests and packages the commit, publishes the
+# packages to the project's registries, and creates a release. The "test" and "package" jobs need a runner with privileged containers,
+# because the tests create network namespaces and the image is built inside a container.
 workflow:
   rules:
     - if: $CI_COMMIT_TAG =~ /^\d+\.\d+\.\d+/
@@ -8,7 +8,7 @@ workflow:
 stages: [build, publish, release]
 
 default:
-  # Debian 12, whose own Node.js is too old for the client and its linter.
+  # The image is based on Debian 12, whose Node.js is too old for the client and its linter.
   image: node:22-bookworm
 
 variables:
@@ -78,11 +78,11 @@ release:
     description: 'What is new: CHANGELOG.md. What is for whom: docs/install.md.'
     assets:
       links:
-        - name: Service for Linux (x64)
+        - name: Server for Linux (x64)
           url: $FILES/approvals-server-$CI_COMMIT_TAG-linux-x64.tar.gz
-        - name: Command line for Linux (x64)
+        - name: CLI for Linux (x64)
           url: $FILES/approvals-$CI_COMMIT_TAG-linux-x64
-        - name: Checksums of all files
+        - name: Checksums
           url: $FILES/SHA256SUMS
         - name: All files
           url: $CI_PROJECT_URL/-/packages

@@ -1,8 +1,8 @@
 apiVersion: v2
 name: approvals
-description: An approval service. Programs ask, people decide, and the program goes on.
+description: A self-hosted approval gate for pipelines, workflows, and AI agents.
 type: application
-# ./package writes the version of the release into both.
+# ./package sets both fields to the release version.
 version: 0.0.0
 appVersion: latest
 kubeVersion: ">=1.27.0-0"

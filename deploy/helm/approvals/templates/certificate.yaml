@@ -6,7 +6,7 @@ metadata:
 spec:
   secretName: {{ $.Values.nodeCertificate.secretName }}
   commonName: {{ $.Release.Name }}-node
-  # A node reads its certificate when it starts. Restart the nodes between the renewal and the end of the certificate before it.
+  # Nodes read their certificate at startup. Restart them after each renewal, before the old certificate expires.
   duration: 8760h
   renewBefore: 2160h
   privateKey:

@@ -9,7 +9,7 @@ spec:
   selector:
     matchLabels:
       {{- include "approvals.labels" . | nindent 6 }}
-  # One at a time, and the next one after the new node has taken its share of the approvals.
+  # Replace one pod at a time, and give each new node time to take over its shards.
   minReadySeconds: 5
   strategy:
     rollingUpdate:
@@ -22,8 +22,8 @@ spec:
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # At SIGTERM a node goes on serving for the drain delay, so no preStop hook has to wait. Then it finishes its requests and hands over its
-      # approvals, each step with a time limit of its own (cluster.hocon): 70 s in all at most.
+      # After SIGTERM, a node keeps serving for the drain delay, so no preStop hook is needed.
+      # It then takes up to 70 seconds to finish requests and hand over shards (see cluster.hocon).
       terminationGracePeriodSeconds: {{ add .Values.drainSeconds 70 }}
       securityContext:
         runAsNonRoot: true
@@ -36,7 +36,7 @@ spec:
       imagePullSecrets:
         {{- toYaml . | nindent 8 }}
       {{- end }}
-      # These take the place of the cluster's own, so the zones are here too.
+      # These constraints replace the cluster's defaults, so they also cover zones.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -54,7 +54,7 @@ spec:
         - name: approvals
           image: {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
-          # Metrics have a port of their own, so that no way of writing the path leads through an ingress to them.
+          # Serve metrics on a separate port, so that they are never reachable through the ingress.
           args: ["--urls", "http://+:8080;http://+:9090"]
           ports:
             - name: http
@@ -86,12 +86,12 @@ spec:
             - name: {{ . }}_FILE
               value: /etc/approvals/secret/{{ . }}
             {{- end }}
-            # Helm reads numbers of a file as floating-point ones, and would write 1000000 as 1e+06.
+            # Helm parses numbers as floats, and would otherwise render 1000000 as 1e+06.
             {{- range $name, $value := .Values.settings }}
             - name: {{ $name }}
               value: {{ if kindIs "float64" $value }}{{ $value | int64 | quote }}{{ else }}{{ $value | quote }}{{ end }}
             {{- end }}
-          # The schema is prepared before the node is ready, and an upgrade may build an index.
+          # A node is not ready until its migrations finish, which can include building an index.
           readinessProbe:
             httpGet:
               path: /health/ready
@@ -99,7 +99,7 @@ spec:
             periodSeconds: 1
             timeoutSeconds: 3
             failureThreshold: 2
-          # A start takes longer on a busy machine, and while the database does not answer.
+          # Startup takes longer on a busy machine or while the database is unavailable.
           startupProbe:
             httpGet:
               path: /health/live
@@ -107,7 +107,7 @@ spec:
             periodSeconds: 1
             timeoutSeconds: 5
             failureThreshold: 120
-          # Only the actors of this process. The database is no part of it, because a restart would not bring it back.
+          # Liveness does not check the database, because restarting the pod would not fix an outage.
           livenessProbe:
             httpGet:
               path: /health/live
@@ -129,7 +129,7 @@ spec:
             - name: node
               mountPath: /etc/approvals/node
               readOnly: true
-            # Large request bodies, and the socket of the .NET diagnostics tools.
+            # Holds large request bodies and the .NET diagnostics socket.
             - name: tmp
               mountPath: /tmp
             {{- with .Values.extraVolumeMounts }}

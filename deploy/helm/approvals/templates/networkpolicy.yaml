@@ -15,12 +15,12 @@ spec:
       from:
         {{- toYaml . | nindent 8 }}
       {{- end }}
-    # Numbers only, so every pod may read them.
+    # Metrics contain no personal data, so any pod can read them.
     - ports:
         - port: metrics
       from:
         - namespaceSelector: {}
-    # Nobody but the nodes reaches the port between them.
+    # Only the nodes can reach the cluster port.
     - ports:
         - port: akka
       from:

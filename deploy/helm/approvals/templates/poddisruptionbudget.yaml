@@ -4,7 +4,7 @@ metadata:
   name: {{ .Release.Name }}
 spec:
   maxUnavailable: 1
-  # A node that is not ready serves nobody. So an outage of the database does not keep machines from being drained.
+  # Allow evicting unready pods, so that a database outage does not block draining a machine.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:

@@ -9,7 +9,7 @@ metadata:
     {{- toYaml . | nindent 4 }}
     {{- end }}
 spec:
-  # The alerts and the dashboard look for the job "approvals", whatever the release is called.
+  # The alerts and the dashboard expect the job name "approvals", regardless of the release name.
   jobLabel: app.kubernetes.io/name
   selector:
     matchLabels:
