@@ -3,11 +3,9 @@ using Approvals.Host.Tests.Support;
 
 namespace Approvals.Host.Tests.Deploy;
 
-/// <summary>The settings that the admin guide shows beside those of its first chapter, which <see cref="AdminGuideWalkTests"/> follows.</summary>
+/// <summary>Checks the example settings on the pages for operators. <see cref="AdminGuideWalkTests"/> runs their commands.</summary>
 public sealed class AdminGuideTests : IDisposable
 {
-    private static readonly MarkdownPage Guide = new("docs/admin-guide.md");
-
     private readonly Command command = new();
 
     public void Dispose() => command.Dispose();
@@ -15,14 +13,27 @@ public sealed class AdminGuideTests : IDisposable
     [Fact]
     public void Settings_for_sign_in_and_channels_are_accepted()
     {
-        // The guide leads to the page with the recipes for sign-in.
-        var recipe = new MarkdownPage("docs/sign-in.md").Blocks("ini", "Okta").First();
-        var settings = Accept(Guide.Blocks("ini").Append(recipe).SelectMany(block => block.Split('\n', StringSplitOptions.RemoveEmptyEntries)));
+        Accept(Lines("sign-in", "Okta")).Auth.Oidc.ShouldNotBeNull();
+        Accept(Lines("email")).Channels.Email.IsConfigured.ShouldBeTrue();
+        Accept(Lines("slack")).Channels.Slack.IsConfigured.ShouldBeTrue();
+        Accept(Lines("webhooks")).Channels.Webhook.Endpoints.Keys.ShouldBe(["deployments"]);
+    }
 
-        settings.Auth.Oidc.ShouldNotBeNull();
-        settings.Channels.Email.IsConfigured.ShouldBeTrue();
-        settings.Channels.Slack.IsConfigured.ShouldBeTrue();
-        settings.Channels.Webhook.Endpoints.Keys.ShouldBe(["deployments"]);
+    [Theory]
+    [InlineData("systemd", "Configure the server")]
+    [InlineData("reverse-proxy", null)]
+    [InlineData("sign-in", "Sessions")]
+    [InlineData("scim", null)]
+    [InlineData("api-keys", null)]
+    [InlineData("teams-and-discord", "Set up Microsoft Teams")]
+    [InlineData("teams-and-discord", "Set up Discord")]
+    [InlineData("privacy", null)]
+    public void Other_example_settings_are_accepted(string page, string? section)
+    {
+        var lines = Lines(page, section).ToList();
+
+        lines.ShouldNotBeEmpty();
+        Should.NotThrow(() => Accept(lines));
     }
 
     [Fact]
@@ -38,16 +49,22 @@ public sealed class AdminGuideTests : IDisposable
     [Fact]
     public void Files_that_the_commands_use_exist()
     {
-        var words = Guide.Blocks("bash").SelectMany(block => block.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries)).Where(word => word.StartsWith("deploy/", StringComparison.Ordinal)).ToList();
+        var words = new MarkdownPage("docs/cluster.md").Blocks("bash").SelectMany(block => block.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries)).Where(word => word.StartsWith("deploy/", StringComparison.Ordinal)).ToList();
         words.Count.ShouldBeGreaterThan(2);
         words.ShouldAllBe(word => Path.Exists(Repository.PathOf(word)));
     }
 
+    private static IEnumerable<string> Lines(string page, string? section = null) =>
+        new MarkdownPage($"docs/{page}.md").Blocks("ini", section).SelectMany(block => block.Split('\n', StringSplitOptions.RemoveEmptyEntries));
+
     /// <param name="lines">Lines of the file that systemd reads. Their secrets are in files that the reader has made.</param>
     private ServiceSettings Accept(IEnumerable<string> lines)
     {
-        foreach (var secret in new[] { "oidc-secret", "slack-token", "slack-signing-secret", "smtp-password", "webhook-secret", "protection-key" })
+        foreach (var secret in new[] { "oidc-secret", "slack-token", "slack-signing-secret", "smtp-password", "webhook-secret", "protection-key", "scim-token" })
             command.Write(secret, "whsec_c2VjcmV0LXNlY3JldC1zZWNyZXQtc2VjcmV0");
+        command.Write("admin-key", "ak_" + new string('0', 48));
+        command.Write("teams-url", "https://teams.example.com/workflow");
+        command.Write("discord-url", "https://discord.example.com/api/webhooks/1/token");
         return Settings.Read([.. lines.Select(line => line.Replace("/etc/approvals", command.Directory, StringComparison.Ordinal).Split('=', 2))
             .Select(pair => (pair[0].Replace("__", ":", StringComparison.Ordinal), pair[1]))]);
     }

@@ -2,9 +2,9 @@ using System.Text.Json;
 
 namespace Approvals.Host.Tests.Deploy;
 
-/// <summary>A reader who pastes the commands of the admin guide, one after the other, on a Debian that has neither the service nor a database.</summary>
+/// <summary>Runs the commands of the cluster, systemd and upgrade pages in order, on a Debian machine that has neither the server nor a database.</summary>
 [Trait("Run", "ByHand")]
-public sealed class AdminGuideWalkTests
+public sealed class AdminGuideWalkTests(ServerRelease release) : IClassFixture<ServerRelease>
 {
     /// <summary>The addresses of Slack, of the mail server and of the webhook receiver lead to the program that plays them. It counts as public.</summary>
     private const string Internet = """
@@ -33,24 +33,17 @@ public sealed class AdminGuideWalkTests
         openssl x509 -noout -fingerprint -sha256 -in ~/approvals-authority/domain.crt
         """;
 
-    private static readonly MarkdownPage Guide = new("docs/admin-guide.md");
-
     [Fact]
     public async Task Reader_gets_from_nothing_to_three_nodes_and_a_decision()
     {
-        using var release = new Command { Limit = CleanDebian.Patience };
-        release.Environment["DIST"] = release.Directory;
-        release.Environment["RIDS"] = "linux-x64";
-        await release.SucceedAsync(Repository.PathOf("package"), "server");
         await using var machine = await Machine.StartAsync();
-        // The reader has unpacked the service before the first command. Not into /tmp, which a machine empties when it starts.
-        await release.SucceedAsync("sh", "-c", $"tar -xzf approvals-server-*.tar.gz -C '{machine.Files}/root'");
+        await release.DownloadAsync(machine);
         var (prepared, problem) = await machine.RunAsync(Internet, TimeSpan.FromSeconds(30));
         prepared.ShouldBe(0, problem);
         var outside = machine.Open("/usr/bin/python3", "tests/Approvals.Host.Tests/Deploy/Machine/outside.py", "/etc/ssl/certs/outside.pem", "/root/outside.key", "93.184.216.34");
         (await outside.ReadLineAsync()).ShouldNotBeNull();
 
-        var commands = "cd /root/approvals-server\n" + string.Concat(Guide.Blocks("bash", "From nothing to three nodes"));
+        var commands = "cd /root/download\ntar -xzf approvals-server-*.tar.gz\ncd approvals-server\n" + Commands("cluster", "Set up three nodes");
         var (code, output) = await machine.RunAsync(commands + Result, TimeSpan.FromMinutes(5));
 
         code.ShouldBe(0, output);
@@ -62,6 +55,63 @@ public sealed class AdminGuideWalkTests
         decision.GetProperty("status").GetString().ShouldBe("approved");
         result[2].ShouldBe(result[3]);
         await ReceiveAsync(outside, decision.GetProperty("id").GetString()!);
+    }
+
+    [Fact]
+    public async Task Reader_installs_upgrades_and_rolls_back_from_the_archive()
+    {
+        await using var machine = await InstallAsync();
+        await SucceedAsync(machine, "touch /opt/approvals/previous");
+
+        await SucceedAsync(machine, Commands("upgrade", "Upgrade a server") + "test -e /opt/approvals.old/previous\ntest ! -e /opt/approvals/previous");
+        await SucceedAsync(machine, Commands("upgrade", "Roll back to the previous version") + "test -e /opt/approvals/previous");
+
+        await SucceedAsync(machine, Commands("systemd", "Run a maintenance command").Replace("doctor", "audit verify", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("Upgrade a server", "rm approvals-server-*.tar.gz")]
+    [InlineData("Upgrade a server", "truncate --size=1M approvals-server-*.tar.gz")]
+    [InlineData("Upgrade a server", "echo Database__Unknown=1 >>/etc/approvals/environment")]
+    [InlineData("Roll back to the previous version", "rm -rf /opt/approvals.old")]
+    public async Task Failed_step_leaves_the_server_running(string section, string fault)
+    {
+        const string Process = "systemctl show --property=MainPID,ActiveState approvals";
+        await using var machine = await InstallAsync();
+        await SucceedAsync(machine, fault);
+        var before = await SucceedAsync(machine, Process);
+
+        // An interactive shell continues after an error, so the block has to stop by itself.
+        var (code, output) = await machine.RunAsync("cd /root/download\nset +euo pipefail\n" + Commands("upgrade", section), TimeSpan.FromMinutes(2));
+
+        code.ShouldNotBe(0, output);
+        (await SucceedAsync(machine, Process)).ShouldBe(before);
+        await SucceedAsync(machine, "curl -fsS http://127.0.0.1:8080/health/ready");
+    }
+
+    private static string Commands(string page, string section) => string.Concat(new MarkdownPage($"docs/{page}.md").Blocks("bash", section));
+
+    private static async Task<string> SucceedAsync(Machine machine, string commands)
+    {
+        var (code, output) = await machine.RunAsync("cd /root/download\n" + commands, TimeSpan.FromMinutes(2));
+        code.ShouldBe(0, output);
+        return output;
+    }
+
+    private async Task<Machine> InstallAsync()
+    {
+        var machine = await Machine.StartAsync();
+        try
+        {
+            await release.DownloadAsync(machine);
+            await SucceedAsync(machine, Commands("systemd", "Install the server"));
+            return machine;
+        }
+        catch (Exception)
+        {
+            await machine.DisposeAsync();
+            throw;
+        }
     }
 
     /// <summary>Waits until the approver was told in Slack and by mail, and the webhook of the decision.</summary>

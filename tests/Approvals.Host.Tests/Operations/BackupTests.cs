@@ -9,11 +9,11 @@ using Npgsql;
 
 namespace Approvals.Host.Tests.Operations;
 
-/// <summary>Runs every command of docs/backup.md, in its order, while approvals are created, and looks for what was acknowledged before.</summary>
+/// <summary>Runs the database commands of docs/backup.md and docs/upgrade.md under load, and checks that every acknowledged write survives.</summary>
 public sealed partial class BackupTests : IDisposable
 {
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-backup-").FullName;
-    private readonly ILookup<string, string> blocks = Block().Matches(File.ReadAllText(Path.Combine(Root(), "docs/backup.md")))
+    private readonly ILookup<string, string> blocks = Block().Matches(File.ReadAllText(Path.Combine(Root(), "docs/backup.md")) + File.ReadAllText(Path.Combine(Root(), "docs/upgrade.md")))
         .ToLookup(block => block.Groups["language"].Value, block => block.Groups["text"].Value);
 
     public void Dispose() => Directory.Delete(directory, recursive: true);
@@ -71,7 +71,8 @@ public sealed partial class BackupTests : IDisposable
             EnvironmentOf(server))).ShouldContain(" 0 faults");
         await ShouldHaveAsync(Postgres(server, moved), acknowledged);
 
-        (await ShellAsync(Command("--to 1"))).ShouldContain("0002_audit_roots taken back");
+        (await ShellAsync(Command("--to 28"))).ShouldContain("0029_delivery_crashes");
+        (await ShellAsync(Command("--to 28").Replace("--to 28", "--to 1", StringComparison.Ordinal))).ShouldContain("0002_audit_roots taken back");
         var migrated = await ShellAsync(Command("--dry-run"));
         migrated.ShouldContain("0002_audit_roots would be applied\n");
         migrated.ShouldContain("0002_audit_roots applied\n");
