@@ -40,7 +40,7 @@ public sealed class BackgroundLoop(TimeProvider time, ILogger<BackgroundLoop> lo
             }
             catch (Exception failure)
             {
-                log.LogWarning(failure, "{Loop} failed and restarts in {DelayMs} ms", name, (int)First.TotalMilliseconds);
+                log.LogWarning(failure, "{Loop} failed; restarting in {DelayMs} ms", name, (int)First.TotalMilliseconds);
                 await Task.Delay(First, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
         }
@@ -59,7 +59,7 @@ public sealed class BackgroundLoop(TimeProvider time, ILogger<BackgroundLoop> lo
             OnRetry = failed =>
             {
                 log.LogWarning(
-                    failed.Outcome.Exception, "{Loop} failed {Failures} time(s) in a row and restarts in {DelayMs} ms", name, failed.AttemptNumber + 1, (int)failed.RetryDelay.TotalMilliseconds);
+                    failed.Outcome.Exception, "{Loop} failed {Failures} time(s) in a row; restarting in {DelayMs} ms", name, failed.AttemptNumber + 1, (int)failed.RetryDelay.TotalMilliseconds);
                 return default;
             },
         })

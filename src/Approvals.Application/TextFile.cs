@@ -27,7 +27,7 @@ public static class TextFile
         }
         catch (DecoderFallbackException other)
         {
-            throw new IOException($"{name} is not UTF-8: save it in this encoding.", other);
+            throw new IOException($"{name} is not valid UTF-8. Save the file with UTF-8 encoding.", other);
         }
     }
 }

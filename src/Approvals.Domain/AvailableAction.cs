@@ -15,7 +15,7 @@ public sealed record AvailableAction(Approval? After, Refusal? Refusal)
     /// vote only once.
     /// </summary>
     public string? Warning => After is Approval.Decided { Decision.Cause: Cause.Unreachable } && After.Votes[^1].Verdict == Verdict.Approve
-        ? "Your approval would end this request as rejected: a later stage needs your vote too, and a person votes only once. Let somebody else approve this stage."
+        ? "Approving now would cause this request to be rejected: a later stage also needs your vote, and you can vote only once. Ask someone else to approve this stage."
         : null;
 
     /// <summary>An action that leads to this state.</summary>

@@ -16,6 +16,6 @@ public static class CommandReplay
             state = result.After;
         }
 
-        return state ?? throw new InvalidOperationException("Nothing was asked.");
+        return state ?? throw new InvalidOperationException("The commands did not create an approval.");
     }
 }

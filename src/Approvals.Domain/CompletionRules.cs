@@ -11,7 +11,7 @@ internal static class CompletionRules
     public static GuardResult Cancel(DecisionContext context, ApprovalCommand.Cancel command) =>
         Guard.MustBeVisible(context, command.Caller)
         ?? Guard.Replay(context, command)
-        ?? Guard.MustBeStarterOrOperator(context, command.Caller, "Only the requester, who started the run, or an operator cancels a request.")
+        ?? Guard.MustBeStarterOrOperator(context, command.Caller, "Only the requester, the initiator, or an operator can cancel this request.")
         ?? DoneBefore(context, Outcome.Cancelled, Cause.Cancel, command.Caller)
         ?? Guard.MustMatchVersion(context, command)
         ?? Guard.MustBePending(context)
@@ -62,6 +62,6 @@ internal static class CompletionRules
         context.Approval is { } erased && Eraser.IsComplete(erased) && (command.Person is null || !PersonEraser.IsNamed(erased, command.Person)) ? GuardResult.Done : null;
 
     private static GuardResult? OnlyDecided(DecisionContext context) => context.Approval is Approval.Pending
-        ? GuardResult.Refused(RefusalCode.NotDecided, "Only a decided approval can be erased; cancel it first.")
+        ? GuardResult.Refused(RefusalCode.NotDecided, "A pending request cannot be erased. Cancel it first.")
         : null;
 }

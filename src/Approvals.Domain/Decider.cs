@@ -43,7 +43,7 @@ public static class Decider
             ApprovalCommand.EndAllowance end => AllowanceRules.End(context, end),
             ApprovalCommand.Erase erase => CompletionRules.Erase(context, erase),
             ApprovalCommand.RunDueTimers => GuardResult.Done,
-            _ => throw new InvalidOperationException($"Decide does not know {command.GetType().Name}."),
+            _ => throw new InvalidOperationException($"Unsupported command type: {command.GetType().Name}."),
         };
         // A new approval must be committed before its own deadline, because otherwise people would be asked too late. The entity decides a create
         // again that was delayed for so long.

@@ -60,7 +60,7 @@ public static class Evolver
             ApprovalEvent.AllowanceUsed used => Allow(Known(approval), allowance => allowance with { Used = [.. allowance.Used, new AllowanceUse(used.By, recorded.Key?.Scope, recorded.At)] }),
             ApprovalEvent.AllowanceEnded ended => Allow(Known(approval), allowance => allowance with { Ended = ended.Reason, Until = recorded.At < allowance.Until ? recorded.At : allowance.Until }),
             ApprovalEvent.Erased erased => Eraser.Erase(Known(approval), erased),
-            _ => throw new InvalidOperationException($"Evolve does not know {recorded.Event.GetType().Name}."),
+            _ => throw new InvalidOperationException($"Unsupported event type: {recorded.Event.GetType().Name}."),
         };
         if (next is Approval.Pending && recorded is { Person: { } actor, SharedNames: { } shown })
             next = next with { SharedNames = [.. next.SharedNames.Union(shown.Select(name => new SharedName(actor, name)))] };
@@ -74,7 +74,7 @@ public static class Evolver
     }
 
     private static Approval Known(Approval? approval) =>
-        approval ?? throw new InvalidOperationException("The first event of an approval is 'requested'.");
+        approval ?? throw new InvalidOperationException("The first event of an approval must be 'requested'.");
 
     private static Approval.Pending Begin(ApprovalEvent.Requested requested, RecordedEvent recorded) => new()
     {

@@ -25,14 +25,14 @@ internal static class Guard
 
     public static GuardResult? MustHaveRole(Caller caller, Roles role) => caller.Is(role)
         ? null
-        : GuardResult.Refused(RefusalCode.Forbidden, $"This needs the role {role.ToString().ToLowerInvariant()}.");
+        : GuardResult.Refused(RefusalCode.Forbidden, $"This action requires the {role.ToString().ToLowerInvariant()} role.");
 
     /// <summary>The only check against self-approval.</summary>
     public static GuardResult? MustNotBeOwnRequest(DecisionContext context, Caller caller) =>
         !context.Approval!.KeepsFromDeciding(caller) ? null
         : context.Approval!.MayBeRequester(caller)
-            ? GuardResult.Refused(RefusalCode.SelfApproval, "The requester does not decide on the own request; its policy does not allow it.")
-            : GuardResult.Refused(RefusalCode.SelfApproval, "Who started the run does not decide on it; its policy does not allow it.");
+            ? GuardResult.Refused(RefusalCode.SelfApproval, "You cannot approve or reject your own request because its policy does not allow self-approval.")
+            : GuardResult.Refused(RefusalCode.SelfApproval, "You cannot approve or reject a request that you initiated because its policy does not allow self-approval.");
 
     public static GuardResult? MustBeStarterOrOperator(DecisionContext context, Caller caller, string refusal) =>
         context.Approval!.IsInitiator(caller) ? null : MustBeRequesterOrOperator(context, caller, refusal);

@@ -21,5 +21,5 @@ public static class Limits
 
     internal static GuardResult? Reached(int count, int most, string what) => count < most
         ? null
-        : GuardResult.Refused(RefusalCode.TooMany, $"An approval takes at most {most} {what}.");
+        : GuardResult.Refused(RefusalCode.TooMany, $"This request has reached the limit of {most} {what}.");
 }

@@ -6,25 +6,25 @@ namespace Approvals.Domain;
 public sealed record Refusal(RefusalCode Code, string Detail, IReadOnlyDictionary<string, string[]>? Errors = null)
 {
     /// <summary>Also for an approval that the caller may not see, so that nobody learns that it exists.</summary>
-    public static Refusal NotFound { get; } = new(RefusalCode.NotFound, "There is no such approval, or you may not see it.");
+    public static Refusal NotFound { get; } = new(RefusalCode.NotFound, "The approval does not exist, or you do not have permission to view it.");
 
     /// <summary>For a person without a voting right.</summary>
-    public static Refusal NotAnApprover { get; } = new(RefusalCode.NotAnApprover, "You are not among the approvers of this request.");
+    public static Refusal NotAnApprover { get; } = new(RefusalCode.NotAnApprover, "You are not an approver for this request.");
 
     /// <summary>For an Idempotency-Key that belongs to another request.</summary>
-    public static Refusal KeyReused { get; } = new(RefusalCode.IdempotencyKeyReused, "This Idempotency-Key was used with another body.");
+    public static Refusal KeyReused { get; } = new(RefusalCode.IdempotencyKeyReused, "This Idempotency-Key was already used with a different request body. Use a new key for a new request.");
 
     /// <summary>For a create that was judged by policies of which there is a newer version, or without an allowance that covers it. It is judged again, so nobody is shown this.</summary>
-    public static Refusal JudgedBefore { get; } = new(RefusalCode.PolicyViolation, "The policies were changed meanwhile. Ask again.");
+    public static Refusal JudgedBefore { get; } = new(RefusalCode.PolicyViolation, "The policies changed while the request was being processed. Try again.");
 
     /// <summary>For a request that cannot be read.</summary>
-    public static Refusal Invalid(IReadOnlyDictionary<string, string[]> errors) => new(RefusalCode.InvalidRequest, "Some fields are missing or not valid; see errors.", errors);
+    public static Refusal Invalid(IReadOnlyDictionary<string, string[]> errors) => new(RefusalCode.InvalidRequest, "One or more fields are missing or invalid. See errors for details.", errors);
 
     /// <summary>For an approval that counts no more.</summary>
-    public static Refusal Expired(Approval.Decided approval) => new(RefusalCode.Expired, $"The approval counted until {approval.ValidUntil:yyyy-MM-ddTHH:mm:ss.fffZ}. Ask anew.");
+    public static Refusal Expired(Approval.Decided approval) => new(RefusalCode.Expired, $"The approval expired at {approval.ValidUntil:yyyy-MM-ddTHH:mm:ss.fffZ}. Create a new request.");
 
     /// <summary>For a caller who expects another version.</summary>
-    public static Refusal OtherVersion(Approval approval) => new(RefusalCode.VersionMismatch, $"The approval is at version {approval.Version}.");
+    public static Refusal OtherVersion(Approval approval) => new(RefusalCode.VersionMismatch, $"The approval has changed and is now at version {approval.Version}. Fetch it again and retry.");
 
     /// <summary>For what is possible only before the decision.</summary>
     public static Refusal AlreadyDecided(Approval.Decided approval) => new(
@@ -35,7 +35,7 @@ public sealed record Refusal(RefusalCode Code, string Detail, IReadOnlyDictionar
     {
         var stage = approval.OpenStage.Name is { } name ? $"“{name}”" : $"{approval.Stage + 1}";
         return new(RefusalCode.VersionMismatch, approval.Request.Stages.Count > 1
-            ? $"Meanwhile stage {stage} was opened, {approval.Stage + 1} of {approval.Request.Stages.Count}. Nothing was done; look at the request again first."
-            : $"The open stage changed; its revision is {approval.Revision}.");
+            ? $"The request has moved to stage {stage} ({approval.Stage + 1} of {approval.Request.Stages.Count}). No changes were made. Review the request and try again."
+            : $"The open stage has changed, and the current revision is {approval.Revision}. Review the request and try again.");
     }
 }

@@ -91,7 +91,7 @@ try
     app.MapEmbedded();
 
     var node = app.Services.GetRequiredService<Node>();
-    app.Logger.LogInformation("Version {Version} starts as node {Node}", node.Version, node.Id);
+    app.Logger.LogInformation("Starting version {Version} as node {Node}", node.Version, node.Id);
     foreach (var notice in settings.Notices)
         app.Logger.LogWarning("{Notice}", notice);
     var schema = app.Services.GetRequiredService<SchemaPreparation>();

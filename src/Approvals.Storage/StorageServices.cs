@@ -50,7 +50,7 @@ public static class StorageServices
         {
             DatabaseOptions.Postgres => services.AddPostgres(options),
             DatabaseOptions.Sqlite => services.AddSqlite(options),
-            _ => throw new ArgumentException($"Database:Provider is '{options.Provider}': use sqlite or postgres.", nameof(options)),
+            _ => throw new ArgumentException($"Database:Provider '{options.Provider}' is not supported. Use sqlite or postgres.", nameof(options)),
         })
             .AddSingleton<IChainReader, ChainReader>()
             .AddSingleton<IAuditRootStore, AuditRootStore>()

@@ -23,7 +23,7 @@ public sealed class ClockOffset : IDisposable
     {
         this.log = log;
         meter.CreateObservableGauge(
-            "approvals.node.clock_offset", Measured, "ms", "This node's wall clock less the database's.");
+            "approvals.node.clock_offset", Measured, "ms", "Offset of this node's clock from the database clock. Positive when the node is ahead.");
     }
 
     /// <summary>Wall clock of this node minus clock of the database; null before the first measurement.</summary>
@@ -39,9 +39,9 @@ public sealed class ClockOffset : IDisposable
         Milliseconds = offset;
         var isWrong = Math.Abs(offset) > Tolerance.TotalMilliseconds;
         if (isWrong && !isWarned)
-            log.LogWarning("This node's clock is {OffsetMs} ms from the database's; deadlines are not affected, times in logs and of tokens are", offset);
+            log.LogWarning("This node's clock differs from the database clock by {OffsetMs} ms. Deadlines are not affected, but log timestamps and token lifetimes are. Synchronize the clocks with NTP", offset);
         else if (!isWrong && isWarned)
-            log.LogInformation("This node's clock agrees with the database's again, within {OffsetMs} ms", offset);
+            log.LogInformation("This node's clock is back in sync with the database clock (offset {OffsetMs} ms)", offset);
         isWarned = isWrong;
     }
 

@@ -23,9 +23,9 @@ internal static class ClusterConfiguration
     /// <summary>Settings that must have these values, because other parts depend on them.</summary>
     private static readonly (string Path, string Value, string Because)[] Required =
     [
-        ("akka.cluster.sharding.state-store-mode", "ddata", "\"persistence\" would write into the journal of the approvals"),
-        ("akka.cluster.sharding.remember-entities", "off", "every approval there is would be started"),
-        ("akka.cluster.sharding.coordinator-singleton", "akka.cluster.singleton", "it is a path and no section"),
+        ("akka.cluster.sharding.state-store-mode", "ddata", "\"persistence\" would write to the approval journal"),
+        ("akka.cluster.sharding.remember-entities", "off", "every existing approval would be loaded into memory"),
+        ("akka.cluster.sharding.coordinator-singleton", "akka.cluster.singleton", "it must be a path, not a section"),
     ];
 
     public static Config Create(string? file) => ConfigurationFactory.ParseString(Fixed).WithFallback(ClusterFile.Akka(file));
@@ -48,16 +48,16 @@ internal static class ClusterConfiguration
 
         var known = Reference();
         var errors = Leaves(own).Where(path => !IsKnown(path, known))
-            .Select(path => $"cluster.hocon: Akka has no setting {path}.").ToList();
+            .Select(path => $"cluster.hocon: {path} is not a known Akka setting.").ToList();
         var all = ClusterFile.Akka(file).WithFallback(known);
         foreach (var (path, value, because) in Required)
         {
             if (all.GetString(path) != value)
-                errors.Add($"cluster.hocon: {path} is '{all.GetString(path)}' and must be {value}, because {because}.");
+                errors.Add($"cluster.hocon: {path} is '{all.GetString(path)}' but must be {value}, because {because}.");
         }
 
         if (all.GetStringList("akka.cluster.sharding.distributed-data.durable.keys").Count > 0)
-            errors.Add("cluster.hocon: akka.cluster.sharding.distributed-data.durable.keys must be [], because there is no store for them.");
+            errors.Add("cluster.hocon: akka.cluster.sharding.distributed-data.durable.keys must be [] because no durable store is available.");
         return errors;
     }
 

@@ -91,10 +91,10 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
         Receive<Status.Failure>(failure => OnHeartbeatFailed(failure.Cause));
         Receive<JoinTimeout>(timeout => OnJoinTimeout(timeout.Contact));
         Receive<Left>(_ => MoveTo(NodeState.Leaving));
-        Receive<ForeignCluster>(_ => End("the node that let it in works on another database"));
+        Receive<ForeignCluster>(_ => End("the node it joined uses a different database"));
         Receive<ClusterEvent.IMemberEvent>(change => OnMember(change));
         Receive<Expelled>(_ => OnRemoved());
-        Receive<ThisActorSystemQuarantinedEvent>(quarantine => End($"{quarantine.RemoteAddress} has quarantined it"));
+        Receive<ThisActorSystemQuarantinedEvent>(quarantine => End($"it was quarantined by {quarantine.RemoteAddress}"));
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
@@ -171,7 +171,7 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
         isQuerying = false;
         waitsSince = answersSince = services.Time.GetTimestamp();
         if (!hasHeartbeatFailed)
-            services.Log.LogWarning("A heartbeat failed; further failures in a row are not logged: {Reason}", fault.Message);
+            services.Log.LogWarning("Heartbeat failed (consecutive failures will not be logged): {Reason}", fault.Message);
         hasHeartbeatFailed = true;
     }
 
@@ -207,9 +207,9 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
     private string? ReasonToEnd(DirectoryView view) => view switch
     {
         _ when IsLeaving => null,
-        { Self: null } => "its row in cluster_nodes was removed, because it sent no heartbeat for too long",
+        { Self: null } => "it missed too many heartbeats, and its row in cluster_nodes was removed",
         { Self.IsRemoved: true } => "the other nodes removed it from the cluster",
-        _ when (MemberOf ?? view.Self.ClusterId) is { } own && own < view.Newest => $"it is of cluster {own}, and cluster {view.Newest} was formed while it sent no heartbeats",
+        _ when (MemberOf ?? view.Self.ClusterId) is { } own && own < view.Newest => $"it belongs to cluster {own}, but cluster {view.Newest} was formed while it was not sending heartbeats",
         _ when isJoined && !isUp && services.Time.GetElapsedTime(waitsSince) > upLimit => $"it did not become a full member within {upLimit.TotalSeconds:0} s",
         _ => null,
     };
@@ -221,7 +221,7 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
             clusterId = formed;
             contact = address.Akka;
             MoveTo(NodeState.Up);
-            services.Log.LogInformation("{Node} forms cluster {Cluster}", services.Self.Id, formed);
+            services.Log.LogInformation("{Node} is forming cluster {Cluster}", services.Self.Id, formed);
             cluster.Join(cluster.SelfAddress);
             return;
         }
@@ -248,7 +248,7 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
         var next = contacts.First(node => !tried.Contains(node.Id));
         tried.Add(next.Id);
         contact = next.Address.Akka;
-        services.Log.LogInformation("{Node} joins cluster {Cluster} at {Contact}", services.Self.Id, next.ClusterId, contact);
+        services.Log.LogInformation("{Node} is joining cluster {Cluster} at {Contact}", services.Self.Id, next.ClusterId, contact);
         cluster.Join(Address.Parse(contact));
         Timers.StartSingleTimer(nameof(JoinTimeout), new JoinTimeout(contact), JoinLimit);
     }
@@ -288,7 +288,7 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
             return;
         isAddressShared = true;
         services.Log.LogWarning(
-            "{Node} cannot join a cluster, because another node uses the same address {Address}: set Cluster:Remoting:Host or Cluster:Remoting:PublicHost", services.Self.Id, address.Akka);
+            "{Node} cannot join a cluster because another node uses the same address, {Address}. Set Cluster:Remoting:Host or Cluster:Remoting:PublicHost", services.Self.Id, address.Akka);
     }
 
     private void OnJoinTimeout(string asked)
@@ -321,7 +321,7 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
                 MoveTo(NodeState.Leaving);
                 break;
             case ClusterEvent.MemberDowned or ClusterEvent.MemberRemoved { PreviousStatus: MemberStatus.Down }:
-                End("it was downed");
+                End("it was marked as down");
                 break;
         }
     }
@@ -330,7 +330,7 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
     private void OnRemoved()
     {
         if (shutdown.ShutdownReason is null)
-            End("it was downed");
+            End("it was marked as down");
     }
 
     private void OnJoined()
@@ -368,7 +368,7 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
     {
         // For example, Akka.Remote ends the actor system when its own connection to another node fails in the TLS handshake.
         if (shutdown.ShutdownReason is not (CoordinatedShutdown.ClrExitReason or CoordinatedShutdown.ActorSystemTerminateReason or CoordinatedShutdown.ClusterDowningReason))
-            services.Exit.End($"its actor system ended by itself: {shutdown.ShutdownReason?.GetType().Name}");
+            services.Exit.End($"its actor system terminated unexpectedly: {shutdown.ShutdownReason?.GetType().Name}");
         using var limit = new CancellationTokenSource(LastHeartbeatLimit, services.Time);
         try
         {
@@ -376,7 +376,7 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
         }
         catch (Exception fault)
         {
-            services.Log.LogInformation("This node did not leave the cluster in order, so the others wait for the node timeout: {Reason}", fault.Message);
+            services.Log.LogInformation("This node did not leave the cluster gracefully, so the other nodes will wait for the node timeout: {Reason}", fault.Message);
         }
 
         return Akka.Done.Instance;

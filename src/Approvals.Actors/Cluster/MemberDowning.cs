@@ -43,7 +43,7 @@ public sealed class MemberDowning : ReceiveActor, IWithTimers
         {
             // Without the database no member can be removed, and none needs to be. The next tick tries again.
             isAsking = false;
-            services.Log.LogDebug("No member can be removed from the cluster now: {Reason}", failure.Cause.Message);
+            services.Log.LogDebug("Cannot remove members from the cluster right now: {Reason}", failure.Cause.Message);
         });
     }
 
@@ -77,7 +77,7 @@ public sealed class MemberDowning : ReceiveActor, IWithTimers
         // Skips members that have already left, because a new process may use the same address.
         foreach (var member in decided.Members.Where(member => cluster.State.Members.Any(known => known.UniqueAddress.Equals(member))))
         {
-            services.Log.LogWarning("{Member} is removed from the cluster, because {Node} receives no heartbeats from it", member.Address, services.Self.Id);
+            services.Log.LogWarning("Removing {Member} from the cluster because {Node} is not receiving its heartbeats", member.Address, services.Self.Id);
             cluster.Down(member.Address);
         }
     }

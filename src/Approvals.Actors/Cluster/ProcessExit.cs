@@ -36,7 +36,7 @@ public sealed class ProcessExit : INodeExit
     {
         if (Interlocked.Exchange(ref isEnding, 1) != 0)
             return;
-        log.LogWarning("This node stops and must be started again: {Reason}", reason);
+        log.LogWarning("This node is stopping and must be restarted: {Reason}", reason);
         // Uses a thread of its own, because a node whose thread pool is blocked is often removed by the others.
         new Thread(KillAfterLimit) { IsBackground = true, Name = "End of this node" }.Start();
         ThreadPool.UnsafeQueueUserWorkItem(static host => host.StopApplication(), lifetime, preferLocal: false);

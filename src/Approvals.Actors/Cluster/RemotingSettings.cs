@@ -47,7 +47,7 @@ public sealed record RemotingSettings
 
     /// <summary>A warning that operators see at every start; null for none.</summary>
     public string? StartupWarning => Certificate is null && AllowPlaintext && !IsLoopback
-        ? $"Cluster:Remoting:AllowPlaintext is true: whoever can connect to {Host} can send anything to any approval, so nothing but the nodes may share that network."
+        ? $"Cluster:Remoting:AllowPlaintext is true. Anyone who can connect to {Host} can send commands to any approval. Make sure that only cluster nodes can access this network."
         : null;
 
     private bool IsLoopback => Host.Equals("localhost", StringComparison.OrdinalIgnoreCase) || IPAddress.TryParse(Host, out var address) && IPAddress.IsLoopback(address);
@@ -59,27 +59,28 @@ public sealed record RemotingSettings
     {
         var faults = new List<(string, string)>();
         if (IsAnyAddress && PublicHost is null)
-            faults.Add((nameof(PublicHost), $"is not set, and nobody can reach this node at '{Host}', which means every address of this machine"));
+            faults.Add((nameof(PublicHost), $"is required because Host is the wildcard address '{Host}', which other nodes cannot connect to"));
         if (Certificate is null)
         {
             if (!IsLoopback && !AllowPlaintext)
             {
                 faults.Add((
                     nameof(Host),
-                    $"is '{Host}', and whoever can connect there is let in: set Certificate with Authority or TrustedThumbprints, or AllowPlaintext=true if nothing but the nodes shares the network"));
+                    $"is '{Host}', but TLS is not configured, so anyone who can connect could join the cluster. Set Certificate with Authority or "
+                    + "TrustedThumbprints, or set AllowPlaintext=true if only cluster nodes can access the network"));
             }
 
             if ((CertificateKey ?? Authority ?? CertificatePassword) is not null || TrustedThumbprints.Count > 0)
-                faults.Add((nameof(Certificate), "is not set, so the other settings of TLS have no effect"));
+                faults.Add((nameof(Certificate), "is not set, so the other TLS settings have no effect"));
         }
         else if (Authority is null && TrustedThumbprints.Count == 0)
         {
-            faults.Add((nameof(Authority), "is not set, nor are TrustedThumbprints: without them every certificate that the system trusts would be let in"));
+            faults.Add((nameof(Authority), "or TrustedThumbprints must be set. Otherwise, any certificate that the system trusts would be accepted"));
         }
         else
         {
             faults.AddRange(TrustedThumbprints.Where(thumbprint => !IsThumbprint(thumbprint))
-                .Select(thumbprint => (nameof(TrustedThumbprints), $"has '{thumbprint}', which is no SHA-1 or SHA-256 in hexadecimal")));
+                .Select(thumbprint => (nameof(TrustedThumbprints), $"contains '{thumbprint}', which is not a hexadecimal SHA-1 or SHA-256 thumbprint")));
             faults.AddRange(ErrorsInFiles());
         }
 
@@ -110,7 +111,7 @@ public sealed record RemotingSettings
         {
             if (certificate is not null && !errors.HasFlag(SslPolicyErrors.RemoteCertificateNotAvailable) && ErrorIn(certificate, chain, authorities) is not { } fault)
                 return true;
-            log.Warning("{0} is refused: {1}", peer, certificate is null ? "it shows no certificate" : ErrorIn(certificate, chain, authorities));
+            log.Warning("Rejected connection with {0}: {1}", peer, certificate is null ? "no certificate was presented" : ErrorIn(certificate, chain, authorities));
             return false;
         };
         return options;
@@ -129,15 +130,15 @@ public sealed record RemotingSettings
         }
 
         if (Authority is not null && authorities.Count == 0)
-            return [(nameof(Authority), $"'{Authority}' has no certificate in it")];
+            return [(nameof(Authority), $"'{Authority}' does not contain a certificate")];
         try
         {
             using var certificate = LoadCertificate();
             if (!certificate.HasPrivateKey)
-                return [(nameof(Certificate), $"'{Certificate}' has no key with it")];
+                return [(nameof(Certificate), $"'{Certificate}' does not include a private key")];
             // With thumbprints alone the node's own certificate cannot be checked, because each node may know only the thumbprints of the others.
             return Authority is not null && ErrorIn(certificate, null, authorities) is { } fault
-                ? [(nameof(Certificate), $"'{Certificate}' would be refused by the other nodes: {fault}")]
+                ? [(nameof(Certificate), $"'{Certificate}' would be rejected by the other nodes: {fault}")]
                 : [];
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or CryptographicException or ArgumentException)
@@ -181,7 +182,7 @@ public sealed record RemotingSettings
         if (IsTrusted(certificate))
             return null;
         if (authorities.Count == 0)
-            return $"{certificate.Subject}: its thumbprint is not one of TrustedThumbprints";
+            return $"{certificate.Subject}: the thumbprint is not listed in TrustedThumbprints";
         using var chain = new X509Chain();
         chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
         chain.ChainPolicy.CustomTrustStore.AddRange(authorities);

@@ -129,7 +129,7 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
             Reject(commit, rejection);
         commit.FailAll(CommandFailure.Fault, cause.Message);
         SendAgain(waiting);
-        throw new InvalidOperationException("The journal rejected a write without a reason of its own.", cause);
+        throw new InvalidOperationException("The journal rejected a write without giving a reason.", cause);
     }
 
     /// <summary>
@@ -149,7 +149,7 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
         if (reason is JournalException)
             return;
         if (reason is RecoveryTimedOutException)
-            services.Log.LogWarning("Approval {ApprovalId} was not read in time; the next command reads it again", id);
+            services.Log.LogWarning("Timed out loading approval {ApprovalId}; the next command will load it again", id);
         else
             services.Log.LogError(reason, "Approval {ApprovalId} could not be recovered", id);
     }
@@ -202,7 +202,7 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
         else if (waiting.Count < services.Options.MailboxCapacity)
             waiting.Add(request);
         else
-            request.Fail(CommandFailure.Overloaded, "Too many commands are waiting for this approval; nothing was done.");
+            request.Fail(CommandFailure.Overloaded, "Too many commands are queued for this approval. No changes were made. Try again later.");
     }
 
     private void Decide(List<PendingCommand> requests)
@@ -311,11 +311,11 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
     private void Reject(EntityCommit commit, WriteRejectedException rejection)
     {
         services.Meters.RecordConflict(commit);
-        services.Log.LogDebug("Approval {ApprovalId} was rejected at version {Version}: {Reason}", id, commit.Entry.ExpectedVersion, rejection.Reason);
+        services.Log.LogDebug("The journal rejected a write to approval {ApprovalId} at version {Version}: {Reason}", id, commit.Entry.ExpectedVersion, rejection.Reason);
         var again = rejection.After(rejected?.InARow ?? 0);
         if (again.InARow >= services.Options.MaxRejections)
         {
-            commit.FailAll(CommandFailure.NotDone, $"The approval changed {again.InARow} times while a command was decided.");
+            commit.FailAll(CommandFailure.NotDone, $"The approval changed {again.InARow} times while the command was being processed. Try again.");
             SendAgain(waiting);
             throw rejection;
         }

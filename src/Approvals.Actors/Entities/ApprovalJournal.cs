@@ -57,7 +57,7 @@ internal sealed class ApprovalJournal : AsyncWriteJournal
 
     /// <summary>Rows of the journal are never deleted. An erasure removes the payload of events, and is itself an event.</summary>
     protected override Task DeleteMessagesToAsync(string persistenceId, long toSequenceNr, CancellationToken cancellationToken) =>
-        Task.FromException(new NotSupportedException("The journal is append only."));
+        Task.FromException(new NotSupportedException("The journal is append-only."));
 
     /// <returns>Null when the write was accepted.</returns>
     private async Task<Exception> WriteAsync(AtomicWrite write)

@@ -24,17 +24,17 @@ internal sealed class EntityMeters : IDisposable
 
     public EntityMeters(ActiveEntities active, StateReads reads)
     {
-        commits = meter.CreateCounter<long>("approvals.commits", description: "Appends and checks that the journal accepted.");
-        conflicts = meter.CreateCounter<long>("approvals.version.conflicts", description: "Appends and checks that the journal rejected, because another writer was first or the time was over.");
-        decidedAgain = meter.CreateCounter<long>("approvals.commands.decided_again", description: "Commands that were decided again after a conflict.");
-        decisions = meter.CreateCounter<long>("approvals.decisions", description: "Approvals that ended, by outcome and cause.");
-        escalations = meter.CreateCounter<long>("approvals.escalations", description: "Escalation levels that were taken, by trigger.");
-        reminders = meter.CreateCounter<long>("approvals.reminders", description: "Reminders to people whose votes are missing.");
-        timeToDecision = meter.CreateHistogram("approvals.decisions.wait", "s", "Time from the creation of an approval to its decision.", null, Waits);
-        timerLateness = meter.CreateHistogram("approvals.timers.lateness", "s", "Time from the due time of a deadline, reminder or escalation to its event.", null, Delays);
-        meter.CreateObservableGauge("approvals.actors.active", () => active.Count, description: "Approvals held in memory.");
-        meter.CreateObservableGauge("approvals.actors.recovering", () => reads.Count, description: "Approvals whose state is being read into memory.");
-        meter.CreateObservableGauge("approvals.actors.stand_ins", () => StandIns?.Count ?? 0, description: "Stand-ins on this node for entities whose node cannot be reached.");
+        commits = meter.CreateCounter<long>("approvals.commits", description: "Number of writes and version checks accepted by the journal.");
+        conflicts = meter.CreateCounter<long>("approvals.version.conflicts", description: "Number of writes and version checks rejected by the journal because of a concurrent write or a passed deadline.");
+        decidedAgain = meter.CreateCounter<long>("approvals.commands.decided_again", description: "Number of commands re-evaluated after a write conflict.");
+        decisions = meter.CreateCounter<long>("approvals.decisions", description: "Number of decided requests, by outcome and cause.");
+        escalations = meter.CreateCounter<long>("approvals.escalations", description: "Number of escalations, by trigger.");
+        reminders = meter.CreateCounter<long>("approvals.reminders", description: "Number of reminders for approvers who have not voted.");
+        timeToDecision = meter.CreateHistogram("approvals.decisions.wait", "s", "Time from the creation of a request to its decision.", null, Waits);
+        timerLateness = meter.CreateHistogram("approvals.timers.lateness", "s", "Delay between when a deadline, reminder, or escalation was due and when it was processed.", null, Delays);
+        meter.CreateObservableGauge("approvals.actors.active", () => active.Count, description: "Number of approvals held in memory on this node.");
+        meter.CreateObservableGauge("approvals.actors.recovering", () => reads.Count, description: "Number of approvals being loaded into memory on this node.");
+        meter.CreateObservableGauge("approvals.actors.stand_ins", () => StandIns?.Count ?? 0, description: "Number of temporary actors on this node that handle approvals for an unreachable node.");
     }
 
     /// <summary>The stand-ins on this node; null without a cluster.</summary>

@@ -48,7 +48,7 @@ internal sealed class EntityParent(Func<Guid, Props> props, ILogger log, int cap
         {
             if (children.Count >= capacity)
             {
-                sender.Tell(new CommandFailed(id, CommandFailure.NotTaken, "This node has too many approvals in memory; nothing was done."));
+                sender.Tell(new CommandFailed(id, CommandFailure.NotTaken, "This node has too many approvals in memory. No changes were made. Try again later."));
                 return;
             }
 
@@ -73,7 +73,7 @@ internal sealed class EntityParent(Func<Guid, Props> props, ILogger log, int cap
     {
         // A rejected write is no error, and the entity has logged it in one line.
         if (failure is not WriteRejectedException)
-            log.LogError(failure, "The entity of approval {ApprovalId} failed and starts again", IdOf(Sender));
+            log.LogError(failure, "The actor for approval {ApprovalId} failed and is restarting", IdOf(Sender));
         return Directive.Restart;
     }
 

@@ -36,7 +36,7 @@ internal readonly record struct PendingCommand(ExecuteCommand? Execute, IActorRe
     {
         if (IsLate)
         {
-            Fail(CommandFailure.NotDone, "The command arrived after its time limit; nothing was done.");
+            Fail(CommandFailure.NotDone, "The command timed out before it was processed. No changes were made. Try again.");
         }
         else if (Execute is not null)
         {

@@ -69,7 +69,7 @@ internal sealed class StateReads : IDisposable
     private async Task<LoadResult> LoadSettledAsync(Guid id)
     {
         if (!await settledReads.WaitAsync(LongestWait))
-            throw new JournalOverloadedException("Too many outcomes are being read.");
+            throw new JournalOverloadedException("Too many decisions are being loaded. Try again later.");
         try
         {
             return await journal.LoadSettledAsync(id, CancellationToken.None);

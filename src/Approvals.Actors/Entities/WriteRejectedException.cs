@@ -7,7 +7,7 @@ namespace Approvals.Actors.Entities;
 /// rejected write has already advanced its sequence number.
 /// </summary>
 internal sealed class WriteRejectedException(Rejection reason, DateTimeOffset databaseTime, int inARow = 1)
-    : Exception($"The journal rejected what the entity believed: {reason}.")
+    : Exception($"The journal rejected the write because the actor's state was out of date: {reason}.")
 {
     public Rejection Reason => reason;
 

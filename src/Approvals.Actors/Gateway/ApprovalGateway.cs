@@ -31,7 +31,7 @@ public sealed class ApprovalGateway : IApprovalGateway, IDisposable
     internal ApprovalGateway(NewApprovalIds newIds, IShards shards, ActorOptions options, TimeProvider time)
     {
         (this.newIds, this.shards, this.options, this.time) = (newIds, shards, options, time);
-        local = () => entities ?? throw new JournalUnavailableException("The actors have not started yet, or have ended; nothing was done.");
+        local = () => entities ?? throw new JournalUnavailableException("This node is starting or shutting down. No changes were made. Try again shortly.");
         meters = new CommandMeters(() => InFlight);
     }
 
@@ -58,7 +58,7 @@ public sealed class ApprovalGateway : IApprovalGateway, IDisposable
         {
             Interlocked.Decrement(ref inFlight);
             meters.RecordOverload(command);
-            throw new JournalOverloadedException("Too many commands are in progress on this node; nothing was done.");
+            throw new JournalOverloadedException("Too many commands are in progress on this node. No changes were made. Try again later.");
         }
 
         object? reply = null;
@@ -69,7 +69,7 @@ public sealed class ApprovalGateway : IApprovalGateway, IDisposable
         }
         catch (AskTimeoutException late)
         {
-            throw new JournalUnavailableException("The approval's actor did not answer in time; the outcome is unknown.", late);
+            throw new JournalUnavailableException("The approval's actor did not respond in time, so the outcome is unknown. Retry the request.", late);
         }
         finally
         {
@@ -127,8 +127,8 @@ internal sealed class CommandMeters : IDisposable
     /// <param name="inFlight">Returns how many commands are not yet answered.</param>
     public CommandMeters(Func<int> inFlight)
     {
-        commands = meter.CreateCounter<long>("approvals.commands", description: "Commands to approvals, by command and outcome.");
-        meter.CreateObservableGauge("approvals.commands.in_flight", inFlight, description: "Commands not yet answered.");
+        commands = meter.CreateCounter<long>("approvals.commands", description: "Number of commands sent to approvals, by command and outcome.");
+        meter.CreateObservableGauge("approvals.commands.in_flight", inFlight, description: "Number of commands in progress on this node.");
     }
 
     /// <param name="reply">The answer of the entity; null when none came in time.</param>

@@ -36,8 +36,8 @@ internal sealed class ClusterRoute : IDisposable
     {
         this.services = services;
         standIns = () => services.StandIns;
-        byRegion = meter.CreateCounter<long>("approvals.commands.by_region", description: "Commands that were answered by the entity of the shard.");
-        byStandIn = meter.CreateCounter<long>("approvals.commands.by_stand_in", description: "Commands that were answered by a stand-in on this node.");
+        byRegion = meter.CreateCounter<long>("approvals.commands.by_region", description: "Number of commands handled by the node that hosts the approval's shard.");
+        byStandIn = meter.CreateCounter<long>("approvals.commands.by_stand_in", description: "Number of commands handled by a temporary actor on this node instead of the node that hosts the approval's shard.");
     }
 
     /// <returns>The answer of an entity, once no other one can carry the command out any more.</returns>
@@ -45,7 +45,7 @@ internal sealed class ClusterRoute : IDisposable
     {
         // Without the database's time the command would have no valid limit.
         if (!services.Clock.IsKnown && !await TryAsync(services.Reads.ReadAsync(id)))
-            return new CommandFailed(id, CommandFailure.NotDone, "The time of the database is not known yet; nothing was done.");
+            return new CommandFailed(id, CommandFailure.NotDone, "The database time is not available yet. No changes were made. Try again shortly.");
         var (sentAt, areChanging) = (services.Clock.Now, services.Members.AreChanging);
         var execute = new ExecuteCommand(id, command, Guid.NewGuid(), sentAt + (areChanging ? ShardLimitWhileChanging : ShardLimit)) { TraceParent = EntityTraces.Current };
         if (services.Members.IsOutOfReach(Shard.Of(id)))
@@ -98,7 +98,7 @@ internal sealed class ClusterRoute : IDisposable
         var read = services.Reads.ReadConfirmedAsync(reply.ApprovalId);
         return await TryAsync(read) && await read is { } approval
             ? reply with { Approval = approval, IsApprovalOmitted = false }
-            : new CommandFailed(reply.ApprovalId, CommandFailure.OutcomeUnknown, "The answer has to be read from the database, which did not answer in time.");
+            : new CommandFailed(reply.ApprovalId, CommandFailure.OutcomeUnknown, "Timed out reading the result from the database. Retry the request.");
     }
 
     /// <summary>
@@ -159,7 +159,7 @@ internal sealed class ClusterRoute : IDisposable
     private static bool IsUnknown(object reply) => reply is CommandFailed { Failure: CommandFailure.OutcomeUnknown };
 
     private static CommandFailed Unanswered(ExecuteCommand execute) =>
-        new(execute.ApprovalId, CommandFailure.OutcomeUnknown, "The approval's entity did not answer in time; the command may or may not take effect.");
+        new(execute.ApprovalId, CommandFailure.OutcomeUnknown, "The approval's actor did not respond in time, so the command may or may not take effect. Retry the request.");
 
     private static object Count(Counter<long> by, object reply)
     {

@@ -98,7 +98,7 @@ public sealed class ApprovalMessageSerializer(ExtendedActorSystem system) : Seri
         CommittedManifest => Read(bytes, WireJson.Compact.ChangesCommitted),
         StartShardManifest => Read(bytes, WireJson.Compact.StartShard),
         _ when ByManifest.TryGetValue(manifest, out var form) => form.Read(bytes),
-        _ => throw new SerializationException($"This version does not know the message '{manifest}'."),
+        _ => throw new SerializationException($"This server version does not support the message type '{manifest}'."),
     };
 
     private static byte[] Write(CommandReply reply)
@@ -129,7 +129,7 @@ public sealed class ApprovalMessageSerializer(ExtendedActorSystem system) : Seri
     };
 
     private static T Read<T>(byte[] bytes, JsonTypeInfo<T> form) =>
-        JsonSerializer.Deserialize(bytes, form) ?? throw new SerializationException($"An empty {typeof(T).Name} came from another node.");
+        JsonSerializer.Deserialize(bytes, form) ?? throw new SerializationException($"Received an empty {typeof(T).Name} from another node.");
 
     private abstract class CommandForm(Type type, string manifest)
     {

@@ -19,8 +19,8 @@ public sealed class UnboundTypeSerializer(ExtendedActorSystem system) : Serializ
     public override bool IncludeManifest => true;
 
     public override byte[] ToBinary(object obj) =>
-        throw new SerializationException($"{obj.GetType()} is bound to no serializer, so it cannot be sent to another node.");
+        throw new SerializationException($"{obj.GetType()} has no serializer binding, so it cannot be sent to another node.");
 
     public override object FromBinary(byte[] bytes, Type type) =>
-        throw new SerializationException($"A {type} came from another node, but it is bound to no serializer.");
+        throw new SerializationException($"Received {type} from another node, but the type has no serializer binding.");
 }

@@ -29,7 +29,7 @@ public sealed class JournalAudit(IChainReader chains, IAuditRootStore roots)
         }
 
         var computed = await roots.ComputeAsync(
-            [.. evidence.Roots.Select(root => root.Position)], count => progress(count, "approvals compared with the roots"), cancellationToken);
+            [.. evidence.Roots.Select(root => root.Position)], count => progress(count, "approvals checked against the signed roots"), cancellationToken);
         return new JournalAuditResult(
             approvals, rows,
             [.. faults.OrderBy(fault => fault.Key).Select(fault => new ChainFault(fault.Key, fault.Value))],
@@ -52,9 +52,9 @@ public sealed class JournalAudit(IChainReader chains, IAuditRootStore roots)
 
     private static string? FaultOf(StoredChain chain) => chain switch
     {
-        { Rows.Count: 0 } => "There is an approval, but no row of it in the journal.",
+        { Rows.Count: 0 } => "The approval exists but has no entries in the audit log.",
         { State: { } state } => ChainVerifier.Fault(chain.Rows, chain.Head, chain.ApprovalId) ?? ChainVerifier.DecisionFault(chain.Rows, state, chain.Listed),
-        _ => "The journal has rows, but there is no such approval.",
+        _ => "The audit log has entries for an approval that does not exist.",
     };
 
     /// <summary>Compares exported rows with those of the journal.</summary>
@@ -76,7 +76,7 @@ public sealed class JournalAudit(IChainReader chains, IAuditRootStore roots)
         }
 
         return first.ToDictionary(difference => difference.Key, difference => difference.Value.IsMissing
-            ? $"Version {difference.Value.Version} was exported, and is missing."
-            : $"The hash of version {difference.Value.Version} is not the exported one: the chain was computed anew.");
+            ? $"Version {difference.Value.Version} is in the export but missing from the database."
+            : $"The hash of version {difference.Value.Version} does not match the export. The hash chain was rewritten.");
     }
 }

@@ -51,7 +51,7 @@ public sealed class ApprovalCommandService(
 
         // Keys belong to names, so this one may have led to the request of somebody who had the name before.
         return result is { Changed: false, Approval: { } found } && caller.Person is not null && !found.IsRequester(caller)
-            ? new CommandResult(null, new Refusal(RefusalCode.IdempotencyKeyReused, "Somebody who had your name before has used this Idempotency-Key."), Changed: false)
+            ? new CommandResult(null, new Refusal(RefusalCode.IdempotencyKeyReused, "This Idempotency-Key was already used by a previous owner of your user name. Use a new key."), Changed: false)
             : await UnexpiredAsync(result, untilCollected, cancellationToken);
     }
 
@@ -105,11 +105,11 @@ public sealed class ApprovalCommandService(
         var refusal = approval switch
         {
             null => Refusal.NotFound,
-            _ when !approval.IsRequester(caller) => new Refusal(RefusalCode.Forbidden, "Only the requester collects the decision."),
-            Approval.Pending => new Refusal(RefusalCode.NotDecided, "Wait for the decision."),
+            _ when !approval.IsRequester(caller) => new Refusal(RefusalCode.Forbidden, "Only the requester can collect the decision."),
+            Approval.Pending => new Refusal(RefusalCode.NotDecided, "The request is still pending. Wait for the decision and try again."),
             Approval.Decided decided when clock.HasReached(decided.ValidUntil) => Refusal.Expired(decided),
             _ when await collected.CollectAsync(id, collector ?? Guid.NewGuid().ToString("N"), cancellationToken) => null,
-            _ => new Refusal(RefusalCode.AlreadyCollected, "An earlier run has this decision. A new run asks anew."),
+            _ => new Refusal(RefusalCode.AlreadyCollected, "An earlier run already collected this decision. Create a new request for this run."),
         };
         return new CommandResult(approval, refusal, Changed: refusal is null);
     }

@@ -33,6 +33,6 @@ public sealed class DryRun(IJournal journal, TimeProvider time)
     {
         var result = await journal.AppendAsync(entry with { NotAfter = DateTimeOffset.UnixEpoch }, cancellationToken);
         if (result.Accepted)
-            throw new InvalidOperationException("The journal accepted an entry that was to be committed before 1970.");
+            throw new InvalidOperationException("The journal accepted an entry with a commit deadline before 1970.");
     }
 }

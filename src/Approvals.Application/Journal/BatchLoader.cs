@@ -39,7 +39,7 @@ public sealed class BatchLoader(Func<IReadOnlyCollection<Guid>, Task<LoadResult>
         try
         {
             if (Interlocked.Increment(ref count) > Capacity)
-                throw new JournalOverloadedException("Too many approvals are waiting to be read.");
+                throw new JournalOverloadedException("Too many approvals are waiting to be loaded. Try again later.");
             batch = Join(id);
             return await batch.Result;
         }

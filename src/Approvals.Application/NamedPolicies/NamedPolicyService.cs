@@ -96,7 +96,7 @@ public sealed class NamedPolicyService : ICurrentPolicies
             if (record is not null && await KeyUsedAsync(name, record.Scope, cancellationToken).ConfigureAwait(false) is { } used)
                 return used == record ? null : Refusal.KeyReused;
             if (last is null)
-                return new Refusal(RefusalCode.NotFound, "There is no such policy.");
+                return new Refusal(RefusalCode.NotFound, "The policy does not exist.");
             if (last.Row.Type == PolicyChange.Delete)
                 return null;
             if (Mismatch(last, versions) is { } refusal)
@@ -113,7 +113,7 @@ public sealed class NamedPolicyService : ICurrentPolicies
     {
         var version = last is null or { Row.Type: PolicyChange.Delete } ? 0 : last.PolicyVersion;
         return versions?.Contains(version) == false
-            ? new Refusal(RefusalCode.VersionMismatch, version == 0 ? "There is no such policy." : $"The policy is at version {version}.")
+            ? new Refusal(RefusalCode.VersionMismatch, version == 0 ? "The policy does not exist." : $"The policy is currently at version {version}. Fetch it again and retry.")
             : null;
     }
 

@@ -95,7 +95,7 @@ public sealed class PersonalDataService(IPersonalDataStore store, PersonDirector
                 while (await store.HasOutboxAsync(id, cancellationToken))
                 {
                     if (!isInTime())
-                        throw new JournalOverloadedException("Messages about an approval wait to be sent. Send the same request again.");
+                        throw new JournalOverloadedException("Notifications for an approval are still waiting to be sent. Retry the request.");
                     await Task.Delay(OutboxPause, time, cancellationToken);
                 }
 

@@ -8,5 +8,5 @@ public sealed record RemainingData(string Kind, string Name, string Reason)
 {
     public static RemainingData Policy(string name) => new(
         "policy", name,
-        "The policy's history names the person. The history cannot change, because it proves which rules applied to each approval. If the current version names the person, edit the policy.");
+        "The person is named in this policy's history, which cannot be changed because it proves which rules applied to each approval. If the current version also names the person, edit the policy.");
 }

@@ -34,7 +34,7 @@ public sealed class DatabaseClock(TimeProvider time)
     /// <summary>True from this time on; never for null.</summary>
     /// <exception cref="JournalUnavailableException">There was no reading yet.</exception>
     public bool HasReached(DateTimeOffset? time) =>
-        time is { } known && (IsKnown ? Now >= known : throw new JournalUnavailableException("The time of the database is not known yet."));
+        time is { } known && (IsKnown ? Now >= known : throw new JournalUnavailableException("The database time is not available yet. Try again shortly."));
 
     /// <summary>Takes a reading from an answer of the database.</summary>
     /// <param name="askedAt">

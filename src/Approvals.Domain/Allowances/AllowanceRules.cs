@@ -16,12 +16,12 @@ internal static class AllowanceRules
         var errors = new ValidationErrors();
         if (context.Approval!.Request.Allowance is { } offer)
         {
-            errors.Add("allowance.uses", $"The policy offers at most {offer.Uses}.", when: asked.Uses > offer.Uses);
-            errors.Add("allowance.forMs", $"The policy offers at most {offer.ForMs}.", when: asked.ForMs > offer.ForMs);
+            errors.Add("allowance.uses", $"Must be at most {offer.Uses}, the limit set by the policy.", when: asked.Uses > offer.Uses);
+            errors.Add("allowance.forMs", $"Must be at most {offer.ForMs}, the limit set by the policy.", when: asked.ForMs > offer.ForMs);
         }
         else
         {
-            errors.Add("allowance", "The policy of this request offers none.");
+            errors.Add("allowance", "The policy for this request does not offer an allowance.");
         }
 
         return errors.Any ? GuardResult.Refused(Refusal.Invalid(errors.ToErrors())) : null;
@@ -31,22 +31,22 @@ internal static class AllowanceRules
     public static GuardResult Use(DecisionContext context, ApprovalCommand.UseAllowance command)
     {
         if (context.Approval is not Approval.Decided { Allowance: { Ended: null } allowance } approval)
-            return GuardResult.Refused(RefusalCode.Expired, "There is no such allowance, or it has ended.");
+            return GuardResult.Refused(RefusalCode.Expired, "The allowance does not exist or is no longer active.");
         if (allowance.Call != command.Call || CallTarget.Of(approval.Request) != command.Target)
-            return GuardResult.Refused(RefusalCode.Forbidden, "The allowance covers other requests.");
+            return GuardResult.Refused(RefusalCode.Forbidden, "The allowance does not cover this request.");
         if (command.WithoutSay.Any(approval.Decision.By.Contains))
         {
             context.Raise(new ApprovalEvent.AllowanceEnded(AllowanceEnd.Rights));
-            return GuardResult.Refused(RefusalCode.Forbidden, "Somebody who granted the allowance may not decide any more.");
+            return GuardResult.Refused(RefusalCode.Forbidden, "An approver who granted the allowance no longer has permission to vote.");
         }
 
         if (command.StarterNames.Any(name => approval.MayBeApprovedBy(name, command.Starter)))
-            return GuardResult.Refused(RefusalCode.SelfApproval, "An allowance does not cover a run that was started by somebody who granted it.");
+            return GuardResult.Refused(RefusalCode.SelfApproval, "An allowance does not cover requests initiated by a user who granted it.");
         if (allowance.UseFor(command.By, command.Key?.Scope) is not null)
             return GuardResult.Done;
         return allowance.Left > 0
             ? context.Accept(command, command.Caller, new ApprovalEvent.AllowanceUsed(command.By))
-            : GuardResult.Refused(RefusalCode.TooMany, "The allowance is used up.");
+            : GuardResult.Refused(RefusalCode.TooMany, "The allowance has no uses left.");
     }
 
     /// <summary>Who granted it takes it back, the requester gives it back, and operators end any.</summary>
@@ -78,8 +78,8 @@ internal static class AllowanceRules
     private static GuardResult? MustBeConcerned(DecisionContext context, Caller caller) =>
         caller.Is(Roles.Operator) || context.Approval!.IsRequester(caller) || context.Approval is Approval.Decided && context.Approval.OwnVoteOf(caller)?.Verdict == Verdict.Approve
             ? null
-            : GuardResult.Refused(RefusalCode.Forbidden, "Only who granted it, the requester, or an operator ends an allowance.");
+            : GuardResult.Refused(RefusalCode.Forbidden, "Only an approver who granted the allowance, the requester, or an operator can revoke it.");
 
     private static GuardResult? MustBeDecided(DecisionContext context) =>
-        context.Approval is Approval.Pending ? GuardResult.Refused(RefusalCode.NotDecided, "Nothing is allowed before the decision.") : null;
+        context.Approval is Approval.Pending ? GuardResult.Refused(RefusalCode.NotDecided, "The request is still pending, so it has no allowance yet.") : null;
 }

@@ -46,8 +46,8 @@ internal sealed class ChainCheck((int Version, string Hash)? head = null, Guid? 
     public string? Fault()
     {
         if (gone.Count > 0 && (fault is null || gone.Min < faultyVersion))
-            return $"The payload of version {gone.Min} is gone, and no erasure names it.";
-        return fault ?? (hasHead ? null : "The chain does not lead to the version and hash that the approval has.");
+            return $"The payload of version {gone.Min} is missing, and no erasure accounts for it.";
+        return fault ?? (hasHead ? null : "The hash chain does not end at the approval's current version and hash.");
     }
 
     private static IEnumerable<int> VersionsErasedBy(JournalRow row)
@@ -82,15 +82,15 @@ internal sealed class ChainCheck((int Version, string Hash)? head = null, Guid? 
         if (row.Version != Version + 1)
             return $"Version {Version + 1} is missing.";
         if (row.PrevHash != Hash || row.Hash != HashChain.Sha256(Hash + row.Record))
-            return $"The hash of version {row.Version} does not follow from the row before.";
+            return $"The hash of version {row.Version} does not match the previous entry.";
         var record = RecordOf(row);
         if (record?.Version != row.Version || record.Type != row.Type || UtcJsonConverter.Text(record.At) != UtcJsonConverter.Text(row.At))
-            return $"The record of version {row.Version} belongs to another row.";
+            return $"The record of version {row.Version} belongs to a different entry.";
         if (id is { } own && record.ApprovalId != own)
-            return $"The record of version {row.Version} belongs to another approval.";
+            return $"The record of version {row.Version} belongs to a different approval.";
         // A later erasure names the earlier ones too, but the service keeps their payloads.
         if (row is { Type: "erased", Payload: null })
-            return $"The payload of version {row.Version} is gone, which said who erased what.";
-        return row.Payload is null || record.PayloadHash == HashChain.Sha256(row.Payload) ? null : $"The payload of version {row.Version} was changed.";
+            return $"The payload of version {row.Version}, which recorded an erasure, is missing.";
+        return row.Payload is null || record.PayloadHash == HashChain.Sha256(row.Payload) ? null : $"The payload of version {row.Version} was modified.";
     }
 }

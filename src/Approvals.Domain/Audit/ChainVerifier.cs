@@ -7,7 +7,7 @@ namespace Approvals.Domain.Audit;
 /// <summary>Verifies a stored hash chain that was read as a whole, and compares the state of the approval with it.</summary>
 public static class ChainVerifier
 {
-    private const string OtherDecision = "The approval's decision is not the one in the journal.";
+    private const string OtherDecision = "The approval's decision does not match the audit log.";
 
     /// <summary>Verifies the chain of one approval.</summary>
     /// <param name="rows">All rows in the order of versions.</param>
@@ -15,7 +15,7 @@ public static class ChainVerifier
     /// <param name="id">The approval to which the rows belong in the database. Null if it is not known.</param>
     /// <returns>A sentence about the first error; null if the chain is intact.</returns>
     public static string? Fault(IReadOnlyList<JournalRow> rows, (int Version, string Hash)? head = null, Guid? id = null) =>
-        ChainFault(rows, head, id) ?? (head is { } kept && kept.Version != rows.Count ? "The journal goes on after the approval's version." : null);
+        ChainFault(rows, head, id) ?? (head is { } kept && kept.Version != rows.Count ? "The audit log has events after the approval's current version." : null);
 
     /// <summary>
     /// Verifies the chain of an approval that was read, and compares what people see of the approval, and its policy, with what its events give. After an
@@ -54,7 +54,7 @@ public static class ChainVerifier
         }
         catch (JsonException)
         {
-            return "The state of the approval cannot be read.";
+            return "The approval's stored state cannot be read.";
         }
     }
 
@@ -84,7 +84,7 @@ public static class ChainVerifier
         }
         catch (Exception unreadable) when (unreadable is JsonException or FormatException or InvalidOperationException)
         {
-            return "The journal has an event that this version of the service cannot read.";
+            return "The audit log contains an event that this server version cannot read.";
         }
 
         var different = MembersOf(approval).Zip(MembersOf(given))
@@ -93,7 +93,7 @@ public static class ChainVerifier
         // The conditions of an automatic approval are in no view, but receipts sign them.
         if (PolicyView.Of(approval.Request).Hash() != PolicyView.Of(given.Request).Hash())
             different.Add("policy");
-        return different.Count == 0 ? null : $"The approval is not the one that its events give. Different: {string.Join(", ", different)}.";
+        return different.Count == 0 ? null : $"The approval's stored state does not match its events. Fields that differ: {string.Join(", ", different)}.";
     }
 
     private static JsonElement.ObjectEnumerator MembersOf(Approval approval) =>

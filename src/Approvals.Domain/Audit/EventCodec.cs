@@ -22,7 +22,7 @@ public static class EventCodec
     public static RecordedEvent Read(Guid id, int version, DateTimeOffset at, string payload)
     {
         if (JsonSerializer.Deserialize(payload, DomainJson.Compact.AuditPayload) is not { Type: not null, Event: not null } kept)
-            throw new FormatException($"The payload of version {version} is not an event.");
+            throw new FormatException($"The payload of version {version} is not a valid event.");
         var body = (ApprovalEvent)JsonSerializer.Deserialize(kept.Event.Text, EventTypes.JsonOf(kept.Type))!;
         return new RecordedEvent
         {

@@ -36,5 +36,5 @@ public static class EventTypes
     /// <summary>How an event with this name is read and written.</summary>
     /// <exception cref="FormatException">The name is unknown.</exception>
     public static JsonTypeInfo JsonOf(string name) => Array.Find(All, entry => entry.Name == name).Json
-        ?? throw new FormatException($"The journal holds an event of the unknown type '{name}'.");
+        ?? throw new FormatException($"The audit log contains an event of unknown type '{name}'.");
 }

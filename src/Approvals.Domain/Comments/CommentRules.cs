@@ -22,21 +22,21 @@ internal static class CommentRules
     public static GuardResult Remind(DecisionContext context, ApprovalCommand.Remind command) =>
         Guard.MustBeVisible(context, command.Caller)
         ?? Guard.Replay(context, command)
-        ?? Guard.MustBeRequesterOrOperator(context, command.Caller, "Only the requester reminds the approvers.")
+        ?? Guard.MustBeRequesterOrOperator(context, command.Caller, "Only the requester can send reminders.")
         ?? Guard.MustMatchVersion(context, command)
         ?? Guard.MustBePending(context)
         ?? WasJustReminded(context)
-        ?? Limits.Reached(context.Approval!.Nudges, Limits.Nudges, "reminders that somebody asks for")
+        ?? Limits.Reached(context.Approval!.Nudges, Limits.Nudges, "manual reminders")
         ?? context.Accept(command, command.Caller, Reminder(context.Approval!));
 
     private static GuardResult? MayComment(DecisionContext context, Caller caller) =>
         caller.Is(Roles.Approver | Roles.Operator) || context.Approval!.IsRequester(caller)
             ? null
-            : GuardResult.Refused(RefusalCode.Forbidden, "Commenting needs the role approver, or to be the requester.");
+            : GuardResult.Refused(RefusalCode.Forbidden, "Only the requester and users with the approver role can comment.");
 
     /// <summary>A decided approval accepts comments, because people may discuss the decision. An erased approval does not.</summary>
     private static GuardResult? NotErased(DecisionContext context) => context.Approval is Approval.Decided { Erased: true }
-        ? GuardResult.Refused(RefusalCode.AlreadyDecided, "The approval was erased; nothing can be added to it.")
+        ? GuardResult.Refused(RefusalCode.AlreadyDecided, "This approval was erased and no longer accepts comments.")
         : null;
 
     private static GuardResult? WasJustReminded(DecisionContext context) =>

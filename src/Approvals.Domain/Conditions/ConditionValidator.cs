@@ -19,8 +19,8 @@ public static class ConditionValidator
     public static string? FindError(Condition? condition)
     {
         if (Count(condition, _ => true) > MaxConditions)
-            return $"At most {MaxConditions} conditions.";
-        return Count(condition, part => part.Op == "matches") > MaxPatterns ? $"At most {MaxPatterns} conditions with matches." : ErrorIn(condition);
+            return $"Must have at most {MaxConditions} conditions.";
+        return Count(condition, part => part.Op == "matches") > MaxPatterns ? $"At most {MaxPatterns} conditions can use the matches operator." : ErrorIn(condition);
     }
 
     private static int Count(Condition? condition, Func<Condition, bool> isCounted) => condition is null
@@ -31,10 +31,10 @@ public static class ConditionValidator
     private static string? ErrorIn(Condition? condition)
     {
         if (condition is null)
-            return "A condition is null.";
+            return "A condition must not be null.";
         var kinds = new object?[] { condition.All, condition.Any, condition.Not, condition.Op ?? condition.Path }.Count(part => part is not null);
         if (kinds != 1)
-            return "A condition has exactly one of: all, any, not, or path with op.";
+            return "A condition must have exactly one of: all, any, not, or path with op.";
         if (condition.All is { } all)
             return ErrorInList(all);
         if (condition.Any is { } any)
@@ -44,30 +44,30 @@ public static class ConditionValidator
 
     // An empty "all" would hold for every context, and nobody intends that.
     private static string? ErrorInList(IReadOnlyList<Condition> parts) =>
-        parts.Count == 0 ? "all and any need at least one condition." : parts.Select(ErrorIn).FirstOrDefault(fault => fault is not null);
+        parts.Count == 0 ? "all and any require at least one condition." : parts.Select(ErrorIn).FirstOrDefault(fault => fault is not null);
 
     private static string? ErrorInLeaf(Condition leaf)
     {
         if (leaf.Path is null || !JsonPointer.IsValid(leaf.Path))
-            return "path is a JSON Pointer, such as /environment.";
+            return "path must be a JSON Pointer, such as /environment.";
         if (leaf.Op is null || !Operators.Contains(leaf.Op))
-            return $"op is one of {string.Join(", ", Operators)}.";
+            return $"op must be one of: {string.Join(", ", Operators)}.";
         var value = leaf.Value?.Parse();
         if (value is { } given && !HasCanonicalForm(given))
-            return "value holds a number that is beyond IEEE 754 double.";
+            return "value contains a number outside the range of an IEEE 754 double.";
         return leaf.Op switch
         {
-            "exists" => value is null or { ValueKind: JsonValueKind.True or JsonValueKind.Null } ? null : "exists takes no value; use not for the opposite.",
-            _ when value is null => $"{leaf.Op} needs a value.",
+            "exists" => value is null or { ValueKind: JsonValueKind.True or JsonValueKind.Null } ? null : "exists does not take a value. To test for a missing value, wrap the condition in not.",
+            _ when value is null => $"{leaf.Op} requires a value.",
             // A variable that was not set leaves an empty text, and that would approve every request.
             "contains" or "startsWith" or "matches" when value is { ValueKind: JsonValueKind.String } text && text.GetString()!.Length == 0 =>
-                $"{leaf.Op} needs a text that is not empty: every text would fit.",
-            "in" => value is { ValueKind: JsonValueKind.Array } list && list.GetArrayLength() > 0 ? null : "in needs an array with at least one value.",
-            "lt" or "le" or "gt" or "ge" => value is { ValueKind: JsonValueKind.Number or JsonValueKind.String } ? null : $"{leaf.Op} needs a number or a string.",
-            "startsWith" => value is { ValueKind: JsonValueKind.String } ? null : "startsWith needs a string.",
+                $"{leaf.Op} requires a non-empty string because an empty string matches everything.",
+            "in" => value is { ValueKind: JsonValueKind.Array } list && list.GetArrayLength() > 0 ? null : "in requires an array with at least one value.",
+            "lt" or "le" or "gt" or "ge" => value is { ValueKind: JsonValueKind.Number or JsonValueKind.String } ? null : $"{leaf.Op} requires a number or a string.",
+            "startsWith" => value is { ValueKind: JsonValueKind.String } ? null : "startsWith requires a string.",
             "matches" => value is { ValueKind: JsonValueKind.String } text && SafePattern.IsValid(text.GetString()!)
                 ? null
-                : "matches needs a regular expression without look-around or back-reference.",
+                : "matches requires a regular expression without lookarounds or backreferences.",
             _ => null,
         };
     }

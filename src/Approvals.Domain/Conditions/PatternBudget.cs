@@ -18,7 +18,7 @@ internal sealed class PatternBudget
     public bool IsMatch(string pattern, string text)
     {
         if (text.Length > left)
-            throw new RegexMatchTimeoutException($"Texts of more than {MaxCharacters} characters altogether are not compared with patterns.");
+            throw new RegexMatchTimeoutException($"Pattern matching is limited to {MaxCharacters} characters in total.");
         // Nothing is left after a match that takes too long, so that several of them cannot hold an actor up for many seconds.
         (left, var rest) = (0, left - text.Length);
         var isMatch = SafePattern.IsMatch(pattern, text);

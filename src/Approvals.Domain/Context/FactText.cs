@@ -40,9 +40,9 @@ public sealed record FactText(string Text, string? Label)
 
     private static FactText OfText(string text, bool isOneLine) => text switch
     {
-        "" => new FactText("\"\"", "empty text"),
-        _ when string.IsNullOrWhiteSpace(text) => new FactText(Quote(text), "text of blanks"),
-        _ when char.IsWhiteSpace(text[0]) || char.IsWhiteSpace(text[^1]) => new FactText(IsShownInLines(text, isOneLine) ? text : Quote(text), "text with blanks at its ends"),
+        "" => new FactText("\"\"", "empty string"),
+        _ when string.IsNullOrWhiteSpace(text) => new FactText(Quote(text), "whitespace only"),
+        _ when char.IsWhiteSpace(text[0]) || char.IsWhiteSpace(text[^1]) => new FactText(IsShownInLines(text, isOneLine) ? text : Quote(text), "leading or trailing whitespace"),
         // Normalized first, because a text in other forms of letters, such as full-width digits, looks like a value of another type too.
         _ when LooksLikeAnother(NormalForm.Of(text, NormalizationForm.FormKC)) || HasDisplayMark(text) || isOneLine && text.Any(char.IsControl) =>
             new FactText(Quote(text), "text"),

@@ -20,7 +20,7 @@ internal static class DelegationRules
             ?? Guard.MustBePending(context)
             ?? NotVoted(context, command.Caller)
             ?? Acceptable(context, command, right)
-            ?? Limits.Reached(context.Approval!.Delegations.Count, Limits.Delegations, "delegations, revoked ones included")
+            ?? Limits.Reached(context.Approval!.Delegations.Count, Limits.Delegations, "delegations, including revoked ones")
             ?? context.Accept(command, command.Caller, Delegated(context.Approval!, command, right));
     }
 
@@ -71,14 +71,14 @@ internal static class DelegationRules
     /// <summary>An active delegation was made with a voting right. So its repeat is no error, even if the caller has left the group since.</summary>
     private static GuardResult? HasVotingRight(DecisionContext context, Caller caller, VotingRight right) => right.CountsAnywhere(context.Approval!) || context.Approval!.OwnDelegationFrom(caller) is not null
         ? null
-        : GuardResult.Refused(RefusalCode.NotAnApprover, "You are not among the approvers of this request, so you have no vote to delegate.");
+        : GuardResult.Refused(RefusalCode.NotAnApprover, "You cannot delegate because you are not an approver for this request.");
 
     private static GuardResult? DoneBefore(DecisionContext context, ApprovalCommand.Delegate command) =>
         context.Approval!.OwnDelegationFrom(command.Caller)?.To is { } to && (to == command.To || to == context.Approval!.NameOf(command.ToCaller())) ? GuardResult.Done : null;
 
     private static GuardResult? NotVoted(DecisionContext context, Caller caller) => context.Approval!.VoteOf(caller) is null
         ? null
-        : GuardResult.Refused(RefusalCode.AlreadyVoted, "You have voted; retract your vote before you delegate it.");
+        : GuardResult.Refused(RefusalCode.AlreadyVoted, "You have already voted. Retract your vote before you delegate it.");
 
     /// <summary>Refuses a delegate who may not vote, and a delegation after which nobody could.</summary>
     internal static GuardResult? Acceptable(DecisionContext context, ApprovalCommand.Delegate command, VotingRight right)
@@ -89,17 +89,17 @@ internal static class DelegationRules
         var delegation = new Delegation(self, to, null, right.Own) { At = context.Now };
         var why = command switch
         {
-            { To.IsUser: false } => "A vote is delegated to a person: user:NAME.",
-            { ToPerson.IsActive: false } => $"Nobody has the name {command.To} any more.",
+            { To.IsUser: false } => "You can delegate only to a user (user:NAME).",
+            { ToPerson.IsActive: false } => $"The name {command.To} no longer belongs to any user. Choose another delegate.",
             _ when to == self || command.Caller.MayBe(command.To, approval.CreatedAt, command.ToPerson?.Id) => "You cannot delegate your vote to yourself.",
             _ when approval.KeepsFromDeciding(standIn) =>
-                approval.MayBeRequester(standIn) ? "A vote cannot be delegated to the requester." : "A vote cannot be delegated to who started the run.",
-            _ when approval.DelegationFrom(command.Caller) is { } existing => $"You delegated your vote to {existing.To}; revoke that first.",
+                approval.MayBeRequester(standIn) ? "You cannot delegate a vote to the requester." : "You cannot delegate a vote to the initiator.",
+            _ when approval.DelegationFrom(command.Caller) is { } existing => $"You have already delegated your vote to {existing.To}. Revoke that delegation first.",
             // The votes are left out, because a vote that is retracted no longer holds a right back from the next person in the chain.
-            _ when LeadsTo(approval with { Votes = [] }, standIn, to, command.Caller) => "That would lead in a circle back to you.",
+            _ when LeadsTo(approval with { Votes = [] }, standIn, to, command.Caller) => "This delegation would create a loop back to you. Choose another delegate.",
             // A person may delegate to somebody who could still retract a vote, but an out-of-office setting must not take the vote to where nobody can use it.
-            { Automatic: true } when approval.VoteOf(DelegationChain.Of(approval).HolderOf(to)) is not null => "The delegate has voted already.",
-            _ when !Reachability.IsReachable(approval with { Delegations = [.. approval.Delegations, delegation] }) => "The policy could not be met after that.",
+            { Automatic: true } when approval.VoteOf(DelegationChain.Of(approval).HolderOf(to)) is not null => "That user has already voted. Choose another delegate.",
+            _ when !Reachability.IsReachable(approval with { Delegations = [.. approval.Delegations, delegation] }) => "This delegation would leave too few approvers to reach the quorum. Choose another delegate.",
             _ => null,
         };
         return why is null ? null : GuardResult.Refused(RefusalCode.DelegationRefused, why);
@@ -125,7 +125,7 @@ internal static class DelegationRules
     /// <summary>If the delegate's vote needs the voting right, the delegate must retract the vote first, because a right is used only once.</summary>
     private static GuardResult? NotUsed(DecisionContext context, Caller caller) => CanEnd(context.Approval!, [context.Approval!.OwnDelegationFrom(caller)!])
         ? null
-        : GuardResult.Refused(RefusalCode.AlreadyVoted, "Your delegate has voted for you; that vote must be retracted first, while its stage is open.");
+        : GuardResult.Refused(RefusalCode.AlreadyVoted, "Your delegate has already voted on your behalf. They must first retract that vote while its stage is still open.");
 
     /// <summary>True if without these delegations every vote still counts in its stage, and the closed stages are as complete as before.</summary>
     private static bool CanEnd(Approval approval, List<Delegation> ended)

@@ -15,7 +15,7 @@ internal static class ReplacementRules
         var right = context.Approval is { } approval ? VotingRight.Of(approval, delegation.Caller) : VotingRight.None;
         return Guard.MustBeVisible(context, command.Caller)
             ?? Guard.Replay(context, command)
-            ?? Guard.MustBeRequesterOrOperator(context, command.Caller, "Only an operator or the requester replaces an approver.")
+            ?? Guard.MustBeRequesterOrOperator(context, command.Caller, "Only the requester or an operator can replace an approver.")
             ?? MayReplace(context.Approval!, command, right)
             ?? WithinPolicy(context.Approval!, command, right)
             ?? DoneBefore(context.Approval!, command)
@@ -23,15 +23,15 @@ internal static class ReplacementRules
             ?? Guard.MustBePending(context)
             ?? Waited(context.Approval!, command, right)
             ?? DelegationRules.Acceptable(context, delegation, right)
-            ?? Limits.Reached(context.Approval!.Delegations.Count, Limits.Delegations, "delegations, revoked ones included")
+            ?? Limits.Reached(context.Approval!.Delegations.Count, Limits.Delegations, "delegations, including revoked ones")
             ?? context.Accept(command, command.Caller, DelegationRules.Delegated(context.Approval!, delegation, right));
     }
 
     /// <summary>Who asks must not take the vote from somebody who could still reject, and does not choose who decides under a named policy.</summary>
     private static GuardResult? MayReplace(Approval approval, ApprovalCommand.Replace command, VotingRight right) => command.Caller.Is(Roles.Operator) ? null
-        : approval.Request.Policy is { } policy ? GuardResult.Refused(RefusalCode.PolicyViolation, $"The policy {policy.Name} says who approves. An operator can replace somebody who has left.")
+        : approval.Request.Policy is { } policy ? GuardResult.Refused(RefusalCode.PolicyViolation, $"The approvers are set by policy {policy.Name}. Ask an operator to replace an approver who has left.")
         : command.FromPerson is { } person && !person.Holds(command.From, approval.CreatedAt) && (right.Received.Count == 0 || IsDelegateWhoLeft(approval, command.From, person)) ? null
-        : GuardResult.Refused(RefusalCode.Forbidden, $"{command.From} can still vote. Only an operator replaces them.");
+        : GuardResult.Refused(RefusalCode.Forbidden, $"{command.From} can still vote, so only an operator can replace them.");
 
     /// <summary>A delegate keeps the vote under any name, so it is not enough that somebody else has this one.</summary>
     private static bool IsDelegateWhoLeft(Approval approval, Principal name, Person last) =>
@@ -53,9 +53,9 @@ internal static class ReplacementRules
         approval.DelegationFrom(command.From)?.To == command.To ? GuardResult.Done : null;
 
     private static GuardResult? Waited(Approval approval, ApprovalCommand.Replace command, VotingRight right) =>
-        !command.From.IsUser || right is { Own.Count: 0, Received.Count: 0 } ? GuardResult.Refused(RefusalCode.DelegationRefused, $"The request does not ask {command.From}.")
+        !command.From.IsUser || right is { Own.Count: 0, Received.Count: 0 } ? GuardResult.Refused(RefusalCode.DelegationRefused, $"{command.From} is not an approver for this request.")
         : approval.DelegationFrom(command.From) is not null
-            ? GuardResult.Refused(RefusalCode.DelegationRefused, $"The vote of {command.From} is with {DelegationChain.Of(approval).HolderOf(command.From)}. Replace them instead.")
-        : approval.VoteOf(command.From) is not null ? GuardResult.Refused(RefusalCode.AlreadyVoted, $"{command.From} has voted.")
+            ? GuardResult.Refused(RefusalCode.DelegationRefused, $"{command.From} delegated their vote to {DelegationChain.Of(approval).HolderOf(command.From)}. Replace the delegate instead.")
+        : approval.VoteOf(command.From) is not null ? GuardResult.Refused(RefusalCode.AlreadyVoted, $"{command.From} has already voted.")
         : null;
 }

@@ -21,9 +21,9 @@ public static class InputValidator
         var errors = new Dictionary<string, string[]>(StringComparer.Ordinal);
         var given = (values ?? RawJson.EmptyObject).Parse();
         if (given.ValueKind != JsonValueKind.Object)
-            return new Dictionary<string, string[]>(StringComparer.Ordinal) { ["inputs"] = ["Expected an object."] };
+            return new Dictionary<string, string[]>(StringComparer.Ordinal) { ["inputs"] = ["Must be an object."] };
         foreach (var member in given.EnumerateObject().Where(member => definitions.All(definition => definition.Name != member.Name)))
-            errors["inputs." + member.Name] = ["This request has no such input."];
+            errors["inputs." + member.Name] = ["This request does not define this input."];
         var patterns = new PatternBudget();
         foreach (var definition in definitions)
         {
@@ -38,31 +38,31 @@ public static class InputValidator
 
     private static string? ErrorIn(InputDefinition definition, JsonElement value, bool complete, PatternBudget patterns) => definition.Type switch
     {
-        InputType.Number => value.ValueKind == JsonValueKind.Number ? null : "Expected a number such as 12.5.",
-        InputType.Boolean => value.ValueKind is JsonValueKind.True or JsonValueKind.False ? null : "Expected true or false.",
+        InputType.Number => value.ValueKind == JsonValueKind.Number ? null : "Must be a number, such as 12.5.",
+        InputType.Boolean => value.ValueKind is JsonValueKind.True or JsonValueKind.False ? null : "Must be true or false.",
         InputType.Choice => value.ValueKind == JsonValueKind.String && definition.Choices!.Contains(value.GetString())
             ? null
-            : $"Expected one of: {string.Join(", ", definition.Choices!)}.",
+            : $"Must be one of: {string.Join(", ", definition.Choices!)}.",
         _ => ErrorInText(definition, value, complete, patterns),
     };
 
     private static string? ErrorInText(InputDefinition definition, JsonElement value, bool complete, PatternBudget patterns)
     {
         if (value.ValueKind != JsonValueKind.String)
-            return "Expected a string.";
+            return "Must be a string.";
         var text = value.GetString()!;
         // A form sends an empty string for a blank field, and a rejection may leave required fields blank.
         if (definition.Required && !HiddenCharacters.HasVisible(text))
             return complete ? "This input is required." : null;
         if (text.Length > MaxTextLength || text.Any(char.IsControl))
-            return $"Expected one line of at most {MaxTextLength} characters.";
+            return $"Must be a single line of at most {MaxTextLength} characters.";
         try
         {
-            return definition.Pattern is { } pattern && !patterns.IsMatch(pattern, text) ? $"Expected to match {pattern}." : null;
+            return definition.Pattern is { } pattern && !patterns.IsMatch(pattern, text) ? $"Must match the pattern {pattern}." : null;
         }
         catch (RegexMatchTimeoutException)
         {
-            return $"It takes too long to compare this with {definition.Pattern}. Shorten what you filled in.";
+            return $"Matching this value against {definition.Pattern} timed out. Enter a shorter value.";
         }
     }
 }

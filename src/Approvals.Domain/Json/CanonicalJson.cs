@@ -91,7 +91,7 @@ static class CanonicalJson
         }
         catch (InvalidOperationException unreadable)
         {
-            throw new FormatException("A member name is not valid Unicode.", unreadable);
+            throw new FormatException("A property name is not valid Unicode.", unreadable);
         }
     }
 
@@ -133,7 +133,7 @@ static class CanonicalJson
     {
         // JsonElement.DeepEquals throws for such a number, also where its double is 0.
         if (!CanDecompose(literal))
-            throw new FormatException("The exponent of a number does not fit into 32 bits.");
+            throw new FormatException("A number has an exponent that does not fit in 32 bits.");
         var value = double.Parse(literal, CultureInfo.InvariantCulture);
         // Every integer below 2^53 is exact as a double.
         if (Math.Abs(value) < MaxSafe)
@@ -157,7 +157,7 @@ static class CanonicalJson
     private static string NumberOf(double value)
     {
         if (!double.IsFinite(value))
-            throw new FormatException("A number is beyond IEEE 754 double.");
+            throw new FormatException("A number is outside the range of an IEEE 754 double.");
         if (value == 0)
             return "0";
         var shortest = value.ToString("R", CultureInfo.InvariantCulture);

@@ -8,7 +8,7 @@ namespace Approvals.Domain.NamedPolicies;
 public sealed record Admission
 {
     private static readonly IReadOnlyDictionary<string, string[]> OnlyPoliciesOffer =
-        new Dictionary<string, string[]>(StringComparer.Ordinal) { ["allowance"] = ["Only a named policy offers an allowance, so that nobody chooses how much they may do unasked."] };
+        new Dictionary<string, string[]>(StringComparer.Ordinal) { ["allowance"] = ["Only a named policy can offer an allowance. Remove this field, or use a policy that offers one."] };
 
     private Admission()
     {
@@ -52,20 +52,21 @@ public sealed record Admission
 
     private static string WithoutPolicy(string? name, int choices) => name switch
     {
-        null when choices == 0 => "There is no policy under which you may ask.",
-        null => "Name the policy under which you ask.",
-        _ when PolicyValidator.IsName(name) => $"You may not ask under a policy {name}.",
+        null when choices == 0 => "No policy is available to you.",
+        null => "Specify a policy for this request.",
+        _ when PolicyValidator.IsName(name) => $"Policy {name} does not exist or is not available to you.",
         // A name with a look-alike letter would be shown like that of the policy that was meant.
-        _ => $"No policy has this name: a name has 1 to {PolicyValidator.MaxName} of a-z 0-9 . _ -",
+        _ => $"The policy name is invalid. Use 1 to {PolicyValidator.MaxName} lowercase letters, digits, periods, underscores, or hyphens.",
     };
 
     private static string Advice(IEnumerable<NamedPolicy> open, IEnumerable<NamedPolicy> deleted, ShownGroups groups) => (NamesOf(open), NamesOf(deleted)) switch
     {
         ("", "") when groups == ShownGroups.LeftOut =>
-            "Your token leaves out your groups, because they are too many, and policies bind groups. An operator can name you in a policy, or let the provider send fewer groups.",
-        ("", "") => "An operator can make one.",
-        ("", var names) => $"Deleted, but still binding you: {names}. An operator can write it anew, or leave you out.",
-        var (names, _) => $"You may ask under: {names}.",
+            "Your token omits your groups because there are too many, so the policies that apply to you cannot be determined. Ask an operator to list you in a "
+            + "policy by name, or to have the identity provider send fewer groups.",
+        ("", "") => "Ask an operator to create a policy for you.",
+        ("", var names) => $"You are still bound to these deleted policies: {names}. Ask an operator to recreate them or to remove you from their requesters.",
+        var (names, _) => $"Available policies: {names}.",
     };
 
     private static string NamesOf(IEnumerable<NamedPolicy> policies) => string.Join(", ", policies.Select(policy => policy.Name));
@@ -85,12 +86,12 @@ public sealed record Admission
         {
             return Refuse(
                 caller,
-                $"The policy {policy.Name} sets this, so a request under it leaves it out.",
-                differences.ToDictionary(field => field, _ => new[] { $"Set by the policy {policy.Name}." }, StringComparer.Ordinal));
+                $"The request conflicts with policy {policy.Name}. Remove the fields that the policy sets.",
+                differences.ToDictionary(field => field, _ => new[] { $"This field is set by policy {policy.Name}." }, StringComparer.Ordinal));
         }
 
         return policy.Document.RequireInitiator == true && request.StartedBy is null
-            ? Refuse(caller, $"The policy {policy.Name} asks who started the run.", new Dictionary<string, string[]>(StringComparer.Ordinal) { ["initiator"] = ["Name the person who started the run, user:NAME."] })
+            ? Refuse(caller, $"Policy {policy.Name} requires an initiator.", new Dictionary<string, string[]>(StringComparer.Ordinal) { ["initiator"] = ["Specify the user who started the run, as user:NAME."] })
             : new Admission { Request = WithVetoChannels(request, policy, defaults) };
     }
 

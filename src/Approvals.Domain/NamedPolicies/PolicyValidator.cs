@@ -65,14 +65,14 @@ public static class PolicyValidator
 
     private static List<string> Requesters(ValidationErrors errors, IReadOnlyList<string?> names)
     {
-        errors.Add("requesters", $"At most {MaxEntries} requesters.", when: names.Count > MaxEntries);
+        errors.Add("requesters", $"Must have at most {MaxEntries} requesters.", when: names.Count > MaxEntries);
         var requesters = new List<string>();
         for (var i = 0; i < Math.Min(names.Count, MaxEntries); i++)
         {
             if (PrincipalPattern.TryParse(names[i], out var pattern))
                 requesters.Add(pattern.ToString());
             else
-                errors.Add($"requesters[{i}]", Principal.DescribeError(names[i], "Must be user:NAME, group:NAME or service:NAME; * at the end stands for any rest."));
+                errors.Add($"requesters[{i}]", Principal.DescribeError(names[i], "Must be user:NAME, group:NAME, or service:NAME. A trailing * matches any suffix."));
         }
 
         return [.. requesters.Distinct(StringComparer.Ordinal)];
@@ -80,10 +80,10 @@ public static class PolicyValidator
 
     private static void CheckAudiences(ValidationErrors errors, IReadOnlyList<string?> audiences)
     {
-        errors.Add("audiences", $"At most {MaxEntries} audiences.", when: audiences.Count > MaxEntries);
+        errors.Add("audiences", $"Must have at most {MaxEntries} audiences.", when: audiences.Count > MaxEntries);
         for (var i = 0; i < Math.Min(audiences.Count, MaxEntries); i++)
         {
-            errors.Add($"audiences[{i}]", "An audience is a text.", when: audiences[i] is null);
+            errors.Add($"audiences[{i}]", "Each audience must be a string.", when: audiences[i] is null);
             TextRules.OneLine(errors, $"audiences[{i}]", audiences[i], TextRules.MaxId);
         }
     }
@@ -93,7 +93,7 @@ public static class PolicyValidator
         if (causes is null)
             return;
         errors.Add("redeemCauses", "List at least one cause, or omit the field to allow all causes. To stop redeeming, remove the audiences.", when: causes.Count == 0);
-        errors.Add("redeemCauses", $"At most {MaxEntries} causes.", when: causes.Count > MaxEntries);
+        errors.Add("redeemCauses", $"Must have at most {MaxEntries} causes.", when: causes.Count > MaxEntries);
         for (var i = 0; i < Math.Min(causes.Count, MaxEntries); i++)
             _ = EnumParser.Read(errors, $"redeemCauses[{i}]", causes[i] ?? "", EnumParser.ApprovingCauses, Cause.Votes);
     }

@@ -108,7 +108,7 @@ public sealed class DeliveryPlanner(IRecipientDirectory directory)
 
     /// <summary>What the requester may know of a failure. Its error stands in the delivery, for auditors and operators.</summary>
     private static string Unreached(Approval approval, string recipient, IEnumerable<string> channels) =>
-        $"{(KnownRecipients.IsNamed(approval, recipient) ? recipient : "Somebody whom the request does not name")} was not reached over {string.Join(", ", channels.Distinct(StringComparer.Ordinal))}.";
+        $"{(KnownRecipients.IsNamed(approval, recipient) ? recipient : "A recipient who is not named in the request")} could not be reached by {string.Join(", ", channels.Distinct(StringComparer.Ordinal))}.";
 
     private void NotifyRequesterOfUnreached(PlannedDeliveries planned)
     {
@@ -182,7 +182,7 @@ public sealed class DeliveryPlanner(IRecipientDirectory directory)
 
     private static NewDelivery InApp(OutboxMessage message, NewDelivery delivery) =>
         delivery.Recipient.StartsWith("group:", StringComparison.Ordinal) && !message.KnownGroups.Contains(delivery.Recipient)
-            ? delivery with { Status = DeliveryStatus.Failed, Error = $"No member of {delivery.Recipient} has been seen yet; whoever holds the group later finds this in the inbox." }
+            ? delivery with { Status = DeliveryStatus.Failed, Error = $"{delivery.Recipient} has no known members yet. Members will see this request in their inbox when they sign in." }
             : delivery with { Status = DeliveryStatus.Sent };
 
     private static NewDelivery Failed(PlannedDeliveries planned, string recipient, string channel, string error) =>
@@ -234,7 +234,7 @@ public sealed class DeliveryPlanner(IRecipientDirectory directory)
     /// <summary>True if the approval meant somebody who had the name before.</summary>
     private static bool IsOfSomebodyElse(OutboxMessage message, string recipient) => message.Names.GetValueOrDefault(recipient)?.Since > message.Approval.CreatedAt;
 
-    private static string NobodyHas(string name) => $"{name}: nobody has this name any more, so nobody can vote under it.";
+    private static string NobodyHas(string name) => $"{name}: this name no longer belongs to any user, so no one can vote with it.";
 
     private ChannelTraits? Find(string name) => directory.Channels.FirstOrDefault(channel => channel.Name == name);
 

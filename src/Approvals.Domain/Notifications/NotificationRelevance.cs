@@ -57,6 +57,6 @@ public static class NotificationRelevance
             return null;
         if (approval is Approval.Decided)
             return "The approval is decided.";
-        return asks && !IsAsked(approval, recipient) ? "The recipient is not waited on any more." : null;
+        return asks && !IsAsked(approval, recipient) ? "The recipient's vote is no longer needed." : null;
     }
 }

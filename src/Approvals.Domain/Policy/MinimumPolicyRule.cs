@@ -57,19 +57,19 @@ public sealed record MinimumPolicyRule
     public string? Violation(ApprovalRequest request)
     {
         if (request.AllowSelfApproval && !AllowSelfApproval)
-            return "The operator does not allow self-approval for this workflow.";
+            return "The minimum policy for this workflow does not allow self-approval.";
         if (request.AutoApprove is not null && !AllowAutoApprove)
-            return "The operator does not allow auto-approval for this workflow.";
+            return "The minimum policy for this workflow does not allow auto-approval.";
         if (request.TimeoutAction == TimeoutAction.Approve && request.TimeoutMs is not null && !AllowTimeoutApprove)
-            return "The operator does not allow approval by timeout for this workflow.";
+            return "The minimum policy for this workflow does not allow approval on timeout.";
         if (MinTimeoutMs is { } least && request.TimeoutMs is { } asked && asked < least)
-            return $"The operator asks for a timeout of at least {least} ms for this workflow.";
+            return $"The minimum policy for this workflow requires a timeout of at least {least} ms.";
         // A rejection must not need more people than an approval, because otherwise nobody could reject.
         var rejections = Math.Min(MaxRejections ?? int.MaxValue, request.Stages.Sum(stage => stage.Rules.Sum(rule => rule.Min)));
         if (request.RequireMinRejections > rejections)
-            return $"The operator allows at most {rejections} required rejection(s) for this request.";
+            return $"The minimum policy limits requireMinRejections to {rejections} for this request.";
         return CountedVotes(request) < MinApprovers
-            ? $"The operator asks for at least {MinApprovers} approval(s){Among()} for this workflow."
+            ? $"The minimum policy for this workflow requires at least {MinApprovers} approval(s){Among()}."
             : null;
     }
 
@@ -86,5 +86,5 @@ public sealed record MinimumPolicyRule
         return request.Stages.Sum(stage => stage.Rules.Where(rule => !rule.IsAnyone && rule.From.All(Approvers.Contains)).Sum(rule => rule.Min));
     }
 
-    private string Among() => Approvers.Count == 0 ? "" : " among " + string.Join(", ", Approvers);
+    private string Among() => Approvers.Count == 0 ? "" : " from " + string.Join(", ", Approvers);
 }

@@ -31,7 +31,7 @@ public static class LocalTime
     {
         if (Zone(name) is not null)
             return null;
-        return "Must be a time zone such as Europe/Berlin." + (SuggestionFor(name) is { } suggestion ? $" Did you mean {suggestion}?" : "");
+        return "Must be a time zone, such as Europe/Berlin." + (SuggestionFor(name) is { } suggestion ? $" Did you mean {suggestion}?" : "");
     }
 
     /// <summary>The instant of a local time, in UTC; null if it is outside the range of <see cref="DateTimeOffset"/>.</summary>

@@ -48,9 +48,9 @@ public sealed record PersonalPreferences(
             if (channels is null)
                 errors.Add(field, "Must be a list of channels.");
             else if (channels.Any(channel => channel is null || !knownChannels.Contains(channel)))
-                errors.Add(field, $"Must hold only: {string.Join(", ", knownChannels)}.");
+                errors.Add(field, $"Must contain only: {string.Join(", ", knownChannels)}.");
             else if (channels.Distinct(StringComparer.Ordinal).Count() < channels.Count)
-                errors.Add(field, "Must not name a channel twice.");
+                errors.Add(field, "Must not contain duplicate channels.");
         }
 
         if (TimeZone is not null && LocalTime.FindError(TimeZone) is { } fault)

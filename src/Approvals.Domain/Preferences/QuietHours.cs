@@ -15,9 +15,9 @@ public sealed record QuietHours([property: Required] string? From, [property: Re
     public void Check(ValidationErrors errors, string prefix)
     {
         var (from, to) = (Parse(From), Parse(To));
-        errors.Add(prefix + "from", "Must be a time such as 22:00.", when: from is null);
-        errors.Add(prefix + "to", "Must be a time such as 07:00.", when: to is null);
-        errors.Add(prefix + "to", "Must differ from 'from'.", when: from is not null && from == to);
+        errors.Add(prefix + "from", "Must be a time of day, such as 22:00.", when: from is null);
+        errors.Add(prefix + "to", "Must be a time of day, such as 07:00.", when: to is null);
+        errors.Add(prefix + "to", "Must be different from 'from'.", when: from is not null && from == to);
         if (LocalTime.FindError(TimeZone) is { } fault)
             errors.Add(prefix + "timeZone", fault);
     }

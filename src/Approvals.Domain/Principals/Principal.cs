@@ -54,7 +54,7 @@ public sealed record Principal
     /// <summary>Reads a principal with its kind.</summary>
     /// <exception cref="FormatException">The text is not a principal.</exception>
     public static Principal Parse(string text) =>
-        TryParse(text, out var principal) ? principal : throw new FormatException($"'{text}' is not user:NAME, group:NAME or service:NAME.");
+        TryParse(text, out var principal) ? principal : throw new FormatException($"'{text}' is not a valid principal. Use user:NAME, group:NAME, or service:NAME.");
 
     /// <summary>Reads a principal with its kind. Returns false if the text is not a principal.</summary>
     public static bool TryParse(string? text, out Principal principal)
@@ -82,7 +82,7 @@ public sealed record Principal
             return general;
         text = Compose(text);
         if (HiddenCharacters.First(text) is { } hidden)
-            return $"{general} This one holds {hidden}, which people cannot see there.";
+            return $"{general} The value contains the invisible character {hidden}.";
         var colon = text.IndexOf(':', StringComparison.Ordinal);
         return colon >= 0 && KindOf(text.AsSpan(0, colon)) is not null && ErrorInName(text[(colon + 1)..]) is { } fault ? $"{general} {fault}" : general;
     }
@@ -139,9 +139,9 @@ public sealed record Principal
         return count switch
         {
             0 => "The name is missing.",
-            > MaxName => $"A name has at most {MaxName} characters.",
-            _ when name[0] == ' ' || name[^1] == ' ' || name.Contains("  ", StringComparison.Ordinal) => "A name has one space between its words, and none around them.",
-            _ when !HiddenCharacters.HasVisible(name) => "The name has no visible character.",
+            > MaxName => $"A name can have at most {MaxName} characters.",
+            _ when name[0] == ' ' || name[^1] == ' ' || name.Contains("  ", StringComparison.Ordinal) => "A name cannot have leading, trailing, or consecutive spaces.",
+            _ when !HiddenCharacters.HasVisible(name) => "The name must contain a visible character.",
             _ => null,
         };
     }
@@ -175,7 +175,7 @@ public sealed record Principal
 public sealed class PrincipalJsonConverter : JsonConverter<Principal>
 {
     public override Principal Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-        Principal.TryParse(reader.GetString(), out var principal) ? principal : throw new JsonException("Not a principal.");
+        Principal.TryParse(reader.GetString(), out var principal) ? principal : throw new JsonException("Not a valid principal.");
 
     public override void Write(Utf8JsonWriter writer, Principal value, JsonSerializerOptions options) =>
         writer.WriteStringValue(value.Text);

@@ -20,12 +20,12 @@ internal static class RedemptionRules
 
     private static GuardResult? OnlyRequester(DecisionContext context, ApprovalCommand.Redeem command) => context.Approval!.IsRequester(command.Caller)
         ? null
-        : GuardResult.Refused(RefusalCode.Forbidden, "Only the requester redeems an approval.");
+        : GuardResult.Refused(RefusalCode.Forbidden, "Only the requester can redeem an approval.");
 
     private static GuardResult? UnderPolicy(DecisionContext context, ApprovalCommand.Redeem command) => context.Approval!.Request.Policy switch
     {
-        null => GuardResult.Refused(RefusalCode.PolicyViolation, "Only an approval under a named policy can be redeemed: here the requester chose the rules."),
-        var policy when !command.IsAudienceAllowed => GuardResult.Refused(RefusalCode.PolicyViolation, $"The policy {policy.Name} gives no tokens for the audience {command.Audience}."),
+        null => GuardResult.Refused(RefusalCode.PolicyViolation, "Only approvals created under a named policy can be redeemed. Create a new request that specifies a policy."),
+        var policy when !command.IsAudienceAllowed => GuardResult.Refused(RefusalCode.PolicyViolation, $"Policy {policy.Name} does not allow tokens for audience {command.Audience}. Ask an operator to add it to the policy's audiences."),
         _ => null,
     };
 
@@ -42,7 +42,7 @@ internal static class RedemptionRules
         Approval.Decided { ValidUntil: { } last } decided when WholeSeconds(last) <= context.Now =>
             GuardResult.Refused(Refusal.Expired(decided)),
         Approval.Decided decided when command.ContextHash is { } seen && seen != decided.Request.ContextHash =>
-            GuardResult.Refused(RefusalCode.ContextMismatch, $"What was approved has the context hash {decided.Request.ContextHash}."),
+            GuardResult.Refused(RefusalCode.ContextMismatch, $"The context hash does not match. The approved context has the hash {decided.Request.ContextHash}."),
         Approval.Decided => null,
         _ => GuardResult.Refused(RefusalCode.NotDecided, "The request is still pending."),
     };
@@ -50,7 +50,7 @@ internal static class RedemptionRules
     private static GuardResult? CauseAllowed(Approval.Decided approval, ApprovalCommand.Redeem command) => command.AllowedCauses?.Contains(approval.Decision.Cause) == false
         ? GuardResult.Refused(
             RefusalCode.PolicyViolation,
-            $"This approval has the cause {approval.Decision.Cause.ToString().ToLowerInvariant()}, which the policy {approval.Request.Policy!.Name} does not list in redeemCauses.")
+            $"This approval cannot be redeemed because policy {approval.Request.Policy!.Name} does not list the cause {approval.Decision.Cause.ToString().ToLowerInvariant()} in redeemCauses.")
         : null;
 
     private static GuardResult? RedeemedBefore(DecisionContext context, ApprovalCommand.Redeem command) =>
@@ -58,7 +58,7 @@ internal static class RedemptionRules
         {
             null => null,
             var redemption when context.Now < redemption.ExpiresAt => GuardResult.Done,
-            var redemption => GuardResult.Refused(RefusalCode.AlreadyRedeemed, $"The approval was redeemed for {command.Audience} at {redemption.IssuedAt:yyyy-MM-ddTHH:mm:ssZ}, and that token has ended. Ask anew."),
+            var redemption => GuardResult.Refused(RefusalCode.AlreadyRedeemed, $"The approval was already redeemed for {command.Audience} at {redemption.IssuedAt:yyyy-MM-ddTHH:mm:ssZ}, and that token has expired. Create a new request."),
         };
 
     private static Redemption RedemptionOf(Approval.Decided approval, ApprovalCommand.Redeem command, DateTimeOffset now)

@@ -42,8 +42,8 @@ public static class CreateRequestValidator
     {
         var context = draft.Context ?? RawJson.EmptyObject;
         var timing = TimingSpecReader.Read(errors, draft, defaults);
-        errors.Add("validForMs", "Must be from 1 to ten years, or null for ever.", when: draft.ValidForMs is < 1 or > TimingSpecReader.MaxMs);
-        errors.Add("waitsForMs", "Must be from 1 to ten years, or null for as long as people have time.", when: draft.WaitsForMs is < 1 or > TimingSpecReader.MaxMs);
+        errors.Add("validForMs", "Must be between 1 ms and 10 years, or null for no expiration.", when: draft.ValidForMs is < 1 or > TimingSpecReader.MaxMs);
+        errors.Add("waitsForMs", "Must be between 1 ms and 10 years, or null to wait until the request is decided.", when: draft.WaitsForMs is < 1 or > TimingSpecReader.MaxMs);
         return new ApprovalRequest
         {
             Title = draft.Title ?? "",
@@ -83,7 +83,7 @@ public static class CreateRequestValidator
         if (!errors.Any)
             TimingSpecReader.CheckLevels(errors, request);
         if (!errors.Any && !Reachability.IsReachable(request))
-            errors.Add(terms.Stages is null ? "approvers" : "stages", $"The people named, without the requester{(request.Initiator is null ? "" : " and who started the run")}, cannot meet this policy.");
+            errors.Add(terms.Stages is null ? "approvers" : "stages", $"There are not enough approvers to reach the quorum. The requester{(request.Initiator is null ? "" : " and the initiator")} cannot vote unless self-approval is allowed.");
     }
 
     /// <summary>Who asks with an own token is the one who started it, so nobody else can be named.</summary>
@@ -92,9 +92,9 @@ public static class CreateRequestValidator
         if (draft.Initiator is null)
             return null;
         if (!Principal.TryParse(draft.Initiator, out var initiator) || !initiator.IsUser)
-            errors.Add("initiator", Principal.DescribeError(draft.Initiator, "Must be the person who started the run, user:NAME, or null."));
+            errors.Add("initiator", Principal.DescribeError(draft.Initiator, "Must be the user who started the run (user:NAME), or null."));
         else if (requester.IsUser && initiator != requester && starters?.IsRequester(initiator) != true)
-            errors.Add("initiator", $"You ask with your own token, so you started it: {requester}, or null.");
+            errors.Add("initiator", $"Must be {requester} or null. When you use your own token, you are the initiator.");
         return requester.IsUser ? null : initiator;
     }
 
@@ -108,7 +108,7 @@ public static class CreateRequestValidator
         TextRules.OneLine(errors, "concurrency", request.Concurrency, TextRules.MaxId);
         TextRules.OneLine(errors, "callback", request.Callback, TextRules.MaxId);
         TextRules.OneLine(errors, "link", request.Link, MaxLink);
-        errors.Add("link", "Must be an absolute address with http or https.", when: request.Link is { } link && !WebAddress.IsValid(link));
+        errors.Add("link", "Must be an absolute http or https URL.", when: request.Link is { } link && !WebAddress.IsValid(link));
         if (request.AutoApprove is { } condition && ConditionValidator.FindError(condition) is { } fault)
             errors.Add("autoApprove", fault);
     }
@@ -131,11 +131,11 @@ public static class CreateRequestValidator
     private static Dictionary<string, string> Tags(ValidationErrors errors, CreateApprovalRequest request)
     {
         var tags = request.Tags ?? new Dictionary<string, string?>(StringComparer.Ordinal);
-        errors.Add("tags", $"At most {MaxTags} tags.", when: tags.Count > MaxTags);
+        errors.Add("tags", $"Must have at most {MaxTags} tags.", when: tags.Count > MaxTags);
         foreach (var (key, value) in tags.Take(MaxTags))
         {
             TextRules.OneLine(errors, "tags", key, TextRules.MaxId);
-            errors.Add("tags", "A tag's value is a text.", when: value is null);
+            errors.Add("tags", "Tag values must be strings.", when: value is null);
             TextRules.OneLine(errors, "tags", value, TextRules.MaxId);
         }
 
@@ -144,16 +144,16 @@ public static class CreateRequestValidator
 
     private static int Rejections(ValidationErrors errors, RequestTerms request)
     {
-        errors.Add("requireMinRejections", $"Must be from 1 to {PolicySpecReader.MaxPeople}.", when: request.RequireMinRejections is < 1 or > PolicySpecReader.MaxPeople);
+        errors.Add("requireMinRejections", $"Must be between 1 and {PolicySpecReader.MaxPeople}.", when: request.RequireMinRejections is < 1 or > PolicySpecReader.MaxPeople);
         return request.RequireMinRejections ?? 1;
     }
 
     private static List<string> NotifyUsers(ValidationErrors errors, RequestTerms request)
     {
         var addresses = request.NotifyUsers ?? [];
-        errors.Add("notifyUsers", $"At most {MaxNotified} addresses.", when: addresses.Count > MaxNotified);
+        errors.Add("notifyUsers", $"Must have at most {MaxNotified} email addresses.", when: addresses.Count > MaxNotified);
         for (var i = 0; i < Math.Min(addresses.Count, MaxNotified); i++)
-            errors.Add($"notifyUsers[{i}]", "Must be an e-mail address.", when: !EmailAddress.IsValid(addresses[i]));
+            errors.Add($"notifyUsers[{i}]", "Must be an email address.", when: !EmailAddress.IsValid(addresses[i]));
         return [.. addresses.Select(address => address ?? "")];
     }
 
@@ -161,7 +161,7 @@ public static class CreateRequestValidator
     {
         if (request.NotifyChannels is not { } channels)
             return defaults.DefaultChannels;
-        errors.Add("notifyChannels", $"At most {MaxNotified} channels.", when: channels.Count > MaxNotified);
+        errors.Add("notifyChannels", $"Must have at most {MaxNotified} channels.", when: channels.Count > MaxNotified);
         if (channels.Count > MaxNotified)
             return [];
         for (var i = 0; i < channels.Count; i++)

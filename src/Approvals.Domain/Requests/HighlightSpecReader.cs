@@ -12,7 +12,7 @@ internal static class HighlightSpecReader
 
     public static IReadOnlyList<Highlight> Read(ValidationErrors errors, IReadOnlyList<HighlightSpec?> drafts)
     {
-        errors.Add("highlights", $"At most {MaxHighlights} highlights.", when: drafts.Count > MaxHighlights);
+        errors.Add("highlights", $"Must have at most {MaxHighlights} highlights.", when: drafts.Count > MaxHighlights);
         return [.. drafts.Take(MaxHighlights).Select((spec, i) => Read(errors, FieldOf(i), spec ?? new HighlightSpec()))];
     }
 
@@ -38,17 +38,17 @@ internal static class HighlightSpecReader
     private static Highlight Read(ValidationErrors errors, string field, HighlightSpec spec)
     {
         var isPair = spec.Before is not null || spec.After is not null;
-        errors.Add(field + ".path", "Name a value of the context as a JSON Pointer, such as /amount.", when: spec.Path is null && !isPair);
-        errors.Add(field + ".path", "Give either path, or before and after.", when: spec.Path is not null && isPair);
-        errors.Add(field + ".before", "Must be there beside after.", when: isPair && spec.Before is null);
-        errors.Add(field + ".after", "Must be there beside before.", when: isPair && spec.After is null);
+        errors.Add(field + ".path", "Must be a JSON Pointer to a context value, such as /amount.", when: spec.Path is null && !isPair);
+        errors.Add(field + ".path", "Specify either path, or both before and after.", when: spec.Path is not null && isPair);
+        errors.Add(field + ".before", "Required when after is set.", when: isPair && spec.Before is null);
+        errors.Add(field + ".after", "Required when before is set.", when: isPair && spec.After is null);
         CheckPointer(errors, field + ".path", spec.Path);
         CheckPointer(errors, field + ".before", spec.Before);
         CheckPointer(errors, field + ".after", spec.After);
         TextRules.OneLine(errors, field + ".label", spec.Label, TextRules.MaxId);
         var kind = EnumParser.Read(errors, field + ".kind", spec.Kind, EnumParser.HighlightKinds, isPair ? HighlightKind.Diff : HighlightKind.Text);
-        errors.Add(field + ".kind", "Only a diff has before and after.", when: isPair && kind != HighlightKind.Diff);
-        errors.Add(field + ".currency", "Only money has a currency.", when: spec.Currency is not null && kind != HighlightKind.Money);
+        errors.Add(field + ".kind", "before and after are allowed only when kind is diff.", when: isPair && kind != HighlightKind.Diff);
+        errors.Add(field + ".currency", "Allowed only when kind is money.", when: spec.Currency is not null && kind != HighlightKind.Money);
         TextRules.OneLine(errors, field + ".currency", spec.Currency, TextRules.MaxCurrency);
         return new Highlight { Path = spec.Path, Before = spec.Before, After = spec.After, Label = spec.Label, Kind = kind, Currency = spec.Currency };
     }
@@ -56,7 +56,7 @@ internal static class HighlightSpecReader
     internal static void CheckPointer(ValidationErrors errors, string field, string? pointer)
     {
         errors.Add(field, "Must be a JSON Pointer (RFC 6901), such as /amount.", when: pointer is not null && !JsonPointer.IsValid(pointer));
-        errors.Add(field, $"Must have at most {TextRules.MaxPointer} characters.", when: pointer?.Length > TextRules.MaxPointer);
+        errors.Add(field, $"Must be at most {TextRules.MaxPointer} characters long.", when: pointer?.Length > TextRules.MaxPointer);
     }
 
     private static string FieldOf(int index) => $"highlights[{index}]";

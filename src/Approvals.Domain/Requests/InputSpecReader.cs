@@ -13,7 +13,7 @@ internal static class InputSpecReader
 
     public static IReadOnlyList<InputDefinition> Read(ValidationErrors errors, IReadOnlyList<InputSpec?> drafts)
     {
-        errors.Add("inputs", $"At most {MaxInputs} inputs.", when: drafts.Count > MaxInputs);
+        errors.Add("inputs", $"Must have at most {MaxInputs} inputs.", when: drafts.Count > MaxInputs);
         var names = new HashSet<string>(StringComparer.Ordinal);
         return [.. drafts.Take(MaxInputs).Select((spec, i) => Read(errors, $"inputs[{i}]", spec ?? new InputSpec(null), names))];
     }
@@ -23,7 +23,7 @@ internal static class InputSpecReader
         errors.Add(field + ".name", "A name is required.", when: spec.Name is null);
         TextRules.OneLine(errors, field + ".name", spec.Name, TextRules.MaxId);
         TextRules.OneLine(errors, field + ".label", spec.Label, TextRules.MaxId);
-        errors.Add(field + ".name", "This name is used twice.", when: spec.Name is { } name && !names.Add(name));
+        errors.Add(field + ".name", "Input names must be unique.", when: spec.Name is { } name && !names.Add(name));
         var type = EnumParser.Read(errors, field + ".type", spec.Type, EnumParser.InputTypes, InputType.Text);
         CheckPattern(errors, field + ".pattern", spec.Pattern, type);
         CheckChoices(errors, field + ".choices", spec.Choices, type);
@@ -57,23 +57,23 @@ internal static class InputSpecReader
     {
         if (pattern is null)
             return;
-        errors.Add(field, "Only a string has a pattern.", when: type != InputType.Text);
-        errors.Add(field, $"Must be a regular expression of at most {SafePattern.MaxLength} characters without look-around or back-reference.", when: !SafePattern.IsValid(pattern));
+        errors.Add(field, "Allowed only when type is string.", when: type != InputType.Text);
+        errors.Add(field, $"Must be a regular expression of at most {SafePattern.MaxLength} characters, without lookarounds or backreferences.", when: !SafePattern.IsValid(pattern));
     }
 
     private static void CheckChoices(ValidationErrors errors, string field, IReadOnlyList<string?>? choices, InputType type)
     {
         if (type != InputType.Choice)
         {
-            errors.Add(field, "Only a choice has choices.", when: choices is { Count: > 0 });
+            errors.Add(field, "Allowed only when type is choice.", when: choices is { Count: > 0 });
             return;
         }
 
-        errors.Add(field, $"Must have from 1 to {MaxChoices} choices.", when: choices is not { Count: > 0 and <= MaxChoices });
-        errors.Add(field, "Must be different from each other.", when: choices is not null && choices.Distinct(StringComparer.Ordinal).Count() != choices.Count);
+        errors.Add(field, $"Must have between 1 and {MaxChoices} choices.", when: choices is not { Count: > 0 and <= MaxChoices });
+        errors.Add(field, "Must not contain duplicates.", when: choices is not null && choices.Distinct(StringComparer.Ordinal).Count() != choices.Count);
         foreach (var choice in (choices ?? []).Take(MaxChoices))
         {
-            errors.Add(field, "A choice is a text.", when: choice is null);
+            errors.Add(field, "Each choice must be a string.", when: choice is null);
             TextRules.OneLine(errors, field, choice, TextRules.MaxId);
         }
     }

@@ -19,8 +19,8 @@ internal static class PolicySpecReader
     {
         if (request.Stages is not { } stages)
             return [new Stage(null, [ShortForm(errors, request)])];
-        errors.Add("stages", "Give either stages, or approvers and requireMinApprovers.", when: request.Approvers is not null || request.RequireMinApprovers is not null);
-        errors.Add("stages", $"Must have from 1 to {MaxStages} stages.", when: stages.Count is 0 or > MaxStages);
+        errors.Add("stages", "Specify either stages, or approvers and requireMinApprovers, but not both.", when: request.Approvers is not null || request.RequireMinApprovers is not null);
+        errors.Add("stages", $"Must have between 1 and {MaxStages} stages.", when: stages.Count is 0 or > MaxStages);
         // A list that is too long is reported and not read.
         return stages.Count > MaxStages || !CheckCount(errors, "stages", stages.SelectMany(stage => stage?.Rules ?? []).Select(rule => rule?.From))
             ? []
@@ -31,7 +31,7 @@ internal static class PolicySpecReader
     public static bool CheckCount(ValidationErrors errors, string field, IEnumerable<IReadOnlyList<string?>?> lists)
     {
         var count = lists.Sum(names => (long)(names?.Count ?? 0));
-        errors.Add(field, $"At most {MaxPeople} principals in all, repeats counted; these are {count}.", when: count > MaxPeople);
+        errors.Add(field, $"Must list at most {MaxPeople} principals in total, including duplicates. Found {count}.", when: count > MaxPeople);
         return count <= MaxPeople;
     }
 
@@ -43,7 +43,7 @@ internal static class PolicySpecReader
             if (Principal.TryParse(names[i], out var principal))
                 people.Add(principal);
             else
-                errors.Add($"{field}[{i}]", Principal.DescribeError(names[i], "Must be user:NAME, group:NAME or service:NAME."));
+                errors.Add($"{field}[{i}]", Principal.DescribeError(names[i], "Must be user:NAME, group:NAME, or service:NAME."));
         }
 
         return [.. people.Distinct()];
@@ -60,17 +60,17 @@ internal static class PolicySpecReader
     {
         TextRules.OneLine(errors, field + ".name", stage?.Name, TextRules.MaxId);
         var rules = stage?.Rules ?? [];
-        errors.Add(field + ".rules", $"Must have from 1 to {MaxRules} rules.", when: rules.Count is 0 or > MaxRules);
+        errors.Add(field + ".rules", $"Must have between 1 and {MaxRules} rules.", when: rules.Count is 0 or > MaxRules);
         return new Stage(stage?.Name, [.. rules.Take(MaxRules).Select((rule, i) => RuleOf(errors, $"{field}.rules[{i}]", rule))]);
     }
 
     private static Rule RuleOf(ValidationErrors errors, string field, RuleSpec? rule)
     {
-        errors.Add(field, "A rule is an object with from and min.", when: rule is null);
+        errors.Add(field, "Each rule must be an object with from and min.", when: rule is null);
         CheckMin(errors, field + ".min", rule?.Min);
         return new Rule(People(errors, field + ".from", rule?.From ?? []), rule?.Min ?? 1);
     }
 
     private static void CheckMin(ValidationErrors errors, string field, int? min) =>
-        errors.Add(field, $"Must be from 1 to {MaxPeople}.", when: min is < 1 or > MaxPeople);
+        errors.Add(field, $"Must be between 1 and {MaxPeople}.", when: min is < 1 or > MaxPeople);
 }

@@ -28,9 +28,9 @@ public static class TextRules
     {
         if (text is null)
             return;
-        errors.Add(field, "Must not be blank: it has no visible character.", when: !HiddenCharacters.HasVisible(text));
-        if (Check(errors, field, text, max, "Must be one line without control characters.", IsBreakOrControl) && HiddenCharacters.First(text) is { } hidden)
-            errors.Add(field, $"Must not hold {hidden}, which people cannot see there.");
+        errors.Add(field, "Must contain at least one visible character.", when: !HiddenCharacters.HasVisible(text));
+        if (Check(errors, field, text, max, "Must be a single line without control characters.", IsBreakOrControl) && HiddenCharacters.First(text) is { } hidden)
+            errors.Add(field, $"Must not contain the invisible character {hidden}.");
     }
 
     /// <summary>For one line that is searched for and shown to nobody else, such as the value of a filter.</summary>
@@ -39,12 +39,12 @@ public static class TextRules
         if (text is null)
             return;
         errors.Add(field, "Must not be blank.", when: string.IsNullOrWhiteSpace(text));
-        Check(errors, field, text, max, "Must be one line without control characters.", IsBreakOrControl);
+        Check(errors, field, text, max, "Must be a single line without control characters.", IsBreakOrControl);
     }
 
     /// <summary>For text that must be there and that people must be able to read, such as the reason of a rejection.</summary>
     public static void Required(ValidationErrors errors, string field, string? text) =>
-        errors.Add(field, "Must not be missing or blank: somebody has to be able to read it.", when: !HiddenCharacters.HasVisible(text));
+        errors.Add(field, "This field is required and must not be blank.", when: !HiddenCharacters.HasVisible(text));
 
     /// <summary>
     /// For text of several lines. Tabs and line ends are the only control characters that it may contain. Other hidden characters are kept, and pages
@@ -54,7 +54,7 @@ public static class TextRules
     public static void Lines(ValidationErrors errors, string field, string? text, int max = int.MaxValue)
     {
         if (text is not null)
-            Check(errors, field, text, max, "Must not hold control characters.", rune => Rune.IsControl(rune) && rune.Value is not ('\n' or '\r' or '\t'));
+            Check(errors, field, text, max, "Must not contain control characters.", rune => Rune.IsControl(rune) && rune.Value is not ('\n' or '\r' or '\t'));
     }
 
     /// <summary>
@@ -63,7 +63,7 @@ public static class TextRules
     public static string? ErrorInRemark(string? text, bool isRejection)
     {
         if (isRejection && !HiddenCharacters.HasVisible(text))
-            return "A rejection needs a reason.";
+            return "A reason is required to reject a request.";
         var errors = new ValidationErrors();
         Lines(errors, "text", text, MaxRemark);
         return errors.ToErrors().Values.FirstOrDefault()?[0];
@@ -90,7 +90,7 @@ public static class TextRules
             rest = rest[length..];
         }
 
-        errors.Add(field, $"Must have at most {max} characters.", when: count > max);
+        errors.Add(field, $"Must be at most {max} characters long.", when: count > max);
         return true;
     }
 

@@ -13,7 +13,7 @@ public sealed class TimeoutSpecJsonConverter : JsonConverter<TimeoutSpec>
     {
         JsonTokenType.Null => TimeoutSpec.Never,
         JsonTokenType.Number when WholeNumber.TryRead(ref reader, out var milliseconds) => TimeoutSpec.After(milliseconds),
-        _ => throw new JsonException("Must be a whole number of milliseconds, or null for never."),
+        _ => throw new JsonException("Must be a whole number of milliseconds, or null for no timeout."),
     };
 
     public override void Write(Utf8JsonWriter writer, TimeoutSpec value, JsonSerializerOptions options)

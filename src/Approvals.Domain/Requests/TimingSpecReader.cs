@@ -23,13 +23,13 @@ internal sealed record TimingSpecReader(long? TimeoutMs, TimeoutAction TimeoutAc
     }
 
     public static void CheckTimeout(ValidationErrors errors, RequestTerms request) =>
-        errors.Add("timeoutMs", "Must be from 0 to ten years, or null for never.", when: request.TimeoutMs.Milliseconds is < 0 or > MaxMs);
+        errors.Add("timeoutMs", "Must be between 0 and 10 years, or null for no timeout.", when: request.TimeoutMs.Milliseconds is < 0 or > MaxMs);
 
     /// <summary>Reads the escalation levels without the deadline, which limits their times.</summary>
     public static IReadOnlyList<EscalationLevel> Levels(ValidationErrors errors, RequestTerms request)
     {
         var levels = request.Escalation ?? [];
-        errors.Add("escalation", $"At most {MaxLevels} levels.", when: levels.Count > MaxLevels);
+        errors.Add("escalation", $"Must have at most {MaxLevels} levels.", when: levels.Count > MaxLevels);
         return levels.Count > MaxLevels || !PolicySpecReader.CheckCount(errors, "escalation", levels.Select(level => level?.To))
             ? []
             : [.. levels.Select((level, i) => LevelOf(errors, $"escalation[{i}]", level))];
@@ -44,10 +44,10 @@ internal sealed record TimingSpecReader(long? TimeoutMs, TimeoutAction TimeoutAc
         {
             var level = request.Escalation[i];
             errors.Add(
-                $"escalation[{i}].afterMs", "This level would never be reached: give afterMs, or timeoutAction escalate with a timeout.",
+                $"escalation[{i}].afterMs", "This level would never be reached. Set afterMs, or set a timeout with timeoutAction escalate.",
                 when: !timesOut && !canRunOut && request.Escalation.Skip(i).All(later => later.AfterMs is null));
             errors.Add(
-                $"escalation[{i}].to", "The requester may not decide, and nobody else is named here.",
+                $"escalation[{i}].to", "Must include someone other than the requester or initiator, who cannot vote on this request.",
                 when: level.To.All(request.KeepsFromDeciding));
         }
     }
@@ -58,14 +58,14 @@ internal sealed record TimingSpecReader(long? TimeoutMs, TimeoutAction TimeoutAc
             // The configured default "escalate" must not make a request fail that has no escalation levels.
             return defaults.DefaultTimeoutAction == TimeoutAction.Escalate && !hasLevels ? TimeoutAction.Reject : defaults.DefaultTimeoutAction;
         var action = EnumParser.Read(errors, "timeoutAction", request.TimeoutAction, EnumParser.TimeoutActions, TimeoutAction.Reject);
-        errors.Add("timeoutAction", "escalate needs an escalation list.", when: action == TimeoutAction.Escalate && !hasLevels);
+        errors.Add("timeoutAction", "An escalation list is required when timeoutAction is escalate.", when: action == TimeoutAction.Escalate && !hasLevels);
         return action;
     }
 
     private static EscalationLevel LevelOf(ValidationErrors errors, string field, EscalationSpec? level)
     {
-        errors.Add(field + ".to", "Must name at least one principal.", when: level?.To is not { Count: > 0 });
-        errors.Add(field + ".afterMs", "Must be from 0 to ten years, or null.", when: level?.AfterMs is < 0 or > MaxMs);
+        errors.Add(field + ".to", "Must list at least one principal.", when: level?.To is not { Count: > 0 });
+        errors.Add(field + ".afterMs", "Must be between 0 and 10 years, or null.", when: level?.AfterMs is < 0 or > MaxMs);
         return new EscalationLevel(level?.AfterMs, PolicySpecReader.People(errors, field + ".to", level?.To ?? []));
     }
 
@@ -81,9 +81,9 @@ internal sealed record TimingSpecReader(long? TimeoutMs, TimeoutAction TimeoutAc
             if (levels[i].AfterMs is not { } after)
                 continue;
             var field = $"escalation[{i}].afterMs";
-            errors.Add(field, $"Must be later than the level before, which is taken after {before} ms.", when: after <= before);
+            errors.Add(field, $"Must be later than the previous level, which starts after {before} ms.", when: after <= before);
             errors.Add(
-                field, $"Must be before the deadline, which is {timeout} ms after creation, or timeoutAction must be escalate.",
+                field, $"Must be less than the timeout ({timeout} ms) unless timeoutAction is escalate.",
                 when: after >= timeout && after <= MaxMs && action != TimeoutAction.Escalate);
             before = after;
         }
@@ -91,12 +91,12 @@ internal sealed record TimingSpecReader(long? TimeoutMs, TimeoutAction TimeoutAc
 
     private static void CheckReminders(ValidationErrors errors, IReadOnlyList<long> marks, long? timeout)
     {
-        errors.Add("remindBeforeMs", $"At most {MaxReminders} reminders.", when: marks.Count > MaxReminders);
-        errors.Add("remindBeforeMs", "Reminders need a deadline, and this request waits for ever.", when: marks.Count > 0 && timeout is null);
+        errors.Add("remindBeforeMs", $"Must have at most {MaxReminders} reminders.", when: marks.Count > MaxReminders);
+        errors.Add("remindBeforeMs", "Reminders require a deadline. Set a timeout or remove the reminders.", when: marks.Count > 0 && timeout is null);
         for (var i = 0; i < Math.Min(marks.Count, MaxReminders); i++)
         {
-            errors.Add($"remindBeforeMs[{i}]", "Must be over 0 and at most ten years.", when: marks[i] is <= 0 or > MaxMs);
-            errors.Add($"remindBeforeMs[{i}]", $"Must be less than the timeout, which is {timeout} ms.", when: marks[i] >= timeout && marks[i] <= MaxMs);
+            errors.Add($"remindBeforeMs[{i}]", "Must be greater than 0 and at most 10 years.", when: marks[i] is <= 0 or > MaxMs);
+            errors.Add($"remindBeforeMs[{i}]", $"Must be less than the timeout ({timeout} ms).", when: marks[i] >= timeout && marks[i] <= MaxMs);
         }
     }
 }

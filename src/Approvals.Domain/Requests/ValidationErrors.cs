@@ -25,7 +25,7 @@ public sealed class ValidationErrors
     public void Add(string field, string? message, bool when)
     {
         if (when)
-            Add(field, message ?? "Not valid.");
+            Add(field, message ?? "Invalid value.");
     }
 
     /// <summary>The messages by field.</summary>

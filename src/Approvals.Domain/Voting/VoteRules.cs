@@ -49,7 +49,7 @@ internal static class VoteRules
         if (context.Approval!.OwnVoteOf(caller) is not null)
             return null;
         if (context.Approval!.DelegationFrom(caller) is { } delegation)
-            return GuardResult.Refused(RefusalCode.NotAnApprover, $"You delegated your vote to {delegation.To}; revoke the delegation to vote yourself.");
+            return GuardResult.Refused(RefusalCode.NotAnApprover, $"You delegated your vote to {delegation.To}. Revoke the delegation to vote yourself.");
         return right.CountsAnywhere(context.Approval!)
             ? null
             : GuardResult.Refused(Refusal.NotAnApprover);
@@ -64,12 +64,12 @@ internal static class VoteRules
     private static GuardResult? NotVotedYet(DecisionContext context, Caller caller) => context.Approval!.VoteOf(caller) is not { } vote
         ? null
         : GuardResult.Refused(RefusalCode.AlreadyVoted, context.Approval!.OwnVoteOf(caller) is not null
-            ? "You voted differently before; retract that vote first."
-            : $"{vote.By} has already voted and shares a user name or email address with you, so you cannot vote too.");
+            ? "You have already cast a different vote. Retract it before you vote again."
+            : $"You cannot vote because {vote.By}, who shares a user name or email address with you, has already voted.");
 
     private static GuardResult? InOpenStage(DecisionContext context, VotingRight right) => right.CountsIn(context.Approval!, context.Approval!.Stage)
         ? null
-        : GuardResult.Refused(RefusalCode.StageNotOpen, $"It is not your turn. Waiting for {WaitingOn(context.Approval!)}.");
+        : GuardResult.Refused(RefusalCode.StageNotOpen, $"Your stage is not open yet. Waiting for {WaitingOn(context.Approval!)}.");
 
     /// <summary>Those whose votes the open stage misses, at most <see cref="MostNamed"/> by name.</summary>
     private static string WaitingOn(Approval approval)
@@ -85,7 +85,7 @@ internal static class VoteRules
 
     private static GuardResult? Commented(DecisionContext context, ApprovalCommand.CastVote command) =>
         context.Approval!.Request.RequireComment && !HiddenCharacters.HasVisible(command.Comment) && !HiddenCharacters.HasVisible(command.Reason)
-            ? GuardResult.Refused(RefusalCode.CommentRequired, "This request asks for a comment with every vote.")
+            ? GuardResult.Refused(RefusalCode.CommentRequired, "This request requires a comment with every vote.")
             : null;
 
     private static GuardResult? InputsFit(DecisionContext context, ApprovalCommand.CastVote command)
@@ -94,7 +94,7 @@ internal static class VoteRules
         if (definitions.Count == 0 && command.Inputs is null)
             return null;
         var errors = InputValidator.Validate(definitions, command.Inputs, command.Verdict == Verdict.Approve);
-        return errors.Count == 0 ? null : GuardResult.Refused(RefusalCode.InvalidInputs, "Fill in the marked fields.", errors);
+        return errors.Count == 0 ? null : GuardResult.Refused(RefusalCode.InvalidInputs, "One or more inputs are missing or invalid.", errors);
     }
 
     /// <summary>
@@ -130,5 +130,5 @@ internal static class VoteRules
 
     private static GuardResult? StageStillOpen(DecisionContext context, Caller caller) => context.Approval!.OwnVoteOf(caller)?.Stage == context.Approval!.Stage
         ? null
-        : GuardResult.Refused(RefusalCode.StageNotOpen, "The stage of your vote has closed.");
+        : GuardResult.Refused(RefusalCode.StageNotOpen, "You cannot retract your vote because its stage has closed.");
 }

@@ -26,12 +26,12 @@ public sealed class Links(Uri? publicUrl, Func<IEnumerable<string>> routes)
     public static string? FindError(Uri publicUrl)
     {
         if (publicUrl.Query.Length > 0 || publicUrl.Fragment.Length > 0 || publicUrl.UserInfo.Length > 0)
-            return "must have no query, no fragment and no user name";
+            return "must not include a query string, fragment, or user name";
         var path = BaseOf(publicUrl);
         if (path.Contains("//", StringComparison.Ordinal) || !path.All(character => char.IsAsciiLetterOrDigit(character) || character is '/' or '-' or '.' or '_' or '~'))
-            return "has a path with other characters than letters, digits, '-', '.', '_' and '~' between single slashes";
+            return "must have a path that contains only letters, digits, '-', '.', '_', and '~', separated by single slashes";
         // With the base /api, the path /api/approvals/… would be a page if the proxy keeps the base, and the API if the proxy removes it.
-        return path.Equals("/api", StringComparison.OrdinalIgnoreCase) ? "must not have the path /api, under which the service has its own API" : null;
+        return path.Equals("/api", StringComparison.OrdinalIgnoreCase) ? "must not use the path /api, which is reserved for the API" : null;
     }
 
     /// <param name="path">Begins at the service's own root; may have a query.</param>

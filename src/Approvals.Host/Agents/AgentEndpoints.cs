@@ -10,7 +10,8 @@ namespace Approvals.Host.Agents;
 internal static class AgentEndpoints
 {
     public static void MapAgents(this WebApplication app) => app.MapGroup("/api/agents").WithTags("Approvals").RequireCaller()
-        .MapPost("/{name}/stop", Stop).WithName("StopAgent").WithSummary("Revokes the keys of an agent, withdraws its questions and ends its allowances: its owner, operators. A repeat finishes what was interrupted.")
+        .MapPost("/{name}/stop", Stop).WithName("StopAgent").WithSummary("Stops an agent by revoking its API keys and allowances and canceling its pending "
+            + "requests. Available to the agent's owner and operators. If the call is interrupted, retry it to finish.")
         .ProducesProblem(ErrorKind.Forbidden, ErrorKind.NotFound);
 
     private static async Task<Results<JsonAnswer<StoppedAgentView>, Problem>> Stop(AgentRequest request, AgentStop agents) =>

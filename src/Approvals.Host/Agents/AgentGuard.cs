@@ -24,7 +24,7 @@ public sealed class AgentGuard(CreateCounts counts, IApiKeyStore keys, ApprovalC
             return await create();
         var caller = sent.Context.GetRequiredCaller();
         using var calls = await LimitAsync(caller.Name, agent.CallsPerHour, "requests", onlyAsked: false);
-        using var questions = await LimitAsync(caller.Name, agent.QuestionsPerHour, "questions to people", onlyAsked: true);
+        using var questions = await LimitAsync(caller.Name, agent.QuestionsPerHour, "human reviews", onlyAsked: true);
         var reached = calls is null ? null : await calls.TakeAsync();
         if (reached is null && questions is not null && !await approvals.NeedsNobodyAsync(request, cancellationToken))
             reached = await questions.TakeAsync();
@@ -57,7 +57,7 @@ public sealed class AgentGuard(CreateCounts counts, IApiKeyStore keys, ApprovalC
         if (identity is not { Agent: not null, KeyId: { } key } || result.Approval is not { } approval || (await keys.LiveAsync([key], CancellationToken.None)).Contains(key))
             return;
         await approvals.SendAsync(approval.Id, new ApprovalCommand.Cancel(caller, AgentStop.Reason), CancellationToken.None);
-        throw new ProblemException(new Problem(ErrorKind.Unauthenticated, "This API key was revoked. An operator can make a new one."));
+        throw new ProblemException(new Problem(ErrorKind.Unauthenticated, "This API key was revoked. Ask an operator for a new key."));
     }
 
     /// <returns>Null if the key has no such limit.</returns>

@@ -7,7 +7,7 @@ namespace Approvals.Host.Agents;
 /// <summary>A request about the agent that the path names.</summary>
 public sealed record AgentRequest(HttpContext Context, Principal Agent)
 {
-    internal static Problem Unknown { get; } = new(ErrorKind.NotFound, "No key has or had this name.");
+    internal static Problem Unknown { get; } = new(ErrorKind.NotFound, "No API key with this name was found.");
 
     public static async ValueTask<AgentRequest> BindAsync(HttpContext context)
     {
@@ -24,6 +24,6 @@ public sealed record AgentRequest(HttpContext Context, Principal Agent)
         var text = name.Replace("%2F", "/", StringComparison.OrdinalIgnoreCase);
         return Principal.TryParse(text.StartsWith("service:", StringComparison.OrdinalIgnoreCase) ? text : "service:" + text, out var agent)
             ? agent
-            : throw ProblemException.Invalid("name", Principal.DescribeError("service:" + text, "Must be the name of a service."));
+            : throw ProblemException.Invalid("name", Principal.DescribeError("service:" + text, "Must be a valid service name."));
     }
 }

@@ -27,7 +27,7 @@ public sealed class AgentStop(
     {
         var known = await store.OfServiceAsync(agent.Name, cancellationToken);
         if (!caller.Is(Roles.Operator) && !IsOwner(caller, known))
-            throw new ProblemException(new Problem(ErrorKind.Forbidden, "Only its owner and operators stop an agent."));
+            throw new ProblemException(new Problem(ErrorKind.Forbidden, "Only the agent's owner or an operator can stop it."));
         var hasConfiguredKey = configured.Has(agent);
         if (known.Count == 0 && !hasConfiguredKey)
             return null;
@@ -44,7 +44,7 @@ public sealed class AgentStop(
             Allowances = await allowances.EndAllOfAsync(agent, stopping, cancellationToken),
             HasConfiguredKey = hasConfiguredKey,
         };
-        log.LogInformation("{Person} stopped {Agent}: {Keys} keys, {Questions} questions, {Allowances} allowances", caller.Name.Text, agent.Text, stopped.Keys, stopped.Questions, stopped.Allowances);
+        log.LogInformation("{Person} stopped {Agent}: revoked {Keys} keys, canceled {Questions} requests, revoked {Allowances} allowances", caller.Name.Text, agent.Text, stopped.Keys, stopped.Questions, stopped.Allowances);
         return stopped;
     }
 

@@ -29,7 +29,7 @@ internal sealed class HourlyLimit(Principal agent, int most, string what, Create
         var minutes = (seconds + 59) / 60;
         // An agent reads only the text, and has no sense of time but a clock.
         var then = string.Create(CultureInfo.InvariantCulture, $"{time.GetUtcNow().AddMinutes(minutes):HH:mm}");
-        return new Problem(ErrorKind.RateLimited, $"{agent.Text} has used up its {most} {what} an hour. Try again in {minutes} min, at {then} UTC.") { RetryAfter = seconds };
+        return new Problem(ErrorKind.RateLimited, $"{agent.Text} has reached its limit of {most} {what} per hour. Try again in {minutes} min, at {then} UTC.") { RetryAfter = seconds };
     }
 
     public void Keep() => isKept = true;

@@ -14,8 +14,9 @@ internal static class AllowanceEndpoints
 {
     public static void MapAllowances(this RouteGroupBuilder api)
     {
-        api.MapGet("/allowances", List).WithName("Allowances").WithSummary("The allowances in force that I granted or that cover my requests.");
-        api.MapDelete("/approvals/{id}/allowance", End).WithName("EndAllowance").WithSummary("Ends what an approval allows for later requests: who granted it, its requester, operators.")
+        api.MapGet("/allowances", List).WithName("Allowances").WithSummary("Lists the active allowances that you granted or that cover your requests.");
+        api.MapDelete("/approvals/{id}/allowance", End).WithName("EndAllowance")
+            .WithSummary("Revokes the allowance granted with an approval. Available to the approvers who granted it, the requester, and operators.")
             .ProducesProblem(ErrorKind.Forbidden, ErrorKind.NotDecided, ErrorKind.VersionMismatch);
     }
 

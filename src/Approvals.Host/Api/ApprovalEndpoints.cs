@@ -16,22 +16,26 @@ internal static class ApprovalEndpoints
 {
     public static void MapApprovals(this RouteGroupBuilder approvals)
     {
-        approvals.MapPost("", Create).WithName("Create").WithSummary("Asks for a decision.")
+        approvals.MapPost("", Create).WithName("Create").WithSummary("Creates an approval request.")
             .Accepts<CreateApprovalRequest>(JsonAnswer.ContentType).Produces<ApprovalView>(201).ProducesProblem(ErrorKind.Forbidden, ErrorKind.PolicyViolation, ErrorKind.ExpiredByKey)
-            .WithResponseHeader("201", "Location", "The address of the approval.").WithResponseHeader("200", "Location", "The address of the approval.")
-            .WithQuery("untilCollected", "true: the Idempotency-Key finds this request until its decision was collected, and then asks anew.");
-        approvals.MapGet("/{id}", Get).WithName("Get").WithSummary("Reads an approval.")
-            .Produces(304, "Not changed since If-None-Match.").WithResponseHeader("304", "ETag", ResponseHeader.Version).ProducesProblem(ErrorKind.VersionMismatch)
-            .WithHeader("If-None-Match", "Versions that the caller has.").WithHeader("If-Match", "Versions of which the approval must have one.");
-        approvals.MapPost("/{id}/remind", Remind).WithName("Remind").WithSummary("Reminds the people whose votes are missing, at most once a minute.")
+            .WithResponseHeader("201", "Location", "The URL of the approval.").WithResponseHeader("200", "Location", "The URL of the approval.")
+            .WithQuery("untilCollected", "If true, the Idempotency-Key returns the same request until its decision is collected. After that, the key creates a new request.");
+        approvals.MapGet("/{id}", Get).WithName("Get").WithSummary("Retrieves an approval.")
+            .Produces(304, "Not modified. The current version matches If-None-Match.").WithResponseHeader("304", "ETag", ResponseHeader.Version)
+            .ProducesProblem(ErrorKind.VersionMismatch)
+            .WithHeader("If-None-Match", "ETags of the versions that you already have. Returns 304 if one of them is current.")
+            .WithHeader("If-Match", "Returns 412 unless the approval's current ETag is one of these.");
+        approvals.MapPost("/{id}/remind", Remind).WithName("Remind").WithSummary("Sends a reminder to approvers who have not voted. Limited to once per minute.")
             .Produces<ApprovalView>(202).ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.TooMany);
-        approvals.MapPost("/{id}/collect", Collect).WithName("Collect").WithSummary("Takes the decision for one run of the program that asked: only the first call succeeds.")
+        approvals.MapPost("/{id}/collect", Collect).WithName("Collect").WithSummary("Collects the decision for a single run of the requester. Only the first call succeeds.")
             .ProducesProblem(ErrorKind.Forbidden, ErrorKind.NotDecided, ErrorKind.AlreadyCollected, ErrorKind.Expired);
-        approvals.MapPost("/{id}/cancel", Cancel).WithName("Cancel").WithSummary("Withdraws the request.")
+        approvals.MapPost("/{id}/cancel", Cancel).WithName("Cancel").WithSummary("Cancels a pending request.")
             .ProducesProblem(HttpCommands.Refusals);
-        approvals.MapPost("/{id}/override", Override).WithName("Override").WithSummary("Decides without votes (break-glass, operators only).")
+        approvals.MapPost("/{id}/override", Override).WithName("Override")
+            .WithSummary("Approves or rejects a request without votes (break-glass override). Requires the operator role.")
             .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.SelfApproval);
-        approvals.MapPost("/{id}/erase", Erase).WithName("Erase").WithSummary("Removes what people wrote from a decided approval and its journal; hashes, votes and the decision stay; operators.")
+        approvals.MapPost("/{id}/erase", Erase).WithName("Erase")
+            .WithSummary("Erases user-provided content from a decided approval and its audit log. Hashes, votes, and the decision are kept. Requires the operator role.")
             .ProducesProblem(ErrorKind.Forbidden, ErrorKind.VersionMismatch, ErrorKind.NotDecided);
     }
 

@@ -14,9 +14,11 @@ internal static class AuditEndpoints
 {
     public static void MapAudit(this RouteGroupBuilder approvals)
     {
-        approvals.MapGet("/{id}/audit", Audit).WithName("Audit").WithSummary("Every event of an approval with its place in the hash chain.");
-        approvals.MapGet("/{id}/events", Events).WithName("Events").WithSummary("Server-sent events; Last-Event-ID (a version) resumes on any node. 204: nothing more will come.")
-            .Produces<string>(200, "text/event-stream").Produces(204, "Nothing more will come.").WithHeader("Last-Event-ID", "The last version that the client has.");
+        approvals.MapGet("/{id}/audit", Audit).WithName("Audit").WithSummary("Lists the audit log of an approval, with the hash chain entry for each event.");
+        approvals.MapGet("/{id}/events", Events).WithName("Events")
+            .WithSummary("Streams the events of an approval as server-sent events. Set Last-Event-ID to a version to resume on any node. Returns 204 when there will be no more events.")
+            .Produces<string>(200, "text/event-stream").Produces(204, "There will be no more events.")
+            .WithHeader("Last-Event-ID", "The last version that you received. The stream resumes after it.");
     }
 
     private static async Task<Results<JsonAnswer<AuditPage>, Problem>> Audit(ReadRequest request, IApprovalReader reader)

@@ -15,14 +15,14 @@ public sealed record BatchBody([property: Required] IReadOnlyList<BatchEntry?>? 
     public void Check(ValidationErrors errors)
     {
         var entries = Decisions ?? [];
-        errors.Add("decisions", $"Must have from 1 to {MaxDecisions} entries.", when: entries.Count is 0 or > MaxDecisions);
+        errors.Add("decisions", $"Must have between 1 and {MaxDecisions} entries.", when: entries.Count is 0 or > MaxDecisions);
         var ids = new HashSet<Guid>();
         for (var i = 0; i < entries.Count; i++)
         {
             if (entries[i] is not { } entry)
                 errors.Add($"decisions[{i}]", "Must be an object.");
             else if (entry.Check(errors, $"decisions[{i}].") is { } id && !ids.Add(id))
-                errors.Add($"decisions[{i}].id", "This id is given twice.");
+                errors.Add($"decisions[{i}].id", "This ID appears more than once.");
         }
     }
 

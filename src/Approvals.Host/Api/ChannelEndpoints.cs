@@ -18,7 +18,8 @@ namespace Approvals.Host.Api;
 internal static class ChannelEndpoints
 {
     public static void MapTemplates(this RouteGroupBuilder operators) =>
-        operators.MapPost("/templates/preview", Preview).WithName("PreviewTemplate").WithSummary("Shows what a message looks like, with a stored template or one to try.")
+        operators.MapPost("/templates/preview", Preview).WithName("PreviewTemplate")
+            .WithSummary("Previews a notification, using either a stored template or template source that you provide.")
             .Accepts<PreviewBody>(JsonAnswer.ContentType).ProducesProblem(ErrorKind.NotFound);
 
     private static async Task<JsonAnswer<PreviewView>> Preview(HttpContext context, TemplateStore templates, IApprovalReader reader, PublicLinks links, ChannelsOptions options)
@@ -44,7 +45,7 @@ internal static class ChannelEndpoints
         if (parts.Count == 0)
             throw ProblemException.Invalid("channel", $"Must be one of: {string.Join(", ", TemplatePart.All.Select(part => part.Channel).Distinct())}.");
         if (body.Part is null)
-            return body.Source is null || parts.Count == 1 ? parts : throw ProblemException.Invalid("part", "Say which part the source is for.");
+            return body.Source is null || parts.Count == 1 ? parts : throw ProblemException.Invalid("part", "Specify which part of the template the source replaces.");
         return parts.Find(part => part.Name == body.Part) is { } one
             ? [one]
             : throw ProblemException.Invalid("part", $"Must be one of: {string.Join(", ", parts.Select(part => part.Name))}.");
@@ -65,7 +66,8 @@ internal static class ChannelEndpoints
     private static OutgoingMessage About(OutgoingMessage sample, Approval approval) => sample with { ApprovalId = approval.Id, Version = approval.Version, Approval = approval };
 
     public static void MapWebhooks(this RouteGroupBuilder operators) =>
-        operators.MapPost("/webhooks/{name}/test", Test).WithName("TestWebhook").WithSummary("Sends a signed event of type approvals.test.v1 to a configured endpoint, once and at once.")
+        operators.MapPost("/webhooks/{name}/test", Test).WithName("TestWebhook")
+            .WithSummary("Sends a signed approvals.test.v1 event to a configured webhook endpoint. The event is sent immediately and is not retried.")
             .ProducesProblem(ErrorKind.NotFound);
 
     private static async Task<Results<JsonAnswer<WebhookTestView>, Problem>> Test(
@@ -73,7 +75,7 @@ internal static class ChannelEndpoints
     {
         var key = IdempotencyKeyHeader.Read(context, await BodyReader.ReadAsync(context));
         if (options.Webhook.Find(name) is not { } endpoint)
-            return new Problem(ErrorKind.NotFound, "No endpoint of this name is configured; the one of Channels:Webhook:Url is called default.");
+            return new Problem(ErrorKind.NotFound, "No webhook endpoint with this name is configured. The endpoint in Channels:Webhook:Url is named default.");
         // A repeated test is the same message, which the receiver knows by its id.
         var id = key is null ? Guid.CreateVersion7() : Guid.ParseExact(key.Scope, "N");
         var watch = Stopwatch.StartNew();
@@ -100,7 +102,7 @@ internal static class ChannelEndpoints
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return new SendResult.TryLater($"No answer within {limit.TotalSeconds:0.#} s.");
+            return new SendResult.TryLater($"No response within {limit.TotalSeconds:0.#} s.");
         }
     }
 }

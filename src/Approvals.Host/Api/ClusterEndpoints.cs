@@ -12,9 +12,10 @@ internal static class ClusterEndpoints
     {
         var cluster = api.MapGroup("/cluster");
         cluster.MapGet("", Show).WithName("Cluster")
-            .WithSummary("The nodes with the shards that they host, and how much waits; auditors and operators. Counts are exact up to 10,000.").ProducesProblem(ErrorKind.Forbidden);
+            .WithSummary("Lists the cluster's nodes, the shards they host, and the amount of pending work. Counts are exact up to 10,000. Requires the auditor or operator role.")
+            .ProducesProblem(ErrorKind.Forbidden);
         cluster.MapPost("/drain", Drain).WithName("Drain")
-            .WithSummary("Makes a node leave the cluster: it is not ready from then on, its shards go to other nodes, and it goes on serving until it is stopped; operators.")
+            .WithSummary("Drains a node. The node reports that it is not ready, moves its shards to other nodes, and keeps serving requests until it is stopped. Requires the operator role.")
             .Produces<DrainView>(202).ProducesProblem(ErrorKind.Forbidden, ErrorKind.NotFound);
     }
 
@@ -24,5 +25,5 @@ internal static class ClusterEndpoints
     private static async Task<IResult> Drain(JsonBody<DrainBody> body, ClusterReader cluster) =>
         await cluster.DrainAsync(body.Caller, body.Value.Node, body.Key, body.Context.RequestAborted) is { } node
             ? JsonAnswer.Of(new DrainView(node), StatusCodes.Status202Accepted)
-            : new Problem(ErrorKind.NotFound, "There is no such node, or it has left.");
+            : new Problem(ErrorKind.NotFound, "The node does not exist or has already left the cluster.");
 }

@@ -20,7 +20,7 @@ public sealed class ClusterReader(
     public async Task<ClusterView> ReadAsync(Caller caller, CancellationToken cancellationToken)
     {
         if (!caller.Is(Roles.Auditor | Roles.Operator))
-            throw new ProblemException(new Problem(ErrorKind.Forbidden, "This needs the role auditor or operator."));
+            throw new ProblemException(new Problem(ErrorKind.Forbidden, "This action requires the auditor or operator role."));
         var nodes = await table.ReadAsync(cancellationToken);
         var backlog = await backlogs.WaitingAsync(cancellationToken);
         return new ClusterView
@@ -43,7 +43,7 @@ public sealed class ClusterReader(
     public async Task<string?> DrainAsync(Caller caller, string? node, IdempotencyKey? key, CancellationToken cancellationToken)
     {
         if (!caller.Is(Roles.Operator))
-            throw new ProblemException(new Problem(ErrorKind.Forbidden, "This needs the role operator."));
+            throw new ProblemException(new Problem(ErrorKind.Forbidden, "This action requires the operator role."));
         // A key belongs to the first body that it came with. So that of a mistyped node is not stored, because the corrected call may have the same one.
         if (key is not null && node is not null && !await IsThereAsync(node, cancellationToken))
             return null;
@@ -52,7 +52,7 @@ public sealed class ClusterReader(
             id = await keys.FirstTargetAsync(key, id, cancellationToken) ?? throw new ProblemException(Problems.KeyReused);
         if (!await table.AskToDrainAsync(id, self.NodeTimeout, cancellationToken))
             return null;
-        log.LogInformation("{Operator} asked node {Node} to leave", caller.Name.Text, id);
+        log.LogInformation("{Operator} started draining node {Node}", caller.Name.Text, id);
         return id;
     }
 

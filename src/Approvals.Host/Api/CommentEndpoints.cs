@@ -10,7 +10,8 @@ namespace Approvals.Host.Api;
 internal static class CommentEndpoints
 {
     public static void MapComments(this RouteGroupBuilder approvals) =>
-        approvals.MapPost("/{id}/comments", Comment).WithName("Comment").WithSummary("Adds a comment, also after the decision; at most 200.")
+        approvals.MapPost("/{id}/comments", Comment).WithName("Comment")
+            .WithSummary("Adds a comment to an approval, before or after the decision. An approval can have up to 200 comments.")
             .Produces<ApprovalView>(201).ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.TooMany);
 
     private static Task<Results<ApprovalAnswer, Problem>> Comment(CommandRequest<CommentBody> request, HttpCommands commands) =>

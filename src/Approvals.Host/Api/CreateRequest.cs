@@ -15,7 +15,7 @@ public sealed record CreateRequest(HttpContext Context, CreateApprovalRequest Dr
         var query = new QueryReader(context.Request);
         var untilCollected = query.Flag("untilCollected");
         if (untilCollected && body.Key is null)
-            query.Fail("untilCollected", "Needs an Idempotency-Key.");
+            query.Fail("untilCollected", "Requires an Idempotency-Key header.");
         query.ThrowIfInvalid();
         return new CreateRequest(context, body.Value, body.Key, untilCollected);
     }

@@ -19,16 +19,22 @@ internal static class DecisionEndpoints
 
     public static void MapDecisions(this RouteGroupBuilder approvals)
     {
-        approvals.MapGet("/{id}/decision", Decision).WithName("AwaitDecision").WithSummary("Waits for the decision; 204 means still pending, ask again.")
-            .ProducesProblem(ErrorKind.Expired).WithResponseHeader("410", StatusHeader, "expired.").Produces(204, "Still pending; ask again.").WithResponseHeader("204", "ETag", ResponseHeader.Version).WithQuery("wait", "0 to 60 seconds, 0 by default.");
-        approvals.MapGet("/{id}/gate", Gate).WithName("Gate").WithSummary("The same for engines that read status codes only; 410 without Approval-Status for an unknown approval.")
+        approvals.MapGet("/{id}/decision", Decision).WithName("AwaitDecision").WithSummary("Waits for the decision (long polling). Returns 204 if the request is still pending.")
+            .ProducesProblem(ErrorKind.Expired).WithResponseHeader("410", StatusHeader, "The value is expired.")
+            .Produces(204, "The request is still pending. Poll again.").WithResponseHeader("204", "ETag", ResponseHeader.Version)
+            .WithQuery("wait", "How long to wait for a decision, in seconds, from 0 to 60. Defaults to 0.");
+        approvals.MapGet("/{id}/gate", Gate).WithName("Gate").WithSummary("Waits for the decision and reports it as an HTTP status code, for workflow engines "
+            + "that cannot read the body. An unknown approval returns 410 without an Approval-Status header.")
             .Produces<ApprovalView>(403).Produces<ApprovalView>(404).Produces<ApprovalView>(410)
             .WithMetadata(new FurtherContent("403", "", Problem.ContentType, nameof(ProblemDocument)), new FurtherContent("410", "", Problem.ContentType, nameof(ProblemDocument)))
-            .WithMetadata(new FurtherContent("default", "The status code that the caller chose.", "application/json", nameof(ApprovalView)))
-            .WithMetadata([.. GateStatuses.Select(status => new ResponseHeader(status, StatusHeader, "pending, approved, rejected, cancelled or expired."))])
+            .WithMetadata(new FurtherContent("default", "The custom status code set in the query string.", "application/json", nameof(ApprovalView)))
+            .WithMetadata([.. GateStatuses.Select(status => new ResponseHeader(status, StatusHeader, "The status of the approval: pending, approved, rejected, cancelled, or expired."))])
             .WithResponseHeader("default", "ETag", ResponseHeader.Version)
-            .WithQuery("wait", "0 to 60 seconds, 0 by default.").WithQuery("approved", "Status code, 200 by default.").WithQuery("pending", "Status code, 404 by default.")
-            .WithQuery("rejected", "Status code, 403 by default.").WithQuery("cancelled", "Status code, 410 by default.");
+            .WithQuery("wait", "How long to wait for a decision, in seconds, from 0 to 60. Defaults to 0.")
+            .WithQuery("approved", "The status code to return if the request is approved. Defaults to 200.")
+            .WithQuery("pending", "The status code to return if the request is pending. Defaults to 404.")
+            .WithQuery("rejected", "The status code to return if the request is rejected. Defaults to 403.")
+            .WithQuery("cancelled", "The status code to return if the request is cancelled. Defaults to 410.");
     }
 
     private static async Task<Results<ApprovalAnswer, NoContent, Problem>> Decision(DecisionRequest request, DecisionWait waiting, DatabaseClock clock)

@@ -11,12 +11,13 @@ internal static class DelegationEndpoints
 {
     public static void MapDelegation(this RouteGroupBuilder approvals)
     {
-        approvals.MapPost("/{id}/delegate", Delegate).WithName("Delegate").WithSummary("Delegates my vote to another person.")
+        approvals.MapPost("/{id}/delegate", Delegate).WithName("Delegate").WithSummary("Delegates your vote to another user.")
             .ProducesProblem(HttpCommands.Refusals)
             .ProducesProblem(ErrorKind.NotAnApprover, ErrorKind.SelfApproval, ErrorKind.AlreadyVoted, ErrorKind.DelegationRefused, ErrorKind.TooMany);
-        approvals.MapDelete("/{id}/delegate", Revoke).WithName("RevokeDelegation").WithSummary("Revokes my delegation.")
+        approvals.MapDelete("/{id}/delegate", Revoke).WithName("RevokeDelegation").WithSummary("Revokes the delegation of your vote.")
             .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.AlreadyVoted);
-        approvals.MapPost("/{id}/replace", Replace).WithName("Replace").WithSummary("Hands the vote of an approver who has left to another person; operators, and the requester if nobody has the name any more.")
+        approvals.MapPost("/{id}/replace", Replace).WithName("Replace")
+            .WithSummary("Replaces an approver who has left with another user. Available to operators, and to the requester if the approver's name no longer belongs to any user.")
             .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.PolicyViolation, ErrorKind.AlreadyVoted, ErrorKind.DelegationRefused, ErrorKind.TooMany);
     }
 

@@ -14,9 +14,10 @@ internal static class DeliveryEndpoints
     public static void MapDeliveries(this RouteGroupBuilder api)
     {
         api.MapGet("/approvals/{id}/notifications", List).WithName("ListDeliveries")
-            .WithSummary("The deliveries about an approval with their attempts, as long as they are kept; whoever may read the approval may read them, without the errors and the recipients that only auditors and operators may know.");
+            .WithSummary("Lists the retained notification deliveries for an approval, with their attempts. Available to anyone who can read the approval. Error "
+                + "details and some recipients are visible only to auditors and operators.");
         api.MapPost("/deliveries/{id}/retry", Retry).RequireRole(Roles.Operator, "operator").WithName("RetryDelivery")
-            .WithSummary("Sends a delivery again, now and with a whole schedule before it; enables its destination (operators only).");
+            .WithSummary("Retries a delivery immediately, restarts its retry schedule, and re-enables its destination. Requires the operator role.");
     }
 
     private static async Task<Results<JsonAnswer<DeliveryPage>, Problem>> List(ReadRequest request, IApprovalReader reader, IDeliveryLog log) =>
@@ -27,5 +28,5 @@ internal static class DeliveryEndpoints
     private static async Task<Results<JsonAnswer<DeliveryRecord>, Problem>> Retry(ChangeRequest request, IDeliveryLog log) =>
         await log.RetryAsync(request.Id, request.Key?.Scope, request.Context.RequestAborted) is { } delivery
             ? JsonAnswer.Of(delivery)
-            : new Problem(ErrorKind.NotFound, "There is no such delivery.");
+            : new Problem(ErrorKind.NotFound, "The delivery does not exist.");
 }

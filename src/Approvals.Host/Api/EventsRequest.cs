@@ -13,7 +13,7 @@ public sealed record EventsRequest(HttpContext Context, Guid Id, int After)
         var header = context.Request.Headers["Last-Event-ID"].ToString();
         var after = 0;
         if (header.Length > 0 && !int.TryParse(header, NumberStyles.None, CultureInfo.InvariantCulture, out after))
-            throw ProblemException.Invalid("Last-Event-ID is a version.");
+            throw ProblemException.Invalid("Last-Event-ID must be a version number.");
         return ValueTask.FromResult(new EventsRequest(context, context.GetRequiredId(), after));
     }
 }

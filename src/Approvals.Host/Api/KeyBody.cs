@@ -25,12 +25,12 @@ public sealed record KeyBody([property: Required] string? Name, IReadOnlyList<st
 
     public void Check(ValidationErrors errors, DateTimeOffset now)
     {
-        const string Wanted = "Must be the name of a service, without @.";
+        const string Wanted = "Must be a valid service name that does not contain @.";
         var isName = Principal.TryParse("service:" + Name, out _) && !Name!.Contains('@', StringComparison.Ordinal);
         errors.Add("name", Name is null ? Wanted : Principal.DescribeError("service:" + Name, Wanted), when: !isName);
-        errors.Add("roles", "Must be from: requester, approver, auditor, operator.", when: Roles?.Any(role => role is null || RoleNames.Find(role) is null) == true);
-        errors.Add("groups", "Must be names of groups.", when: Groups?.Any(group => group is null || !Principal.TryParse("group:" + NameOf(group), out _)) == true);
-        errors.Add("groups", $"Has at most {MaxGroups} names.", when: Groups?.Count > MaxGroups);
+        errors.Add("roles", "Must contain only: requester, approver, auditor, operator.", when: Roles?.Any(role => role is null || RoleNames.Find(role) is null) == true);
+        errors.Add("groups", "Must be a list of valid group names.", when: Groups?.Any(group => group is null || !Principal.TryParse("group:" + NameOf(group), out _)) == true);
+        errors.Add("groups", $"Must have at most {MaxGroups} groups.", when: Groups?.Count > MaxGroups);
         errors.Add("expiresAt", "Must be in the future.", when: ExpiresAt <= now);
         if (Agent is not null)
             Check(Agent, errors);
@@ -38,12 +38,12 @@ public sealed record KeyBody([property: Required] string? Name, IReadOnlyList<st
 
     private static void Check(AgentProfile agent, ValidationErrors errors)
     {
-        const string Wanted = "Must be the user:NAME who answers for the agent.";
+        const string Wanted = "Must be the user who is responsible for the agent (user:NAME).";
         errors.Add("agent.owner", agent.Owner is null ? Wanted : Principal.DescribeError(agent.Owner, Wanted), when: !Principal.TryParse(agent.Owner, out var owner) || !owner.IsUser);
         TextRules.OneLine(errors, "agent.run", agent.Run, TextRules.MaxId);
         TextRules.OneLine(errors, "agent.host", agent.Host, TextRules.MaxId);
-        errors.Add("agent.questionsPerHour", $"Must be from 0 to {MostPerHour}.", when: agent.QuestionsPerHour is < 0 or > MostPerHour);
-        errors.Add("agent.callsPerHour", $"Must be from 0 to {MostPerHour}.", when: agent.CallsPerHour is < 0 or > MostPerHour);
+        errors.Add("agent.questionsPerHour", $"Must be between 0 and {MostPerHour}.", when: agent.QuestionsPerHour is < 0 or > MostPerHour);
+        errors.Add("agent.callsPerHour", $"Must be between 0 and {MostPerHour}.", when: agent.CallsPerHour is < 0 or > MostPerHour);
     }
 
     /// <summary>Accepts <c>NAME</c> and <c>group:NAME</c>, like the configuration.</summary>

@@ -16,11 +16,14 @@ internal static class KeyEndpoints
     public static void MapKeys(this RouteGroupBuilder operators)
     {
         var keys = operators.MapGroup("/keys");
-        keys.MapPost("", Create).RequireRecentSignIn().WithName("CreateKey").WithSummary("Makes an API key, which is shown this once; operators. A repeat with the same Idempotency-Key answers 200 without it.")
+        keys.MapPost("", Create).RequireRecentSignIn().WithName("CreateKey")
+            .WithSummary("Creates an API key. The key is returned only once: a retry with the same Idempotency-Key returns 200 without it. Requires the operator role.")
             .Accepts<KeyBody>(JsonAnswer.ContentType).Produces<CreatedKeyView>(201);
-        keys.MapGet("", List).WithName("Keys").WithSummary("The API keys that were made and not revoked, oldest first; operators. Those of the configuration are not among them.");
-        keys.MapDelete("/{id}", Revoke).RequireRecentSignIn().WithName("RevokeKey").WithSummary("Revokes an API key: at once on this node, within 5 seconds on the others; operators.")
-            .Produces(204, "The key is revoked.");
+        keys.MapGet("", List).WithName("Keys")
+            .WithSummary("Lists the API keys that have not been revoked, oldest first. Keys defined in the configuration are not included. Requires the operator role.");
+        keys.MapDelete("/{id}", Revoke).RequireRecentSignIn().WithName("RevokeKey")
+            .WithSummary("Revokes an API key. Takes effect immediately on this node and within 5 seconds on other nodes. Requires the operator role.")
+            .Produces(204, "The API key was revoked.");
     }
 
     private static async Task<Results<JsonAnswer<CreatedKeyView>, Problem>> Create(KeyRequest request, ApiKeyService keys, InFlightRequests inFlight)
@@ -37,7 +40,7 @@ internal static class KeyEndpoints
     private static async Task<Results<NoContent, Problem>> Revoke(ChangeRequest request, ApiKeyService keys) =>
         await keys.RevokeAsync(request.Id, request.Context.GetRequiredCaller(), request.Context.RequestAborted)
             ? TypedResults.NoContent()
-            : new Problem(ErrorKind.NotFound, "There is no such key.");
+            : new Problem(ErrorKind.NotFound, "The API key does not exist.");
 }
 
 public sealed record KeyRequest(HttpContext Context, KeyBody Body, IdempotencyKey? IdempotencyKey)

@@ -9,16 +9,19 @@ namespace Approvals.Host.Api;
 /// <summary>Lists the approvals that the caller may read: the pending ones, and the decided ones.</summary>
 internal static class ListEndpoints
 {
-    private const string Limit = "1 to 200, 50 by default. A page of large approvals has fewer: it ends at about 2 MiB, with at least one approval.";
+    private const string Limit = "The maximum number of items to return, from 1 to 200. Defaults to 50. Pages are limited to about 2 MiB, so a page may have fewer items, but always at least one.";
 
-    private const string Words = "Words, each a prefix, in title or description. Only the first 10 count.";
+    private const string Words = "Search terms. Each term matches the start of a word in the title or description. Only the first 10 terms are used.";
 
     public static void MapPending(this RouteGroupBuilder approvals) =>
-        approvals.MapGet("/pending", Pending).WithName("ListPending").WithSummary("Pending approvals that I may read, or with mine=true those that wait for my vote.")
-            .WithQuery("mine", "true: only what waits for my vote.").WithQuery("q", Words)
-            .WithQuery("priority", "Exactly this priority.", Lists.Priorities.Keys).WithQuery("workflowId", "Exactly this workflow.").WithQuery("requester", "A principal.")
-            .WithQuery("tag", "key:value; both may contain colons.").WithQuery("sort", "deadline by default; what has none comes last.", Lists.Sorts.Keys)
-            .WithQuery("limit", Limit).WithQuery("cursor", "nextCursor of the page before.");
+        approvals.MapGet("/pending", Pending).WithName("ListPending")
+            .WithSummary("Lists the pending approvals that you can read. Set mine=true to list only those awaiting your vote.")
+            .WithQuery("mine", "If true, returns only approvals awaiting your vote.").WithQuery("q", Words)
+            .WithQuery("priority", "Filters by priority.", Lists.Priorities.Keys).WithQuery("workflowId", "Filters by workflow ID.")
+            .WithQuery("requester", "Filters by requester, such as service:ci.")
+            .WithQuery("tag", "Filters by tag, in the format key:value. The key and the value can contain colons.")
+            .WithQuery("sort", "The sort order. Defaults to deadline. Approvals without a deadline come last.", Lists.Sorts.Keys)
+            .WithQuery("limit", Limit).WithQuery("cursor", "The nextCursor value from the previous page.");
 
     private static async Task<JsonAnswer<ApprovalPage>> Pending(PendingQuery query, IApprovalReader reader, HttpContext context)
     {
@@ -27,13 +30,16 @@ internal static class ListEndpoints
     }
 
     public static void MapHistory(this RouteGroupBuilder approvals) =>
-        approvals.MapGet("/history", History).WithName("ListHistory").WithSummary("Decided approvals that I may read, by time of decision; with Accept: text/csv all that match, as CSV.")
+        approvals.MapGet("/history", History).WithName("ListHistory")
+            .WithSummary("Lists the decided approvals that you can read, ordered by decision time. Send Accept: text/csv to export all matches as CSV.")
             .Produces<ApprovalPage>().WithMetadata(new FurtherContent("200", "", "text/csv", null))
-            .WithQuery("status", "The outcome.", HistoryQuery.Statuses.Keys).WithQuery("from", "Decided at or after.").WithQuery("to", "Decided before.")
-            .WithQuery("requester", "A principal.").WithQuery("approver", "Someone who voted.").WithQuery("workflowId", "Exactly this workflow.").WithQuery("tag", "key:value; both may contain colons.")
-            .WithQuery("priority", "Exactly this priority.", Lists.Priorities.Keys).WithQuery("q", Words)
-            .WithQuery("sort", "newest by default.", Lists.HistorySorts.Keys)
-            .WithQuery("limit", Limit).WithQuery("cursor", "nextCursor of the page before.");
+            .WithQuery("status", "Filters by outcome.", HistoryQuery.Statuses.Keys).WithQuery("from", "Returns only approvals decided at or after this time.")
+            .WithQuery("to", "Returns only approvals decided before this time.")
+            .WithQuery("requester", "Filters by requester, such as service:ci.").WithQuery("approver", "Filters by an approver who voted.")
+            .WithQuery("workflowId", "Filters by workflow ID.").WithQuery("tag", "Filters by tag, in the format key:value. The key and the value can contain colons.")
+            .WithQuery("priority", "Filters by priority.", Lists.Priorities.Keys).WithQuery("q", Words)
+            .WithQuery("sort", "The sort order. Defaults to newest.", Lists.HistorySorts.Keys)
+            .WithQuery("limit", Limit).WithQuery("cursor", "The nextCursor value from the previous page.");
 
     private static async Task<IResult> History(HistoryQuery query, IApprovalReader reader, HttpContext context)
     {

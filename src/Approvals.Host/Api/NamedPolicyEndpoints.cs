@@ -20,22 +20,26 @@ internal static class NamedPolicyEndpoints
     public static void MapNamedPolicies(this RouteGroupBuilder api)
     {
         var policies = api.MapGroup("/policies");
-        policies.MapGet("", List).WithName("Policies").WithSummary("The policies under which I may ask, by name; for operators and auditors all.");
-        policies.MapGet("/{name}", Get).WithName("GetPolicy").WithSummary("Reads a policy.")
-            .WithQuery("version", "An earlier version; absent: the newest.").WithHeader("If-None-Match", "Versions that the caller has.")
-            .Produces(304, "Not changed since If-None-Match.").WithResponseHeader("200", "ETag", Tag).WithResponseHeader("304", "ETag", Tag)
+        policies.MapGet("", List).WithName("Policies").WithSummary("Lists the policies that you can use, sorted by name. Operators and auditors see all policies.");
+        policies.MapGet("/{name}", Get).WithName("GetPolicy").WithSummary("Retrieves a policy.")
+            .WithQuery("version", "The version to retrieve. Defaults to the latest version.")
+            .WithHeader("If-None-Match", "ETags of the versions that you already have. Returns 304 if one of them is current.")
+            .Produces(304, "Not modified. The current version matches If-None-Match.").WithResponseHeader("200", "ETag", Tag).WithResponseHeader("304", "ETag", Tag)
             .ProducesProblem(ErrorKind.NotFound);
-        policies.MapGet("/{name}/audit", Audit).WithName("PolicyAudit").WithSummary("Every change of a policy with its place in the hash chain.")
+        policies.MapGet("/{name}/audit", Audit).WithName("PolicyAudit").WithSummary("Lists the audit log of a policy, with the hash chain entry for each change.")
             .ProducesProblem(ErrorKind.NotFound);
         var changes = policies.MapGroup("").RequireRole(Roles.Operator, "operator").RequireRecentSignIn();
-        changes.MapPut("/{name}", Put).WithName("PutPolicy").WithSummary("Writes the next version of a policy, which holds for every request from then on; operators.")
-            .WithQuery("dryRun", "true: answers what would be stored, and stores nothing.")
+        changes.MapPut("/{name}", Put).WithName("PutPolicy")
+            .WithSummary("Creates or updates a policy. The new version applies to requests created afterward. Requires the operator role.")
+            .WithQuery("dryRun", "If true, returns the policy as it would be stored, without saving it.")
             .Accepts<PolicyDocument>(JsonAnswer.ContentType).Produces<PolicyDocument>(201)
             .WithResponseHeader("200", "ETag", Tag).WithResponseHeader("201", "ETag", Tag)
-            .WithHeader("If-Match", "Versions of which the policy must have one.").WithHeader("If-None-Match", "*: there must be no such policy.").ProducesProblem(ErrorKind.VersionMismatch);
-        changes.MapDelete("/{name}", Delete).WithName("DeletePolicy").WithSummary("Deletes a policy. Its requesters stay bound, and pending requests keep its terms; operators.")
-            .Produces(204, "The policy is deleted.")
-            .WithHeader("If-Match", "Versions of which the policy must have one.").ProducesProblem(ErrorKind.NotFound, ErrorKind.VersionMismatch);
+            .WithHeader("If-Match", "Returns 412 unless the policy's current ETag is one of these.")
+            .WithHeader("If-None-Match", "Set to * to create the policy only if it does not already exist.").ProducesProblem(ErrorKind.VersionMismatch);
+        changes.MapDelete("/{name}", Delete).WithName("DeletePolicy")
+            .WithSummary("Deletes a policy. Its requesters remain bound to it, and pending requests keep their rules. Requires the operator role.")
+            .Produces(204, "The policy was deleted.")
+            .WithHeader("If-Match", "Returns 412 unless the policy's current ETag is one of these.").ProducesProblem(ErrorKind.NotFound, ErrorKind.VersionMismatch);
     }
 
     private static async Task<JsonAnswer<PolicyList>> List(HttpContext context, NamedPolicyService policies) =>
@@ -65,7 +69,7 @@ internal static class NamedPolicyEndpoints
         var policy = result.Policy!;
         if (request.IsDryRun)
             return JsonAnswer.Of(policy.ToDocument());
-        log.LogInformation("{Operator} wrote version {Version} of the policy {Policy}", request.Caller.Name.Text, policy.Version, policy.Name);
+        log.LogInformation("{Operator} saved version {Version} of policy {Policy}", request.Caller.Name.Text, policy.Version, policy.Name);
         await allowances.EndOutdatedAsync(policy.Name, request.Caller, request.Context.RequestAborted);
         request.Context.Response.Headers.ETag = EntityTags.Of(policy.Version);
         return JsonAnswer.Of(policy.ToDocument(), result.IsNew ? StatusCodes.Status201Created : StatusCodes.Status200OK);
@@ -75,12 +79,12 @@ internal static class NamedPolicyEndpoints
     {
         if (await policies.DeleteAsync(request.Name, request.Caller, request.Versions, request.Key, request.Context.RequestAborted) is { } refusal)
             return Problems.Of(refusal, null);
-        log.LogInformation("{Operator} deleted the policy {Policy}", request.Caller.Name.Text, request.Name);
+        log.LogInformation("{Operator} deleted policy {Policy}", request.Caller.Name.Text, request.Name);
         await allowances.EndOutdatedAsync(request.Name, request.Caller, request.Context.RequestAborted);
         return TypedResults.NoContent();
     }
 
-    private static Problem NotFound { get; } = new(ErrorKind.NotFound, "There is no such policy, or you may not ask under it.");
+    private static Problem NotFound { get; } = new(ErrorKind.NotFound, "The policy does not exist or is not available to you.");
 }
 
 /// <param name="Version">The version that the caller wants; null: the newest.</param>
@@ -100,7 +104,7 @@ public sealed record PolicyRequest(HttpContext Context, string Name, int? Versio
     /// <exception cref="ProblemException">No policy can have the name in the path (400).</exception>
     public static string NameIn(HttpContext context) => context.Request.RouteValues["name"] is string name && PolicyValidator.IsName(name)
         ? name
-        : throw ProblemException.Invalid("name", $"The name of a policy has 1 to {PolicyValidator.MaxName} of a-z 0-9 . _ -");
+        : throw ProblemException.Invalid("name", $"A policy name must have 1 to {PolicyValidator.MaxName} lowercase letters, digits, periods, underscores, or hyphens.");
 }
 
 public sealed record PutPolicyRequest(HttpContext Context, string Name, PolicyDocument Document)

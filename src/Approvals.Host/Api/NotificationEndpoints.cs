@@ -15,13 +15,14 @@ internal static class NotificationEndpoints
     public static void MapNotifications(this RouteGroupBuilder api)
     {
         var notifications = api.MapGroup("/notifications");
-        notifications.MapGet("", List).WithName("ListNotifications").WithSummary("My in-app inbox, newest first: what was sent to me, to my groups, and to every approver if I am one.")
-            .WithQuery("unread", "true: only what I have not read and somebody still has to act on.")
-            .WithQuery("limit", "1 to 200, 50 by default.").WithQuery("cursor", "nextCursor of the page before.");
-        notifications.MapGet("/count", Count).WithName("CountNotifications").WithSummary("How many are unread; 1000 means 1000 or more.");
-        notifications.MapPost("/{id}/read", Read).WithName("ReadNotification").WithSummary("Marks one as read by me.");
-        notifications.MapPost("/read-all", ReadAll).WithName("ReadAllNotifications").WithSummary("Marks all as read by me, and answers how many are still unread.")
-            .WithQuery("until", "The id of a notification: only this one and older ones are marked, and not what arrived since.");
+        notifications.MapGet("", List).WithName("ListNotifications")
+            .WithSummary("Lists your in-app notifications, newest first. Includes notifications sent to you, to your groups, and, if you are an approver, to all approvers.")
+            .WithQuery("unread", "If true, returns only unread notifications that still require action.")
+            .WithQuery("limit", "The maximum number of items to return, from 1 to 200. Defaults to 50.").WithQuery("cursor", "The nextCursor value from the previous page.");
+        notifications.MapGet("/count", Count).WithName("CountNotifications").WithSummary("Returns the number of your unread notifications. The count is capped at 1000.");
+        notifications.MapPost("/{id}/read", Read).WithName("ReadNotification").WithSummary("Marks a notification as read.");
+        notifications.MapPost("/read-all", ReadAll).WithName("ReadAllNotifications").WithSummary("Marks all your notifications as read and returns the number that remain unread.")
+            .WithQuery("until", "A notification ID. Only this notification and older ones are marked as read.");
     }
 
     private static async Task<JsonAnswer<NotificationPage>> List(NotificationQuery query, INotificationStore notifications, HttpContext context)
@@ -36,7 +37,7 @@ internal static class NotificationEndpoints
     private static async Task<Results<JsonAnswer<InAppNotification>, Problem>> Read(ChangeRequest request, INotificationStore notifications) =>
         await notifications.MarkReadAsync(request.Caller, request.Id, request.Context.RequestAborted) is { } notification
             ? JsonAnswer.Of(notification)
-            : new Problem(ErrorKind.NotFound, "You have no such notification.");
+            : new Problem(ErrorKind.NotFound, "The notification does not exist.");
 
     private static async Task<JsonAnswer<UnreadCount>> ReadAll(INotificationStore notifications, IIdempotencyKeyStore keys, HttpContext context)
     {

@@ -11,14 +11,15 @@ namespace Approvals.Host.Api;
 /// <summary>Exports and erases everything about one person, for operators.</summary>
 internal static class PeopleEndpoints
 {
-    private const string CursorDescription = "nextCursor of the answer before.";
+    private const string CursorDescription = "The nextCursor value from the previous response.";
 
     public static void MapPeople(this RouteGroupBuilder operators)
     {
         var people = operators.MapGroup("/people/{name}");
-        people.MapGet("/export", Export).WithName("ExportPerson").WithSummary("Everything about a person, in portions; operators.")
+        people.MapGet("/export", Export).WithName("ExportPerson").WithSummary("Exports all data about a person, one page at a time. Requires the operator role.")
             .WithQuery("cursor", CursorDescription);
-        people.MapPost("/erase", Erase).WithName("ErasePerson").WithSummary("Erases a person from everything but pending approvals, in portions; operators.")
+        people.MapPost("/erase", Erase).WithName("ErasePerson")
+            .WithSummary("Erases a person's data, one batch at a time. Pending approvals are not changed. Requires the operator role.")
             .WithQuery("cursor", CursorDescription);
         people.MapPersonSignOut();
     }

@@ -25,7 +25,7 @@ internal sealed record PersonRequest(Principal Person, Guid? After)
         // A slash is the only character that stays escaped in a path.
         var text = name.Replace("%2F", "/", StringComparison.OrdinalIgnoreCase);
         if (!Principal.TryParse(text.StartsWith("user:", StringComparison.OrdinalIgnoreCase) ? text : "user:" + text, out var person))
-            throw ProblemException.Invalid("name", Principal.DescribeError("user:" + text, "Must be the name of a person, with or without user: before it."));
+            throw ProblemException.Invalid("name", Principal.DescribeError("user:" + text, "Must be a user name, with or without the user: prefix."));
         return new PersonRequest(person, Cursor.Read(cursor, DigestOf(person), timeless: true)?.Id);
     }
 
@@ -34,8 +34,8 @@ internal sealed record PersonRequest(Principal Person, Guid? After)
     {
         var errors = new ValidationErrors();
         body.Check(errors);
-        errors.Add("name", "Another operator has to erase you, because the journal keeps who erased.", when: caller.Is(Person));
-        errors.Add("reason", "Must not name the person, because the reason stays in the journal.", when: body.Names(Person));
+        errors.Add("name", "You cannot erase yourself because the audit log records who performed the erasure. Ask another operator.", when: caller.Is(Person));
+        errors.Add("reason", "Must not mention the person because the reason is kept in the audit log.", when: body.Names(Person));
         ProblemException.ThrowIfAny(errors);
     }
 

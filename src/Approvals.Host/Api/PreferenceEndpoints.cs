@@ -13,8 +13,9 @@ internal static class PreferenceEndpoints
 {
     public static void MapPreferences(this RouteGroupBuilder api)
     {
-        api.MapGet("/preferences", Get).WithName("GetPreferences").WithSummary("My channels per event, quiet hours and out-of-office.");
-        api.MapPut("/preferences", Put).WithName("PutPreferences").WithSummary("Replaces them; what is absent is as the request says.")
+        api.MapGet("/preferences", Get).WithName("GetPreferences")
+            .WithSummary("Retrieves your preferences: notification channels for each event, quiet hours, and out-of-office settings.");
+        api.MapPut("/preferences", Put).WithName("PutPreferences").WithSummary("Replaces your preferences. For events that you omit, the channels set in each request apply.")
             .Accepts<PersonalPreferences>(JsonAnswer.ContentType);
     }
 

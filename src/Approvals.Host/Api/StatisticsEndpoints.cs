@@ -14,8 +14,8 @@ internal static class StatisticsEndpoints
 {
     public static void MapStatistics(this RouteGroupBuilder approvals) =>
         approvals.MapGet("/statistics", Statistics).RequireRole(Roles.Auditor | Roles.Operator, "auditor")
-            .WithName("Statistics").WithSummary("Figures over the approvals created within a span of time; auditors and operators.")
-            .WithQuery("from", "Created at or after.").WithQuery("to", "Created before.");
+            .WithName("Statistics").WithSummary("Returns statistics for the approvals created in a time range. Requires the auditor or operator role.")
+            .WithQuery("from", "Includes only approvals created at or after this time.").WithQuery("to", "Includes only approvals created before this time.");
 
     private static async Task<JsonAnswer<StatisticsReport>> Statistics(StatisticsQuery query, IApprovalReader reader, CancellationToken cancellationToken)
     {
@@ -26,7 +26,7 @@ internal static class StatisticsEndpoints
         catch (JournalUnavailableException slow) when (Problems.IsOutOfTime(slow))
         {
             // Not 503, because programs repeat a request that was answered with it, and each repeat would take the database as long.
-            throw ProblemException.Invalid("from", "Too many approvals to count in time: begin later. If few take too long too, the database is busy: try again later.");
+            throw ProblemException.Invalid("from", "The statistics query timed out. Choose a shorter time range. If that also times out, the database is busy, so try again later.");
         }
     }
 }

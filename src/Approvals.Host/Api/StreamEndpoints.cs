@@ -20,10 +20,13 @@ internal static class StreamEndpoints
 
     public static void MapStream(this RouteGroupBuilder api)
     {
-        const string since = "The last position that the client has; what came after is told first, perhaps again.";
+        const string since = "The last position that you received. Later events are sent first and may include duplicates.";
         api.MapGet("/stream", Open).WithName("Stream")
-            .WithSummary("A WebSocket: first {position}, then {position, type, id, version} for what I may see, one per approval and 100 ms, sooner with a decision, with types where it stands for several; {position} alone at least every 15 s; {position, type: \"notification\"} when my in-app inbox has something new; {type: \"reset\"} means read anew.")
-            .Produces(101, "The WebSocket is open.").ProducesProblem(ErrorKind.Forbidden)
+            .WithSummary("Opens a WebSocket that streams changes to the approvals you can read. The first frame is {position}, followed by "
+                + "{position, type, id, version} for each change. Changes to one approval are combined into one frame per 100 ms, which lists them in types; "
+                + "decisions are sent sooner. A {position} heartbeat is sent at least every 15 seconds. {position, type: \"notification\"} signals a new "
+                + "in-app notification, and {type: \"reset\"} means that you must reload your data.")
+            .Produces(101, "The WebSocket connection is open.").ProducesProblem(ErrorKind.Forbidden)
             .WithQuery("since", since);
         // Over HTTP/2 a WebSocket is opened with CONNECT (RFC 8441). The description leaves it out, because OpenAPI has no such method.
         api.MapMethods("/stream", [HttpMethods.Connect], Open).WithQuery("since", since).ExcludeFromDescription();
@@ -33,11 +36,11 @@ internal static class StreamEndpoints
     {
         var sockets = request.Context.WebSockets;
         if (!sockets.IsWebSocketRequest)
-            return new Problem(ErrorKind.InvalidRequest, "Open this address as a WebSocket.");
+            return new Problem(ErrorKind.InvalidRequest, "This endpoint requires a WebSocket connection.");
         if (!origins.MayConnect(request.Context.Request, byCookie: request.Context.GetRequiredCaller().Channel == Channel.Web))
-            return new Problem(ErrorKind.Forbidden, "Pages of this origin may not listen; the operator lists those that may under Cors:Origins.");
+            return new Problem(ErrorKind.Forbidden, "This origin is not allowed to open the stream. Ask an operator to add it to Cors:Origins.");
         if (drain.IsEnding)
-            return new Problem(ErrorKind.Unavailable, "This node is leaving; connect again.") { RetryAfter = 1 };
+            return new Problem(ErrorKind.Unavailable, "This node is shutting down. Reconnect to continue.") { RetryAfter = 1 };
         using var socket = await sockets.AcceptWebSocketAsync(new WebSocketAcceptContext { KeepAliveInterval = KeepAlive, KeepAliveTimeout = KeepAliveTimeout });
         using var lifetime = lifetimes.Begin(request.Context);
         await session.RunAsync(socket, new StreamClient(lifetime.Caller), request.Since, lifetime, request.Context.RequestAborted);

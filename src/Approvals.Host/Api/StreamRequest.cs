@@ -16,7 +16,7 @@ public sealed record StreamRequest(HttpContext Context, long? Since)
             if (long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var position))
                 since = position;
             else
-                query.Fail("since", "Must be a position, which is a whole number.");
+                query.Fail("since", "Must be a stream position (a whole number).");
         }
 
         query.ThrowIfInvalid();

@@ -13,11 +13,12 @@ internal static class VotingEndpoints
 {
     public static void MapVoting(this RouteGroupBuilder approvals)
     {
-        approvals.MapPost("/{id}/approve", Approve).WithName("Approve").WithSummary("Votes for the approval.").ProducesProblem(Refusals);
-        approvals.MapPost("/{id}/reject", Reject).WithName("Reject").WithSummary("Votes against the approval, with a reason.").ProducesProblem(Refusals);
-        approvals.MapDelete("/{id}/vote", Retract).WithName("RetractVote").WithSummary("Takes my vote back while its stage is open.")
+        approvals.MapPost("/{id}/approve", Approve).WithName("Approve").WithSummary("Votes to approve a request.").ProducesProblem(Refusals);
+        approvals.MapPost("/{id}/reject", Reject).WithName("Reject").WithSummary("Votes to reject a request. A reason is required.").ProducesProblem(Refusals);
+        approvals.MapDelete("/{id}/vote", Retract).WithName("RetractVote").WithSummary("Retracts your vote while its stage is still open.")
             .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.NotAnApprover, ErrorKind.StageNotOpen, ErrorKind.TooMany);
-        approvals.MapPost("/batch", Batch).WithName("Batch").WithSummary("Votes on up to 100 approvals; each has its own status and, when refused, its own problem.");
+        approvals.MapPost("/batch", Batch).WithName("Batch")
+            .WithSummary("Votes on up to 100 requests in one call. Each result has its own status code and, if the vote failed, its own error.");
     }
 
     private static readonly ErrorKind[] Refusals =

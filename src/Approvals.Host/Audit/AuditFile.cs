@@ -89,7 +89,7 @@ internal static class AuditFile
             }
             catch (JsonException fault)
             {
-                throw new InvalidDataException($"{FileName}, line {Number}, is neither a row of the journal nor a root: {fault.Message}", fault);
+                throw new InvalidDataException($"{FileName}, line {Number}: not a valid audit log entry or signed root: {fault.Message}", fault);
             }
         }
     }

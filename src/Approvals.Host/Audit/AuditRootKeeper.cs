@@ -51,7 +51,7 @@ public sealed class AuditRootKeeper(
             }
             catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
             {
-                log.LogError(failure, "A root of the journal was not signed or not written; the next attempt is in an hour");
+                log.LogError(failure, "Could not sign or write an audit root; retrying in one hour");
                 pause = PauseAfterFailure;
             }
 
@@ -74,7 +74,7 @@ public sealed class AuditRootKeeper(
         var roots = await store.ComputeAsync(before is null ? [position] : [before.Position, position], _ => { }, cancellationToken);
         // An error, because nothing but a change of the database from outside leads here.
         if (newest is not null && (before is null || roots[before.Position] != (before.Approvals, before.Root)))
-            log.LogError("The journal does not match audit root {Number}: run the command 'audit verify' with the exported roots", newest.Number);
+            log.LogError("The audit log does not match audit root {Number}. Run 'audit verify' with the exported roots", newest.Number);
         var (approvals, root) = roots[position];
         var next = new AuditRoot
         {

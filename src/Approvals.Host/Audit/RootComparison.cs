@@ -18,9 +18,9 @@ internal sealed record RootComparison(IReadOnlyList<AuditRoot> Roots, IReadOnlyL
             number++;
             var root = SignedRoots.Read(signed.Text, keys);
             if (root is null || root.Number != signed.Number)
-                faults.Add($"root {signed.Number} The service has not signed this.");
+                faults.Add($"root {signed.Number} This root was not signed by the server.");
             else if (signed.Number != number || root.Previous != previous)
-                faults.Add($"root {signed.Number} It does not follow the root before.");
+                faults.Add($"root {signed.Number} This root does not link to the previous root.");
             if (root is not null)
                 roots.Add(root);
             (previous, number) = (SignedRoots.DigestOf(signed.Text), signed.Number);
@@ -31,12 +31,12 @@ internal sealed record RootComparison(IReadOnlyList<AuditRoot> Roots, IReadOnlyL
         {
             if (SignedRoots.Read(text, keys) is { } root)
             {
-                faults.Add($"root {root.Number} It was exported, and is not in the database.");
+                faults.Add($"root {root.Number} This root is in the export but missing from the database.");
                 roots.Add(root);
             }
             else
             {
-                faults.Add($"root ? The export has a root that no known key signed: {text[..Math.Min(text.Length, 40)]}…");
+                faults.Add($"root ? The export contains a root that was not signed by a known key: {text[..Math.Min(text.Length, 40)]}…");
             }
         }
 

@@ -18,37 +18,37 @@ public sealed class ClaimLog(AuthOptions auth, IMemoryCache logged, ILogger<Clai
 
     /// <param name="claims">The names of the claims that came.</param>
     public void NoRole(IEnumerable<string> claims) => Log(
-        claims, $"Somebody has signed in without a role: none came in the claim {auth.Jwt.RoleClaim}, and Auth:Roles gives none to the person or the groups",
-        $"Set Auth:Roles, or let the provider send requester, approver, auditor or operator in the claim {auth.Jwt.RoleClaim}");
+        claims, $"A user signed in without a role: the {auth.Jwt.RoleClaim} claim contains none, and Auth:Roles does not assign one to the user or their groups",
+        $"Set Auth:Roles, or configure the identity provider to send requester, approver, auditor, or operator in the {auth.Jwt.RoleClaim} claim");
 
     /// <param name="claims">The names of the claims that came.</param>
-    public void NoName(NameFault fault, IEnumerable<string> claims) => Log(claims, $"Somebody could not sign in: {TextOf(fault)}", RemedyOf(fault));
+    public void NoName(NameFault fault, IEnumerable<string> claims) => Log(claims, $"A user could not sign in: {TextOf(fault)}", RemedyOf(fault));
 
     public void GroupsLeftOut() => Log(
-        null, "The provider leaves out the groups of people who are in too many. These people miss requests for their groups, unless a token within Auth:MembershipTrust showed the group",
-        "At Entra, choose 'Groups assigned to the application' for the groups claim under Token configuration, assign the groups that decide here, and let people sign in again. "
-        + "Or let the directory write the groups (Auth:Scim:Token). The guide has both: /docs/guide/sign-in#too-many-groups");
+        null, "The identity provider omits the groups of users who belong to too many groups. These users will miss requests assigned to their groups unless a token listed the group within Auth:MembershipTrust",
+        "In Microsoft Entra, open Token configuration and select 'Groups assigned to the application' for the groups claim. Then assign the approver groups to "
+        + "the application and have users sign in again. Alternatively, provision groups with SCIM (Auth:Scim:Token). See /docs/guide/sign-in");
 
     /// <summary>What is wrong with the name, for operators.</summary>
     public string TextOf(NameFault fault) => fault switch
     {
-        NameFault.Missing => $"the token has no claim '{auth.Jwt.NameClaim}', by which this service identifies people (Auth:Jwt:NameClaim)",
-        NameFault.Unverified => $"the provider says in email_verified that it has not verified the address in the claim {auth.Jwt.NameClaim}",
-        _ => $"the claim {auth.Jwt.NameClaim} holds what cannot be the name of a person",
+        NameFault.Missing => $"the token is missing the '{auth.Jwt.NameClaim}' claim, which this server uses to identify users (Auth:Jwt:NameClaim)",
+        NameFault.Unverified => $"the identity provider has not verified the email address in the {auth.Jwt.NameClaim} claim (see email_verified)",
+        _ => $"the {auth.Jwt.NameClaim} claim does not contain a valid user name",
     };
 
     /// <summary>What an operator can do about it.</summary>
     public string RemedyOf(NameFault fault) => fault switch
     {
-        NameFault.Unverified => "Let the person confirm the address at the provider",
-        NameFault.Missing => "If only this account lacks it, fill in that value at the provider. If all do, ask for it in Auth:Oidc:Scopes, or set Auth:Jwt:NameClaim to a claim that comes; "
-            + "requests then have to name people by that one",
-        _ => "Change the name of the account at the provider, or set Auth:Jwt:NameClaim to another claim; requests then have to name people by that one",
+        NameFault.Unverified => "Ask the user to verify their email address with the identity provider",
+        NameFault.Missing => "If only this account is affected, add the value at the identity provider. If all accounts are affected, request the claim in "
+            + "Auth:Oidc:Scopes, or set Auth:Jwt:NameClaim to a claim that the provider sends. Requests must then identify users by that claim",
+        _ => "Rename the account at the identity provider, or set Auth:Jwt:NameClaim to a different claim. Requests must then identify users by that claim",
     };
 
     private void Log(IEnumerable<string>? claims, string problem, string remedy)
     {
-        var names = claims is null ? "" : ". Claims that came: " + string.Join(", ", claims.Order(StringComparer.Ordinal).Take(MostNamed).Select(Shown));
+        var names = claims is null ? "" : ". Claims received: " + string.Join(", ", claims.Order(StringComparer.Ordinal).Take(MostNamed).Select(Shown));
         if (logged.TryGetValue((nameof(ClaimLog), problem, names), out _))
             return;
         logged.Set((nameof(ClaimLog), problem, names), value: true, ForADay);

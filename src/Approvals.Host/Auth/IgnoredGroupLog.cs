@@ -23,7 +23,7 @@ public sealed class IgnoredGroupLog(IMemoryCache logged, ILogger<IgnoredGroupLog
             return;
         var named = string.Join(", ", fresh.Take(MostNamed).Select(name => $"'{Shown(name)}'"));
         log.LogWarning(
-            "Groups of {Person} were dropped, because no group can have such a name: {Groups}",
+            "Ignored groups of {Person} with invalid names: {Groups}",
             identity.Self.Text, named + (fresh.Count > MostNamed ? $" and {fresh.Count - MostNamed} more" : ""));
     }
 

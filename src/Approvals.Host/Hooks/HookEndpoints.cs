@@ -26,18 +26,20 @@ public static class HookEndpoints
 
     public static void MapHooks(this WebApplication app) => app.MapGroup("/api").RequireCaller().MapPost("/hooks/{**agent}", (Delegate)Answer).ExcludeFromDescription()
         .WithMetadata(new ProblemForm(Refuse))
-        .WithQuery("wait", "Seconds that people have to decide.").WithQuery("onTimeout", "What happens then: refuse or ask.", Lates.Keys).WithQuery("policy", "The named policy to ask under.");
+        .WithQuery("wait", "How long approvers have to decide, in seconds.")
+        .WithQuery("onTimeout", "What to do on timeout: refuse denies the tool call, and ask leaves the decision to the agent's own permission prompt.", Lates.Keys)
+        .WithQuery("policy", "The named policy to use for the request.");
 
     /// <summary>Refuses the call of a hook that has a wrong address or key, or comes past a limit.</summary>
     private static DenialResult Refuse(HttpContext context, Problem problem)
     {
         var document = problem.Document(context);
         context.RequestServices.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(HookEndpoints))
-            .LogWarning("The hook of an agent could not ask for approval, so its tool call was refused: {Code}, caller {Caller}", document.Code, context.GetCaller()?.Self.Text);
+            .LogWarning("Denied a tool call because the agent hook could not create an approval request: {Code}, caller {Caller}", document.Code, context.GetCaller()?.Self.Text);
         if (problem.RetryAfter is { } seconds && !context.Response.HasStarted)
             context.Response.Headers.RetryAfter = seconds.ToString(CultureInfo.InvariantCulture);
         var faults = string.Concat((document.Errors ?? new Dictionary<string, string[]>(StringComparer.Ordinal)).Select(fault => $" {fault.Key}: {string.Join(' ', fault.Value)}"));
-        var reason = $"The tool call is refused, because nobody could be asked about it: {document.Detail}{faults}";
+        var reason = $"The tool call was denied because approval could not be requested: {document.Detail}{faults}";
         return new DenialResult(reason);
     }
 
@@ -46,7 +48,7 @@ public static class HookEndpoints
     private static async Task<IResult> Answer(HttpContext context, string? agent, DrainState drain, TimeProvider time)
     {
         if (FormatOf(agent) is not { } format)
-            return new Problem(ErrorKind.NotFound, "The address of the hook does not end with the name of an agent, such as /api/hooks/claude-code.");
+            return new Problem(ErrorKind.NotFound, "The hook URL must end with the name of a supported agent, such as /api/hooks/claude-code.");
         var query = new QueryReader(context.Request);
         var wait = TimeSpan.FromSeconds(query.Number("wait", 1, LongestWait, (int)(format.Patience - Reserve).TotalSeconds));
         var options = new HookOptions(wait, query.Word("onTimeout", Lates, HookVerdict.Refuse)) { Policy = query.Text("policy") };
@@ -65,7 +67,7 @@ public static class HookEndpoints
         }
         catch (OperationCanceledException) when (!context.RequestAborted.IsCancellationRequested)
         {
-            return new DenialResult("The tool call is refused, because the approval service restarts. Try again in a minute.");
+            return new DenialResult("The tool call was denied because the approval server is restarting. Try again in a minute.");
         }
     }
 

@@ -33,7 +33,7 @@ internal sealed class ConnectionsPerAddress(int most, IReadOnlyList<IPNetwork> p
         }
 
         Warn(address);
-        connection.Abort(new ConnectionAbortedException("The address has too many connections."));
+        connection.Abort(new ConnectionAbortedException("Too many connections from this IP address."));
     };
 
     private static bool IsKnownProxy(IPAddress address, IReadOnlyList<IPNetwork> proxies)
@@ -52,6 +52,6 @@ internal sealed class ConnectionsPerAddress(int most, IReadOnlyList<IPNetwork> p
             warnedAt = TimeProvider.System.GetTimestamp();
         }
 
-        log.LogWarning("{Address} has {Most} connections, and more are refused. If it is a proxy, name it in Proxies:Known; otherwise see Connections:LimitPerAddress", address, most);
+        log.LogWarning("{Address} has reached the limit of {Most} connections, so new connections are refused. If it is a proxy, add it to Proxies:Known. Otherwise, see Connections:LimitPerAddress", address, most);
     }
 }

@@ -28,7 +28,7 @@ public sealed class CreateLimit(CreateCounts counts, RateLimitOptions limits)
         }
 
         var seconds = Math.Clamp((int)Math.Ceiling((Minute - (oldest ?? TimeSpan.Zero)).TotalSeconds), 1, 60);
-        throw new ProblemException(new Problem(ErrorKind.RateLimited, $"A requester can create {policy.Permits} approvals a minute. Try again in {seconds} s.")
+        throw new ProblemException(new Problem(ErrorKind.RateLimited, $"Rate limit exceeded: each requester can create {policy.Permits} approvals per minute. Try again in {seconds} s.")
         {
             RetryAfter = seconds,
             Limit = policy,

@@ -35,7 +35,7 @@ public sealed class DrainingLifetime(DrainState drain, NodeLifecycle lifecycle, 
         if (Interlocked.Increment(ref signals) > 1)
             return false;
         drain.Begin();
-        log.LogInformation("This node is shutting down, and is not ready any more");
+        log.LogInformation("This node is shutting down and no longer reports ready");
         _ = StopAsync();
         return true;
     }

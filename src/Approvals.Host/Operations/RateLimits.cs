@@ -36,8 +36,8 @@ public static class RateLimits
         var (context, seconds) = (refused.HttpContext, RateLimitPolicy.SecondsUntilMore(refused.Lease));
         if (!context.Request.IsApiCall() && context.Request.WantsPage())
             return AnswerPersonAsync(context, policy, seconds);
-        var whose = context.GetCaller() is null ? "each address without a credential" : "each caller";
-        var problem = new Problem(ErrorKind.RateLimited, $"There are {policy.Permits} calls a minute for {whose}. Try again in {seconds} s.") { RetryAfter = seconds, Limit = policy };
+        var whose = context.GetCaller() is null ? "each unauthenticated IP address" : "each caller";
+        var problem = new Problem(ErrorKind.RateLimited, $"Rate limit exceeded: {whose} can make {policy.Permits} requests per minute. Try again in {seconds} s.") { RetryAfter = seconds, Limit = policy };
         return problem.ExecuteAsync(context);
     }
 
@@ -54,7 +54,7 @@ public static class RateLimits
         policy.AddTo(response.Headers, left: 0, seconds);
         return response.WriteAsync(
             "<!doctype html><html lang=\"en\"><meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width\"><title>Too many requests</title>"
-            + $"<main><section class=\"error\"><h1>Too many requests</h1><p>Nothing was done. Try again in {seconds} seconds.</p></section></main></html>",
+            + $"<main><section class=\"error\"><h1>Too many requests</h1><p>No changes were made. Try again in {seconds} seconds.</p></section></main></html>",
             context.RequestAborted);
     }
 

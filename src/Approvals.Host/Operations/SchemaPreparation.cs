@@ -41,7 +41,7 @@ public sealed class SchemaPreparation(
         }
         catch (TimeoutException) when (!first.IsCompleted)
         {
-            log.LogWarning("The database schema is not ready after {Seconds} s: the start continues, and the node is not ready until the schema is", FirstAttempt.TotalSeconds);
+            log.LogWarning("The database schema is not ready after {Seconds} s. Startup will continue, but the node will not report ready until the schema is up to date", FirstAttempt.TotalSeconds);
         }
         catch (Exception fault) when (!cancellationToken.IsCancellationRequested && IsTransient(fault))
         {
@@ -76,7 +76,7 @@ public sealed class SchemaPreparation(
     private async Task PrepareAsync(CancellationToken cancellationToken)
     {
         if ((await schema.PrepareAsync(cancellationToken, ReportProgress)).Newer is { Count: > 0 } newer)
-            log.LogInformation("The database has the schema of a newer version ({Migrations}), and this version works with it", string.Join(", ", newer));
+            log.LogInformation("The database schema is from a newer version ({Migrations}) but is compatible with this version", string.Join(", ", newer));
         readiness.MarkSchemaPrepared();
     }
 
@@ -85,7 +85,7 @@ public sealed class SchemaPreparation(
         if (reportedAt is { } last && time.GetElapsedTime(last) < ProgressInterval)
             return;
         reportedAt = time.GetTimestamp();
-        log.LogInformation("Migrating the data to the format of this version: {Count} {What}", count, what);
+        log.LogInformation("Migrating data to the current format: {Count} {What}", count, what);
     }
 
     private ResiliencePipeline Retrying() => new ResiliencePipelineBuilder { TimeProvider = time }
@@ -98,7 +98,7 @@ public sealed class SchemaPreparation(
             MaxDelay = LongestPause,
             OnRetry = failed =>
             {
-                log.LogWarning("The database does not answer yet: {Reason}; trying again in {PauseMs} ms", failed.Outcome.Exception?.Message, failed.RetryDelay.TotalMilliseconds);
+                log.LogWarning("The database is not available yet: {Reason}; retrying in {PauseMs} ms", failed.Outcome.Exception?.Message, failed.RetryDelay.TotalMilliseconds);
                 return default;
             },
         })

@@ -33,7 +33,7 @@ public static class SignInLimit
         policy.AddTo(response.Headers, left: 0, seconds);
         response.StatusCode = StatusCodes.Status429TooManyRequests;
         response.ContentType = "text/plain; charset=utf-8";
-        return response.WriteAsync($"Too many sign-ins came from your network address within a minute. Try again in {seconds} seconds.", aborted);
+        return response.WriteAsync($"Too many sign-in attempts from your IP address. Try again in {seconds} seconds.", aborted);
     }
 
     /// <summary>

@@ -128,7 +128,7 @@ public sealed class MetricsPortCheck(int port, IServer server) : IHostedLifecycl
         var addresses = server.Features.Get<IServerAddressesFeature>()?.Addresses ?? [];
         return addresses.Count == 0 || addresses.Any(address => BindingAddress.Parse(address).Port == port)
             ? Task.CompletedTask
-            : throw new ConfigurationException([$"Metrics:Port is {port}, and the service listens only at {string.Join(", ", addresses)}: add the port to --urls."]);
+            : throw new ConfigurationException([$"Metrics:Port is {port}, but the server listens only on {string.Join(", ", addresses)}. Add the port to --urls."]);
     }
 
     public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
@@ -166,20 +166,20 @@ public sealed class ServiceGauges : BackgroundService
         ClusterMembers? cluster = null, HostedShards? moving = null)
     {
         (this.readiness, this.backlogs, this.people, this.loop, this.time) = (readiness, backlogs, people, loop, time);
-        Count("approvals.pending", "Approvals that wait for a decision, in the whole database. Above 10,000 an estimate.", counts => counts.Pending);
-        Count("approvals.timers.overdue", "Deadlines, reminders and escalations that are due and have not run, in the whole database, at most 10,000.", counts => counts.Overdue);
-        Count("approvals.pending.oldest_age", "Age of the oldest approval that waits for a decision.", counts => counts.OldestPending.TotalSeconds, "s");
-        Count("approvals.approvers.active", "People with the role approver who used the service in the last 24 h.", _ => Volatile.Read(ref approvers));
+        Count("approvals.pending", "Number of pending requests in the database. Values above 10,000 are estimates.", counts => counts.Pending);
+        Count("approvals.timers.overdue", "Number of deadlines, reminders, and escalations in the database that are due but not yet processed. Capped at 10,000.", counts => counts.Overdue);
+        Count("approvals.pending.oldest_age", "Age of the oldest pending request.", counts => counts.OldestPending.TotalSeconds, "s");
+        Count("approvals.approvers.active", "Number of users with the approver role who were active in the last 24 hours.", _ => Volatile.Read(ref approvers));
         meter.CreateObservableGauge(
             "approvals.database.snapshot_age", () => snapshot is { } open ? time.GetElapsedTime(open.SeenAt).TotalSeconds : 0, "s",
-            "For how long this node has seen the oldest snapshot for which the database keeps removed rows.");
+            "Age of the oldest database snapshot that prevents the cleanup of deleted rows, measured from when this node first saw it.");
         // The name that other programs have for it. It tells two starts apart also when Prometheus sees each process only once.
-        meter.CreateObservableGauge("process.start_time", () => StartedAt, "s", "When this process started, in seconds since 1970.");
-        meter.CreateObservableGauge("approvals.events.lag", () => events.Lag.TotalSeconds, "s", "Time for which the event stream of this node has waited for a gap in the journal.");
-        meter.CreateObservableGauge("approvals.cluster.members", () => cluster?.Count.All ?? 1, description: "Members of the cluster, as this node sees it.");
-        meter.CreateObservableGauge("approvals.cluster.unreachable", () => cluster?.Count.Unreachable ?? 0, description: "Members of the cluster that this node cannot reach.");
-        meter.CreateObservableGauge("approvals.shards.hosted", () => shards.Hosted.Count, description: "Shards that this node hosts, of 30.");
-        meter.CreateObservableCounter("approvals.shards.moves", () => moving?.Moves ?? 0, description: "Shards that came to this node or left it.");
+        meter.CreateObservableGauge("process.start_time", () => StartedAt, "s", "Start time of the process, in seconds since the Unix epoch.");
+        meter.CreateObservableGauge("approvals.events.lag", () => events.Lag.TotalSeconds, "s", "Time that this node's event stream has been waiting for a gap in the journal to close.");
+        meter.CreateObservableGauge("approvals.cluster.members", () => cluster?.Count.All ?? 1, description: "Number of cluster members, as seen by this node.");
+        meter.CreateObservableGauge("approvals.cluster.unreachable", () => cluster?.Count.Unreachable ?? 0, description: "Number of cluster members that this node cannot reach.");
+        meter.CreateObservableGauge("approvals.shards.hosted", () => shards.Hosted.Count, description: "Number of shards hosted on this node, out of 30.");
+        meter.CreateObservableCounter("approvals.shards.moves", () => moving?.Moves ?? 0, description: "Number of shards moved to or from this node.");
     }
 
     public override void Dispose()

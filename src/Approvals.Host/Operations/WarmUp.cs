@@ -43,7 +43,7 @@ public sealed class WarmUp(
         catch (Exception fault)
         {
             Failure = fault;
-            log.LogWarning("The warm-up failed: {Reason}; the first requests may be slow", fault.Message);
+            log.LogWarning("Warm-up failed, so the first requests may be slow: {Reason}", fault.Message);
         }
 
         readiness.MarkWarm();
@@ -77,7 +77,7 @@ public sealed class WarmUp(
         context.Features.Set(new WarmUpMark());
         await pipeline(context);
         if (context.Response.StatusCode != expected)
-            throw new InvalidOperationException($"{method} {path} was answered with {context.Response.StatusCode}");
+            throw new InvalidOperationException($"{method} {path} returned {context.Response.StatusCode}");
     }
 
     /// <summary>Runs what the requests above do not reach: the writing of a create and of a vote, and the answer to them.</summary>

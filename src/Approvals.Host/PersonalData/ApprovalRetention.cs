@@ -81,7 +81,7 @@ public sealed class ApprovalRetention(
         }
 
         if (count > 0)
-            log.LogInformation("Retention erased {Count} approvals that were older than {Age}, as Retention:Approvals:{Ending} says", count, rule.Age, rule.Ending);
+            log.LogInformation("Retention erased {Count} approvals older than {Age} (Retention:Approvals:{Ending})", count, rule.Age, rule.Ending);
     }
 
     /// <summary>One approval that cannot be erased, for example because its state cannot be read, must not stop the others.</summary>

@@ -25,7 +25,7 @@ internal static class ReceiptEndpoints
     public static void MapReceipts(this WebApplication app)
     {
         app.MapGet("/api/approvals/{id}/receipt", Receipt).RequireCaller().WithTags("Approvals")
-            .WithName("Receipt").WithSummary("A signed statement of the decision: a JWS (ES256), whose keys are at " + KeySet + ".")
+            .WithName("Receipt").WithSummary("Retrieves a signed receipt for the decision, as a JWS (ES256). The verification keys are published at " + KeySet + ".")
             .Produces<string>(StatusCodes.Status200OK, ContentType).ProducesProblem(ErrorKind.NotDecided, ErrorKind.NotVerified, ErrorKind.Erased);
         app.MapGet(KeySet, Keys).ExcludeFromDescription().AllowAnonymous();
     }
@@ -35,11 +35,11 @@ internal static class ReceiptEndpoints
         if (await request.FindAsync(reader) is not { } approval)
             return Problems.NotFound;
         if (approval is not Approval.Decided decided)
-            return new Problem(ErrorKind.NotDecided, "There is no receipt before the decision.");
+            return new Problem(ErrorKind.NotDecided, "The request is still pending. A receipt is available after it is decided.");
         if (decided.Erased)
-            return new Problem(ErrorKind.Erased, "The approval was erased, so it gets no new receipt; earlier receipts stay valid.");
+            return new Problem(ErrorKind.Erased, "A receipt cannot be issued because the approval was erased. Existing receipts remain valid.");
         if ((await CheckedJournal.ReadAsync(reader, decided, request.Context.RequestAborted)).Fault is { } fault)
-            return new Problem(ErrorKind.NotVerified, "This approval gets no receipt, because it does not match its journal. " + fault);
+            return new Problem(ErrorKind.NotVerified, "A receipt cannot be issued because the approval does not match its audit log. " + fault);
         var signer = await keys.SignerAsync(request.Context.RequestAborted);
         var payload = JsonSerializer.SerializeToUtf8Bytes(ReceiptView.Of(decided), DomainJson.Compact.ReceiptView);
         return Results.Bytes(Encoding.ASCII.GetBytes(signer.Sign(payload)), ContentType);

@@ -21,7 +21,7 @@ public sealed class ApprovalTokens(
         if (await reader.FindAsync(request.Id, caller, cancellationToken) is not { } approval)
             return Problems.NotFound;
         if (options.Obstacle is { } obstacle)
-            return new Problem(ErrorKind.PolicyViolation, $"This service gives no tokens, because {obstacle}. An operator can change that.");
+            return new Problem(ErrorKind.PolicyViolation, $"This server cannot issue tokens because {obstacle}. Ask an operator to update the configuration.");
         var terms = approval.Request.Policy is { } policy ? await policies.RedemptionTermsAsync(policy, cancellationToken) : null;
         var command = new ApprovalCommand.Redeem(caller, body.Audience!)
         {

@@ -17,7 +17,7 @@ internal static class RedeemEndpoints
 
     public const string KeySet = "/.well-known/token-keys.json";
 
-    private static readonly Problem CookieRefused = new(ErrorKind.Forbidden, "A cookie does not count here. Send an API key or a token as Authorization: Bearer.");
+    private static readonly Problem CookieRefused = new(ErrorKind.Forbidden, "This endpoint does not accept cookies. Send an API key or token in the Authorization: Bearer header.");
 
     public static IServiceCollection AddRedeeming(this IServiceCollection services, ServiceSettings settings)
     {
@@ -29,7 +29,7 @@ internal static class RedeemEndpoints
     public static void MapRedeeming(this WebApplication app)
     {
         app.MapPost("/api/approvals/{id}/redeem", Redeem).RequireCaller().WithTags("Approvals")
-            .WithName("Redeem").WithSummary("Exchanges an approval for a token, which proves it to whoever trusts this service as an OpenID issuer.")
+            .WithName("Redeem").WithSummary("Exchanges an approval for a short-lived token. Any system that trusts this server as an OpenID Connect issuer can verify the token.")
             .ProducesProblem(
                 ErrorKind.Forbidden, ErrorKind.PolicyViolation, ErrorKind.NotDecided, ErrorKind.NotApproved, ErrorKind.AlreadyRedeemed, ErrorKind.ContextMismatch,
                 ErrorKind.Expired, ErrorKind.Erased, ErrorKind.VersionMismatch);
@@ -57,5 +57,5 @@ internal static class RedeemEndpoints
         return JsonAnswer.Of(known);
     }
 
-    private static Problem NoTokens(string obstacle) => new(ErrorKind.NotFound, $"This service gives no tokens, because {obstacle}.");
+    private static Problem NoTokens(string obstacle) => new(ErrorKind.NotFound, $"This server cannot issue tokens because {obstacle}.");
 }

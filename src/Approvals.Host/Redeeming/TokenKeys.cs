@@ -43,7 +43,7 @@ public sealed class TokenKeys(
         }
         catch (Exception other) when (other is XmlException or FormatException or ArgumentException)
         {
-            throw new CryptographicException("It was encrypted when DataProtection had other settings.", other);
+            throw new CryptographicException("The key was encrypted with different DataProtection settings.", other);
         }
     }
 

@@ -41,7 +41,7 @@ internal static class DiscoveryEndpoints
         {
             ["type"] = "oauthbearertoken",
             ["name"] = "Bearer token",
-            ["description"] = "The token that the operator of this service has set.",
+            ["description"] = "The bearer token configured by the server's operator.",
             ["primary"] = true,
         }),
     };

@@ -11,7 +11,7 @@ internal sealed class ScimAnswer(int status, JsonObject? body = null) : IResult
 {
     private const string ContentType = "application/scim+json";
 
-    public static ScimAnswer Unauthenticated { get; } = Error(StatusCodes.Status401Unauthorized, null, "Send the token of Auth:Scim:Token as Authorization: Bearer.");
+    public static ScimAnswer Unauthenticated { get; } = Error(StatusCodes.Status401Unauthorized, null, "Send the token configured in Auth:Scim:Token in the Authorization: Bearer header.");
 
     /// <summary>The path of the resource that was created; null: none was.</summary>
     public string? Created { get; init; }

@@ -32,7 +32,7 @@ public sealed record ScimAttribute(string Name, string Type, string Description)
             return CleanOne(value);
         var values = value is JsonArray array ? array.Select(CleanOne).OfType<JsonNode>().ToArray() : CleanOne(value) is { } one ? [one] : [];
         if (values.Length > MaxValues)
-            throw ScimException.InvalidValue($"{Name} has at most {MaxValues} values.");
+            throw ScimException.InvalidValue($"{Name} must have at most {MaxValues} values.");
         return values.Length == 0 ? null : new JsonArray(values);
     }
 
@@ -45,8 +45,8 @@ public sealed record ScimAttribute(string Name, string Type, string Description)
         ("boolean", JsonValue flag) when flag.GetValueKind() is JsonValueKind.True or JsonValueKind.False => flag.GetValueKind() == JsonValueKind.True,
         // Entra sends "True" and "False".
         ("boolean", JsonValue text) when text.TryGetValue(out string? word) && bool.TryParse(word, out var flag) => flag,
-        ("string" or "reference", JsonValue text) when text.TryGetValue(out string? word) => word.Length <= MaxText ? word : throw ScimException.InvalidValue($"{Name} has at most {MaxText} characters."),
-        _ => throw ScimException.InvalidValue($"{Name} is {(IsComplex ? "an object" : Type == "boolean" ? "true or false" : "a text")}."),
+        ("string" or "reference", JsonValue text) when text.TryGetValue(out string? word) => word.Length <= MaxText ? word : throw ScimException.InvalidValue($"{Name} must be at most {MaxText} characters long."),
+        _ => throw ScimException.InvalidValue($"{Name} must be {(IsComplex ? "an object" : Type == "boolean" ? "true or false" : "a string")}."),
     };
 
     public JsonObject Describe()

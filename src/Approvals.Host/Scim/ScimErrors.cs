@@ -14,14 +14,14 @@ internal sealed class ScimErrors(ILogger<ScimErrors> log) : IEndpointFilter
         catch (ScimException refused)
         {
             // Administrators see these in the log of their directory, and look here when that says too little.
-            log.LogInformation("SCIM: {Method} {Path} is refused with {Status}: {Reason}", context.HttpContext.Request.Method, context.HttpContext.Request.Path.Value, refused.Status, refused.Message);
+            log.LogInformation("SCIM: {Method} {Path} was rejected with {Status}: {Reason}", context.HttpContext.Request.Method, context.HttpContext.Request.Path.Value, refused.Status, refused.Message);
             return ScimAnswer.Error(refused.Status, refused.Type, refused.Message);
         }
         catch (Exception failure) when (!BrokenBody.IsCauseOf(failure) && !context.HttpContext.RequestAborted.IsCancellationRequested)
         {
             var problem = Problems.Of(failure);
             if (problem.Kind == ErrorKind.Internal)
-                log.LogError(failure, "A SCIM request failed unexpectedly.");
+                log.LogError(failure, "A SCIM request failed with an unexpected error.");
             var type = problem.Status == StatusCodes.Status400BadRequest ? "invalidSyntax" : null;
             return ScimAnswer.Error(problem.Status, type, problem.Detail, problem.RetryAfter);
         }

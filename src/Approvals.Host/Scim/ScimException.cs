@@ -18,7 +18,7 @@ public sealed class ScimException(int status, string? type, string detail) : Exc
 
     public static ScimException NameTaken(string detail) => new(StatusCodes.Status409Conflict, "uniqueness", detail);
 
-    public static ScimException NotFound(string kind, string id) => new(StatusCodes.Status404NotFound, null, $"There is no {kind} with the id '{id}'.");
+    public static ScimException NotFound(string kind, string id) => new(StatusCodes.Status404NotFound, null, $"No {kind} with ID '{id}' was found.");
 
-    public static ScimException Busy(Guid id) => new(StatusCodes.Status503ServiceUnavailable, null, $"'{id}' is being changed by others. Repeat the request.");
+    public static ScimException Busy(Guid id) => new(StatusCodes.Status503ServiceUnavailable, null, $"'{id}' is being modified by another request. Retry the request.");
 }

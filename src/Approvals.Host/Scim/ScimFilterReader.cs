@@ -12,14 +12,14 @@ internal sealed class ScimFilterReader(string text, Func<string, ScimException> 
 
     private static readonly string[] Operators = ["eq", "ne", "co", "sw", "ew", "gt", "ge", "lt", "le"];
 
-    private readonly string text = text.Length <= MaxLength ? text : throw refuse($"It has more than {MaxLength} characters.");
+    private readonly string text = text.Length <= MaxLength ? text : throw refuse($"The expression is longer than {MaxLength} characters.");
     private int at;
     private int depth;
 
     public ScimFilter ReadFilter()
     {
         if (++depth > MaxDepth)
-            throw refuse($"It has more than {MaxDepth} levels.");
+            throw refuse($"The expression is nested more than {MaxDepth} levels deep.");
         var filter = ReadAll();
         while (TakeWord("or"))
             filter = new ScimFilter.Or(filter, ReadAll());
@@ -108,7 +108,7 @@ internal sealed class ScimFilterReader(string text, Func<string, ScimException> 
             }
 
             if (at >= text.Length)
-                throw refuse("A text has no closing quotation mark.");
+                throw refuse("A string is missing its closing quotation mark.");
             at++;
             return Unquote(text[start..at]);
         }
@@ -131,7 +131,7 @@ internal sealed class ScimFilterReader(string text, Func<string, ScimException> 
         }
         catch (Exception malformed) when (malformed is JsonException or InvalidOperationException)
         {
-            throw refuse($"{quoted} is not a text in JSON.");
+            throw refuse($"{quoted} is not a valid JSON string.");
         }
     }
 
@@ -147,7 +147,7 @@ internal sealed class ScimFilterReader(string text, Func<string, ScimException> 
     private void Expect(char sign)
     {
         if (!Take(sign))
-            throw refuse($"A '{sign}' is missing at character {at + 1}.");
+            throw refuse($"Expected '{sign}' at character {at + 1}.");
     }
 
     private bool TakeWord(string word)
@@ -165,5 +165,5 @@ internal sealed class ScimFilterReader(string text, Func<string, ScimException> 
             at++;
     }
 
-    private ScimException Unexpected() => refuse(at < text.Length ? $"'{text[at]}' is not expected at character {at + 1}." : "It ends too early.");
+    private ScimException Unexpected() => refuse(at < text.Length ? $"Unexpected '{text[at]}' at character {at + 1}." : "Unexpected end of input.");
 }

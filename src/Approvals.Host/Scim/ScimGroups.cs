@@ -76,9 +76,9 @@ internal sealed class ScimGroups(IDirectoryGroupStore store, DirectoryGroups gro
         switch (write.Conflict)
         {
             case DirectoryConflict.NameTaken:
-                throw ScimException.NameTaken($"There is already a group with the displayName '{group.DisplayName}'. Requests name groups by it, so that two cannot share it.");
+                throw ScimException.NameTaken($"A group with displayName '{group.DisplayName}' already exists. Group names must be unique because requests refer to groups by name.");
             case DirectoryConflict.UnknownMembers:
-                throw ScimException.InvalidValue($"There is no user with the id {string.Join(", ", write.UnknownMembers)}. Members are people, and have to be created first; groups cannot be members.");
+                throw ScimException.InvalidValue($"No user with ID {string.Join(", ", write.UnknownMembers)} was found. Create users before you add them to a group. Nested groups are not supported.");
         }
 
         if (write.Saved is not null)
@@ -96,7 +96,7 @@ internal sealed class ScimGroups(IDirectoryGroupStore store, DirectoryGroups gro
             ScimOperation.Verb.Remove when named is null && operation.Value is null => MemberChange.ReplaceBy([]),
             // Who is in no group cannot leave it, so an unknown id is no mistake here.
             ScimOperation.Verb.Remove => members.Remove(named ?? IdsIn(operation.Value, ignoreOthers: true)),
-            _ => throw ScimException.InvalidPath("Members are added, removed, or replaced as a whole."),
+            _ => throw ScimException.InvalidPath("Members can only be added, removed, or replaced. Their attributes cannot be modified."),
         };
     }
 
@@ -110,7 +110,7 @@ internal sealed class ScimGroups(IDirectoryGroupStore store, DirectoryGroups gro
             if (Guid.TryParseExact(id?.ToString(), "D", out var user))
                 ids.Add(user);
             else if (id is not null && !ignoreOthers)
-                throw ScimException.InvalidValue($"There is no user with the id '{id}'.");
+                throw ScimException.InvalidValue($"No user with ID '{id}' was found.");
         }
 
         return ids;
@@ -121,16 +121,16 @@ internal sealed class ScimGroups(IDirectoryGroupStore store, DirectoryGroups gro
     {
         ScimFilter.Or either => IdsIn(either.Left).Concat(IdsIn(either.Right)),
         ScimFilter.Comparison { Operator: "eq" } comparison when comparison.Path.Is("value") => Guid.TryParseExact(comparison.Value, "D", out var id) ? [id] : [],
-        _ => throw ScimException.InvalidPath("Members are selected by their id: members[value eq \"…\"]."),
+        _ => throw ScimException.InvalidPath("Select members by ID: members[value eq \"…\"]."),
     };
 
     /// <exception cref="ScimException">The attributes describe no group that can be named in a request.</exception>
     private static DirectoryGroup Describe(DirectoryGroup group, JsonObject attributes)
     {
         if (attributes["displayName"]?.GetValue<string>() is not { Length: > 0 } name)
-            throw ScimException.InvalidValue("displayName is missing.");
+            throw ScimException.InvalidValue("displayName is required.");
         return Principal.TryParse("group:" + name, out var principal)
             ? group with { Principal = principal, DisplayName = name, ExternalId = attributes["externalId"]?.GetValue<string>() }
-            : throw ScimException.InvalidValue(Principal.DescribeError("group:" + name, $"No group can be named in requests as '{name}', the displayName. Rename it in the directory."));
+            : throw ScimException.InvalidValue(Principal.DescribeError("group:" + name, $"displayName '{name}' is not a valid group name. Rename the group in your directory."));
     }
 }

@@ -19,21 +19,21 @@ public sealed record ScimOperation(ScimOperation.Verb Kind, ScimPath Path, JsonN
     public static IReadOnlyList<ScimOperation> ReadAll(JsonObject body)
     {
         if (body["Operations"] is not JsonArray { Count: > 0 } operations)
-            throw ScimException.InvalidSyntax("A PATCH has a list \"Operations\" with at least one operation.");
+            throw ScimException.InvalidSyntax("A PATCH request must include an \"Operations\" array with at least one operation.");
         var all = operations.SelectMany(Read).ToList();
-        return all.Count <= MaxOperations ? all : throw new ScimException(StatusCodes.Status413PayloadTooLarge, null, $"A PATCH has at most {MaxOperations} operations.");
+        return all.Count <= MaxOperations ? all : throw new ScimException(StatusCodes.Status413PayloadTooLarge, null, $"A PATCH request can have at most {MaxOperations} operations.");
     }
 
     private static IEnumerable<ScimOperation> Read(JsonNode? operation)
     {
         if (operation is not JsonObject one || one["op"] is not JsonValue op || !op.TryGetValue(out string? word) || !Enum.TryParse(word, ignoreCase: true, out Verb kind) || !Enum.IsDefined(kind))
-            throw ScimException.InvalidSyntax("An operation has an \"op\", which is add, replace or remove.");
+            throw ScimException.InvalidSyntax("Each operation must have an \"op\" of add, replace, or remove.");
         if (one["path"] is JsonValue path && path.TryGetValue(out string? text) && text.Length > 0)
             return [new(kind, ScimPath.Parse(text), one["value"])];
         if (kind == Verb.Remove)
-            throw new ScimException(StatusCodes.Status400BadRequest, "noTarget", "An operation that removes something needs a path.");
+            throw new ScimException(StatusCodes.Status400BadRequest, "noTarget", "A remove operation requires a path.");
         return one["value"] is JsonObject values
             ? values.Select(value => new ScimOperation(kind, ScimPath.Parse(value.Key), value.Value))
-            : throw ScimException.InvalidValue("Without a path, the value is an object with the attributes to set.");
+            : throw ScimException.InvalidValue("If path is omitted, value must be an object containing the attributes to set.");
     }
 }

@@ -26,11 +26,11 @@ public static class ScimPatch
         if (attribute.IsMultiValued)
             ApplyToValues(resource, attribute, operation);
         else if (operation.Path.Filter is not null)
-            throw ScimException.InvalidPath($"{attribute.Name} has one value, so that it takes no filter.");
+            throw ScimException.InvalidPath($"{attribute.Name} is single-valued and does not support filters.");
         else if (attribute.Parts.Count > 0)
             Set(resource, attribute.Name, Merge(resource[attribute.Name] as JsonObject ?? new JsonObject(ScimSchema.AnyCase), attribute, operation));
         else if (operation.Path.Sub is not null)
-            throw ScimException.InvalidPath($"{attribute.Name} has no parts.");
+            throw ScimException.InvalidPath($"{attribute.Name} has no sub-attributes.");
         else
             Set(resource, attribute.Name, operation.Kind == ScimOperation.Verb.Remove ? null : attribute.Clean(operation.Value));
     }
@@ -89,7 +89,7 @@ public static class ScimPatch
         else
         {
             // What is not named stays.
-            var given = operation.Value as JsonObject ?? throw ScimException.InvalidValue($"{attribute.Name} is an object.");
+            var given = operation.Value as JsonObject ?? throw ScimException.InvalidValue($"{attribute.Name} must be an object.");
             foreach (var part in attribute.Parts.Where(part => given.ContainsKey(part.Name)))
                 Set(value, part.Name, part.Clean(given[part.Name]));
         }
@@ -109,7 +109,7 @@ public static class ScimPatch
 
         return filter is null || filter.Matches(value)
             ? value
-            : throw new ScimException(StatusCodes.Status400BadRequest, "noTarget", $"No value of {attribute.Name} matches the filter of the path.");
+            : throw new ScimException(StatusCodes.Status400BadRequest, "noTarget", $"No value of {attribute.Name} matches the filter in the path.");
     }
 
     private static bool IsSameValue(JsonObject one, JsonObject other) => JsonNode.DeepEquals(one["value"], other["value"]);

@@ -59,6 +59,6 @@ internal sealed record ScimQuery
     private static long Number(HttpRequest request, string parameter, long otherwise) => request.Query[parameter].ToString() switch
     {
         "" => otherwise,
-        var text => long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : throw ScimException.InvalidValue($"{parameter} is a whole number."),
+        var text => long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : throw ScimException.InvalidValue($"{parameter} must be a whole number."),
     };
 }

@@ -26,9 +26,9 @@ internal static class ScimRequest
     {
         var bytes = await ReadBytesAsync(context.Request.BodyReader);
         if (bytes.Length > 0 && context.Request.ContentType is { } type && !BodyReader.IsJson(type))
-            throw new ScimException(StatusCodes.Status415UnsupportedMediaType, null, "Send the body as application/scim+json in UTF-8.");
+            throw new ScimException(StatusCodes.Status415UnsupportedMediaType, null, "Send the request body as application/scim+json, encoded in UTF-8.");
         var body = bytes.Length > 0 && StrictJson.Parse(bytes) is { ValueKind: JsonValueKind.Object } json ? JsonObject.Create(json, ScimSchema.AnyCase) : null;
-        return body is not null && HasEachNameOnce(body) ? body : throw ScimException.InvalidSyntax("The body is a JSON object in which each name stands once.");
+        return body is not null && HasEachNameOnce(body) ? body : throw ScimException.InvalidSyntax("The request body must be a JSON object with no duplicate attributes.");
     }
 
     /// <summary>True if the client names the version that it has read, or none.</summary>
@@ -36,7 +36,7 @@ internal static class ScimRequest
     {
         var tags = context.Request.Headers.IfMatch;
         if (tags.Count > 0 && !IsNamed(version, tags.ToString()))
-            throw new ScimException(StatusCodes.Status412PreconditionFailed, null, "The resource has changed since the client read it.");
+            throw new ScimException(StatusCodes.Status412PreconditionFailed, null, "The resource has changed since you last read it. Fetch it again and retry.");
     }
 
     /// <summary>True if the client has this version already.</summary>
@@ -51,7 +51,7 @@ internal static class ScimRequest
         {
             var read = await body.ReadAsync(CancellationToken.None);
             if (read.Buffer.Length > MaxBytes)
-                throw new ScimException(StatusCodes.Status413PayloadTooLarge, null, string.Create(CultureInfo.InvariantCulture, $"A body has at most {MaxBytes} bytes."));
+                throw new ScimException(StatusCodes.Status413PayloadTooLarge, null, string.Create(CultureInfo.InvariantCulture, $"The request body must not exceed {MaxBytes} bytes."));
             if (read.IsCompleted)
             {
                 var bytes = read.Buffer.ToArray();

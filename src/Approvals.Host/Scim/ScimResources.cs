@@ -36,7 +36,7 @@ internal sealed class ScimResources(IDirectoryGroupStore store)
         var isShown = query.Shows("members");
         var all = isShown ? await store.MembersAsync([.. groups.Select(group => group.Id)], MaxMembers + 1, cancellationToken) : [];
         if (all.Count > MaxMembers)
-            throw new ScimException(StatusCodes.Status400BadRequest, "tooMany", $"These groups have more than {MaxMembers} members. Ask for fewer groups with count, or leave the members out with excludedAttributes=members.");
+            throw new ScimException(StatusCodes.Status400BadRequest, "tooMany", $"These groups have more than {MaxMembers} members. Request fewer groups with count, or omit members with excludedAttributes=members.");
         var members = all.ToLookup(membership => membership.GroupId);
         return [.. groups.Select(group =>
         {

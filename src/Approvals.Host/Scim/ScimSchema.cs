@@ -20,49 +20,49 @@ public sealed record ScimSchema(string Id, string Name, string Description, IRea
     public static readonly JsonNodeOptions AnyCase = new() { PropertyNameCaseInsensitive = true };
 
     /// <summary>The client's own id. It belongs to every resource, and is described in no schema (RFC 7643, 3.1).</summary>
-    private static readonly ScimAttribute ExternalId = new("externalId", Text, "The id that the directory itself uses.");
+    private static readonly ScimAttribute ExternalId = new("externalId", Text, "The ID of the resource in your directory.");
 
-    public static ScimSchema User { get; } = new(UserId, "User", "A person of the company",
+    public static ScimSchema User { get; } = new(UserId, "User", "A user account",
     [
-        new("userName", Text, "The name by which the person signs in. In requests, the person is user: and this name.") { IsRequired = true, IsUnique = true },
-        new("name", Complex, "The parts of the person's name.")
+        new("userName", Text, "The name that the user signs in with. Requests refer to the user as user:NAME.") { IsRequired = true, IsUnique = true },
+        new("name", Complex, "The components of the user's name.")
         {
             Parts =
             [
-                new("formatted", Text, "The whole name."),
+                new("formatted", Text, "The full name."),
                 new("familyName", Text, "The family name."),
                 new("givenName", Text, "The given name."),
                 new("middleName", Text, "The middle names."),
             ],
         },
-        new("displayName", Text, "The name to show."),
-        new("active", Flag, "False: the person has left, and nothing that the person does counts any more."),
-        new("emails", Complex, "The mail addresses by which the person is known, such as in Slack.")
+        new("displayName", Text, "The display name."),
+        new("active", Flag, "Whether the user is active. If false, the user is deactivated and loses all access."),
+        new("emails", Complex, "The user's email addresses, used to identify the user in services such as Slack.")
         {
             IsMultiValued = true,
             Parts =
             [
-                new(Value, Text, "The address."),
-                new("type", Text, "Such as work."),
-                new("primary", Flag, "True for one of the addresses."),
-                new("display", Text, "The address to show."),
+                new(Value, Text, "The email address."),
+                new("type", Text, "The type of email address, such as work."),
+                new("primary", Flag, "Whether this is the primary email address."),
+                new("display", Text, "The email address as it is displayed."),
             ],
         },
-        new("groups", Complex, "The groups of the person. They change by the members of the groups.")
+        new("groups", Complex, "The groups that the user belongs to. To change them, update each group's members.")
         {
             IsMultiValued = true,
             IsReadOnly = true,
-            Parts = [new(Value, Text, "The id of the group.") { IsReadOnly = true }, new("display", Text, "The name of the group.") { IsReadOnly = true }],
+            Parts = [new(Value, Text, "The ID of the group.") { IsReadOnly = true }, new("display", Text, "The name of the group.") { IsReadOnly = true }],
         },
     ]);
 
-    public static ScimSchema Group { get; } = new(GroupId, "Group", "A group of people",
+    public static ScimSchema Group { get; } = new(GroupId, "Group", "A group of users",
     [
-        new("displayName", Text, "In requests, the group is group: and this name.") { IsRequired = true, IsUnique = true },
-        new("members", Complex, "The people in the group. Groups cannot be members.")
+        new("displayName", Text, "The name of the group. Requests refer to the group as group:NAME.") { IsRequired = true, IsUnique = true },
+        new("members", Complex, "The users in the group. Nested groups are not supported.")
         {
             IsMultiValued = true,
-            Parts = [new(Value, Text, "The id of the person."), new("display", Text, "The name of the person.") { IsReadOnly = true }],
+            Parts = [new(Value, Text, "The ID of the user."), new("display", Text, "The name of the user.") { IsReadOnly = true }],
         },
     ]);
 

@@ -109,7 +109,8 @@ internal sealed class ScimUsers(
         foreach (var (address, _) in holders.Where(held => held.Person is { } holder && holder.Id != person.Id && holder.NamesNow.Contains(held.Address)))
         {
             log.LogWarning(
-                "SCIM: {User} has the address {Address}, which was another person's. If they are the same, the directory's groups and leaving do not reach them: userName has to be the name with which people sign in, or externalId their oid or sub",
+                "SCIM: {User} has the email address {Address}, which belonged to another person. If they are the same person, directory groups and deactivation "
+                + "will not apply to them. Set userName to their sign-in name, or externalId to their oid or sub",
                 user.Principal.Text, address.Text);
         }
 
@@ -140,7 +141,7 @@ internal sealed class ScimUsers(
         {
             var ended = await signOut.RunAsync(name, Directory, key: null, cancellationToken);
             if (ended.Keys.Count > 0)
-                log.LogWarning("The directory says that {Person} has left. These API keys that they made still work, because programs may depend on them: {Keys}", name.Text, string.Join(", ", ended.Keys.Select(key => key.Name)));
+                log.LogWarning("{Person} was deactivated in the directory. API keys that they created remain active because clients may depend on them: {Keys}", name.Text, string.Join(", ", ended.Keys.Select(key => key.Name)));
         }
 
         // Because the person may have returned since the user was read, we end them only at the version that was read. A new user has none.
@@ -187,9 +188,9 @@ internal sealed class ScimUsers(
                 emails.Remove(empty);
         }
 
-        var name = TextOf(attributes["userName"]) ?? throw ScimException.InvalidValue("userName is missing.");
+        var name = TextOf(attributes["userName"]) ?? throw ScimException.InvalidValue("userName is required.");
         if (!Principal.TryParse("user:" + name, out var principal))
-            throw ScimException.InvalidValue(Principal.DescribeError("user:" + name, $"Nobody can be named in requests as '{name}', the userName."));
+            throw ScimException.InvalidValue(Principal.DescribeError("user:" + name, $"userName '{name}' is not a valid user name."));
         return user with
         {
             Principal = principal,
@@ -203,8 +204,8 @@ internal sealed class ScimUsers(
 
     private static string? TextOf(JsonNode? value) => value?.GetValue<string>() is { Length: > 0 } text ? text : null;
 
-    private static ScimException NameTaken(DirectoryUser user) => ScimException.NameTaken($"There is already a user with the userName '{user.Principal.Name}'.");
+    private static ScimException NameTaken(DirectoryUser user) => ScimException.NameTaken($"A user with userName '{user.Principal.Name}' already exists.");
 
     private static ScimException ExternalIdTaken(DirectoryUser user) => ScimException.NameTaken(
-        $"Another user has the externalId '{user.ExternalId}', and two with the same would be taken for one person. Map externalId to an id that is unique, such as Entra's objectId.");
+        $"Another user already has externalId '{user.ExternalId}', so the two would be treated as one person. Map externalId to a unique ID, such as objectId in Microsoft Entra.");
 }

@@ -51,13 +51,13 @@ public abstract class SigningKeys(SigningKeyUse use, ISigningKeyStore store, Tim
     public async Task<SigningKey> SignerAsync(CancellationToken cancellationToken)
     {
         var able = (await KnownAsync(cancellationToken)).Where(key => key.CanSign).ToList();
-        return able.FindLast(key => time.GetUtcNow() - key.CreatedAt >= Overlap) ?? able.FirstOrDefault() ?? throw new JournalUnavailableException("There is no key to sign with yet.");
+        return able.FindLast(key => time.GetUtcNow() - key.CreatedAt >= Overlap) ?? able.FirstOrDefault() ?? throw new JournalUnavailableException("No signing key is available yet. Try again shortly.");
     }
 
     /// <summary>Returns the key with this id, which another node may have made just now.</summary>
     /// <exception cref="JournalUnavailableException">This node cannot read the key, or the database does not answer.</exception>
     public async Task<SigningKey> SignerAsync(string keyId, CancellationToken cancellationToken) =>
-        Find(await KnownAsync(cancellationToken), keyId) ?? Find(await ReadAsync(cancellationToken), keyId) ?? throw new JournalUnavailableException($"This node cannot sign with the key {keyId}.");
+        Find(await KnownAsync(cancellationToken), keyId) ?? Find(await ReadAsync(cancellationToken), keyId) ?? throw new JournalUnavailableException($"This node cannot sign with key {keyId}.");
 
     /// <summary>Creates the first key. Creates the next one when the newest will soon be replaced or cannot sign.</summary>
     public async Task RenewAsync(CancellationToken cancellationToken)
@@ -141,7 +141,7 @@ public abstract class SigningKeys(SigningKeyUse use, ISigningKeyStore store, Tim
         catch (CryptographicException lost)
         {
             if (lostKeys.TryAdd(row.KeyId, value: true))
-                log.LogWarning("The private part of the signing key {KeyId} cannot be read, so a new key is made: {Reason}", row.KeyId, lost.Message);
+                log.LogWarning("Could not read the private key of signing key {KeyId}, so a new key will be generated: {Reason}", row.KeyId, lost.Message);
             return SigningKey.Read(row.Generation, row.CreatedAt, row.PublicKey, null);
         }
     }

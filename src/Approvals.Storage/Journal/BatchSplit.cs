@@ -33,7 +33,7 @@ internal sealed class BatchSplit
                 JournalUnavailableException => fault,
                 // The lock is not on the row of one approval but on a whole table, for example by a migration or a backup.
                 LockTimeoutException => LockedElsewhere(fault),
-                _ => new JournalUnavailableException("The database cannot take these entries: " + fault.Message, fault),
+                _ => new JournalUnavailableException("The database rejected these entries: " + fault.Message, fault),
             };
             batch.ForEach(pending => pending.Fail(reason));
         }
@@ -91,7 +91,7 @@ internal sealed class BatchSplit
     {
         if (batch.Count == 1)
         {
-            batch[0].Fail(fault is LockTimeoutException ? LockedElsewhere(fault) : new JournalUnavailableException("The database cannot take this entry: " + fault.Message, fault));
+            batch[0].Fail(fault is LockTimeoutException ? LockedElsewhere(fault) : new JournalUnavailableException("The database rejected this entry: " + fault.Message, fault));
             return;
         }
 
@@ -107,5 +107,5 @@ internal sealed class BatchSplit
 
     /// <summary>This is not "unavailable", because the database answers and nothing was done.</summary>
     private static JournalOverloadedException LockedElsewhere(Exception? timeout) =>
-        new("Another transaction holds what this approval needs; nothing was done.", timeout) { IsLocked = true };
+        new("Another transaction holds a lock that this approval needs. No changes were made. Try again.", timeout) { IsLocked = true };
 }

@@ -34,7 +34,7 @@ internal sealed class GroupCommitter : IAsyncDisposable
         cancellationToken.ThrowIfCancellationRequested();
         var pending = new PendingEntry(entry, cancellationToken);
         if (!queue.Writer.TryWrite(pending))
-            throw new JournalOverloadedException("Too many commits wait for the database.");
+            throw new JournalOverloadedException("Too many commits are waiting for the database. Try again later.");
         window.Arrived(queue.Reader.Count);
         return await pending.Outcome.WaitAsync(cancellationToken);
     }
@@ -132,11 +132,11 @@ internal sealed class GroupCommitter : IAsyncDisposable
 internal sealed class CommitMeters(Meter meter) : IDisposable
 {
     private readonly Histogram<int> size = meter.CreateHistogram(
-        "approvals.commits.batch_size", null, "Appends and checks that were sent to the database together.", null,
+        "approvals.commits.batch_size", null, "Number of writes and version checks sent to the database in one batch.", null,
         new InstrumentAdvice<int> { HistogramBucketBoundaries = [1, 2, 4, 8, 16, 32, 64, 128, 256] });
 
     private readonly Histogram<double> duration = meter.CreateHistogram(
-        "approvals.commits.duration", "s", "Time that the database took for a batch, with the sync to disk.", null,
+        "approvals.commits.duration", "s", "Time taken by the database to commit a batch, including the sync to disk.", null,
         new InstrumentAdvice<double> { HistogramBucketBoundaries = [.001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10] });
 
     public void Record(int entries, TimeSpan took)

@@ -40,7 +40,7 @@ internal sealed class PendingEntry(JournalEntry entry, CancellationToken cancell
     public bool TryGiveUp() => cancellation.IsCancellationRequested
         ? outcome.TrySetCanceled(cancellation)
         : Stopwatch.GetElapsedTime(queuedAt) > LongestWait && outcome.TrySetException(new JournalOverloadedException(
-            "This waited too long for the database; it was not sent.", new TimeoutException($"Queued for more than {LongestWait}.")));
+            "The write timed out in the queue and was not sent to the database.", new TimeoutException($"Queued for more than {LongestWait}.")));
 
     /// <param name="judgedAt">The database's time when it checked the entry.</param>
     /// <param name="accepted">Null if the request has to be judged again, see <see cref="Rejection.Judgement"/>.</param>

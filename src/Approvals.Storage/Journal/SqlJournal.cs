@@ -43,7 +43,7 @@ internal sealed class SqlJournal(
             }
             catch (DbException held) when (held.SqlState == PostgresErrorCodes.LockNotAvailable)
             {
-                throw new JournalOverloadedException("Another transaction holds this approval.", held) { IsLocked = true };
+                throw new JournalOverloadedException("This approval is locked by another transaction.", held) { IsLocked = true };
             }
         },
         cancellationToken);

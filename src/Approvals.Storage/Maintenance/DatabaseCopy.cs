@@ -24,21 +24,21 @@ public static class DatabaseCopy
     {
         var (read, write) = (source.GetRequiredService<SqlDatabase>(), target.GetRequiredService<SqlDatabase>());
         if (read.Dialect == write.Dialect)
-            throw new SchemaException("Copy from SQLite to PostgreSQL or back. From PostgreSQL to PostgreSQL pg_dump copies, and from SQLite to SQLite 'VACUUM INTO'.");
+            throw new SchemaException("This command copies only between SQLite and PostgreSQL. Use pg_dump to copy PostgreSQL to PostgreSQL, or 'VACUUM INTO' to copy SQLite to SQLite.");
         var sourceSchema = await source.GetRequiredService<ISchema>().CompareAsync(cancellationToken);
         if (sourceSchema.Missing.Count > 0)
-            throw new SchemaException("The source has not the schema of this version: run 'db migrate' on it first, and check its name if it should have data.");
+            throw new SchemaException("The source database schema is not up to date. Check that you specified the right database, and run 'db migrate' on it first.");
         await read.ClaimAsync(cancellationToken);
         var targetSchema = await target.GetRequiredService<ISchema>().PrepareAsync(cancellationToken);
         // Because this program does not know what a newer one stores, the copy could be incomplete.
         if (sourceSchema.Newer.Count > 0 || targetSchema.Newer.Count > 0)
-            throw new SchemaException("One of the databases has the schema of a newer version: copy with the program of that version.");
+            throw new SchemaException("One of the databases has a schema from a newer server version. Use that version to copy it.");
         await write.ClaimAsync(cancellationToken);
         var tables = await TablesAsync(read, write, cancellationToken);
         var filled = await write.Unlimited.QueryAsync(
             string.Join(" UNION ALL ", tables.Select(table => $"SELECT '{table.Name}' WHERE EXISTS (SELECT 1 FROM {table.Name})")), null, row => row.GetString(0), cancellationToken);
         if (filled.Count > 0)
-            throw new SchemaException($"The target is not empty: {filled[0]} has rows.");
+            throw new SchemaException($"The target database is not empty: table {filled[0]} contains rows. Use an empty database.");
         return await read.Unlimited.TransactionAsync(
             async reader =>
             {

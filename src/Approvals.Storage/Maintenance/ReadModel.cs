@@ -25,7 +25,7 @@ public static class ReadModel
         IServiceProvider services, bool isCheck, Action<ReadModelDifference> report, Action<long, string> progress, CancellationToken cancellationToken)
     {
         if (!(await services.GetRequiredService<ISchema>().CompareAsync(cancellationToken)).IsNone)
-            throw new SchemaException("The database has not the schema of this version: run 'db migrate' first, or the program of the newer version.");
+            throw new SchemaException("The database schema does not match this server version. Run 'db migrate' first, or use the newer server version if the schema is newer.");
         var database = services.GetRequiredService<SqlDatabase>();
         if (isCheck)
         {
@@ -79,7 +79,7 @@ public static class ReadModel
             try
             {
                 if (chain.Rows.Count == 0 || chain.Rows.Any(row => row.Payload is null))
-                    throw new FormatException("its rows or their payloads are missing");
+                    throw new FormatException("its audit log entries or their payloads are missing");
                 entries.Add(new PendingEntry(JournalReplay.Run(chain.ApprovalId, chain.Rows), CancellationToken.None));
             }
             catch (Exception unreadable) when (unreadable is FormatException or JsonException or InvalidOperationException)

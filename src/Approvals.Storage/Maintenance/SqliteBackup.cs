@@ -10,12 +10,12 @@ public static class SqliteBackup
     public static void Write(DatabaseOptions options, string path)
     {
         if (options.Provider != DatabaseOptions.Sqlite)
-            throw new SchemaException("This is for SQLite. For PostgreSQL use pg_dump or pg_basebackup.");
+            throw new SchemaException("This command supports only SQLite. For PostgreSQL, use pg_dump or pg_basebackup.");
         using var database = new SqliteDatabase(options.ConnectionString, TimeProvider.System);
         if (!database.Exists)
-            throw new SchemaException("There is no database: check Database:ConnectionString and the working directory.");
+            throw new SchemaException("Database not found. Check Database:ConnectionString and the working directory.");
         if (File.Exists(path))
-            throw new SchemaException($"{path} exists, and is not overwritten.");
+            throw new SchemaException($"{path} already exists. Choose a different file name.");
         SqliteDatabase.CreateFile(path);
         using var source = new SqliteConnection(database.ReaderConnectionString);
         using var target = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = path, Pooling = false }.ConnectionString);

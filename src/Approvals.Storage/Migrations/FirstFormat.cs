@@ -32,7 +32,7 @@ internal static class FirstFormat
             """,
             null, row => row.GetString(0), cancellationToken);
         if (nodes.Count > 0)
-            throw new JournalUnavailableException($"Nodes of the first version run on this database ({string.Join(", ", nodes)}): stop them all, because the data is migrated to another format.");
+            throw new JournalUnavailableException($"Nodes of the first version are still using this database ({string.Join(", ", nodes)}). Stop them all so that the data can be migrated to the new format.");
     }
 
     public static Task SetAsideAsync(DbConnection connection, SqlDialect dialect, CancellationToken cancellationToken) =>

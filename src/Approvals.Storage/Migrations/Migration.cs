@@ -72,8 +72,8 @@ internal sealed record Migration(int Version, string Name, string Sql)
         if (known.FirstOrDefault(migration => applied.Any(step => step.Version == migration.Version && step.Checksum != migration.Checksum)) is { } other)
         {
             throw new SchemaException(
-                $"The database was made with another migration {other.Version:0000} ({other.Name}) than this program has, and cannot be upgraded: "
-                + "name a new database in Database:ConnectionString, and export what you need from the old one with the program that made it.");
+                $"The database cannot be upgraded because its migration {other.Version:0000} ({other.Name}) differs from the one in this server version. Set "
+                + "Database:ConnectionString to a new database, and export any data you need with the version that created the old one.");
         }
 
         var newer = applied.Where(step => step.Version > known[^1].Version).Select(step => NameOf(step.Version, step.Name)).ToList();
@@ -88,7 +88,7 @@ internal sealed record Migration(int Version, string Name, string Sql)
     public static async Task<IReadOnlyList<string>> RevertAsync(ISchema schema, SqlDatabase database, int version, bool allowDataLoss, CancellationToken cancellationToken)
     {
         if ((await schema.CompareAsync(cancellationToken)).Missing.Contains(FirstFormat.Name))
-            throw new SchemaException("The database has the first format, and none of the migrations of this program: there is nothing to take back.");
+            throw new SchemaException("There is nothing to roll back. The database uses the first format, and none of this version's migrations have been applied.");
         await database.ClaimAsync(cancellationToken);
         var known = Of(database.Dialect, "Undo").ToDictionary(step => step.Version);
         var newest = Of(database.Dialect, "Migrations")[^1].Version;
@@ -98,9 +98,9 @@ internal sealed record Migration(int Version, string Name, string Sql)
                 var steps = await connection.QueryAsync(
                     "SELECT version FROM schema_migrations WHERE version > @version ORDER BY version DESC", new { version }, row => row.GetInt32(0), cancellationToken);
                 if (steps.FirstOrDefault(step => step > newest) is > 0 and var unknown)
-                    throw new SchemaException($"This program does not know migration {unknown:0000}: take it back with the program that applied it.");
+                    throw new SchemaException($"Migration {unknown:0000} is unknown to this server version. Roll it back with the version that applied it.");
                 if (steps.FirstOrDefault(step => !known.ContainsKey(step)) is > 0 and var final)
-                    throw new SchemaException($"Migration {final:0000} cannot be taken back: restore the backup from before it.");
+                    throw new SchemaException($"Migration {final:0000} cannot be rolled back. Restore a backup taken before it was applied.");
                 if (!allowDataLoss && await DeclaredLoss.CountAsync(connection, steps.Select(step => known[step]), cancellationToken) is { Count: > 0 } losses)
                     throw new DataLossException(losses);
                 foreach (var step in steps)
@@ -128,7 +128,7 @@ internal sealed record Migration(int Version, string Name, string Sql)
             "SELECT version, name, compatible_from FROM schema_migrations WHERE compatible_from > @known ORDER BY compatible_from DESC, version LIMIT 1",
             new { known }, row => (Name: NameOf(row.GetInt32(0), row.GetString(1)), Needed: row.GetInt32(2)), cancellationToken);
         if (incompatible is [var (name, needed)])
-            throw new SchemaException($"The database has migration {name}, which needs a program with schema version {needed} or later; this program has {known}: start a newer program.");
+            throw new SchemaException($"The database has migration {name}, which requires schema version {needed} or later, but this server supports only {known}. Upgrade the server.");
     }
 
     private static string NameOf(int version, string name) => $"{version:0000}_{name}";

@@ -22,7 +22,7 @@ internal sealed class NameTransfer(SqlDialect dialect)
             new { names }, row => row.GetGuid(0), cancellationToken);
         await connection.ExecuteAsync(
             $"""
-            UPDATE approval_notifications SET status = 'dropped', last_error = 'Somebody else has this name now.' WHERE id {dialect.In("@notified")};
+            UPDATE approval_notifications SET status = 'dropped', last_error = 'This user name now belongs to someone else.' WHERE id {dialect.In("@notified")};
             DELETE FROM confirm_tokens WHERE person {dialect.In("@names")};
             DELETE FROM user_preferences WHERE principal {dialect.In("@names")}
             """,

@@ -43,19 +43,19 @@ internal sealed class DatabaseBreaker : IDisposable
                 IsNoAnswer(call.Outcome.Exception) || IsUnanswered(call.Outcome.Exception, call.Context.CancellationToken)),
             OnOpened = opened =>
             {
-                log.LogWarning("PostgreSQL does not answer {Calls}: they are refused for {PauseMs} ms. {Reason}", name, Pause.TotalMilliseconds, opened.Outcome.Exception?.Message);
+                log.LogWarning("PostgreSQL is not responding to {Calls}; rejecting them for {PauseMs} ms. {Reason}", name, Pause.TotalMilliseconds, opened.Outcome.Exception?.Message);
                 return default;
             },
             OnClosed = _ =>
             {
-                log.LogInformation("PostgreSQL answers {Calls} again", name);
+                log.LogInformation("PostgreSQL is responding to {Calls} again", name);
                 return default;
             },
         }).Build();
         meter.CreateObservableGauge(
             "approvals.database.refusing",
             () => new Measurement<int>(state.CircuitState == CircuitState.Closed ? 0 : 1, new KeyValuePair<string, object?>("calls", name)),
-            description: "1 while calls to the database are refused because it does not answer.");
+            description: "Whether the database circuit breaker is open: 1 while calls are rejected because the database is not responding, otherwise 0.");
     }
 
     public bool IsOpen => state.CircuitState is CircuitState.Open or CircuitState.Isolated;
@@ -77,7 +77,7 @@ internal sealed class DatabaseBreaker : IDisposable
         }
         catch (BrokenCircuitException refused)
         {
-            throw new JournalUnavailableException($"PostgreSQL does not answer {name}; this one was not sent.", refused);
+            throw new JournalUnavailableException($"PostgreSQL is not responding to {name}, so this call was not sent.", refused);
         }
     }
 

@@ -118,7 +118,7 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
             "SELECT id FROM cluster_nodes WHERE state <> 'gone' AND removed_at IS NULL AND heartbeat_at > clock_timestamp() - interval '10 seconds' ORDER BY id",
             null, row => row.GetString(0), cancellationToken);
         if (nodes.Count > 0)
-            throw new SchemaException($"The service runs on this database ({string.Join(", ", nodes)}): stop it first, or wait 10 s after a crash.");
+            throw new SchemaException($"The server is still using this database ({string.Join(", ", nodes)}). Stop it first. If it crashed, wait 10 seconds and try again.");
     }
 
     public async ValueTask DisposeAsync()

@@ -31,5 +31,5 @@ public static class PostgresErrors
         _ => false,
     };
 
-    public static JournalUnavailableException Unavailable(Exception fault) => new("PostgreSQL does not answer: " + fault.Message, fault);
+    public static JournalUnavailableException Unavailable(Exception fault) => new("PostgreSQL is not responding: " + fault.Message, fault);
 }

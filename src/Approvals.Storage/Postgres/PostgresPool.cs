@@ -68,7 +68,7 @@ internal sealed class PostgresPool(PostgresSource source, DatabaseBreaker? break
         {
             // Nothing was sent, because all connections were in use: those of this pool, or those of the server. This means load, and does not show whether
             // the server answers. If it does not, the calls that hold the connections find out. Npgsql tells its full pool only by the text of the message.
-            throw new JournalOverloadedException("No connection to PostgreSQL became free in time.", crowded);
+            throw new JournalOverloadedException("Timed out waiting for a free PostgreSQL connection.", crowded);
         }
         catch (Exception fault) when (!cancellationToken.IsCancellationRequested && fault is not (JournalException or SchemaException or DataLossException))
         {

@@ -14,13 +14,13 @@ internal static class ServerSettings
     {
         var server = await ReadAsync(database.Plain, [.. NeverOff, "server_encoding"], cancellationToken);
         if (NeverOff.FirstOrDefault(name => server[name] == "off") is { } setting)
-            throw new SchemaException($"PostgreSQL runs with {setting}=off, which can lose acknowledged decisions: turn it on.");
+            throw new SchemaException($"PostgreSQL is running with {setting}=off, which can lose acknowledged decisions. Turn this setting on.");
         if (server["server_encoding"] is not "UTF8" and var encoding)
-            throw new SchemaException($"The PostgreSQL database has the encoding {encoding}: create it with UTF8.");
+            throw new SchemaException($"The PostgreSQL database uses the {encoding} encoding. Create the database with UTF8 encoding.");
 
         var writer = await ReadAsync(database.Writer, ["synchronous_commit", "default_transaction_isolation", "session_replication_role"], cancellationToken);
         if (writer["session_replication_role"] == "replica")
-            throw new SchemaException("PostgreSQL runs with session_replication_role=replica, which turns off what protects the journal: reset it.");
+            throw new SchemaException("PostgreSQL is running with session_replication_role=replica, which disables the triggers that protect the audit log. Reset this setting.");
         if (writer["synchronous_commit"] is not ("on" or "remote_apply") and var commit)
             throw Withheld("synchronous_commit", commit, "on");
         if (writer["default_transaction_isolation"] is not "read committed" and var isolation)
@@ -28,7 +28,7 @@ internal static class ServerSettings
     }
 
     private static SchemaException Withheld(string name, string value, string right) => new(
-        $"Commits run with {name}={value}, because a pooler withholds the start-up options of the service from PostgreSQL: let it pass them on, or set {name}='{right}' there.");
+        $"Commits are running with {name}={value} because a connection pooler does not pass the server's startup options to PostgreSQL. Configure the pooler to pass them, or set {name}='{right}' in PostgreSQL.");
 
     private static async Task<Dictionary<string, string>> ReadAsync(PostgresSource source, string[] names, CancellationToken cancellationToken) =>
         (await new PostgresPool(source).QueryAsync(

@@ -56,7 +56,7 @@ internal sealed class SqliteDatabase : SqlDatabase, IDisposable
             {
                 // A program that another process starts holds the lock of that one for a moment, also after the process has ended.
                 if (time.GetElapsedTime(startedAt) >= TimeSpan.FromSeconds(2))
-                    throw new SchemaException($"Another process uses {path}: SQLite is for one process, use PostgreSQL for several.", taken);
+                    throw new SchemaException($"{path} is in use by another process. SQLite supports only one server. To run multiple nodes, use PostgreSQL.", taken);
                 await Task.Delay(TimeSpan.FromMilliseconds(50), time, cancellationToken);
             }
         }
@@ -118,7 +118,7 @@ internal sealed class SqliteWorkers : IDisposable
         var answer = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
         try
         {
-            return queue.TryAdd(Run) ? answer.Task : throw new JournalOverloadedException("Too much work waits for the database.");
+            return queue.TryAdd(Run) ? answer.Task : throw new JournalOverloadedException("Too many operations are waiting for the database. Try again later.");
         }
         catch (InvalidOperationException closed)
         {
@@ -136,7 +136,7 @@ internal sealed class SqliteWorkers : IDisposable
             catch (Exception fault)
             {
                 var isUnavailable = IsUnavailable(fault);
-                answer.TrySetException(isUnavailable ? new JournalUnavailableException("SQLite does not answer: " + fault.Message, fault) : fault);
+                answer.TrySetException(isUnavailable ? new JournalUnavailableException("SQLite is not responding: " + fault.Message, fault) : fault);
                 return !isUnavailable;
             }
         }

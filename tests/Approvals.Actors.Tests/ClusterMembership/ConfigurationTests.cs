@@ -10,8 +10,8 @@ public sealed class ConfigurationTests
     public void Default_configuration_has_no_errors() => new ApprovalsClusterSettings { Hocon = ClusterFile.Default + "\n" }.FindErrors().ShouldBeEmpty();
 
     [Theory]
-    [InlineData("akka.cluster.gosip-interval = 1s", "Akka has no setting akka.cluster.gosip-interval")]
-    [InlineData("akka.cluster.sharding.state-store-mode = persistence", "state-store-mode is 'persistence' and must be ddata")]
+    [InlineData("akka.cluster.gosip-interval = 1s", "akka.cluster.gosip-interval is not a known Akka setting")]
+    [InlineData("akka.cluster.sharding.state-store-mode = persistence", "state-store-mode is 'persistence' but must be ddata")]
     [InlineData("akka.cluster.sharding.remember-entities = on", "remember-entities is 'on'")]
     [InlineData("akka.cluster.sharding.coordinator-singleton = x", "coordinator-singleton is 'x'")]
     [InlineData("akka.cluster.sharding.distributed-data.durable.keys = [\"shard-*\"]", "durable.keys must be []")]

@@ -24,13 +24,13 @@ public sealed class NodeEndTests : ClusterTest
             INSERT INTO cluster_nodes (id, state, version, started_at, heartbeat_at, akka_address, akka_uid, cluster_id)
             VALUES ('other', 'up', '1.0', clock_timestamp(), clock_timestamp(), 'akka.tcp://approvals@127.0.0.1:1', 1, nextval('cluster_ids'))
             """);
-        (await node.Exit.Ended.WaitAsync(NodeNotices)).ShouldContain("was formed while it sent no heartbeats");
+        (await node.Exit.Ended.WaitAsync(NodeNotices)).ShouldContain("was formed while it was not sending heartbeats");
         await node.System.WhenTerminated.WaitAsync(ProcessEnds);
     }
 
     [Theory]
     [InlineData("UPDATE cluster_nodes SET removed_at = clock_timestamp() WHERE id = 'a'", "removed it from the cluster")]
-    [InlineData("DELETE FROM cluster_nodes WHERE id = 'a'", "no heartbeat for too long")]
+    [InlineData("DELETE FROM cluster_nodes WHERE id = 'a'", "missed too many heartbeats")]
     public async Task Node_that_other_nodes_removed_or_forgot_ends_itself_when_it_reads_the_database(string done, string reason)
     {
         var node = await StartAsync("a");
@@ -71,7 +71,7 @@ public sealed class NodeEndTests : ClusterTest
         var node = await StartAsync("a");
         await WaitForOneClusterAsync(SetUpLimit, node);
         node.Cluster.Down(node.Cluster.SelfAddress);
-        (await node.Exit.Ended.WaitAsync(ProcessEnds)).ShouldContain("downed");
+        (await node.Exit.Ended.WaitAsync(ProcessEnds)).ShouldContain("marked as down");
         await node.System.WhenTerminated.WaitAsync(ProcessEnds);
     }
 
@@ -83,7 +83,7 @@ public sealed class NodeEndTests : ClusterTest
         await WaitForOneClusterAsync(SetUpLimit, node);
         // Akka does the same when another node informs this one that it was downed.
         node.System.Stop(await node.System.ActorSelection("/system/cluster").ResolveOne(ProcessEnds));
-        (await node.Exit.Ended.WaitAsync(ProcessEnds)).ShouldContain("downed");
+        (await node.Exit.Ended.WaitAsync(ProcessEnds)).ShouldContain("marked as down");
         await node.System.WhenTerminated.WaitAsync(ProcessEnds);
         steps.Taken.ShouldBeEmpty();
     }

@@ -47,7 +47,7 @@ public sealed class RemotingTests : ClusterTest, IDisposable
         (settings with { Certificate = null }).FindErrors().ShouldContain(error => error.Setting == "Certificate");
         (settings with { CertificateKey = null }).FindErrors().ShouldHaveSingleItem().Setting.ShouldBe("Certificate");
         (settings with { Certificate = Path.Combine(directory, "absent.pem") }).FindErrors().ShouldHaveSingleItem().Message.ShouldContain("absent.pem");
-        (settings with { Authority = Tls(NewAuthority("others"), "x").Authority }).FindErrors().ShouldHaveSingleItem().Message.ShouldContain("would be refused by the other nodes");
+        (settings with { Authority = Tls(NewAuthority("others"), "x").Authority }).FindErrors().ShouldHaveSingleItem().Message.ShouldContain("would be rejected by the other nodes");
     }
 
     [Fact]

@@ -19,7 +19,7 @@ internal sealed class HostProcess : IAsyncDisposable
     private const int LastFinal = 1;
 
     /// <summary>The node logs this text before it ends itself, in a line that also contains the reason.</summary>
-    private const string EndingText = "This node stops and must be started again";
+    private const string EndingText = "This node is stopping and must be restarted";
 
     private const int MostOutput = 4_000_000;
 

@@ -78,17 +78,17 @@ public sealed class ChainTests
     [Fact]
     public void Changed_payload_is_detected() =>
         ChainVerifier.Fault(Changed(2, row => row with { Payload = row.Payload!.Replace("fine", "bad", StringComparison.Ordinal) }))
-            .ShouldBe("The payload of version 2 was changed.");
+            .ShouldBe("The payload of version 2 was modified.");
 
     [Fact]
     public void Changed_record_is_detected() =>
         ChainVerifier.Fault(Changed(3, row => row with { Record = row.Record.Replace("approve", "reject", StringComparison.Ordinal) }))
-            .ShouldBe("The hash of version 3 does not follow from the row before.");
+            .ShouldBe("The hash of version 3 does not match the previous entry.");
 
     [Fact]
     public void Changed_record_with_a_new_hash_is_detected_at_the_next_row() =>
         ChainVerifier.Fault(Changed(3, row => row with { Record = row.Record + " ", Hash = HashChain.Sha256(row.PrevHash + row.Record + " ") }))
-            .ShouldBe("The hash of version 4 does not follow from the row before.");
+            .ShouldBe("The hash of version 4 does not match the previous entry.");
 
     [Fact]
     public void Changed_previous_hash_is_detected() =>
@@ -97,20 +97,20 @@ public sealed class ChainTests
     [Fact]
     public void Changed_type_or_time_is_detected()
     {
-        ChainVerifier.Fault(Changed(3, row => row with { Type = "commented" })).ShouldBe("The record of version 3 belongs to another row.");
-        ChainVerifier.Fault(Changed(3, row => row with { At = row.At.AddSeconds(1) })).ShouldBe("The record of version 3 belongs to another row.");
+        ChainVerifier.Fault(Changed(3, row => row with { Type = "commented" })).ShouldBe("The record of version 3 belongs to a different entry.");
+        ChainVerifier.Fault(Changed(3, row => row with { At = row.At.AddSeconds(1) })).ShouldBe("The record of version 3 belongs to a different entry.");
     }
 
     [Fact]
     public void Exchanged_rows_with_new_hashes_are_detected() =>
         ChainVerifier.Fault(WithNewHashes([CompleteChain[0], CompleteChain[2] with { Version = 2 }, CompleteChain[1] with { Version = 3 }, CompleteChain[3], CompleteChain[4], CompleteChain[5]]))
-            .ShouldBe("The record of version 2 belongs to another row.");
+            .ShouldBe("The record of version 2 belongs to a different entry.");
 
     [Fact]
     public void Chain_of_another_approval_is_detected()
     {
         ChainVerifier.Fault(CompleteChain, Head, Id).ShouldBeNull();
-        ChainVerifier.Fault(CompleteChain, Head, Guid.NewGuid()).ShouldBe("The record of version 1 belongs to another approval.");
+        ChainVerifier.Fault(CompleteChain, Head, Guid.NewGuid()).ShouldBe("The record of version 1 belongs to a different approval.");
     }
 
     [Fact]
@@ -128,10 +128,10 @@ public sealed class ChainTests
     public void Missing_last_rows_are_detected_if_the_head_hash_is_given()
     {
         ChainVerifier.Fault([.. CompleteChain.Take(3)]).ShouldBeNull();
-        ChainVerifier.Fault([.. CompleteChain.Take(3)], Head).ShouldBe("The chain does not lead to the version and hash that the approval has.");
-        ChainVerifier.Fault(CompleteChain, (CompleteChain.Count, HashChain.Genesis)).ShouldBe("The chain does not lead to the version and hash that the approval has.");
-        ChainVerifier.Fault(CompleteChain, (CompleteChain.Count + 1, CompleteChain[^1].Hash)).ShouldBe("The chain does not lead to the version and hash that the approval has.");
-        ChainVerifier.Fault(CompleteChain, (3, CompleteChain[2].Hash)).ShouldBe("The journal goes on after the approval's version.");
+        ChainVerifier.Fault([.. CompleteChain.Take(3)], Head).ShouldBe("The hash chain does not end at the approval's current version and hash.");
+        ChainVerifier.Fault(CompleteChain, (CompleteChain.Count, HashChain.Genesis)).ShouldBe("The hash chain does not end at the approval's current version and hash.");
+        ChainVerifier.Fault(CompleteChain, (CompleteChain.Count + 1, CompleteChain[^1].Hash)).ShouldBe("The hash chain does not end at the approval's current version and hash.");
+        ChainVerifier.Fault(CompleteChain, (3, CompleteChain[2].Hash)).ShouldBe("The audit log has events after the approval's current version.");
     }
 
     [Fact]
@@ -143,9 +143,9 @@ public sealed class ChainTests
             4 => row with { Payload = "{}" },
             _ => row,
         }).ToList();
-        ChainVerifier.Fault(rows).ShouldBe("The payload of version 2 is gone, and no erasure names it.");
-        ChainVerifier.Fault([rows[0], CompleteChain[1], rows[2], rows[3], rows[4]]).ShouldBe("The payload of version 4 was changed.");
-        ChainVerifier.Fault([.. Changed(2, row => row with { Payload = "{}" }).Take(3)], Head).ShouldBe("The payload of version 2 was changed.");
+        ChainVerifier.Fault(rows).ShouldBe("The payload of version 2 is missing, and no erasure accounts for it.");
+        ChainVerifier.Fault([rows[0], CompleteChain[1], rows[2], rows[3], rows[4]]).ShouldBe("The payload of version 4 was modified.");
+        ChainVerifier.Fault([.. Changed(2, row => row with { Payload = "{}" }).Take(3)], Head).ShouldBe("The payload of version 2 was modified.");
     }
 
     [Fact]
@@ -155,11 +155,11 @@ public sealed class ChainTests
     [Fact]
     public void Payload_removed_without_an_erasure_is_detected() =>
         ChainVerifier.Fault([.. CompleteChain.Take(4).Select(row => row.Version == 2 ? row with { Payload = null } : row)])
-            .ShouldBe("The payload of version 2 is gone, and no erasure names it.");
+            .ShouldBe("The payload of version 2 is missing, and no erasure accounts for it.");
 
     [Fact]
     public void Erasure_does_not_allow_the_removal_of_its_own_payload() =>
-        ChainVerifier.Fault(Changed(6, row => row with { Payload = null })).ShouldBe("The payload of version 6 is gone, which said who erased what.");
+        ChainVerifier.Fault(Changed(6, row => row with { Payload = null })).ShouldBe("The payload of version 6, which recorded an erasure, is missing.");
 
     [Fact]
     public void Erasure_does_not_allow_the_removal_of_the_payload_of_an_earlier_erasure()
@@ -169,7 +169,7 @@ public sealed class ChainTests
         var second = first with { Version = 4, Event = new Approvals.Domain.ApprovalEvent.Erased([1, 2, 3], "again") };
         var rows = HashChain.Seal("", [.. cancelled, first, second], () => "salt").Select(row => row.Version < 3 ? row with { Payload = null } : row).ToList();
         ChainVerifier.Fault(rows).ShouldBeNull();
-        ChainVerifier.Fault([rows[0], rows[1], rows[2] with { Payload = null }, rows[3]]).ShouldBe("The payload of version 3 is gone, which said who erased what.");
+        ChainVerifier.Fault([rows[0], rows[1], rows[2] with { Payload = null }, rows[3]]).ShouldBe("The payload of version 3, which recorded an erasure, is missing.");
     }
 
     [Fact]
@@ -191,18 +191,18 @@ public sealed class ChainTests
     [InlineData("""{"type":"voted","salt":"","event":{}}""")]
     [InlineData("""{"type":"commented","salt":"","event":{"by":"user:ann","text":"x"}}""")]
     public void Erasure_with_an_invalid_payload_is_detected(string payload) =>
-        ChainVerifier.Fault(Changed(6, row => row with { Payload = payload })).ShouldBe("The payload of version 6 was changed.");
+        ChainVerifier.Fault(Changed(6, row => row with { Payload = payload })).ShouldBe("The payload of version 6 was modified.");
 
     [Theory]
     [InlineData("not json")]
     [InlineData("null")]
     public void Invalid_record_is_detected_although_all_hashes_are_new(string record) =>
-        ChainVerifier.Fault(WithNewHashes(Changed(2, row => row with { Record = record }))).ShouldBe("The record of version 2 belongs to another row.");
+        ChainVerifier.Fault(WithNewHashes(Changed(2, row => row with { Record = record }))).ShouldBe("The record of version 2 belongs to a different entry.");
 
     [Fact]
     public void Decision_that_is_not_the_one_in_the_journal_is_detected_also_after_an_erasure()
     {
-        const string Different = "The approval's decision is not the one in the journal.";
+        const string Different = "The approval's decision does not match the audit log.";
         var approved = JsonSerializer.Serialize(
             ApprovalSnapshot.Of(Given(Requested(quorum: 2), Approved(Ann), Approved(Bob), Done(Erase(Operator))).Approval!), DomainJson.Compact.ApprovalSnapshot);
         var pending = JsonSerializer.Serialize(ApprovalSnapshot.Of(Given(Requested()).Approval!), DomainJson.Compact.ApprovalSnapshot);
@@ -213,7 +213,7 @@ public sealed class ChainTests
         ChainVerifier.DecisionFault(erased, approved.Replace("\"cause\":\"votes\"", "\"cause\":\"override\"", StringComparison.Ordinal)).ShouldBe(Different);
         ChainVerifier.DecisionFault(erased, pending).ShouldBe(Different);
         ChainVerifier.DecisionFault([CompleteChain[0]], approved).ShouldBe(Different);
-        ChainVerifier.DecisionFault(erased, "damaged").ShouldBe("The state of the approval cannot be read.");
+        ChainVerifier.DecisionFault(erased, "damaged").ShouldBe("The approval's stored state cannot be read.");
         ChainVerifier.DecisionFault(erased, approved, ("approved", "approved", "votes")).ShouldBeNull();
         ChainVerifier.DecisionFault([CompleteChain[0]], pending, ("pending", null, null)).ShouldBeNull();
         ChainVerifier.DecisionFault(erased, approved, ("rejected", "approved", "votes")).ShouldBe(Different);
@@ -228,14 +228,14 @@ public sealed class ChainTests
         var approval = Given(Requested(quorum: 2), Done(Comment(Ann)), Approved(Ann), Approved(Bob)).Decision() with { HeadHash = CompleteChain[4].Hash };
         var rows = CompleteChain.Take(5).ToList();
         ChainVerifier.ApprovalFault(rows, approval).ShouldBeNull();
-        ChainVerifier.ApprovalFault(rows, approval with { Decision = approval.Decision with { Outcome = Outcome.Rejected } }).ShouldBe("The approval's decision is not the one in the journal.");
-        ChainVerifier.ApprovalFault(rows, approval with { HeadHash = CompleteChain[3].Hash }).ShouldBe("The chain does not lead to the version and hash that the approval has.");
+        ChainVerifier.ApprovalFault(rows, approval with { Decision = approval.Decision with { Outcome = Outcome.Rejected } }).ShouldBe("The approval's decision does not match the audit log.");
+        ChainVerifier.ApprovalFault(rows, approval with { HeadHash = CompleteChain[3].Hash }).ShouldBe("The hash chain does not end at the approval's current version and hash.");
         ChainVerifier.ApprovalFault(rows, approval with { Votes = [approval.Votes[0] with { Comment = "Never said" }, approval.Votes[1]] }).ShouldBe(Different("votes"));
         ChainVerifier.ApprovalFault(rows, approval with { Decision = approval.Decision with { Reason = "Never said" } }).ShouldBe(Different("decision"));
         ChainVerifier.ApprovalFault(rows, approval with { EscalationLevel = 1, Comments = [] }).ShouldBe(Different("comments, escalation level"));
         ChainVerifier.ApprovalFault(rows, approval with { Request = approval.Request with { AutoApprove = new Condition { Path = "amount" } } }).ShouldBe(Different("policy"));
 
-        static string Different(string members) => $"The approval is not the one that its events give. Different: {members}.";
+        static string Different(string members) => $"The approval's stored state does not match its events. Fields that differ: {members}.";
     }
 
     [Fact]
@@ -263,7 +263,7 @@ public sealed class ChainTests
         var record = comment.Record.Replace(HashChain.Sha256(comment.Payload!), HashChain.Sha256(payload), StringComparison.Ordinal);
         var chain = WithNewHashes([CompleteChain[0], comment with { Payload = payload, Record = record }]);
         var approval = Given(Requested(quorum: 2), Done(Comment(Ann))).Open() with { HeadHash = chain[^1].Hash };
-        ChainVerifier.ApprovalFault(chain, approval).ShouldBe("The journal has an event that this version of the service cannot read.");
+        ChainVerifier.ApprovalFault(chain, approval).ShouldBe("The audit log contains an event that this server version cannot read.");
     }
 
     [Fact]
@@ -271,7 +271,7 @@ public sealed class ChainTests
     {
         var chain = HashChain.Seal("", [Given(Requested(), Done(Comment(Ann))).Journal[1] with { Version = 1 }], () => "salt");
         ChainVerifier.ApprovalFault(chain, Given(Requested()).Open() with { HeadHash = chain[0].Hash })
-            .ShouldBe("The journal has an event that this version of the service cannot read.");
+            .ShouldBe("The audit log contains an event that this server version cannot read.");
     }
 
     [Fact]

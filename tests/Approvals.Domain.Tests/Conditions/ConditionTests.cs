@@ -28,7 +28,7 @@ public sealed class ConditionTests
 
     [Fact]
     public void Condition_without_a_value_is_refused() =>
-        ConditionValidator.FindError(JsonSerializer.Deserialize("""{"path":"/a","op":"eq"}""", DomainJson.Compact.Condition)).ShouldBe("eq needs a value.");
+        ConditionValidator.FindError(JsonSerializer.Deserialize("""{"path":"/a","op":"eq"}""", DomainJson.Compact.Condition)).ShouldBe("eq requires a value.");
 
     [Theory]
     [InlineData(5, true)]

@@ -16,31 +16,31 @@ public sealed class ConditionValidatorTests
     [InlineData("/a", "gt", "1", null)]
     [InlineData("/a", "ge", "1", null)]
     [InlineData("/a", "in", "[1]", null)]
-    [InlineData("/a", "in", "[]", "in needs an array with at least one value")]
+    [InlineData("/a", "in", "[]", "in requires an array with at least one value")]
     [InlineData("/a", "contains", "1", null)]
     [InlineData("/a", "startsWith", "\"b\"", null)]
     [InlineData("/a", "matches", "\"^b+$\"", null)]
     [InlineData("/a", "exists", null, null)]
     [InlineData("/a", "exists", "true", null)]
-    [InlineData("/a", "exists", "false", "exists takes no value")]
+    [InlineData("/a", "exists", "false", "exists does not take a value")]
     [InlineData("", "exists", null, null)]
-    [InlineData("/a", "contains", "\"\"", "contains needs a text that is not empty")]
-    [InlineData("/a", "startsWith", "\"\"", "startsWith needs a text that is not empty")]
-    [InlineData("/a", "matches", "\"\"", "matches needs a text that is not empty")]
-    [InlineData("a", "eq", "1", "path is a JSON Pointer")]
-    [InlineData(null, "eq", "1", "path is a JSON Pointer")]
-    [InlineData("/a", null, "1", "op is one of")]
-    [InlineData("/a", "like", "1", "op is one of eq, ne, lt, le, gt, ge, in, contains, startsWith, matches, exists.")]
-    [InlineData("/a", "eq", null, "eq needs a value")]
-    [InlineData("/a", "in", "1", "in needs an array")]
-    [InlineData("/a", "eq", "1e999", "beyond IEEE 754 double")]
-    [InlineData("/a", "lt", "true", "lt needs a number or a string")]
-    [InlineData("/a", "le", "[]", "le needs a number or a string")]
-    [InlineData("/a", "gt", "null", "gt needs a number or a string")]
-    [InlineData("/a", "ge", "{}", "ge needs a number or a string")]
-    [InlineData("/a", "startsWith", "1", "startsWith needs a string")]
-    [InlineData("/a", "matches", "1", "matches needs a regular expression")]
-    [InlineData("/a", "matches", "\"(a)\\\\1\"", "matches needs a regular expression")]
+    [InlineData("/a", "contains", "\"\"", "contains requires a non-empty string")]
+    [InlineData("/a", "startsWith", "\"\"", "startsWith requires a non-empty string")]
+    [InlineData("/a", "matches", "\"\"", "matches requires a non-empty string")]
+    [InlineData("a", "eq", "1", "path must be a JSON Pointer")]
+    [InlineData(null, "eq", "1", "path must be a JSON Pointer")]
+    [InlineData("/a", null, "1", "op must be one of:")]
+    [InlineData("/a", "like", "1", "op must be one of: eq, ne, lt, le, gt, ge, in, contains, startsWith, matches, exists.")]
+    [InlineData("/a", "eq", null, "eq requires a value")]
+    [InlineData("/a", "in", "1", "in requires an array")]
+    [InlineData("/a", "eq", "1e999", "outside the range of an IEEE 754 double")]
+    [InlineData("/a", "lt", "true", "lt requires a number or a string")]
+    [InlineData("/a", "le", "[]", "le requires a number or a string")]
+    [InlineData("/a", "gt", "null", "gt requires a number or a string")]
+    [InlineData("/a", "ge", "{}", "ge requires a number or a string")]
+    [InlineData("/a", "startsWith", "1", "startsWith requires a string")]
+    [InlineData("/a", "matches", "1", "matches requires a regular expression")]
+    [InlineData("/a", "matches", "\"(a)\\\\1\"", "matches requires a regular expression")]
     public void Leaf_condition_is_validated(string? path, string? op, string? value, string? error) => Check(Leaf(path, op, value), error);
 
     [Fact]
@@ -50,7 +50,7 @@ public sealed class ConditionValidatorTests
         Check(Leaf("/a", "eq", "1") with { All = [] }, "exactly one of");
         Check(new Condition { All = [], Any = [] }, "exactly one of");
         Check(new Condition { Not = Leaf("/a", "exists", null), Any = [] }, "exactly one of");
-        Check(null, "A condition is null.");
+        Check(null, "A condition must not be null.");
     }
 
     [Fact]
@@ -65,9 +65,9 @@ public sealed class ConditionValidatorTests
     {
         var good = Leaf("/a", "exists", null);
         var bad = Leaf("/a", "in", "1");
-        Check(new Condition { All = [good, new Condition { Any = [good, new Condition { Not = bad }] }] }, "in needs an array");
+        Check(new Condition { All = [good, new Condition { Any = [good, new Condition { Not = bad }] }] }, "in requires an array");
         Check(new Condition { All = [good, new Condition { Any = [good, new Condition { Not = good }] }] }, null);
-        Check(new Condition { Any = [null!] }, "A condition is null.");
+        Check(new Condition { Any = [null!] }, "A condition must not be null.");
     }
 
     [Fact]
@@ -76,7 +76,7 @@ public sealed class ConditionValidatorTests
         Check(new Condition { All = [.. Enumerable.Repeat(Leaf("/a", "exists", null), 199)] }, null);
         Check(new Condition { Not = new Condition { Any = [.. Enumerable.Repeat(Leaf("/a", "exists", null), 199)] } }, "At most 200 conditions");
         Check(new Condition { All = [.. Enumerable.Repeat(Leaf("/a", "matches", "\"b\""), 20)] }, null);
-        Check(new Condition { All = [.. Enumerable.Repeat(Leaf("/a", "matches", "\"b\""), 21)] }, "At most 20 conditions with matches");
+        Check(new Condition { All = [.. Enumerable.Repeat(Leaf("/a", "matches", "\"b\""), 21)] }, "At most 20 conditions can use the matches operator");
     }
 
     private static void Check(Condition? condition, string? error)

@@ -105,16 +105,16 @@ public sealed class ContextFactsTests
     [InlineData("NaN", "\"NaN\"", "text")]
     [InlineData("{x", "\"{x\"", "text")]
     [InlineData("\"quoted\"", "\"\\\"quoted\\\"\"", "text")]
-    [InlineData("", "\"\"", "empty text")]
-    [InlineData("\t\n", "\"\\t\\n\"", "text of blanks")]
-    [InlineData("\u3000x", "\"\\u3000x\"", "text with blanks at its ends")]
+    [InlineData("", "\"\"", "empty string")]
+    [InlineData("\t\n", "\"\\t\\n\"", "whitespace only")]
+    [InlineData("\u3000x", "\"\\u3000x\"", "leading or trailing whitespace")]
     [InlineData("brand new", "\"brand new\"", "text")]
     [InlineData("U+202E", "\"U+202E\"", "text")]
     [InlineData("EU+UK", "EU+UK", null)]
     [InlineData("EU+12 states", "EU+12 states", null)]
     [InlineData("x\ufffe", "x\ufffe", null)]
     [InlineData("a\nb", "a\nb", null)]
-    [InlineData("a\nb\n", "a\nb\n", "text with blanks at its ends")]
+    [InlineData("a\nb\n", "a\nb\n", "leading or trailing whitespace")]
     public void Text_that_looks_like_another_kind_of_value_is_quoted_and_labelled(string text, string shown, string? label) =>
         FactText.Of(JsonElement.Parse(JsonSerializer.Serialize(text))).ShouldBe(new FactText(shown, label));
 

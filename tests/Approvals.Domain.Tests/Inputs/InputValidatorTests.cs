@@ -29,14 +29,14 @@ public sealed class InputValidatorTests
     [InlineData("{}", "ticket", "This input is required.")]
     [InlineData("""{"ticket":null}""", "ticket", "This input is required.")]
     [InlineData("""{"ticket":""}""", "ticket", "This input is required.")]
-    [InlineData("""{"ticket":"none"}""", "ticket", "Expected to match CHG-[0-9]+.")]
-    [InlineData("""{"ticket":7}""", "ticket", "Expected a string.")]
-    [InlineData("""{"ticket":"CHG-1\n"}""", "ticket", "Expected one line of at most 4000 characters.")]
-    [InlineData("""{"ticket":"CHG-1","count":"1"}""", "count", "Expected a number such as 12.5.")]
-    [InlineData("""{"ticket":"CHG-1","sure":"yes"}""", "sure", "Expected true or false.")]
-    [InlineData("""{"ticket":"CHG-1","window":"noon"}""", "window", "Expected one of: day, night.")]
-    [InlineData("""{"ticket":"CHG-1","window":1}""", "window", "Expected one of: day, night.")]
-    [InlineData("""{"ticket":"CHG-1","other":1}""", "other", "This request has no such input.")]
+    [InlineData("""{"ticket":"none"}""", "ticket", "Must match the pattern CHG-[0-9]+.")]
+    [InlineData("""{"ticket":7}""", "ticket", "Must be a string.")]
+    [InlineData("""{"ticket":"CHG-1\n"}""", "ticket", "Must be a single line of at most 4000 characters.")]
+    [InlineData("""{"ticket":"CHG-1","count":"1"}""", "count", "Must be a number, such as 12.5.")]
+    [InlineData("""{"ticket":"CHG-1","sure":"yes"}""", "sure", "Must be true or false.")]
+    [InlineData("""{"ticket":"CHG-1","window":"noon"}""", "window", "Must be one of: day, night.")]
+    [InlineData("""{"ticket":"CHG-1","window":1}""", "window", "Must be one of: day, night.")]
+    [InlineData("""{"ticket":"CHG-1","other":1}""", "other", "This request does not define this input.")]
     public void Invalid_input_is_reported_with_its_name(string? values, string name, string error) =>
         Errors(values).ShouldBe([new KeyValuePair<string, string>("inputs." + name, error)]);
 
@@ -59,7 +59,7 @@ public sealed class InputValidatorTests
     [InlineData("[]")]
     [InlineData("1")]
     [InlineData("null")]
-    public void Inputs_that_are_not_an_object_are_refused(string values) => Errors(values).ShouldBe([new KeyValuePair<string, string>("inputs", "Expected an object.")]);
+    public void Inputs_that_are_not_an_object_are_refused(string values) => Errors(values).ShouldBe([new KeyValuePair<string, string>("inputs", "Must be an object.")]);
 
     [Theory]
     [InlineData(null)]

@@ -57,7 +57,7 @@ public sealed class AdmissionTests
         policies.Ask(own, ann).Request.ShouldNotBeNull("a credential that shows all groups and none of these");
         var refusal = policies.Ask(own, ann with { ShownGroups = ShownGroups.LeftOut }).Refusal.ShouldNotBeNull();
         refusal.Code.ShouldBe(RefusalCode.PolicyViolation);
-        refusal.Errors!["policy"][0].ShouldContain("leaves out your groups");
+        refusal.Errors!["policy"][0].ShouldContain("omits your groups");
 
         OnlyDeploy.Ask(own, ann with { ShownGroups = ShownGroups.LeftOut }).Request.ShouldNotBeNull("no policy names a group");
         policies.Ask(Draft, ann with { ShownGroups = ShownGroups.LeftOut, Groups = [Principal.Group("payments")] }).Request!.Policy!.Name.ShouldBe("deploy");
@@ -125,7 +125,7 @@ public sealed class AdmissionTests
     public void Bound_requester_with_several_policies_has_to_name_one()
     {
         var policies = new PolicySet([Policies.Deploy.Named("deploy"), (Policies.Deploy with { Requesters = ["group:builders"] }).Named("build"), (Policies.Deploy with { Requesters = [] }).Named("open")]);
-        policies.Ask(Draft).Refusal!.Errors!["policy"].ShouldBe(["You may ask under: build, deploy."]);
+        policies.Ask(Draft).Refusal!.Errors!["policy"].ShouldBe(["Available policies: build, deploy."]);
         policies.Ask(Draft with { Policy = "build" }).Request!.Policy!.Name.ShouldBe("build");
         policies.Ask(Draft with { Policy = "open" }).Refusal.ShouldNotBeNull("a bound requester asks only under policies that name it");
     }
@@ -134,8 +134,8 @@ public sealed class AdmissionTests
     public void Deleted_policy_ends_no_binding()
     {
         var policies = new PolicySet([Policies.Deploy.Named("deploy") with { IsDeleted = true }]);
-        policies.Ask(Draft).Refusal!.Detail.ShouldBe("There is no policy under which you may ask.");
-        policies.Ask(Draft with { Policy = "deploy" }).Refusal!.Errors!["policy"].ShouldBe(["Deleted, but still binding you: deploy. An operator can write it anew, or leave you out."]);
+        policies.Ask(Draft).Refusal!.Detail.ShouldBe("No policy is available to you.");
+        policies.Ask(Draft with { Policy = "deploy" }).Refusal!.Errors!["policy"].ShouldBe(["You are still bound to these deleted policies: deploy. Ask an operator to recreate them or to remove you from their requesters."]);
     }
 
     [Theory]
@@ -146,8 +146,8 @@ public sealed class AdmissionTests
     public void Name_that_only_looks_like_that_of_a_policy_is_told_apart(string name)
     {
         var refusal = OnlyDeploy.Ask(Draft with { Policy = name }).Refusal!;
-        refusal.Detail.ShouldStartWith("No policy has this name");
-        refusal.Errors!["policy"].ShouldBe(["You may ask under: deploy."]);
+        refusal.Detail.ShouldStartWith("The policy name is invalid");
+        refusal.Errors!["policy"].ShouldBe(["Available policies: deploy."]);
     }
 
     [Fact]
@@ -157,7 +157,7 @@ public sealed class AdmissionTests
         policies.Ask(Draft).Request!.Policy.ShouldBeNull();
         policies.Ask(Draft with { Policy = "open" }).Request!.Policy!.Name.ShouldBe("open");
         policies.Ask(Draft with { Policy = "deploy" }).Refusal.ShouldNotBeNull();
-        policies.Ask(Draft, isPolicyRequired: true).Refusal!.Errors!["policy"].ShouldBe(["You may ask under: open."]);
+        policies.Ask(Draft, isPolicyRequired: true).Refusal!.Errors!["policy"].ShouldBe(["Available policies: open."]);
         policies.Ask(Draft, Policies.Ci with { Self = Principal.Service("ci-2") }).Request!.Policy!.Name.ShouldBe("deploy");
     }
 

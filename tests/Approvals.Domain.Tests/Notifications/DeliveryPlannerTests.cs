@@ -101,7 +101,7 @@ public sealed class DeliveryPlannerTests
         deliveries.Select(Described).ShouldBe(["Requested teams user:ann Failed", "Requested email user:ann Pending", "Undelivered in-app user:rita Sent"]);
         deliveries[0].Error.ShouldBe("The channel 'teams' is not configured.");
         deliveries[1].Fallbacks.ShouldNotBeNull().ShouldBe(["slack", "in-app"]);
-        deliveries[2].Note.ShouldBe("user:ann was not reached over teams.");
+        deliveries[2].Note.ShouldBe("user:ann could not be reached by teams.");
     }
 
     [Fact]

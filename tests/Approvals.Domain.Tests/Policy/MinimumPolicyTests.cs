@@ -41,9 +41,9 @@ public sealed class MinimumPolicyTests
     [Fact]
     public void Violation_names_the_minimum_number_and_the_approvers()
     {
-        Violation(new MinimumPolicyRule { MinApprovers = 3 }).ShouldBe("The operator asks for at least 3 approval(s) for this workflow.");
+        Violation(new MinimumPolicyRule { MinApprovers = 3 }).ShouldBe("The minimum policy for this workflow requires at least 3 approval(s).");
         Violation(new MinimumPolicyRule { MinApprovers = 1, Approvers = [Security, Legal] })
-            .ShouldBe("The operator asks for at least 1 approval(s) among group:security, group:legal for this workflow.");
+            .ShouldBe("The minimum policy for this workflow requires at least 1 approval(s) from group:security, group:legal.");
     }
 
     [Fact]
@@ -100,7 +100,7 @@ public sealed class MinimumPolicyTests
         var violation = Violation(new MinimumPolicyRule { MinTimeoutMs = least });
         (violation is null).ShouldBe(accepted);
         if (!accepted)
-            violation.ShouldBe("The operator asks for a timeout of at least 3600001 ms for this workflow.");
+            violation.ShouldBe("The minimum policy for this workflow requires a timeout of at least 3600001 ms.");
     }
 
     [Theory]

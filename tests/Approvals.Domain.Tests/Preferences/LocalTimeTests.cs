@@ -53,7 +53,7 @@ public sealed class LocalTimeTests
         // The correct name is read first, because the system can accept another spelling of a time zone that it has already loaded.
         LocalTime.Zone("Europe/Berlin").ShouldNotBeNull();
         LocalTime.Zone(name).ShouldBeNull();
-        LocalTime.FindError(name).ShouldBe("Must be a time zone such as Europe/Berlin." + (meant is null ? "" : $" Did you mean {meant}?"));
+        LocalTime.FindError(name).ShouldBe("Must be a time zone, such as Europe/Berlin." + (meant is null ? "" : $" Did you mean {meant}?"));
     }
 
     [Theory]

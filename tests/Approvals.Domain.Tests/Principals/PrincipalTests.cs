@@ -105,7 +105,7 @@ public sealed class PrincipalTests
     [Theory]
     [InlineData("user:ann\u200b", "U+200B")]
     [InlineData("user:a\u00a0b", "U+00A0")]
-    [InlineData("user:a  b", "one space")]
+    [InlineData("user:a  b", "consecutive spaces")]
     [InlineData("user:", "missing")]
     public void Error_message_names_what_is_wrong(string text, string fault) => Principal.DescribeError(text, "Must be user:NAME.").ShouldContain(fault);
 

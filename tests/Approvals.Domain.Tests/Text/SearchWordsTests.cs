@@ -115,8 +115,8 @@ public sealed class SearchWordsTests
     [InlineData("payments", null)]
     [InlineData("pay\u200bment", null)]
     [InlineData(" ", "Must not be blank.")]
-    [InlineData("a\nb", "Must be one line without control characters.")]
-    [InlineData("payments!", "Must have at most 8 characters.")]
+    [InlineData("a\nb", "Must be a single line without control characters.")]
+    [InlineData("payments!", "Must be at most 8 characters long.")]
     public void Searched_text_is_one_line_that_is_not_blank(string? text, string? error)
     {
         var errors = new ValidationErrors();

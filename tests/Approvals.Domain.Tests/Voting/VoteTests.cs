@@ -9,13 +9,13 @@ public sealed class VoteTests
     public static TheoryData<string?, bool, string?> Remarks => new()
     {
         { "Not today", true, null },
-        { null, true, "A rejection needs a reason." },
-        { " \u200b", true, "A rejection needs a reason." },
+        { null, true, "A reason is required to reject a request." },
+        { " \u200b", true, "A reason is required to reject a request." },
         { new string('x', 4000), true, null },
-        { new string('x', 4001), true, "Must have at most 4000 characters." },
+        { new string('x', 4001), true, "Must be at most 4000 characters long." },
         { null, false, null },
         { "Looks fine", false, null },
-        { "Looks\u0007 fine", false, "Must not hold control characters." },
+        { "Looks\u0007 fine", false, "Must not contain control characters." },
     };
 
     [Fact]

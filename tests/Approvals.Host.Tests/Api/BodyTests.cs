@@ -10,26 +10,26 @@ public sealed class BodyTests(ApiHost host) : IClassFixture<ApiHost>
     /// <summary>The body without its title, the field that the error names, and a part of the error text.</summary>
     public static TheoryData<string, string, string> ImpossiblePolicies => new()
     {
-        { """ "timeoutMs":60000,"timeoutAction":"reject","escalation":[{"afterMs":120000,"to":["user:cto@x.example"]}] """, "escalation[0].afterMs", "before the deadline" },
+        { """ "timeoutMs":60000,"timeoutAction":"reject","escalation":[{"afterMs":120000,"to":["user:cto@x.example"]}] """, "escalation[0].afterMs", "less than the timeout" },
         { """ "timeoutMs":60000,"remindBeforeMs":[120000] """, "remindBeforeMs[0]", "less than the timeout" },
-        { """ "timeoutMs":null,"remindBeforeMs":[60000] """, "remindBeforeMs", "Reminders need a deadline" },
-        { """ "timeoutMs":600000,"escalation":[{"afterMs":300000,"to":["user:a@x.example"]},{"afterMs":200000,"to":["user:b@x.example"]}] """, "escalation[1].afterMs", "later than the level before" },
-        { """ "escalation":[{"afterMs":3600000,"to":["user:cto"]}] """, "escalation[0].afterMs", "3600000 ms after creation" },
-        { """ "timeoutMs":0,"escalation":[{"afterMs":3600001,"to":["user:cto"]}] """, "escalation[0].afterMs", "before the deadline" },
-        { """ "timeoutMs":60000,"timeoutAction":"approve","escalation":[{"afterMs":60000,"to":["user:cto"]}] """, "escalation[0].afterMs", "before the deadline" },
+        { """ "timeoutMs":null,"remindBeforeMs":[60000] """, "remindBeforeMs", "Reminders require a deadline" },
+        { """ "timeoutMs":600000,"escalation":[{"afterMs":300000,"to":["user:a@x.example"]},{"afterMs":200000,"to":["user:b@x.example"]}] """, "escalation[1].afterMs", "later than the previous level" },
+        { """ "escalation":[{"afterMs":3600000,"to":["user:cto"]}] """, "escalation[0].afterMs", "timeout (3600000 ms)" },
+        { """ "timeoutMs":0,"escalation":[{"afterMs":3600001,"to":["user:cto"]}] """, "escalation[0].afterMs", "less than the timeout" },
+        { """ "timeoutMs":60000,"timeoutAction":"approve","escalation":[{"afterMs":60000,"to":["user:cto"]}] """, "escalation[0].afterMs", "less than the timeout" },
         { """ "remindBeforeMs":[3600000] """, "remindBeforeMs[0]", "3600000 ms" },
         { """ "timeoutMs":60000,"remindBeforeMs":[59999,60000] """, "remindBeforeMs[1]", "less than the timeout" },
-        { """ "timeoutAction":"escalate","escalation":[{"afterMs":5,"to":["user:a"]},{"afterMs":5,"to":["user:b"]}] """, "escalation[1].afterMs", "later than the level before" },
+        { """ "timeoutAction":"escalate","escalation":[{"afterMs":5,"to":["user:a"]},{"afterMs":5,"to":["user:b"]}] """, "escalation[1].afterMs", "later than the previous level" },
         { """ "approvers":["group:ops"],"escalation":[{"to":["user:cto"]}] """, "escalation[0].afterMs", "This level would never be reached" },
         { """ "timeoutMs":null,"timeoutAction":"escalate","escalation":[{"to":["user:cto"]}] """, "escalation[0].afterMs", "This level would never be reached" },
-        { """ "escalation":[{"afterMs":5,"to":["user:ci"]}] """, "escalation[0].to", "may not decide" },
-        { """ "timeoutAction":"escalate" """, "timeoutAction", "needs an escalation list" },
-        { """ "approvers":["user:ann","user:ANN"],"requireMinApprovers":2 """, "approvers", "cannot meet" },
-        { """ "stages":[{"rules":[{"from":["user:ann"],"min":1},{"from":["user:ann"],"min":1}]}] """, "stages", "cannot meet" },
-        { """ "stages":[{"rules":[{"from":["user:ann","user:bob"],"min":2}]},{"rules":[{"from":["user:bob"]}]}] """, "stages", "cannot meet" },
+        { """ "escalation":[{"afterMs":5,"to":["user:ci"]}] """, "escalation[0].to", "cannot vote" },
+        { """ "timeoutAction":"escalate" """, "timeoutAction", "escalation list is required" },
+        { """ "approvers":["user:ann","user:ANN"],"requireMinApprovers":2 """, "approvers", "not enough approvers" },
+        { """ "stages":[{"rules":[{"from":["user:ann"],"min":1},{"from":["user:ann"],"min":1}]}] """, "stages", "not enough approvers" },
+        { """ "stages":[{"rules":[{"from":["user:ann","user:bob"],"min":2}]},{"rules":[{"from":["user:bob"]}]}] """, "stages", "not enough approvers" },
         { """ "autoApprove":{"path":"/a","op":"in","value":[]} """, "autoApprove", "at least one value" },
-        { """ "autoApprove":{"not":{"path":"/a","op":"startsWith","value":""}} """, "autoApprove", "not empty" },
-        { """ "approvers":["user:ann","user:ci"],"requireMinApprovers":2 """, "approvers", "cannot meet" },
+        { """ "autoApprove":{"not":{"path":"/a","op":"startsWith","value":""}} """, "autoApprove", "non-empty" },
+        { """ "approvers":["user:ann","user:ci"],"requireMinApprovers":2 """, "approvers", "not enough approvers" },
     };
 
     [Theory]
@@ -138,7 +138,7 @@ public sealed class BodyTests(ApiHost host) : IClassFixture<ApiHost>
     {
         using var response = await host.As("ann").SendAsync("PUT", "/api/preferences", """{"outOfOffice":{"from":"2026-03-01T00:00:00Z","to":"2026-03-08T00:00:00Z","delegate":"SELF"}}""".Replace("SELF", self, StringComparison.Ordinal));
 
-        (await ErrorsAsync(response)).GetProperty("outOfOffice.delegate")[0].GetString().ShouldNotBeNull().ShouldStartWith("Must be somebody else");
+        (await ErrorsAsync(response)).GetProperty("outOfOffice.delegate")[0].GetString().ShouldNotBeNull().ShouldStartWith("You cannot be your own delegate");
     }
 
     [Theory]
@@ -169,8 +169,8 @@ public sealed class BodyTests(ApiHost host) : IClassFixture<ApiHost>
     /// <summary>The body, the field that the error names, and the whole error text.</summary>
     public static TheoryData<string, string, string> InvalidBodies => new()
     {
-        { """{"title":"t","timeoutMs":1.5}""", "timeoutMs", "Must be a whole number of milliseconds, or null for never." },
-        { """{"title":"t","timeoutMs":"1h"}""", "timeoutMs", "Must be a whole number of milliseconds, or null for never." },
+        { """{"title":"t","timeoutMs":1.5}""", "timeoutMs", "Must be a whole number of milliseconds, or null for no timeout." },
+        { """{"title":"t","timeoutMs":"1h"}""", "timeoutMs", "Must be a whole number of milliseconds, or null for no timeout." },
         { """{"title":"t","escalation":[{"afterMs":1.5,"to":["user:a"]}]}""", "escalation[0].afterMs", "Must be a whole number of milliseconds." },
         { """{"title":"t","remindBeforeMs":[1,0.5]}""", "remindBeforeMs[1]", "Must be a whole number of milliseconds." },
         { """{"title":"t","requireMinApprovers":1.5}""", "requireMinApprovers", "Must be a whole number." },

@@ -67,7 +67,7 @@ public sealed class HookTests : IDisposable
         DenialIn(answer).ShouldContain("/api/hooks/claude-code");
         answer.GetProperty("permissionDecision").GetString().ShouldBe("deny");
         answer.GetProperty("permissionDecisionReason").GetString().ShouldBe(DenialIn(answer));
-        host.Log.Lines.Select(line => line.Text).ShouldContain("The hook of an agent could not ask for approval, so its tool call was refused: not-found, caller service:agent");
+        host.Log.Lines.Select(line => line.Text).ShouldContain("Denied a tool call because the agent hook could not create an approval request: not-found, caller service:agent");
     }
 
     [Fact]
@@ -114,7 +114,7 @@ public sealed class HookTests : IDisposable
     {
         using var agent = host.As("service:agent", "Requester");
         var call = Call.Replace("npm test", new string('x', 300 * 1024), StringComparison.Ordinal);
-        DenialIn(await PostAsync(agent, "/api/hooks/claude-code", call)).ShouldContain("refused");
+        DenialIn(await PostAsync(agent, "/api/hooks/claude-code", call)).ShouldContain("denied");
     }
 
     [Fact]
@@ -125,14 +125,14 @@ public sealed class HookTests : IDisposable
         using var ann = host.As("ann");
         await Eventually.Async(async () => (await FirstPendingAsync(ann)).ValueKind == JsonValueKind.Object);
         host.Drain.End();
-        DenialIn(await asking).ShouldContain("restarts");
+        DenialIn(await asking).ShouldContain("is restarting");
         (await FirstPendingAsync(ann)).ValueKind.ShouldBe(JsonValueKind.Undefined, "the question was withdrawn");
     }
 
     /// <summary>The load balancers of deploy/ answer 504 after 75 s without a byte, and then the agent runs the tool.</summary>
     [Theory]
     [InlineData("approval", "\"permissionDecision\":\"allow\"")]
-    [InlineData("restart", "restarts")]
+    [InlineData("restart", "is restarting")]
     [InlineData("fault", "\"permissionDecision\":\"deny\"")]
     public async Task Long_wait_is_never_silent_and_ends_with_an_answer(string end, string words)
     {

@@ -358,10 +358,10 @@ public sealed class QueryTests : IDisposable
         host.World.Failure = new JournalUnavailableException("slow", new PostgresException("canceling statement due to statement timeout", "ERROR", "ERROR", PostgresErrorCodes.QueryCanceled));
         using var list = await host.As("audit", "Auditor").GetAsync("/api/approvals/history");
         await list.ShouldBeProblemAsync(503, "unavailable");
-        (await list.JsonAsync()).GetProperty("detail").GetString().ShouldNotBeNull().ShouldContain("shorter span of time");
+        (await list.JsonAsync()).GetProperty("detail").GetString().ShouldNotBeNull().ShouldContain("add filters or choose a shorter time range");
         using var statistics = await host.As("audit", "Auditor").GetAsync("/api/approvals/statistics");
         await statistics.ShouldBeProblemAsync(400, "invalid-request");
-        (await statistics.JsonAsync()).GetProperty("errors").GetProperty("from")[0].GetString().ShouldNotBeNull().ShouldContain("begin later");
+        (await statistics.JsonAsync()).GetProperty("errors").GetProperty("from")[0].GetString().ShouldNotBeNull().ShouldContain("The statistics query timed out. Choose a shorter time range.");
     }
 
     public void Dispose() => host.Dispose();

@@ -36,7 +36,7 @@ public sealed class IgnoredGroupTests
         for (var request = 0; request < 100; request++)
             ignored.LogNewGroups(identity);
         var line = log.Written.ShouldHaveSingleItem();
-        line.ShouldBe("Groups of user:ann were dropped, because no group can have such a name: 'sec[U+200B]urity', 'a[U+000A]12:00:00 INF forged', '[U+202E]x'");
+        line.ShouldBe("Ignored groups of user:ann with invalid names: 'sec[U+200B]urity', 'a[U+000A]12:00:00 INF forged', '[U+202E]x'");
         ignored.LogNewGroups(Read("{\"sub\":\"ann\",\"groups\":[\"sec\\u200burity\",\"new \"]}"));
         log.Written.Count.ShouldBe(2);
         log.Written[1].ShouldEndWith(": 'new '");

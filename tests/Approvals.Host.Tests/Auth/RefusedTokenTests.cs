@@ -27,7 +27,7 @@ public sealed class RefusedTokenTests
         var lines = log.Written.ToArray();
         lines.Length.ShouldBe(2);
         lines[0].ShouldContain("audience");
-        lines[1].ShouldContain("has no name");
+        lines[1].ShouldContain("has no user name");
         lines.ShouldAllBe(line => !line.Contains(ofAnother) && !line.Contains(ofNobody));
     }
 

@@ -44,7 +44,7 @@ public abstract class AgentTests(SharedServices services)
 
         var refused = await AskAsync(services.Two, agent, "/c");
         refused.ExpectProblem(429, "rate-limited");
-        refused.String("detail").ShouldContain("2 questions to people an hour");
+        refused.String("detail").ShouldContain("2 human reviews per hour");
         refused.RetryAfter.ShouldNotBeNull().TotalMinutes.ShouldBeInRange(50, 60);
         refused.String("detail").ShouldMatch(@"Try again in \d+ min, at \d\d:\d\d UTC\.");
         (await AskAsync(services.One, agent, "/a")).Expect(201).Cause.ShouldBe("allowance");

@@ -12,10 +12,10 @@ public sealed class ChangedStateTests(ChangedStateTests.SharedService shared) : 
     private readonly Service service = shared.Service;
 
     [Theory]
-    [InlineData("state", "\"outcome\":\"approved\"", "\"outcome\":\"rejected\"", "The approval's decision is not the one in the journal.")]
-    [InlineData("state", "Looks fine", "Looks bad", "The approval is not the one that its events give. Different: votes.")]
-    [InlineData("request", "Deploy", "Destroy", "The approval is not the one that its events give. Different: title.")]
-    [InlineData("request", "4711", "4712", "The approval is not the one that its events give. Different: context.")]
+    [InlineData("state", "\"outcome\":\"approved\"", "\"outcome\":\"rejected\"", "The approval's decision does not match the audit log.")]
+    [InlineData("state", "Looks fine", "Looks bad", "The approval's stored state does not match its events. Fields that differ: votes.")]
+    [InlineData("request", "Deploy", "Destroy", "The approval's stored state does not match its events. Fields that differ: title.")]
+    [InlineData("request", "4711", "4712", "The approval's stored state does not match its events. Fields that differ: context.")]
     public async Task Approval_that_was_changed_in_the_database_is_not_called_verified_and_gets_no_receipt(string column, string before, string after, string difference)
     {
         var approval = await AskAsync();
@@ -41,7 +41,7 @@ public sealed class ChangedStateTests(ChangedStateTests.SharedService shared) : 
         await ExecuteAsync($"UPDATE approval_requests SET state = (SELECT state FROM earlier WHERE id = '{approval.Id}') WHERE id = '{approval.Id}'");
 
         (await approval.Get(Ann)).String("status").ShouldBe("pending");
-        await ShouldShowAsync(approval, "Verification failed: The journal goes on after the approval's version.", hidden: "Chain verified");
+        await ShouldShowAsync(approval, "Verification failed: The audit log has events after the approval's current version.", hidden: "Chain verified");
     }
 
     private Task<Approval> AskAsync() => service.CreateAsync(Ci, new { title = "Deploy", context = new { build = 4711 }, approvers = new[] { "user:" + Ann.Name } });

@@ -109,7 +109,7 @@ public sealed class StoredFormatTests : IDisposable
         await using var storage = Storage("postgres", database);
         var schema = storage.GetRequiredService<ISchema>();
         await PostgresServer.ExecuteAsync(database, "UPDATE cluster_nodes SET heartbeat_at = now()");
-        (await Should.ThrowAsync<JournalUnavailableException>(schema.PrepareAsync(default))).Message.ShouldContain("stop them all");
+        (await Should.ThrowAsync<JournalUnavailableException>(schema.PrepareAsync(default))).Message.ShouldContain("Stop them all");
         await PostgresServer.ExecuteAsync(database, "UPDATE cluster_nodes SET heartbeat_at = now() - interval '1 minute'");
         await schema.PrepareAsync(default);
         var vote = PostgresServer.ExecuteAsync(database, """UPDATE approval_requests SET version = version + 1, state = '{"votes":[],"comments":[]}'""");

@@ -310,7 +310,7 @@ public sealed class ConfirmationTests(ConfirmationTests.Services services) : ICl
         var refused = await PostAsync(strict, token, "verdict=approve&comment=first+draft&comment=second+draft", Ann);
         refused.Status.ShouldBe(400);
         var page = WebUtility.HtmlDecode(refused.Text);
-        page.ShouldContain("The form sent the field “comment” more than once.");
+        page.ShouldContain("The form contains the field “comment” more than once.");
         page.ShouldContain("first draft\n\nsecond draft</textarea>");
         await ShouldBePendingAsync(approval);
         (await PostAsync(strict, token, "verdict=approve&comment=second+draft", Ann)).Status.ShouldBe(200);

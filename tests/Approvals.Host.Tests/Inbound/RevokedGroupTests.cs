@@ -181,7 +181,7 @@ public sealed class RevokedGroupTests : IClassFixture<RevokedGroupTests.TwoNodes
         var count = slack.CallsOf("chat.postEphemeral").Count();
         await node.Services.GetRequiredService<SlackInteractionHandler>().HandleAsync(SlackInteraction.Parse(PressOn(approval))!, default);
         slack.CallsOf("chat.postEphemeral").Count().ShouldBe(count + 1);
-        slack.CallsOf("chat.postEphemeral").Last().Body.GetProperty("text").GetString()!.ShouldContain("not among");
+        slack.CallsOf("chat.postEphemeral").Last().Body.GetProperty("text").GetString()!.ShouldContain("not an approver");
     }
 
     private string PressOn(Approval approval) => JsonSerializer.Serialize(new

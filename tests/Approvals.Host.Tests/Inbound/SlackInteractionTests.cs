@@ -63,7 +63,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         var approval = await service.CreateAsync(ci, new { title = "Deploy", initiator = "user:" + ann.Email, approvers = new[] { "user:" + ann.Email, "user:" + bob.Email } });
         await PressAsync("approve", approval, await PostAsync(approval), ann);
         await Eventually.Async(() => AnswersTo(ann).Any());
-        AnswersTo(ann).ShouldContain(text => text.Contains("started the run", StringComparison.Ordinal));
+        AnswersTo(ann).ShouldContain(text => text.Contains("that you initiated", StringComparison.Ordinal));
         await ShouldBeUndecidedAsync(approval);
     }
 
@@ -91,7 +91,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         // Slack requires a text, but not one that people can read. With this answer it keeps the dialog open.
         var refused = JsonElement.Parse((await SubmitAsync(view, ann, "  ")).Text);
         refused.GetProperty("response_action").GetString().ShouldBe("errors");
-        refused.GetProperty("errors").GetProperty("words").GetString().ShouldBe("A rejection needs a reason.");
+        refused.GetProperty("errors").GetProperty("words").GetString().ShouldBe("A reason is required to reject a request.");
 
         (await SubmitAsync(view, ann, "Not on a Friday & <not> like this.")).ShouldBe((200, ""));
 
@@ -245,7 +245,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         await PressAsync("approve", approval, message, requester);
 
         await Eventually.Async(() => AnswersTo(mallory, requester).Count() == 2);
-        AnswersTo(mallory, requester).ShouldAllBe(text => text.Contains("not among", StringComparison.Ordinal) || text.Contains("yourself", StringComparison.Ordinal));
+        AnswersTo(mallory, requester).ShouldAllBe(text => text.Contains("not an approver", StringComparison.Ordinal) || text.Contains("yourself", StringComparison.Ordinal));
         await ShouldBeUndecidedAsync(approval);
     }
 
@@ -357,7 +357,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         await PressAsync("approve", approval, message, ann, revision: 1);
 
         await Eventually.Async(() => AnswersTo(ann).Any());
-        AnswersTo(ann).Single().ShouldContain("stage “release” was opened, 2 of 2");
+        AnswersTo(ann).Single().ShouldContain("moved to stage “release” (2 of 2)");
         await ShouldBeUndecidedAsync(approval);
         var now = (await approval.Get(Ci)).Json.GetProperty("revision").GetInt32();
         await Eventually.Async(() => slack.Messages[message.ToString()].ToString().Contains($"{approval.Id}.{now}", StringComparison.Ordinal), because: "the message did not get buttons of the new question");
@@ -470,7 +470,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
             """);
         await PressAsync("approve", approval, await PostAsync(approval), ann);
         await Eventually.Async(() => AnswersTo(ann).Any());
-        AnswersTo(ann).Single().ShouldContain("would end this request as rejected");
+        AnswersTo(ann).Single().ShouldContain("would cause this request to be rejected");
         AnswersTo(ann).Single().ShouldContain("https://approvals.example.com/approvals/" + approval.Id);
         await ShouldBeUndecidedAsync(approval);
     }

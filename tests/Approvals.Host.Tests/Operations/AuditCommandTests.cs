@@ -26,7 +26,7 @@ public abstract class AuditCommandTests : IAsyncLifetime
     private static readonly ApprovalCommand[] UntilErased =
         [Some.Comment(Some.Ann, "\"☃\\ \u0001?"), Some.Approve(Some.Ann, "seen"), Some.Approve(Some.Bob), new ApprovalCommand.Erase(Some.Operator, "asked to")];
 
-    private const string CutOff = "The chain does not lead to the version and hash that the approval has.";
+    private const string CutOff = "The hash chain does not end at the approval's current version and hash.";
 
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-audit-").FullName;
     private IReadOnlyList<Approval> approvals = [];
@@ -73,13 +73,13 @@ public abstract class AuditCommandTests : IAsyncLifetime
     {
         (string Tampering, string Fault)[] each =
         [
-            ("UPDATE approval_audit_log SET payload = replace(payload, 'hello', 'hallo') WHERE {0} AND version = 2", "The payload of version 2 was changed."),
-            ("UPDATE approval_audit_log SET payload = NULL WHERE {0} AND version = 2", "The payload of version 2 is gone, and no erasure names it."),
-            ("UPDATE approval_audit_log SET record = replace(record, 'commented', 'reminded') WHERE {0} AND version = 2", "The hash of version 2 does not follow from the row before."),
+            ("UPDATE approval_audit_log SET payload = replace(payload, 'hello', 'hallo') WHERE {0} AND version = 2", "The payload of version 2 was modified."),
+            ("UPDATE approval_audit_log SET payload = NULL WHERE {0} AND version = 2", "The payload of version 2 is missing, and no erasure accounts for it."),
+            ("UPDATE approval_audit_log SET record = replace(record, 'commented', 'reminded') WHERE {0} AND version = 2", "The hash of version 2 does not match the previous entry."),
             ("DELETE FROM approval_audit_log WHERE {0} AND version = 2", "Version 2 is missing."),
             ("DELETE FROM approval_audit_log WHERE {0} AND version = 3", CutOff),
-            ("DELETE FROM approval_audit_log WHERE {0}", "There is an approval, but no row of it in the journal."),
-            ("DELETE FROM approval_requests WHERE id = '{1}'", "The journal has rows, but there is no such approval."),
+            ("DELETE FROM approval_audit_log WHERE {0}", "The approval exists but has no entries in the audit log."),
+            ("DELETE FROM approval_requests WHERE id = '{1}'", "The audit log has entries for an approval that does not exist."),
             ("UPDATE approval_requests SET version = 2 WHERE id = '{1}'", CutOff),
         ];
         var expected = new List<string>();
@@ -124,7 +124,7 @@ public abstract class AuditCommandTests : IAsyncLifetime
         {
             var approval = await StoreApprovalAsync(services, UntilErased);
             await ExecuteAsync($"UPDATE approval_requests SET {column} = replace({column}, '{decided}', '{changed}') WHERE id = '{approval.Id}'");
-            expected.Add($"{approval.Id} The approval's decision is not the one in the journal.");
+            expected.Add($"{approval.Id} The approval's decision does not match the audit log.");
         }
 
         var (code, text) = await RunAsync("verify");
@@ -141,7 +141,7 @@ public abstract class AuditCommandTests : IAsyncLifetime
             await RenameAsync(Last.Id.ToString(), id);
             var (code, text) = await RunAsync("verify");
             code.ShouldBe(3, id);
-            text.ShouldStartWith($"{Guid.Empty} The journal has rows, but there is no such approval.\n");
+            text.ShouldStartWith($"{Guid.Empty} The audit log has entries for an approval that does not exist.\n");
             text.ShouldEndWith(" 1 faults");
             await RenameAsync(id, Last.Id.ToString());
         }
@@ -156,10 +156,10 @@ public abstract class AuditCommandTests : IAsyncLifetime
     public async Task Audit_verify_of_one_approval_says_only_what_is_wrong_with_it()
     {
         await ExecuteAsync($"UPDATE approval_audit_log SET payload = replace(payload, 'hello', 'hallo') WHERE approval_id = '{Last.Id}' AND version = 2");
-        (await RunAsync("verify", Last.Id.ToString())).ShouldBe((3, $"{Last.Id} The payload of version 2 was changed.\n1 approvals, 3 events, 1 faults"));
+        (await RunAsync("verify", Last.Id.ToString())).ShouldBe((3, $"{Last.Id} The payload of version 2 was modified.\n1 approvals, 3 events, 1 faults"));
         (await RunAsync("verify", Erased.Id.ToString())).ShouldBe((0, "1 approvals, 6 events, 0 faults"));
         var (code, _, errors) = await InvokeAsync("verify", Guid.CreateVersion7().ToString());
-        (code, errors).ShouldBe((1, "There is no such approval."));
+        (code, errors).ShouldBe((1, "The approval does not exist."));
     }
 
     /// <summary>Somebody who can write everything in the database computes a chain anew, and removes another approval with all its rows.</summary>
@@ -182,7 +182,7 @@ public abstract class AuditCommandTests : IAsyncLifetime
             UPDATE approval_audit_log SET at = {TimeLiteral(row.At)}, payload = '{row.Payload}', record = '{row.Record}', hash = '{row.Hash}' WHERE approval_id = '{changed.Id}';
             UPDATE approval_requests SET version = 1, head_hash = '{row.Hash}' WHERE id = '{changed.Id}'
             """);
-        const string NotAsSigned = "is not what was signed then.";
+        const string NotAsSigned = "does not match what was signed.";
         var (code, text) = await RunAsync("verify");
         code.ShouldBe(3);
         text.Split('\n')[0].ShouldEndWith(NotAsSigned);
@@ -191,13 +191,13 @@ public abstract class AuditCommandTests : IAsyncLifetime
         code.ShouldBe(3);
         text.Split('\n')[..2].ShouldBe(
         [
-            $"{gone.Id} Version 1 was exported, and is missing.",
-            $"{changed.Id} The hash of version 1 is not the exported one: the chain was computed anew.",
+            $"{gone.Id} Version 1 is in the export but missing from the database.",
+            $"{changed.Id} The hash of version 1 does not match the export. The hash chain was rewritten.",
         ], ignoreOrder: true);
 
         await ExecuteAsync("DELETE FROM audit_roots");
         (await RunAsync("verify")).Code.ShouldBe(0, "without the roots nothing in the database tells");
-        (await RunAsync("verify", "--roots", file)).Text.ShouldContain("root 1 It was exported, and is not in the database.");
+        (await RunAsync("verify", "--roots", file)).Text.ShouldContain("root 1 This root is in the export but missing from the database.");
     }
 
     [Fact]
@@ -206,7 +206,7 @@ public abstract class AuditCommandTests : IAsyncLifetime
         await SignRootAsync();
         var signed = (await services.GetRequiredService<IAuditRootStore>().AllAsync(default)).ShouldHaveSingleItem().Text;
         await ExecuteAsync($"UPDATE audit_roots SET signed = '{signed[..^4]}AAAA'");
-        (await RunAsync("verify")).ShouldBe((3, "root 1 The service has not signed this.\n5 approvals, 18 events, 1 faults"));
+        (await RunAsync("verify")).ShouldBe((3, "root 1 This root was not signed by the server.\n5 approvals, 18 events, 1 faults"));
     }
 
     [Fact]
@@ -216,7 +216,7 @@ public abstract class AuditCommandTests : IAsyncLifetime
         {
             var (code, _, errors) = await InvokeAsync(new CancellationToken(canceled: true), verb);
             code.ShouldBe(130, verb);
-            errors.ShouldStartWith("Interrupted: the work is not finished");
+            errors.ShouldStartWith("Interrupted. The command did not finish");
         }
     }
 

@@ -39,7 +39,7 @@ public sealed class DoctorCommandTests : IAsyncLifetime
     {
         var (code, text) = await RunAsync(Healthy);
         code.ShouldBe(0, text);
-        text.ShouldEndWith("Nothing is wrong.\n");
+        text.ShouldEndWith("No problems found.\n");
         foreach (var part in new[] { "database", "disk", "email", "slack", "slack webhook", "webhook default" })
             text.ShouldContain(part);
         slack.Calls.Select(call => call.Method).ShouldNotContain("chat.postMessage");
@@ -57,7 +57,7 @@ public sealed class DoctorCommandTests : IAsyncLifetime
     [Fact]
     public async Task Mail_to_any_domain_is_reported()
     {
-        (await RunAsync(Healthy)).Text.ShouldMatch("notice email domains .*sent to anybody.* → set Channels:Email:AllowedDomains");
+        (await RunAsync(Healthy)).Text.ShouldMatch("notice email domains .*to any recipient.* → set Channels:Email:AllowedDomains");
         (await RunAsync([.. Healthy, ("Channels:Email:AllowedDomains:0", "example.com")])).Text.ShouldNotContain("email domains");
     }
 
@@ -65,7 +65,7 @@ public sealed class DoctorCommandTests : IAsyncLifetime
     public async Task GitHub_app_that_cannot_answer_is_reported()
     {
         await using var github = await FakeGitHub.StartAsync();
-        (await RunAsync(github.SettingsOf())).Text.ShouldMatch("WRONG  github .*lacks the permission to write deployments → ");
+        (await RunAsync(github.SettingsOf())).Text.ShouldMatch("ERROR  github .*lacks the permission to write deployments → ");
     }
 
     [Fact]
@@ -90,11 +90,11 @@ public sealed class DoctorCommandTests : IAsyncLifetime
             ("Auth:Oidc:ClientId", "approvals"), ("Auth:Oidc:ClientSecret", "secret"),
         ]);
         code.ShouldBe(1);
-        var wrong = text.Split('\n').Where(line => line.StartsWith("WRONG", StringComparison.Ordinal)).ToList();
+        var wrong = text.Split('\n').Where(line => line.StartsWith("ERROR", StringComparison.Ordinal)).ToList();
         wrong.ShouldAllBe(line => line.Contains(" → ", StringComparison.Ordinal));
         foreach (var reason in new[] { "sign-in", $"localhost:{nobody}", "invalid_auth", "not a public address" })
             wrong.Count(line => line.Contains(reason, StringComparison.Ordinal)).ShouldBe(1, $"{reason} in {text}");
-        text.ShouldEndWith("4 wrong.\n");
+        text.ShouldEndWith("4 problem(s) found.\n");
     }
 
     [Theory]
@@ -107,7 +107,7 @@ public sealed class DoctorCommandTests : IAsyncLifetime
         slack.Failing[method] = (200, "missing_scope", null);
         var (code, text) = await RunAsync(Healthy);
         code.ShouldBe(1);
-        text.ShouldContain($"WRONG  slack          the app lacks the scope {scope} → ");
+        text.ShouldContain($"ERROR  slack          the app is missing the {scope} scope → ");
     }
 
     [Fact]
@@ -117,7 +117,7 @@ public sealed class DoctorCommandTests : IAsyncLifetime
         (await RunAsync([.. Healthy, ("Channels:Slack:Channel", "C0123456789")])).Code.ShouldBe(0);
         var (code, text) = await RunAsync([.. Healthy, ("Channels:Slack:Channel", "#approvals"), ("Channels:Groups:security:SlackChannel", "#security")]);
         code.ShouldBe(1);
-        text.ShouldContain("and not #security, #approvals → ");
+        text.ShouldContain("instead of #security, #approvals → ");
     }
 
     [Fact]
@@ -133,7 +133,7 @@ public sealed class DoctorCommandTests : IAsyncLifetime
 
         var (code, text) = await RunAsync([.. settings, ("Channels:Email:HeloName", "approvals-0")]);
         code.ShouldBe(1);
-        text.Split('\n').Single(line => line.StartsWith("WRONG", StringComparison.Ordinal)).ShouldMatch("email.*Helo command rejected.*HeloName");
+        text.Split('\n').Single(line => line.StartsWith("ERROR", StringComparison.Ordinal)).ShouldMatch("email.*Helo command rejected.*HeloName");
     }
 
     [Fact]
@@ -141,7 +141,7 @@ public sealed class DoctorCommandTests : IAsyncLifetime
     {
         var (code, text) = await RunAsync([("Database:Provider", "postgres"), ("Database:ConnectionString", $"Host=127.0.0.1;Port={Ports.Free()};Username=nobody")]);
         code.ShouldBe(1);
-        text.ShouldContain("WRONG  database");
+        text.ShouldContain("ERROR  database");
     }
 
     [Fact]
@@ -155,7 +155,7 @@ public sealed class DoctorCommandTests : IAsyncLifetime
         ]);
         code.ShouldBe(0, text);
         text.ShouldContain("notice certificate");
-        text.ShouldContain("issue a new one");
+        text.ShouldContain("issue a new certificate");
     }
 
     [Fact]
@@ -165,7 +165,7 @@ public sealed class DoctorCommandTests : IAsyncLifetime
         code.ShouldBe(1);
         text.ShouldContain("Database:Provider");
         text.ShouldContain("Approvals:DefaultTimeout");
-        text.ShouldEndWith("2 wrong.\n");
+        text.ShouldEndWith("2 problem(s) found.\n");
     }
 
     [Fact]
@@ -175,7 +175,7 @@ public sealed class DoctorCommandTests : IAsyncLifetime
         await File.WriteAllTextAsync(Path.Combine(directory, "templates", "email", "approval-requested.subject.hbs"), "{{#if approval.title}}");
         var (code, text) = await RunAsync([.. Healthy, ("Templates:Directory", Path.Combine(directory, "templates"))]);
         code.ShouldBe(1);
-        text.ShouldContain("WRONG  templates");
+        text.ShouldContain("ERROR  templates");
         text.ShouldContain("approval-requested.subject.hbs");
     }
 
@@ -184,13 +184,13 @@ public sealed class DoctorCommandTests : IAsyncLifetime
     {
         var (code, text) = await RunAsync([.. Healthy.Where(setting => setting.Key != "Auth:Jwt:SigningKey")]);
         code.ShouldBe(1);
-        text.ShouldContain("no person can sign in");
+        text.ShouldContain("no sign-in method is configured");
     }
 
     [Fact]
     public async Task Absence_of_a_minimum_policy_for_all_workflows_is_reported()
     {
-        const string finding = "whom no named policy binds also chooses who decides";
+        const string finding = "requesters that are not bound to a named policy can choose their own approvers";
         (await RunAsync([.. Healthy, ("Approvals:Policies:0:WorkflowId", "production-*")])).Text.ShouldContain(finding);
         (await RunAsync([.. Healthy, ("Approvals:Policies:0:WorkflowId", "*")])).Text.ShouldNotContain(finding);
         // This one is for the requests under a named policy only.
@@ -239,7 +239,7 @@ public sealed class DoctorCommandTests : IAsyncLifetime
 
         var (code, text) = await RunAsync(settings);
         code.ShouldBe(0, text);
-        text.ShouldContain("notice policies       no named policy binds service:deployer, service:nightly, so ");
+        text.ShouldContain("notice policies       no named policy lists service:deployer, service:nightly, so ");
     }
 
     [Fact]

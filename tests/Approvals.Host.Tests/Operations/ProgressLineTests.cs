@@ -8,7 +8,7 @@ public sealed class ProgressLineTests
     [Fact]
     public void Line_is_written_anew_every_second_and_removed_at_the_end()
     {
-        const string Shown = "12,345 events verified, about 40,000 events in all";
+        const string Shown = "12,345 events verified, about 40,000 events in total";
         var (time, terminal) = (new ManualTime(), new StringWriter());
         var line = new ProgressLine(terminal, time) { Events = 40_000 };
 

@@ -43,7 +43,7 @@ public sealed class RollbackTests : IDisposable
         (await MigrateAsync(database, "--to", "25")).Code.ShouldBe(0, "the later migrations hold no data");
         var allowed = await MigrateAsync(database, "--to", "14", "--allow-data-loss");
         allowed.Code.ShouldBe(0, allowed.Errors);
-        allowed.Output.ShouldContain("0020_named_policies taken back");
+        allowed.Output.ShouldContain("0020_named_policies rolled back");
     }
 
     [Theory]
@@ -76,7 +76,7 @@ public sealed class RollbackTests : IDisposable
         (await MigrateAsync(database)).Code.ShouldBe(0);
         var result = await MigrateAsync(database, "--to", "1");
         result.Code.ShouldBe(0, result.Errors);
-        result.Output.ShouldContain("0002_audit_roots taken back");
+        result.Output.ShouldContain("0002_audit_roots rolled back");
     }
 
     [Fact]

@@ -27,7 +27,7 @@ public sealed class StartTests : IDisposable
         var (code, errors) = await Start("--urls=http://127.0.0.1:0", "--Metrics:Port=9090");
         code.ShouldBe(1);
         errors.Split('\n', StringSplitOptions.RemoveEmptyEntries).ShouldHaveSingleItem()
-            .ShouldStartWith("Metrics:Port is 9090, and the service listens only at http://127.0.0.1:");
+            .ShouldStartWith("Metrics:Port is 9090, but the server listens only on http://127.0.0.1:");
     }
 
     [Fact]

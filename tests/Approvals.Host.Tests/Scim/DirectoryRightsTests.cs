@@ -125,7 +125,7 @@ public sealed class DirectoryRightsTests : IClassFixture<DirectoryRightsTests.Tw
 
         (await approval.Approve(ann)).ExpectProblem(401, "unauthenticated");
         var newer = User.Issued(TimeProvider.System.GetUtcNow().AddSeconds(1), name, ["approver"], team);
-        (await approval.Approve(newer)).Expect(401).String("detail").ShouldContain("has left");
+        (await approval.Approve(newer)).Expect(401).String("detail").ShouldContain("has been deactivated");
         // The older token is refused because its time is over, and the newer one because the person has left.
         await UntilAsync(two, ann, approval, 401);
         await UntilAsync(two, newer, approval, 401);

@@ -134,16 +134,16 @@ public sealed class ProvisioningTests : IClassFixture<ProvisioningTests.Node>
     }
 
     [Theory]
-    [InlineData("/Users", """{"active":true}""", "invalidValue", "userName is missing")]
+    [InlineData("/Users", """{"active":true}""", "invalidValue", "userName is required")]
     [InlineData("/Users", """{"userName":"ann\u202E@example.com"}""", "invalidValue", "U+202E")]
-    [InlineData("/Users", """{"userName":7}""", "invalidValue", "userName is a text")]
+    [InlineData("/Users", """{"userName":7}""", "invalidValue", "userName must be a string")]
     [InlineData("/Users", """{"userName":"x","emails":"ann@example.com","active":{}}""", "invalidValue", "true or false")]
     [InlineData("/Users", """{"userName":"x","USERNAME":"y"}""", "invalidSyntax", "once")]
     [InlineData("/Users", "[]", "invalidSyntax", "JSON object")]
-    [InlineData("/Users", "{", "invalidSyntax", "not JSON")]
-    [InlineData("/Groups", """{"displayName":"Sales  Team"}""", "invalidValue", "one space between its words")]
-    [InlineData("/Groups", """{"displayName":" "}""", "invalidValue", "Rename it")]
-    [InlineData("/Groups", """{"displayName":"a group of nobody","members":[{"value":"7"}]}""", "invalidValue", "no user with the id '7'")]
+    [InlineData("/Users", "{", "invalidSyntax", "not valid JSON")]
+    [InlineData("/Groups", """{"displayName":"Sales  Team"}""", "invalidValue", "consecutive spaces")]
+    [InlineData("/Groups", """{"displayName":" "}""", "invalidValue", "Rename the group")]
+    [InlineData("/Groups", """{"displayName":"a group of nobody","members":[{"value":"7"}]}""", "invalidValue", "No user with ID '7'")]
     [InlineData("/Groups", """{"displayName":"a group of nobody","members":[{"value":"0199a1b2-c3d4-7e5f-8a9b-0c1d2e3f4a5b"}]}""", "invalidValue", "0199a1b2-c3d4-7e5f-8a9b-0c1d2e3f4a5b")]
     public async Task What_cannot_be_stored_is_refused_with_the_cause(string path, string body, string type, string cause)
     {

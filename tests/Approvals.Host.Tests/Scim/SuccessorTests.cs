@@ -164,7 +164,7 @@ public abstract class SuccessorTests(SuccessorTests.Company company)
         var user = await directory.CreateUserAsync(Ann, "a nickname " + suffix);
         await directory.SetActiveAsync(user, isActive: false);
         var late = Account(Ann, "1");
-        (await service.GetAsync(late, "/api/approvals/pending")).Expect(401).String("detail").ShouldContain("has left");
+        (await service.GetAsync(late, "/api/approvals/pending")).Expect(401).String("detail").ShouldContain("has been deactivated");
         (await directory.DeleteAsync("/Users/" + user)).Expect(204);
         await directory.CreateUserAsync(Ann, "1" + suffix);
         await SignInAsync(late);
@@ -240,7 +240,7 @@ public abstract class SuccessorTests(SuccessorTests.Company company)
         (await ReplaceAsync(Root, Ann, Bob)).Expect(200);
         (await ReplaceAsync(Ci, Bob, "carl")).ExpectProblem(403, "forbidden");
         await directory.SetActiveAsync(bob, isActive: false);
-        (await ReplaceAsync(Root, Ann, "carl")).Expect(409).String("detail").ShouldContain($"is with user:{Bob}");
+        (await ReplaceAsync(Root, Ann, "carl")).Expect(409).String("detail").ShouldContain($"delegated their vote to user:{Bob}");
         (await ReplaceAsync(Ci, Bob, "carl")).Expect(200);
         (await approval.Approve(Named("carl", "approver"))).Expect(200).String("status").ShouldBe("approved");
 

@@ -37,7 +37,7 @@ public abstract class SchemaContract : JournalContract
         await ApplyNewerAsync("UPDATE schema_migrations SET compatible_from = 9999 WHERE version = 9999");
         var refused = await RefusalAsync();
         refused.ShouldContain("9999_newer");
-        refused.ShouldContain("start a newer program");
+        refused.ShouldContain("Upgrade the server");
         refused.ShouldNotContain("\n");
     }
 
@@ -70,8 +70,8 @@ public abstract class SchemaContract : JournalContract
         await Database.QueryAsync(
             "INSERT INTO schema_migrations (version, name, checksum, applied_at) SELECT max(version) + 1, 'another', 'another', max(applied_at) FROM schema_migrations");
         var refused = await RefusalAsync();
-        refused.ShouldContain("name a new database");
-        refused.ShouldNotContain("newer program");
+        refused.ShouldContain("to a new database");
+        refused.ShouldNotContain("Upgrade the server");
         refused.ShouldNotContain("\n");
     }
 

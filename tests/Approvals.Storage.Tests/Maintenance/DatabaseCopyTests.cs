@@ -103,9 +103,9 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
     public async Task Copy_refuses_a_target_with_rows_and_a_source_in_use()
     {
         await using (await source.OpenAsync())
-            (await RefusalAsync()).ShouldContain("Another process uses");
+            (await RefusalAsync()).ShouldContain("is in use by another process");
         await CopyAsync(source, target);
-        (await RefusalAsync()).ShouldContain("The target is not empty");
+        (await RefusalAsync()).ShouldContain("The target database is not empty");
     }
 
     [Fact]

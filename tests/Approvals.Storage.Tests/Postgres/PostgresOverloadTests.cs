@@ -29,7 +29,7 @@ public sealed class PostgresOverloadTests
         await taken.Task;
         var reads = Enumerable.Range(0, 8).Select(_ => pool.ReadAsync(OneAsync, default)).ToList();
         foreach (var read in reads)
-            (await Should.ThrowAsync<JournalOverloadedException>(read)).Message.ShouldBe("No connection to PostgreSQL became free in time.");
+            (await Should.ThrowAsync<JournalOverloadedException>(read)).Message.ShouldBe("Timed out waiting for a free PostgreSQL connection.");
         breaker.IsOpen.ShouldBeFalse();
         free.SetResult();
         await holding;

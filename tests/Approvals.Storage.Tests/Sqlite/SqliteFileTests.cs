@@ -20,7 +20,7 @@ public sealed class SqliteFileTests
         {
             await using var second = file.Compose();
             var refused = await Should.ThrowAsync<SchemaException>(async () => await second.GetRequiredService<ISchema>().PrepareAsync(default));
-            refused.Message.ShouldContain("one process");
+            refused.Message.ShouldContain("only one server");
             refused.Message.ShouldNotContain("\n");
         }
 

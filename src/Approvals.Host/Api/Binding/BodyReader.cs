@@ -78,7 +78,7 @@ public static class BodyReader
         }
         catch (Exception malformed) when (malformed is InvalidDataException or IOException and not BadHttpRequestException)
         {
-            throw ProblemException.Invalid("The form cannot be read.");
+            throw ProblemException.Invalid("The form data could not be read.");
         }
     }
 
@@ -101,7 +101,7 @@ public static class BodyReader
         if (body.ValueKind is JsonValueKind.Undefined or JsonValueKind.Null)
         {
             return IsOptional<T>() ? JsonSerializer.Deserialize("{}"u8, json)!
-                : throw ProblemException.Invalid(body.ValueKind == JsonValueKind.Null ? "The body is a JSON object." : "A JSON body is required.");
+                : throw ProblemException.Invalid(body.ValueKind == JsonValueKind.Null ? "The request body must be a JSON object." : "A JSON request body is required.");
         }
 
         try

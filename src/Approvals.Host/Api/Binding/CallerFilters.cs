@@ -27,7 +27,7 @@ internal static class CallerFilters
     public static TBuilder RequireRole<TBuilder>(this TBuilder routes, Roles role, string name)
         where TBuilder : IEndpointConventionBuilder
     {
-        var refusal = new Problem(ErrorKind.Forbidden, $"This needs the role {name}.");
+        var refusal = new Problem(ErrorKind.Forbidden, $"This action requires the {name} role.");
         return routes.AddEndpointFilter((context, next) => context.HttpContext.GetRequiredCaller().Is(role) ? next(context) : ValueTask.FromResult<object?>(refusal))
             .WithMetadata(new RefusalMetadata(ErrorKind.Forbidden));
     }
@@ -38,7 +38,7 @@ internal static class CallerFilters
     public static TBuilder RequireRecentSignIn<TBuilder>(this TBuilder routes)
         where TBuilder : IEndpointConventionBuilder
     {
-        var refusal = new Problem(ErrorKind.Forbidden, $"In a browser this works for {Recently.TotalMinutes:0} minutes after the sign-in. Sign out, sign in again and repeat it.");
+        var refusal = new Problem(ErrorKind.Forbidden, $"This action requires a sign-in within the last {Recently.TotalMinutes:0} minutes. Sign out, sign in again, and retry.");
         return routes.AddEndpointFilter((context, next) => HasRecentSignIn(context.HttpContext) ? next(context) : ValueTask.FromResult<object?>(refusal));
     }
 
@@ -59,9 +59,9 @@ internal static class CallerFilters
         var unknown = request.Query.Keys.Where(name => !known.Contains(name, StringComparer.OrdinalIgnoreCase)).ToList();
         if (unknown.Count == 0)
             return null;
-        var others = known.Count == 0 ? "this address takes none." : $"known are {string.Join(", ", known)}.";
+        var others = known.Count == 0 ? "this endpoint does not accept query parameters." : $"supported parameters are {string.Join(", ", known)}.";
         return new Problem(
-            ErrorKind.InvalidRequest, "The address has a query name that means nothing here.",
+            ErrorKind.InvalidRequest, "The URL contains an unknown query parameter.",
             unknown.Take(MaxNamed).ToDictionary(
                 name => name, name => new[] { Nearest.Of(name, known) is { } meant ? $"Unknown query name; did you mean {meant}?" : "Unknown query name; " + others }, StringComparer.Ordinal));
     }

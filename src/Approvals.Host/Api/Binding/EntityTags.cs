@@ -48,11 +48,11 @@ public static class EntityTags
                 continue;
             }
 
-            var tag = Next(text, ref at) ?? throw ProblemException.Invalid($"{name} is * or a list of entity tags such as \"3\".");
+            var tag = Next(text, ref at) ?? throw ProblemException.Invalid($"{name} must be * or a list of entity tags, such as \"3\".");
             tags.Add(tag);
         }
 
-        return tags.Count > 0 ? tags : throw ProblemException.Invalid($"{name} is empty.");
+        return tags.Count > 0 ? tags : throw ProblemException.Invalid($"{name} must not be empty.");
     }
 
     private static Tag? Next(string text, ref int at)

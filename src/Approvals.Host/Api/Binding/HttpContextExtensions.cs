@@ -13,5 +13,5 @@ internal static class HttpContextExtensions
     /// <exception cref="ProblemException">The id is not a UUID (400).</exception>
     public static Guid GetRequiredId(this HttpContext context) => Guid.TryParseExact(context.Request.RouteValues["id"] as string, "D", out var id)
         ? id
-        : throw ProblemException.Invalid("id", "An id is a UUID such as 0199a1b2-c3d4-7e5f-8a9b-0c1d2e3f4a5b.");
+        : throw ProblemException.Invalid("id", "The ID must be a UUID, such as 0199a1b2-c3d4-7e5f-8a9b-0c1d2e3f4a5b.");
 }

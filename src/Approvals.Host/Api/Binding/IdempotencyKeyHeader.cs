@@ -20,7 +20,7 @@ public static class IdempotencyKeyHeader
         if (header.Count == 0)
             return null;
         if (header.Count > 1 || header[0] is not { Length: > 0 and <= MaxLength } key || key.AsSpan().ContainsAnyExceptInRange('!', '~'))
-            throw ProblemException.Invalid($"Idempotency-Key has 1 to {MaxLength} visible ASCII characters.");
+            throw ProblemException.Invalid($"Idempotency-Key must have 1 to {MaxLength} visible ASCII characters.");
         return key;
     }
 

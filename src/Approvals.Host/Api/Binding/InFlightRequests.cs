@@ -17,7 +17,7 @@ public sealed class InFlightRequests
             return null;
         return keys.TryAdd((key.Scope, id), value: true)
             ? new Registration(keys, (key.Scope, id))
-            : throw new ProblemException(new Problem(ErrorKind.InFlight, "The first request with this Idempotency-Key has not been answered yet.") { RetryAfter = 1 });
+            : throw new ProblemException(new Problem(ErrorKind.InFlight, "Another request with this Idempotency-Key is still in progress. Try again shortly.") { RetryAfter = 1 });
     }
 
     private sealed class Registration(ConcurrentDictionary<(string Scope, Guid Id), bool> keys, (string Scope, Guid Id) key) : IDisposable

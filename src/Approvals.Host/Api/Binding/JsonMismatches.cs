@@ -82,14 +82,14 @@ internal static class JsonMismatches
         return json.Kind switch
         {
             JsonTypeInfoKind.Object or JsonTypeInfoKind.Dictionary => "an object",
-            JsonTypeInfoKind.Enumerable => "a list",
+            JsonTypeInfoKind.Enumerable => "an array",
             _ when type == typeof(int) => name.EndsWith("Ms", StringComparison.Ordinal) ? "a whole number of milliseconds" : "a whole number",
             _ when type == typeof(long) => name.EndsWith("Ms", StringComparison.Ordinal) ? "a whole number of milliseconds" : "a whole number",
-            _ when type == typeof(string) => "a text",
+            _ when type == typeof(string) => "a string",
             _ when type == typeof(bool) => "true or false",
-            _ when type == typeof(DateTimeOffset) => "a time such as 2026-01-31T09:30:00Z",
+            _ when type == typeof(DateTimeOffset) => "a timestamp, such as 2026-01-31T09:30:00Z",
             _ when type == typeof(Guid) => "a UUID",
-            _ => "of another type",
+            _ => "a different type",
         };
     }
 

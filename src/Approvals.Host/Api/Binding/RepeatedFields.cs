@@ -10,5 +10,5 @@ internal static class RepeatedFields
     public static string? Find(IFormCollection form, Func<string, bool>? isList = null) =>
         form.FirstOrDefault(field => field.Value.Count > 1 && isList?.Invoke(field.Key) != true).Key;
 
-    public static string Describe(string field) => $"The form sent the field “{field}” more than once. Nothing was done.";
+    public static string Describe(string field) => $"The form contains the field “{field}” more than once. No changes were made.";
 }

@@ -16,7 +16,7 @@ public static class StrictJson
     public static JsonElement Parse(ReadOnlySpan<byte> json)
     {
         if (!Utf8.IsValid(json))
-            throw ProblemException.Invalid("The body is not valid UTF-8.");
+            throw ProblemException.Invalid("The request body is not valid UTF-8.");
         try
         {
             var body = JsonElement.Parse(json, Options);
@@ -29,12 +29,12 @@ public static class StrictJson
         {
             // Only the error about a field that is given twice has no position.
             throw ProblemException.Invalid(malformed.LineNumber is { } line
-                ? $"The body is not JSON with at most {MaxDepth} levels: line {line + 1}, byte {malformed.BytePositionInLine + 1}."
-                : "The body gives a field twice in one object.");
+                ? $"The request body is not valid JSON or is nested more than {MaxDepth} levels deep (line {line + 1}, byte {malformed.BytePositionInLine + 1})."
+                : "The request body contains a duplicate field.");
         }
         catch (Exception unreadable) when (unreadable is InvalidOperationException or FormatException)
         {
-            throw ProblemException.Invalid("The body holds text that is not valid Unicode, or a number that is beyond IEEE 754 double.");
+            throw ProblemException.Invalid("The request body contains invalid Unicode or a number outside the range of an IEEE 754 double.");
         }
     }
 }

@@ -13,7 +13,7 @@ public sealed class ProblemException(Problem problem) : Exception(problem.Detail
         Invalid(new Dictionary<string, string[]>(StringComparer.Ordinal) { [field] = [message] });
 
     public static ProblemException Invalid(IReadOnlyDictionary<string, string[]> errors) =>
-        new(new Problem(ErrorKind.InvalidRequest, "Some fields are missing or not valid; see errors.", errors));
+        new(new Problem(ErrorKind.InvalidRequest, "One or more fields are missing or invalid. See errors for details.", errors));
 
     public static void ThrowIfAny(ValidationErrors errors)
     {

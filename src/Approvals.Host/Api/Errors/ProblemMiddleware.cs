@@ -53,9 +53,9 @@ public sealed class ProblemMiddleware(RequestDelegate next, ILogger<ProblemMiddl
     {
         var problem = Problems.Of(failure);
         if (problem.Kind == ErrorKind.Internal)
-            logger.LogError(failure, "A request failed unexpectedly.");
+            logger.LogError(failure, "A request failed with an unexpected error.");
         else if (problem.Kind == ErrorKind.Unavailable)
-            logger.LogWarning("A request failed with 503 and can be repeated: {Reason}", failure.Message);
+            logger.LogWarning("A request failed with 503 and can be retried: {Reason}", failure.Message);
         if (context.Response.HasStarted && context.GetEndpoint()?.Metadata.GetMetadata<ProblemForm>() is null)
             // The answer has begun. The connection is aborted, so that the client does not take a part of the answer for all of it.
             context.Abort();

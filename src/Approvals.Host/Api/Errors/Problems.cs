@@ -20,40 +20,40 @@ public static class Problems
     {
         ProblemException refused => refused.Problem,
         _ when IsOutOfTime(failure) =>
-            new(ErrorKind.Unavailable, "The database took too long. Repeat the same request; ask a list or a report for less, with more filters or a shorter span of time.") { RetryAfter = 2 },
-        JournalUnavailableException => new(ErrorKind.Unavailable, "The database does not answer; whether this request had an effect is not known. Repeat the same request.") { RetryAfter = 2 },
+            new(ErrorKind.Unavailable, "The database timed out. Retry the request. For a list or report, add filters or choose a shorter time range.") { RetryAfter = 2 },
+        JournalUnavailableException => new(ErrorKind.Unavailable, "The database is not responding, so the request may or may not have taken effect. Retry the same request.") { RetryAfter = 2 },
         JournalOverloadedException => Overloaded,
         OlderVersionException => new(ErrorKind.Unavailable, failure.Message) { RetryAfter = 5 },
         BadHttpRequestException { StatusCode: 413 } => TooLarge,
         // Antiforgery reads the form to find its token, and the form may be malformed.
-        AntiforgeryValidationException => new(ErrorKind.InvalidRequest, "The form cannot be read."),
+        AntiforgeryValidationException => new(ErrorKind.InvalidRequest, "The form data could not be read."),
         BadHttpRequestException bad => new(ErrorKind.InvalidRequest, bad.Message),
-        _ => new(ErrorKind.Internal, "The failure was logged under the trace id."),
+        _ => new(ErrorKind.Internal, "The error has been logged. Give the trace ID to an operator to investigate."),
     };
 
     /// <summary>True when the database ended a query because its time was over.</summary>
     public static bool IsOutOfTime(Exception failure) => failure is JournalUnavailableException { InnerException: DbException { SqlState: QueryCanceled } };
 
-    public static Problem Overloaded { get; } = new(ErrorKind.Unavailable, "Too much is waiting already; nothing was done.") { RetryAfter = 1 };
+    public static Problem Overloaded { get; } = new(ErrorKind.Unavailable, "The server is overloaded. No changes were made. Try again later.") { RetryAfter = 1 };
 
-    public static Problem TooLarge { get; } = new(ErrorKind.TooLarge, $"A body has at most {Binding.BodyReader.MaxBytes} bytes.");
+    public static Problem TooLarge { get; } = new(ErrorKind.TooLarge, $"The request body must not exceed {Binding.BodyReader.MaxBytes} bytes.");
 
-    public static Problem UnsupportedMediaType { get; } = new(ErrorKind.UnsupportedMediaType, "Send the body as application/json in UTF-8.");
+    public static Problem UnsupportedMediaType { get; } = new(ErrorKind.UnsupportedMediaType, "Send the request body as application/json, encoded in UTF-8.");
 
-    public static Problem CompressedBody { get; } = new(ErrorKind.UnsupportedMediaType, "Send the body as it is, without Content-Encoding.");
+    public static Problem CompressedBody { get; } = new(ErrorKind.UnsupportedMediaType, "Compressed request bodies are not supported. Send the body without Content-Encoding.");
 
-    public static Problem MethodNotAllowed { get; } = new(ErrorKind.MethodNotAllowed, "The header Allow names the methods that this address knows.");
+    public static Problem MethodNotAllowed { get; } = new(ErrorKind.MethodNotAllowed, "See the Allow header for the methods that this endpoint supports.");
 
-    public static Problem Unauthenticated { get; } = new(ErrorKind.Unauthenticated, "Send an API key or a token as Authorization: Bearer.");
+    public static Problem Unauthenticated { get; } = new(ErrorKind.Unauthenticated, "Send an API key or token in the Authorization: Bearer header.");
 
     public static Problem Undated { get; } = new(
-        ErrorKind.Unauthenticated, "An operator has signed this person out, and the token does not say whether it was issued before or after that: use one with the claim iat.");
+        ErrorKind.Unauthenticated, "An operator signed this user out, and the token has no iat claim to show that it was issued afterward. Use a token with an iat claim.");
 
-    public static Problem HasLeft { get; } = new(ErrorKind.Unauthenticated, "The company's directory says that this person has left, so that no credential of theirs counts any more.");
+    public static Problem HasLeft { get; } = new(ErrorKind.Unauthenticated, "This user has been deactivated in the company directory, so their credentials are no longer valid.");
 
-    public static Problem CredentialUnknown { get; } = new(ErrorKind.Unavailable, "The database does not answer, so that the credential cannot be checked; nothing was done.") { RetryAfter = 2 };
+    public static Problem CredentialUnknown { get; } = new(ErrorKind.Unavailable, "Your credentials could not be verified because the database is not responding. No changes were made. Try again later.") { RetryAfter = 2 };
 
-    public static Problem CrossSite { get; } = new(ErrorKind.Forbidden, "A cookie counts here only for requests that this service's own pages send.");
+    public static Problem CrossSite { get; } = new(ErrorKind.Forbidden, "Cookie authentication is accepted only for requests from this server's own pages. Use an API key or token instead.");
 
     public static Problem NotFound { get; } = Of(Refusal.NotFound, null);
 

@@ -119,7 +119,7 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
         if (form.Repeated is { } repeated)
             return RepeatedFields.Describe(repeated);
         if (form.Verdict is not ("approve" or "reject"))
-            return "Choose whether to approve or to reject.";
+            return "Choose Approve or Reject.";
         if (form.FindUnanswered(approval.Request.Inputs) is { } input)
             return $"Choose Yes or No for “{input.Label ?? input.Name}”.";
         return TextRules.ErrorInRemark(form.Reason, isRejection: form.Verdict == "reject") ?? TextRules.ErrorInRemark(form.Comment, isRejection: false);

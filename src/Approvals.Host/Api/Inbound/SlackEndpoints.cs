@@ -15,8 +15,8 @@ namespace Approvals.Host.Api.Inbound;
 /// </summary>
 internal static class SlackEndpoints
 {
-    private static readonly Problem Forged = new(ErrorKind.Unauthenticated, "The call carries no valid signature of Slack.");
-    private static readonly Problem Malformed = new(ErrorKind.InvalidRequest, "The body is not what Slack sends.");
+    private static readonly Problem Forged = new(ErrorKind.Unauthenticated, "The request does not have a valid Slack signature.");
+    private static readonly Problem Malformed = new(ErrorKind.InvalidRequest, "The request body is not a valid Slack payload.");
 
     public static void MapSlack(this IEndpointRouteBuilder app)
     {

@@ -30,7 +30,7 @@ public static class Examples
 
     public const string Approve = """{ "comment": "Looks good.", "inputs": { "ticket": "CHG-1234" } }""";
 
-    public const string Reject = """{ "reason": "The migration has no way back." }""";
+    public const string Reject = """{ "reason": "The migration cannot be rolled back." }""";
 
     public const string Replace = """{ "from": "user:ann@company.com", "to": "user:ben@company.com", "reason": "Ann has left the company." }""";
 
@@ -40,11 +40,11 @@ public static class Examples
 
     public const string Override = """{ "outcome": "approved", "reason": "Incident 77: approvers unreachable." }""";
 
-    public const string Erase = """{ "reason": "Asked to be forgotten, ticket 4711." }""";
+    public const string Erase = """{ "reason": "GDPR erasure request, ticket 4711." }""";
 
     public const string Redeem = """{ "audience": "vault" }""";
 
-    public const string Comment = """{ "text": "Which window is planned?" }""";
+    public const string Comment = """{ "text": "When is the maintenance window?" }""";
 
     public const string CreateKey = """{ "name": "ci", "roles": ["requester"], "groups": ["builders"], "expiresAt": "2031-01-31T09:30:00Z" }""";
 

@@ -23,9 +23,9 @@ internal static class OpenApiOperations
         if (route.Contains("{id}", StringComparison.Ordinal))
             operation.Parameters.Add(Parameter("id", ParameterLocation.Path, DescriptionOfId(route), QueryValues.Id));
         if (route.Contains("/policies/{name}", StringComparison.Ordinal))
-            operation.Parameters.Add(Parameter("name", ParameterLocation.Path, "The policy. Its name has 1 to 100 of a-z 0-9 . _ -"));
+            operation.Parameters.Add(Parameter("name", ParameterLocation.Path, "The name of the policy: 1 to 100 lowercase letters, digits, periods, underscores, or hyphens."));
         if (route.Contains("/agents/{name}", StringComparison.Ordinal))
-            operation.Parameters.Add(Parameter("name", ParameterLocation.Path, "The name of the agent's API key, with or without the prefix service:."));
+            operation.Parameters.Add(Parameter("name", ParameterLocation.Path, "The name of the agent's API key, with or without the service: prefix."));
         foreach (var query in metadata.OfType<QueryParameter>())
             operation.Parameters.Add(Parameter(query.Name, ParameterLocation.Query, query.Description, QueryValues.Of(query)));
         foreach (var header in HeadersOf(route, method).Concat(metadata.OfType<HeaderParameter>()))
@@ -71,30 +71,30 @@ internal static class OpenApiOperations
 
     private static IEnumerable<ResponseHeader> ResponseHeadersOf(IEnumerable<object> metadata, string? method)
     {
-        yield return new ResponseHeader("401", "WWW-Authenticate", "Bearer.");
+        yield return new ResponseHeader("401", "WWW-Authenticate", "The authentication scheme, which is Bearer.");
         if (method is "POST" or "DELETE")
-            yield return new ResponseHeader("409", "Retry-After", "Seconds; only with in-flight.");
-        yield return new ResponseHeader("429", "Retry-After", "Seconds.");
-        yield return new ResponseHeader("503", "Retry-After", "Seconds.");
+            yield return new ResponseHeader("409", "Retry-After", "The number of seconds to wait before retrying. Sent only with the in-flight error code.");
+        yield return new ResponseHeader("429", "Retry-After", "The number of seconds to wait before retrying.");
+        yield return new ResponseHeader("503", "Retry-After", "The number of seconds to wait before retrying.");
         foreach (var approval in metadata.OfType<IProducesResponseTypeMetadata>().Where(produced => produced.Type == typeof(ApprovalView)))
             yield return new ResponseHeader(Text(approval.StatusCode), "ETag", ResponseHeader.Version);
     }
 
     private static string DescriptionOfId(string route) => route.Split('/')[2] switch
     {
-        "approvals" => "The approval.",
-        "keys" => "The key.",
-        "notifications" => "The notification.",
-        _ => "The delivery.",
+        "approvals" => "The ID of the approval.",
+        "keys" => "The ID of the API key.",
+        "notifications" => "The ID of the notification.",
+        _ => "The ID of the delivery.",
     };
 
     private static IEnumerable<HeaderParameter> HeadersOf(string route, string? method)
     {
         if (method is not ("POST" or "DELETE"))
             yield break;
-        yield return new HeaderParameter("Idempotency-Key", "1 to 255 visible ASCII characters; repeating the call with the same key has one effect.");
+        yield return new HeaderParameter("Idempotency-Key", "A unique key of 1 to 255 visible ASCII characters. Retries with the same key take effect only once.");
         if (route.StartsWith("/api/approvals/{id}", StringComparison.Ordinal))
-            yield return new HeaderParameter("If-Match", "The version, in quotes, that the approval must still have.");
+            yield return new HeaderParameter("If-Match", "The expected version of the approval, in quotes. Returns 412 if the approval has changed.");
     }
 
     private static IEnumerable<ErrorKind> KindsOf(string route, string? method)

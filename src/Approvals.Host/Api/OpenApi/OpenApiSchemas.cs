@@ -32,7 +32,7 @@ internal static class OpenApiSchemas
         if (type.IsEnum)
             schema.Type = (schema.Type ?? default) | JsonSchemaType.String;
         else if (type == typeof(Principal))
-            (schema.Type, schema.Description) = (JsonSchemaType.String, "user:NAME, group:NAME or service:NAME");
+            (schema.Type, schema.Description) = (JsonSchemaType.String, "A principal in the format user:NAME, group:NAME, or service:NAME.");
         else if (context.JsonTypeInfo.Type == typeof(long) || context.JsonTypeInfo.Type == typeof(int))
             schema.Type = JsonSchemaType.Integer;
         else if (type == typeof(long) || type == typeof(int))
@@ -139,7 +139,7 @@ internal static class OpenApiFields
                     Type = JsonSchemaType.Integer,
                     Format = "int64",
                     Minimum = "0",
-                    Description = "Milliseconds; 0 or absent: the configured default. JSON null, which is not part of this schema: never.",
+                    Description = "The timeout in milliseconds. If 0 or omitted, the configured default applies. For no timeout, send JSON null, which this schema does not describe.",
                 },
                 ["requireMinApprovers"] = AtLeastOne,
                 ["requireMinRejections"] = AtLeastOne,
@@ -151,7 +151,7 @@ internal static class OpenApiFields
                     Type = JsonSchemaType.Integer | JsonSchemaType.Null,
                     Format = "int64",
                     Minimum = "0",
-                    Description = "Milliseconds; null: never. 0 or absent in a request: the configured default of that moment.",
+                    Description = "The timeout in milliseconds, or null for no timeout. If 0 or omitted when you save the policy, the current default is stored.",
                 },
                 ["requireMinApprovers"] = AtLeastOne,
                 ["requireMinRejections"] = AtLeastOne,
@@ -161,7 +161,7 @@ internal static class OpenApiFields
             {
                 ["op"] = _ => new OpenApiSchema
                 {
-                    Description = "Null with all, any and not.",
+                    Description = "The comparison operator. Null when all, any, or not is used.",
                     OneOf =
                     [
                         new OpenApiSchema { Type = JsonSchemaType.Null },
@@ -181,11 +181,11 @@ internal static class OpenApiFields
     /// object as the first of the types that they know, or refuse it.
     /// </summary>
     public static OpenApiSchema JsonIn(Type declaring) => declaring == typeof(Condition)
-        ? new OpenApiSchema { Description = "Any JSON." }
+        ? new OpenApiSchema { Description = "Any JSON value." }
         : new OpenApiSchema
         {
             Type = JsonSchemaType.Object | JsonSchemaType.Null,
-            Description = "A JSON object with any fields.",
+            Description = "An arbitrary JSON object.",
             // Generators of typed clients take an object without this for an empty one.
             AdditionalProperties = new OpenApiSchema(),
         };

@@ -51,9 +51,9 @@ internal static class OpenApiSetup
         {
             Title = "Approvals",
             Version = "v1",
-            Description = "A durable approval gate. Errors are RFC 9457 problem documents with stable codes: " + links.To("/docs/errors."),
+            Description = "The HTTP API of Approvals, a self-hosted approval gate. Errors are returned as RFC 9457 problem details with stable codes, listed at " + links.To("/docs/errors."),
         };
-        document.ExternalDocs = new OpenApiExternalDocs { Description = "The documentation", Url = new Uri(links.Server.TrimEnd('/') + "/docs/guide", UriKind.RelativeOrAbsolute) };
+        document.ExternalDocs = new OpenApiExternalDocs { Description = "Documentation", Url = new Uri(links.Server.TrimEnd('/') + "/docs/guide", UriKind.RelativeOrAbsolute) };
         document.Servers = [new OpenApiServer { Url = links.Server }];
         document.AddComponent("bearer", new OpenApiSecurityScheme
         {

@@ -40,7 +40,7 @@ public static partial class Csv
     /// <summary>The row of an approval whose state cannot be read. The reason says so, and what is not known is empty.</summary>
     public static string Row(UnreadableApproval approval) => Row(
         approval.Id.ToString(), approval.Title, approval.Status, null, approval.Requester, null, null, null, UtcJsonConverter.Text(approval.CreatedAt),
-        null, null, null, "(this version of the service cannot read this approval)", null, null, null);
+        null, null, null, "(this server version cannot read this approval)", null, null, null);
 
     private static string Row(params IEnumerable<string?> fields) => string.Join(',', fields.Select(HiddenCharacters.Mark).Select(Field)) + "\r\n";
 

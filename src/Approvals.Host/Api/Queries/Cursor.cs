@@ -58,5 +58,5 @@ public static class Cursor
     }
 
     private static ProblemException Refused() =>
-        ProblemException.Invalid("cursor", "Not a cursor of this list with these filters; start again without one.");
+        ProblemException.Invalid("cursor", "This cursor is not valid for this list and these filters. Start again without a cursor.");
 }

@@ -35,10 +35,10 @@ public sealed partial class QueryReader(HttpRequest request)
     public string? Text(string name, int max = TextRules.MaxId)
     {
         var values = request.Query[name];
-        errors.Add(name, "Give this once.", when: values.Count > 1);
+        errors.Add(name, "Must be specified only once.", when: values.Count > 1);
         var text = values.Count == 1 && values[0] is { Length: > 0 } value ? value : null;
         TextRules.SearchText(errors, name, text, max);
-        errors.Add(name, "Must be UTF-8 behind its percent signs.", when: !isUtf8 && text is not null && text.Contains('%', StringComparison.Ordinal));
+        errors.Add(name, "Must be percent-encoded UTF-8.", when: !isUtf8 && text is not null && text.Contains('%', StringComparison.Ordinal));
         return text;
     }
 
@@ -48,7 +48,7 @@ public sealed partial class QueryReader(HttpRequest request)
             return absent;
         if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= least && number <= most)
             return number;
-        errors.Add(name, $"Must be a whole number from {least} to {most}.");
+        errors.Add(name, $"Must be a whole number between {least} and {most}.");
         return absent;
     }
 
@@ -58,7 +58,7 @@ public sealed partial class QueryReader(HttpRequest request)
             return null;
         if (Guid.TryParseExact(text, "D", out var id))
             return id;
-        errors.Add(name, "Must be an id such as 0199a1b2-c3d4-7e5f-8a9b-0c1d2e3f4a5b.");
+        errors.Add(name, "Must be a UUID, such as 0199a1b2-c3d4-7e5f-8a9b-0c1d2e3f4a5b.");
         return null;
     }
 
@@ -78,7 +78,7 @@ public sealed partial class QueryReader(HttpRequest request)
                 : principal;
         }
 
-        errors.Add(name, "Must be user:NAME, group:NAME or service:NAME.");
+        errors.Add(name, "Must be user:NAME, group:NAME, or service:NAME.");
         return null;
     }
 
@@ -93,7 +93,7 @@ public sealed partial class QueryReader(HttpRequest request)
         var written = DigitsBelow100Nanoseconds().Replace(separated.Replace(' ', '+'), "");
         if (DateTimeOffset.TryParseExact(written, TimeFormats, CultureInfo.InvariantCulture, Utc, out var time))
             return time;
-        errors.Add(name, "Must be a time such as 2026-01-31T09:30:00Z, or a date.");
+        errors.Add(name, "Must be a date or a timestamp, such as 2026-01-31T09:30:00Z.");
         return null;
     }
 
@@ -104,7 +104,7 @@ public sealed partial class QueryReader(HttpRequest request)
             return null;
         if (text.LastIndexOf(':') > 0)
             return text;
-        errors.Add(name, "Must be key:value.");
+        errors.Add(name, "Must be in the format key:value.");
         return null;
     }
 
@@ -122,7 +122,7 @@ public sealed partial class QueryReader(HttpRequest request)
     public (DateTimeOffset? From, DateTimeOffset? To) Span()
     {
         var (from, to) = (Time("from"), Time("to"));
-        errors.Add("to", "Must not be before from.", when: to < from);
+        errors.Add("to", "Must not be earlier than from.", when: to < from);
         return (from, to);
     }
 

@@ -99,7 +99,7 @@ public sealed class StreamHub : IEventSubscriber, IDisposable
         catch (Exception fault) when (!cancellationToken.IsCancellationRequested)
         {
             // These events do not come again, so all subscribers have to read everything again.
-            log.LogWarning("Could not read who may see {Count} events, so all subscribers reload: {Reason}", news.Count, fault.Message);
+            log.LogWarning("Could not load permissions for {Count} events, so all subscribers will reload: {Reason}", news.Count, fault.Message);
             Reset(position);
             return;
         }
@@ -174,7 +174,7 @@ public sealed class StreamHub : IEventSubscriber, IDisposable
         }
         catch (Exception fault) when (!cancellationToken.IsCancellationRequested)
         {
-            log.LogWarning("Could not read who may see {Count} approvals, so some subscribers reload: {Reason}", ids.Count, fault.Message);
+            log.LogWarning("Could not load permissions for {Count} approvals, so some subscribers will reload: {Reason}", ids.Count, fault.Message);
             return null;
         }
     }

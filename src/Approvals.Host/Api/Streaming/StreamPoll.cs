@@ -49,7 +49,7 @@ public sealed class StreamPoll(StreamHub hub, CredentialLifetimes lifetimes, Dra
         }
         catch (OperationCanceledException) when (!context.RequestAborted.IsCancellationRequested)
         {
-            return new Problem(ErrorKind.Unavailable, "This node is leaving, or its database does not answer; ask again.") { RetryAfter = 1 };
+            return new Problem(ErrorKind.Unavailable, "This node is shutting down or cannot reach the database. Try again.") { RetryAfter = 1 };
         }
         finally
         {

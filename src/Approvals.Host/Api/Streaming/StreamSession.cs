@@ -100,9 +100,9 @@ public sealed class StreamSession(StreamHub hub, DrainState drain, TimeProvider 
             // The client continues from its position, after which no event says that the caller may see more, or less, than before.
             if (lifetime.HasOtherGroups)
                 await SendAsync(socket, StreamFrame.Reset, timeout.Token);
-            await (lifetime.HasExpired || lifetime.HasLost ? socket.CloseOutputAsync(WebSocketCloseStatus.PolicyViolation, "The credential has expired, or shows less than it did.", timeout.Token)
-                : lifetime.Over.IsCancellationRequested ? socket.CloseOutputAsync(WebSocketCloseStatus.EndpointUnavailable, "Connect again, so that it is known that the session still holds.", timeout.Token)
-                : socket.CloseOutputAsync(WebSocketCloseStatus.EndpointUnavailable, "This node is leaving; connect again.", timeout.Token));
+            await (lifetime.HasExpired || lifetime.HasLost ? socket.CloseOutputAsync(WebSocketCloseStatus.PolicyViolation, "Your credentials have expired or your permissions have changed.", timeout.Token)
+                : lifetime.Over.IsCancellationRequested ? socket.CloseOutputAsync(WebSocketCloseStatus.EndpointUnavailable, "Reconnect to revalidate your session.", timeout.Token)
+                : socket.CloseOutputAsync(WebSocketCloseStatus.EndpointUnavailable, "This node is shutting down. Reconnect to continue.", timeout.Token));
         }
         catch (Exception lost) when (lost is OperationCanceledException or WebSocketException)
         {

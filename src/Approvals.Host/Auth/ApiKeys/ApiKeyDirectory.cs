@@ -121,7 +121,7 @@ public sealed class ApiKeyDirectory(ConfiguredApiKeys configured, IApiKeyStore s
         if (!permit.IsAcquired)
         {
             var seconds = RateLimitPolicy.SecondsUntilMore(permit);
-            throw new ProblemException(new Problem(ErrorKind.RateLimited, "Too many unknown API keys came from this address.") { RetryAfter = seconds, Limit = LimitOf(limits) });
+            throw new ProblemException(new Problem(ErrorKind.RateLimited, "Too many requests with unknown API keys came from this IP address. Try again later.") { RetryAfter = seconds, Limit = LimitOf(limits) });
         }
 
         return await ReadAsync(digest, LookUpInTurnAsync);
@@ -130,7 +130,7 @@ public sealed class ApiKeyDirectory(ConfiguredApiKeys configured, IApiKeyStore s
     private async Task<Entry> LookUpInTurnAsync(TokenDigest digest)
     {
         if (!await unknownReads.WaitAsync(LongestWait))
-            throw new JournalOverloadedException("Too many API keys are being looked up.");
+            throw new JournalOverloadedException("Too many API key lookups are in progress. Try again later.");
         try
         {
             return await LookUpAsync(digest);

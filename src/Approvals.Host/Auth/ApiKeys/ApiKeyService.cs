@@ -33,7 +33,7 @@ public sealed class ApiKeyService(IApiKeyStore store, ApiKeyDirectory keys, ApiK
         if (!added.IsNew)
             return added.BodyHash == idempotencyKey?.BodyHash ? CreatedKeyView.Of(added.Key, null) : null;
         agents.Forget();
-        log.LogInformation("{Operator} made the key {Prefix} of service:{Name} with the roles {Roles}", caller.Name.Text, key.Prefix, key.Name, string.Join(", ", key.Roles));
+        log.LogInformation("{Operator} created API key {Prefix} for service:{Name} with roles {Roles}", caller.Name.Text, key.Prefix, key.Name, string.Join(", ", key.Roles));
         return CreatedKeyView.Of(added.Key, secret);
     }
 
@@ -45,7 +45,7 @@ public sealed class ApiKeyService(IApiKeyStore store, ApiKeyDirectory keys, ApiK
         keys.Forget();
         agents.Forget();
         watch.End(id);
-        log.LogInformation("{Operator} revoked the key {Id}", caller.Name.Text, id);
+        log.LogInformation("{Operator} revoked API key {Id}", caller.Name.Text, id);
         return true;
     }
 }

@@ -51,7 +51,8 @@ public sealed class BootstrapKey(
         if (!(await store.AddAsync(key, cancellationToken)).IsNew)
             return;
         await output.WriteLineAsync(string.Create(
-            CultureInfo.InvariantCulture, $"There is no API key yet. Make the first policy with this one, and then a key for each program (/docs/guide/policies). It has the role operator, is shown this once, and ends at {ends:yyyy-MM-dd HH:mm}Z: {secret}"));
-        log.LogWarning("There was no API key; {Prefix}… with the role operator was printed on standard output and ends at {Ends}", key.Prefix, ends);
+            CultureInfo.InvariantCulture, $"No API key exists yet, so a temporary operator key was created. Use it to create your first policy, then create a key "
+                + $"for each client (see /docs/guide/policies). It is shown only once and expires at {ends:yyyy-MM-dd HH:mm}Z: {secret}"));
+        log.LogWarning("No API key existed, so operator key {Prefix}… was created and printed to standard output. It expires at {Ends}", key.Prefix, ends);
     }
 }

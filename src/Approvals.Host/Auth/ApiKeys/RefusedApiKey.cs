@@ -7,8 +7,8 @@ public sealed record RefusedApiKey(ApiKeyStatus Status)
 {
     public string Detail => Status switch
     {
-        ApiKeyStatus.Ended => "The time of this API key has ended. An operator can make a new one.",
-        ApiKeyStatus.Revoked => "This API key was revoked. An operator can make a new one.",
-        _ => "This API key is unknown here. Send an API key or a token as Authorization: Bearer.",
+        ApiKeyStatus.Ended => "This API key has expired because its validity period ended. Ask an operator for a new key.",
+        ApiKeyStatus.Revoked => "This API key was revoked. Ask an operator for a new key.",
+        _ => "This API key is unknown. Check the key that you send in the Authorization: Bearer header.",
     };
 }

@@ -63,7 +63,7 @@ public sealed class EndedSessions(IEndedSessionStore store, Readiness readiness,
         }
         catch (Exception failure) when (failure is JournalException or TimeoutException)
         {
-            log.LogWarning("Could not store the end of a session; trying again: {Reason}", failure.Message);
+            log.LogWarning("Could not record a sign-out; retrying: {Reason}", failure.Message);
         }
     }
 
@@ -100,7 +100,7 @@ public sealed class EndedSessions(IEndedSessionStore store, Readiness readiness,
         }
         catch (JournalException failure)
         {
-            log.LogWarning("Could not read which sessions have ended: {Reason}", failure.Message);
+            log.LogWarning("Could not load the list of signed-out sessions: {Reason}", failure.Message);
         }
     }
 

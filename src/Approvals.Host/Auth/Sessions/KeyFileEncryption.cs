@@ -48,6 +48,6 @@ public sealed class KeyFileEncryption(ReadOnlyMemory<byte> secret) : IXmlEncrypt
     {
         public XElement Decrypt(XElement encryptedElement) => services.GetService<KeyFileEncryption>() is { } encryption
             ? encryption.Decrypt(encryptedElement)
-            : throw new CryptographicException("This key is encrypted with a key file, and DataProtection:KeyFile is not set.");
+            : throw new CryptographicException("This key is encrypted with a key file, but DataProtection:KeyFile is not set.");
     }
 }

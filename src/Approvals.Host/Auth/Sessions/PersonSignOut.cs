@@ -23,7 +23,7 @@ public sealed class PersonSignOut(EndedSessions sessions, ICurrentRights newest,
             newest.Record(new Identity(name, [], Roles.None) { AsOf = DateTimeOffset.FromUnixTimeSeconds(until.ToUnixTimeSeconds()) }, until);
         }
 
-        log.LogInformation("{Operator} signed {Person} out everywhere", caller.Name.Text, person.Text);
+        log.LogInformation("{Operator} signed {Person} out of all sessions", caller.Name.Text, person.Text);
         return new PersonSignOutView(person, until, [.. (await keys.CreatedByAsync(person, cancellationToken)).Select(KeyView.Of)]);
     }
 }

@@ -35,7 +35,7 @@ public sealed class SessionTickets(
 
     public async Task<string> StoreAsync(AuthenticationTicket ticket)
     {
-        var session = Session.IdOf(ticket.Properties) ?? throw new InvalidOperationException("The session has no id.");
+        var session = Session.IdOf(ticket.Properties) ?? throw new InvalidOperationException("The session has no ID.");
         await PutAsync(session, ticket);
         return session.ToString();
     }
@@ -166,7 +166,7 @@ public sealed class SessionTickets(
         }
         catch (JournalException failure)
         {
-            log.LogDebug("Could not note the use of a session: {Reason}", failure.Message);
+            log.LogDebug("Could not record session activity: {Reason}", failure.Message);
         }
     }
 

@@ -39,9 +39,9 @@ public sealed record SessionView
 
     private static string NameOf(string agent) => (Find(Browsers, agent), Find(Systems, agent)) switch
     {
-        (null, null) => "Another browser",
+        (null, null) => "Unknown browser",
         ({ } browser, null) => browser,
-        (var browser, { } system) => $"{browser ?? "A browser"}, {system}",
+        (var browser, { } system) => $"{browser ?? "Unknown browser"}, {system}",
     };
 
     private static string? Find((string Mark, string Name)[] known, string agent) =>

@@ -16,12 +16,12 @@ public sealed record DevSignInForm(string Name, string Roles, string Groups, str
     public (Identity? Identity, string? Fault) Check()
     {
         if (!Principal.TryParse("user:" + Name.Trim(), out var self))
-            return (null, Principal.DescribeError("user:" + Name.Trim(), "Give a name such as ann@example.com."));
+            return (null, Principal.DescribeError("user:" + Name.Trim(), "Enter a user name, such as ann@example.com."));
         var groups = new List<Principal>();
         foreach (var name in Names(Groups).Where(name => name.Length > 0))
         {
             if (!Principal.TryParse("group:" + name, out var group))
-                return (null, Principal.DescribeError("group:" + name, $"“{name}” is not the name of a group."));
+                return (null, Principal.DescribeError("group:" + name, $"“{name}” is not a valid group name."));
             groups.Add(group);
         }
 
@@ -29,7 +29,7 @@ public sealed record DevSignInForm(string Name, string Roles, string Groups, str
         foreach (var name in Words(Roles))
         {
             if (RoleNames.Find(name) is not { } role)
-                return (null, $"“{name}” is not a role; there are requester, approver, auditor and operator.");
+                return (null, $"“{name}” is not a valid role. Use requester, approver, auditor, or operator.");
             roles |= role;
         }
 

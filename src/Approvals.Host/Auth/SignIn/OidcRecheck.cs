@@ -181,7 +181,7 @@ public sealed class OidcRecheck(
         }
         catch (Exception fault)
         {
-            log.LogWarning("Could not ask the OpenID provider whether a session is still valid: {Reason}", fault.GetBaseException().Message);
+            log.LogWarning("Could not revalidate a session with the identity provider: {Reason}", fault.GetBaseException().Message);
             var wasNotSent = fault is HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError or HttpRequestError.SecureConnectionError }
                 && kept?.Properties.GetString(Unanswered) is not null;
             return (Outcome.Unknown, wasNotSent ? null : kept);
@@ -231,7 +231,7 @@ public sealed class OidcRecheck(
         {
             // The provider may sign with a new key. Its keys are read again before the next check, and the session goes on until then.
             options.ConfigurationManager!.RequestRefresh();
-            throw new SecurityTokenInvalidSignatureException("The ID token is not signed with a known key of the provider.");
+            throw new SecurityTokenInvalidSignatureException("The ID token is not signed with any of the identity provider's known keys.");
         }
 
         if (!valid.IsValid)

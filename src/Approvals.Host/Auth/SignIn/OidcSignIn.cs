@@ -142,7 +142,7 @@ public static class OidcSignIn
         var reader = services.GetRequiredService<ClaimReader>();
         if (claims is not { } known)
         {
-            context.Fail("The userinfo endpoint answered about another person.");
+            context.Fail("The userinfo endpoint returned a different user.");
             return;
         }
 
@@ -179,7 +179,7 @@ public static class OidcSignIn
         }
         else
         {
-            services.GetRequiredService<ILogger<OidcRecheck>>().LogWarning("A sign-in failed: {Reason}", context.Failure?.GetBaseException().Message);
+            services.GetRequiredService<ILogger<OidcRecheck>>().LogWarning("Sign-in failed: {Reason}", context.Failure?.GetBaseException().Message);
         }
 
         context.Response.Redirect(context.HttpContext.Links().To("/sign-in?failed=true"));

@@ -36,7 +36,7 @@ public static class ProviderSignOut
         }
         catch (Exception fault) when (!context.RequestAborted.IsCancellationRequested)
         {
-            log.LogWarning("A person signed out here, but not at the OpenID provider: {Reason}", fault.GetBaseException().Message);
+            log.LogWarning("A user was signed out of this server but not out of the identity provider: {Reason}", fault.GetBaseException().Message);
         }
 
         return context.Items[Address] as Uri;

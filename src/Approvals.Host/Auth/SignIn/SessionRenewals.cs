@@ -35,11 +35,11 @@ public sealed class SessionRenewals(ISessionRenewalStore store, IDataProtectionP
                 await Task.Delay(Pause, time);
             }
 
-            log.LogWarning("The OpenID provider was not asked whether a session is still valid, because other nodes were asking for too long");
+            log.LogWarning("Skipped revalidating a session with the identity provider: timed out waiting for other nodes to revalidate it");
         }
         catch (JournalException failure)
         {
-            log.LogWarning("The OpenID provider was not asked whether a session is still valid: {Reason}", failure.Message);
+            log.LogWarning("Skipped revalidating a session with the identity provider: {Reason}", failure.Message);
         }
 
         return null;
@@ -55,7 +55,7 @@ public sealed class SessionRenewals(ISessionRenewalStore store, IDataProtectionP
         catch (JournalException failure)
         {
             // The browser gets the new refresh token in its cookie. Only a node that gets an older cookie does not know it.
-            log.LogWarning("Could not store the OpenID provider's answer about a session: {Reason}", failure.Message);
+            log.LogWarning("Could not store the result of a session revalidation: {Reason}", failure.Message);
         }
     }
 }

@@ -28,7 +28,7 @@ public static class SignInEndpoints
     {
         var nameless = failed is null ? null : context.RequestServices.GetService<SignInFaults>()?.Find(context);
         return Page(
-            context, options, DevSignInForm.Empty(ReturnUrl.Of(context, returnUrl)), failed is not null && nameless is null ? "Signing in did not work. Please try again." : null, nameless: nameless);
+            context, options, DevSignInForm.Empty(ReturnUrl.Of(context, returnUrl)), failed is not null && nameless is null ? "Sign-in failed. Please try again." : null, nameless: nameless);
     }
 
     /// <summary>
@@ -48,9 +48,9 @@ public static class SignInEndpoints
     private static async Task<IResult> SignInAsync(HttpContext context, AuthOptions options, IAntiforgery antiforgery)
     {
         if (!options.DevSignIn || !OnThisMachine.Sent(context.Request))
-            return Page(context, options, DevSignInForm.Empty(ReturnUrl.Home), "Signing in by name alone is possible on the service's own machine only.", StatusCodes.Status403Forbidden);
+            return Page(context, options, DevSignInForm.Empty(ReturnUrl.Home), "Development sign-in is available only from the machine that runs the server.", StatusCodes.Status403Forbidden);
         if (!context.Request.HasFormContentType || !await antiforgery.IsRequestValidAsync(context))
-            return Page(context, options, DevSignInForm.Empty(ReturnUrl.Home), "That form was too old. Please try again.", StatusCodes.Status400BadRequest);
+            return Page(context, options, DevSignInForm.Empty(ReturnUrl.Home), "The form has expired. Please try again.", StatusCodes.Status400BadRequest);
         var fields = await BodyReader.ReadFormAsync(context);
         var form = DevSignInForm.Read(context, fields);
         if (RepeatedFields.Find(fields) is { } repeated)
@@ -65,7 +65,7 @@ public static class SignInEndpoints
     private static async Task<IResult> SignOutAsync(HttpContext context, AuthOptions options, IAntiforgery antiforgery, ILogger<EndedSessions> log)
     {
         if (!await antiforgery.IsRequestValidAsync(context))
-            return Page(context, options, DevSignInForm.Empty(ReturnUrl.Home), "That page was too old to sign out with. Please try again.", StatusCodes.Status400BadRequest);
+            return Page(context, options, DevSignInForm.Empty(ReturnUrl.Home), "You were not signed out because the page had expired. Please try again.", StatusCodes.Status400BadRequest);
         await Session.EndAsync(context);
         if (options.Oidc is null)
             return new SeeOther("/sign-in");

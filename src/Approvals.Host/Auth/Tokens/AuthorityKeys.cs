@@ -62,7 +62,7 @@ public sealed class AuthorityKeys(Uri authority, IDocumentRetriever documents, T
         catch (Exception fault)
         {
             // Tokens of this authority stay invalid, or are checked with the keys that were read before. Both are safe.
-            log.LogWarning("Could not get the signing keys of {Authority}: {Reason}", authority, fault.GetBaseException().Message);
+            log.LogWarning("Could not fetch signing keys from {Authority}: {Reason}", authority, fault.GetBaseException().Message);
         }
     }
 

@@ -33,7 +33,7 @@ public sealed class JwtAuthentication(AuthOptions auth, JwtEvents events, TimePr
             ValidAlgorithms = [SecurityAlgorithms.HmacSha256, .. AsymmetricAlgorithms],
             // The algorithm decides which kind of key is used, so that a public key can never be used as an HMAC secret.
             IssuerSigningKeyResolver = (_, token, _, _) => IsSymmetric(token) ? secret : KeysOf(((JsonWebToken)token).Kid),
-            IssuerValidator = (issuer, token, _) => IsExpected(issuer, token) ? issuer : throw new SecurityTokenInvalidIssuerException("The issuer is not the expected one."),
+            IssuerValidator = (issuer, token, _) => IsExpected(issuer, token) ? issuer : throw new SecurityTokenInvalidIssuerException("The token issuer does not match the expected issuer."),
             ValidateAudience = auth.Jwt.Audience is not null,
             ValidAudience = auth.Jwt.Audience,
             LifetimeValidator = IsAlive,

@@ -12,7 +12,7 @@ namespace Approvals.Host.Auth.Tokens;
 public sealed class JwtEvents(
     ClaimReader claims, IMemoryCache cache, ICurrentRights newest, IgnoredGroupLog ignored, ClaimLog incomplete, TimeProvider time, ILogger<JwtEvents> log, AuthorityKeys? authority = null) : JwtBearerEvents
 {
-    private const string Refused = "A token is refused: {Reason}";
+    private const string Refused = "Token rejected: {Reason}";
 
     /// <summary>A token that is valid for longer counts as one that ends then, so that the caches can add to its end.</summary>
     private static readonly TimeSpan LongestLifetime = TimeSpan.FromDays(3650);
@@ -42,7 +42,7 @@ public sealed class JwtEvents(
         var now = time.GetUtcNow();
         if (!IsUnderstood(token) || claims.Read(token) is not { } identity || identity.AsOf > now + JwtAuthentication.ClockSkew)
         {
-            const string reason = "The token has no name, is dated in the future, or has a header that is not understood.";
+            const string reason = "The token has no user name, was issued in the future, or has an unsupported header.";
             log.LogDebug(Refused, reason);
             context.Fail(reason);
             return;

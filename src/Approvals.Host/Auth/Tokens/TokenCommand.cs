@@ -19,9 +19,9 @@ public static class TokenCommand
     {
         var arguments = new ConfigurationBuilder().AddCommandLine(args[1..]).Build();
         var lifetime = DefaultLifetime;
-        var error = jwt.SigningKey is null ? "Tokens can be made only where Auth:Jwt:SigningKey is configured."
+        var error = jwt.SigningKey is null ? "Cannot create a token because Auth:Jwt:SigningKey is not set."
             : arguments["name"] is null ? "Usage: token --name NAME [--roles requester,approver] [--groups NAME,NAME] [--lifetime 8h]"
-            : arguments["lifetime"] is { } text && !Duration.TryParse(text, out lifetime) ? "--lifetime is a duration such as 8h."
+            : arguments["lifetime"] is { } text && !Duration.TryParse(text, out lifetime) ? "--lifetime must be a duration, such as 8h."
             : null;
         if (error is not null)
         {

@@ -17,14 +17,14 @@ namespace Approvals.Host.Operations.Commands;
 /// </summary>
 internal static class AuditCommand
 {
-    public static Command Build(CommandContext context) => new("audit", "Verify or export the journal.") { Verify(context), Export(context) };
+    public static Command Build(CommandContext context) => new("audit", "Verify or export the audit log.") { Verify(context), Export(context) };
 
     private static Command Verify(CommandContext context)
     {
-        var id = new Argument<Guid?>("ID") { Description = "An approval; without it, all.", Arity = ArgumentArity.ZeroOrOne, CustomParser = ReadId };
-        var roots = new Option<string?>("--roots") { Description = "An export, or the directory Audit:RootsDirectory, kept where nobody who can change the database can change it." };
-        var keys = new Option<string?>("--jwks") { Description = "The key set that signed the roots, as /.well-known/jwks.json showed it; else that of the database." };
-        var command = new Command("verify", "Find what was changed, removed, added or exchanged in the journal.") { id, roots, keys };
+        var id = new Argument<Guid?>("ID") { Description = "The ID of an approval. Defaults to all approvals.", Arity = ArgumentArity.ZeroOrOne, CustomParser = ReadId };
+        var roots = new Option<string?>("--roots") { Description = "An audit export, or a copy of Audit:RootsDirectory, to compare against. Store it where users with write access to the database cannot modify it." };
+        var keys = new Option<string?>("--jwks") { Description = "The key set that signed the roots, saved from /.well-known/jwks.json. Defaults to the keys in the database." };
+        var command = new Command("verify", "Check the audit log for entries that were modified, removed, added, or replaced.") { id, roots, keys };
         command.SetAction((parsed, cancellationToken) => context.RunAsync(() => ReadAsync(context.Settings.Database, async services =>
         {
             var keySet = parsed.GetValue(keys) is { } path
@@ -42,7 +42,7 @@ internal static class AuditCommand
                 : await audit.VerifyAsync(evidence, context.Progress.Report, cancellationToken);
             context.Progress.Clear();
             if (result is null)
-                throw new InvalidOperationException("There is no such approval.");
+                throw new InvalidOperationException("The approval does not exist.");
             return await ReportAsync(result, parsed.GetValue(id) is null ? book.Faults : [], context.Output);
         })));
         return command;
@@ -50,8 +50,8 @@ internal static class AuditCommand
 
     private static Command Export(CommandContext context)
     {
-        var hashes = new Option<bool>("--hashes") { Description = "Only the hashes, which say nothing about people: enough for 'audit verify --roots'." };
-        var command = new Command("export", "Write the journal and its signed roots, one JSON object per line.") { hashes };
+        var hashes = new Option<bool>("--hashes") { Description = "Export only hashes, with no personal data. This is sufficient for 'audit verify --roots'." };
+        var command = new Command("export", "Export the audit log and its signed roots as JSON Lines.") { hashes };
         command.SetAction((parsed, cancellationToken) => context.RunAsync(() => ReadAsync(context.Settings.Database, async services =>
         {
             var keySet = await KeySetAsync(services.GetRequiredService<ISigningKeyStore>(), cancellationToken);
@@ -89,7 +89,7 @@ internal static class AuditCommand
         foreach (var fault in rootFaults)
             await output.WriteLineAsync(fault);
         foreach (var root in result.Roots)
-            await output.WriteLineAsync($"root {root.Number} The journal up to {Domain.Json.UtcJsonConverter.Text(root.At)} is not what was signed then.");
+            await output.WriteLineAsync($"root {root.Number} The audit log up to {Domain.Json.UtcJsonConverter.Text(root.At)} does not match what was signed.");
         var count = result.Faults.Count + rootFaults.Count + result.Roots.Count;
         await output.WriteLineAsync($"{result.Approvals} approvals, {result.Rows} events, {count} faults");
         return count == 0 ? ExitCodes.Ok : ExitCodes.Different;
@@ -106,7 +106,7 @@ internal static class AuditCommand
         catch (JournalUnavailableException)
         {
             if ((await services.GetRequiredService<ISchema>().CompareAsync(CancellationToken.None)).Missing.Count > 0)
-                throw new SchemaException("The database has not the schema of this version: run 'db migrate' first.");
+                throw new SchemaException("The database schema does not match this server version. Run 'db migrate' first.");
             throw;
         }
     }
@@ -117,7 +117,7 @@ internal static class AuditCommand
             return null;
         if (Guid.TryParse(token.Value, out var id))
             return id;
-        argument.AddError($"'{token.Value}' is not the id of an approval.");
+        argument.AddError($"'{token.Value}' is not a valid approval ID.");
         return null;
     }
 

@@ -24,7 +24,7 @@ internal sealed class CommandContext(Func<ServiceSettings> settings, TextWriter 
         catch (OperationCanceledException)
         {
             progress.Clear();
-            await errors.WriteLineAsync("Interrupted: the work is not finished, and what was printed is not complete.");
+            await errors.WriteLineAsync("Interrupted. The command did not finish, and its output is incomplete.");
             return ExitCodes.Interrupted;
         }
         catch (Exception fault) when (fault is not ConfigurationException)

@@ -12,14 +12,14 @@ namespace Approvals.Host.Operations.Commands;
 /// </summary>
 internal static class DatabaseCommand
 {
-    public static Command Build(CommandContext context) => new("db", "Upgrade, copy or back up the database.") { Migrate(context), Copy(context), Backup(context) };
+    public static Command Build(CommandContext context) => new("db", "Migrate, copy, or back up the database.") { Migrate(context), Copy(context), Backup(context) };
 
     private static Command Migrate(CommandContext context)
     {
-        var dryRun = new Option<bool>("--dry-run") { Description = "Only say what would be done." };
-        var version = new Option<int?>("--to") { Description = "Take back the migrations after this one, so that an older program can start. The service must not run." };
+        var dryRun = new Option<bool>("--dry-run") { Description = "List pending migrations without applying them." };
+        var version = new Option<int?>("--to") { Description = "Roll back all migrations after this one so that an older server version can start. Stop the server first." };
         var allowDataLoss = new Option<bool>("--allow-data-loss") { Description = "With --to: roll back even if that removes data or leaves approvals that the older version cannot read." };
-        var command = new Command("migrate", "Bring the schema up to date.") { dryRun, version, allowDataLoss };
+        var command = new Command("migrate", "Apply pending database migrations.") { dryRun, version, allowDataLoss };
         command.SetAction((parsed, cancellationToken) => context.RunAsync(async () =>
         {
             if (parsed.GetValue(allowDataLoss) && parsed.GetValue(version) is null)
@@ -29,10 +29,10 @@ internal static class DatabaseCommand
             if (parsed.GetValue(version) is { } last)
             {
                 if (parsed.GetValue(dryRun))
-                    throw new InvalidOperationException("--dry-run is for the way up: --to takes back every migration with a greater number.");
+                    throw new InvalidOperationException("--dry-run cannot be used with --to, which rolls back all later migrations.");
                 try
                 {
-                    return await ListAsync("taken back", await schema.RevertAsync(last, parsed.GetValue(allowDataLoss), cancellationToken));
+                    return await ListAsync("rolled back", await schema.RevertAsync(last, parsed.GetValue(allowDataLoss), cancellationToken));
                 }
                 catch (DataLossException refusal)
                 {
@@ -48,7 +48,7 @@ internal static class DatabaseCommand
             var difference = isDryRun ? await schema.CompareAsync(cancellationToken) : await schema.PrepareAsync(cancellationToken, context.Progress.Report);
             context.Progress.Clear();
             foreach (var migration in difference.Newer)
-                await context.Output.WriteLineAsync($"{migration} is of a newer version, and this version works with it");
+                await context.Output.WriteLineAsync($"{migration} is from a newer version but is compatible with this version");
             return await ListAsync(isDryRun ? "would be applied" : "applied", difference.Missing);
         }));
         return command;
@@ -65,10 +65,10 @@ internal static class DatabaseCommand
 
     private static Command Copy(CommandContext context)
     {
-        const string Form = "sqlite:FILE or postgres:CONNECTION-STRING; without it, the database of the settings.";
+        const string Form = "The database, as sqlite:FILE or postgres:CONNECTION-STRING. Defaults to the configured database.";
         var from = new Option<string?>("--from") { Description = Form };
         var to = new Option<string?>("--to") { Description = Form };
-        var command = new Command("copy", "Copy everything into an empty database of the other kind, and verify the copy. The service must not run.") { from, to };
+        var command = new Command("copy", "Copy all data from SQLite to an empty PostgreSQL database, or the reverse, and verify the copy. Stop the server first.") { from, to };
         command.SetAction((parsed, cancellationToken) => context.RunAsync(async () =>
         {
             await using var source = AuditCommand.Open(OptionsOf(parsed.GetValue(from)));
@@ -86,14 +86,14 @@ internal static class DatabaseCommand
         {
             null => context.Settings.Database,
             [DatabaseOptions.Sqlite or DatabaseOptions.Postgres, { Length: > 0 } connection] parts => new DatabaseOptions { Provider = parts[0], ConnectionString = connection },
-            _ => throw new InvalidOperationException($"'{text.Split(':')[0]}' is not a database: name it as sqlite:FILE or postgres:CONNECTION-STRING."),
+            _ => throw new InvalidOperationException($"'{text.Split(':')[0]}' is not a valid database. Use sqlite:FILE or postgres:CONNECTION-STRING."),
         };
     }
 
     private static Command Backup(CommandContext context)
     {
-        var file = new Argument<string>("FILE") { Description = "The file to write; it must not exist." };
-        var command = new Command("backup", "Write a copy of the SQLite database. The service may run.") { file };
+        var file = new Argument<string>("FILE") { Description = "The backup file to create. It must not already exist." };
+        var command = new Command("backup", "Back up the SQLite database. The server can keep running.") { file };
         command.SetAction((parsed, _) => context.RunAsync(() =>
         {
             SqliteBackup.Write(context.Settings.Database, parsed.GetValue(file)!);

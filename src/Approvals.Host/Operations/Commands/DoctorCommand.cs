@@ -35,10 +35,10 @@ internal static class DoctorCommand
 
     public static Command Build(CommandContext context)
     {
-        var sendTo = new Option<string?>("--send-to") { Description = "A mail address, or a Slack channel such as #approvals, that gets a test message." };
-        var format = new Option<string>("--output", "-o") { Description = "How to print the findings: for people, or as an array of objects.", HelpName = "table|json", DefaultValueFactory = _ => "table" }
+        var sendTo = new Option<string?>("--send-to") { Description = "Send a test message to this email address or Slack channel, such as #approvals." };
+        var format = new Option<string>("--output", "-o") { Description = "The output format: a human-readable table or a JSON array.", HelpName = "table|json", DefaultValueFactory = _ => "table" }
             .AcceptOnlyFromAmong("table", "json");
-        var command = new Command("doctor", "Say what is wrong with the settings and with what they name, and what to do.") { sendTo, format };
+        var command = new Command("doctor", "Check the configuration and the services it depends on, and suggest fixes.") { sendTo, format };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var findings = await FindAsync(context, parsed.GetValue(sendTo), cancellationToken);
@@ -53,7 +53,7 @@ internal static class DoctorCommand
         var wrong = findings.Count(finding => finding.Severity == Severity.Wrong);
         return string.Join('\n', findings
             .Select(finding => $"{Mark(finding.Severity)} {finding.Part,-14} {finding.Text}{(finding.Remedy is null ? "" : " → " + finding.Remedy)}")
-            .Append(wrong == 0 ? "Nothing is wrong." : $"{wrong} wrong."));
+            .Append(wrong == 0 ? "No problems found." : $"{wrong} problem(s) found."));
     }
 
     private static async Task<IReadOnlyList<Finding>> FindAsync(CommandContext context, string? sendTo, CancellationToken cancellationToken)
@@ -65,7 +65,7 @@ internal static class DoctorCommand
         }
         catch (ConfigurationException wrong)
         {
-            return [.. wrong.Errors.Select(error => Finding.Wrong("settings", error, "correct the setting; nothing else was checked"))];
+            return [.. wrong.Errors.Select(error => Finding.Wrong("settings", error, "fix the setting and run doctor again; the other checks were skipped"))];
         }
 
         // All at the same time, because each of them may wait for something that does not answer.
@@ -83,7 +83,7 @@ internal static class DoctorCommand
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return [Finding.Wrong(check.Part, $"no answer within {Limit.TotalSeconds:0} s", check.Remedy)];
+            return [Finding.Wrong(check.Part, $"no response within {Limit.TotalSeconds:0} s", check.Remedy)];
         }
         catch (Exception fault) when (fault is not OperationCanceledException)
         {
@@ -93,7 +93,7 @@ internal static class DoctorCommand
 
     private static string Mark(Severity severity) => severity switch
     {
-        Severity.Wrong => "WRONG ",
+        Severity.Wrong => "ERROR ",
         Severity.Notice => "notice",
         _ => "ok    ",
     };
@@ -128,7 +128,7 @@ internal sealed record DoctorCheck(string Part, string Remedy, Func<Cancellation
 /// <summary>The checks of the command <c>doctor</c> for what is configured.</summary>
 internal static class DoctorChecks
 {
-    private const string TestText = "This is a test message of the approval service. There is nothing to do.";
+    private const string TestText = "This is a test message from Approvals. No action is required.";
     private const long LeastFreeBytes = 1L << 30;
 
     /// <summary>Slack refuses requests that are 5 minutes off, and tokens are judged by this clock too; synchronised clocks differ by milliseconds.</summary>
@@ -142,18 +142,18 @@ internal static class DoctorChecks
 
     public static IEnumerable<DoctorCheck> Of(ServiceSettings settings, string? sendTo)
     {
-        yield return new("templates", "correct the files in Templates:Directory: the service does not start with them", _ => Task.FromResult(Templates(settings.Templates.Directory)));
+        yield return new("templates", "fix the files in Templates:Directory; the server cannot start until you do", _ => Task.FromResult(Templates(settings.Templates.Directory)));
         yield return new("sign-in", "set Auth:Oidc", _ => Task.FromResult(SignIn(settings.Auth)));
         yield return new("policies", "set Approvals:Policies", _ => Task.FromResult(Policies(settings.Approvals)));
         yield return new("allowances", "set Approvals:Policies", _ => Task.FromResult(Allowances(settings.Approvals)));
         yield return new("tokens", "set PublicUrl", _ => Task.FromResult<IReadOnlyList<Finding>>([Tokens(settings)]));
-        yield return new("database", "check Database:Provider and Database:ConnectionString, and that the server runs", token => DatabaseAsync(settings, token));
+        yield return new("database", "check Database:Provider and Database:ConnectionString, and make sure that the database is running", token => DatabaseAsync(settings, token));
         foreach (var directory in DirectoriesOf(settings))
-            yield return new("disk", "create the directory, and let the service write there", token => Task.Run(() => Disk(directory), token));
+            yield return new("disk", "create the directory and give the server write access to it", token => Task.Run(() => Disk(directory), token));
         if (settings.Cluster.Remoting.ReadCertificateEnd() is { } end)
             yield return new("certificate", "check Cluster:Remoting:Certificate", _ => Task.FromResult<IReadOnlyList<Finding>>([NodeCertificate(end)]));
         foreach (var authority in new[] { settings.Auth.Jwt.Authority, settings.Auth.Oidc?.Authority }.OfType<Uri>().Distinct())
-            yield return new("sign-in", "check Auth:Jwt:Authority and Auth:Oidc:Authority, and that this machine can reach it", token => AuthorityAsync(authority, token));
+            yield return new("sign-in", "check Auth:Jwt:Authority and Auth:Oidc:Authority, and make sure that this machine can reach the identity provider", token => AuthorityAsync(authority, token));
         if (settings.Channels.Email is { IsConfigured: true, AllowedDomains: null })
             yield return new("email domains", "set Channels:Email:AllowedDomains", _ => Task.FromResult<IReadOnlyList<Finding>>([AnyDomain]));
         if (settings.Channels.Email.IsConfigured)
@@ -161,14 +161,14 @@ internal static class DoctorChecks
         if (settings.Channels.Slack.BotToken is not null)
             yield return new("slack", "check Channels:Slack:BotToken and the scopes of the Slack app", token => SlackAsync(settings.Channels, sendTo, token));
         if (settings.Channels.Slack.WebhookUrl is not null)
-            yield return new("slack webhook", "make another incoming webhook in Slack, and set Channels:Slack:WebhookUrl", token => SlackWebhookAsync(settings.Channels.Slack, token));
+            yield return new("slack webhook", "create a new incoming webhook in Slack and update Channels:Slack:WebhookUrl", token => SlackWebhookAsync(settings.Channels.Slack, token));
         var others = new (string Part, Uri? Url)[] { ("teams", settings.Channels.Teams.WebhookUrl), ("discord", settings.Channels.Discord.WebhookUrl) };
         foreach (var (part, url) in others.Where(other => other.Url is not null))
-            yield return new(part, $"check the setting WebhookUrl of {part}, and that this machine can reach it", token => ReachAsync(part, url!, guarded: false, token));
+            yield return new(part, $"check the WebhookUrl setting for {part}, and make sure that this machine can reach the URL", token => ReachAsync(part, url!, guarded: false, token));
         var webhooks = settings.Channels.Webhook;
         foreach (var name in webhooks.Endpoints.Keys.Append(WebhookOptions.Default).Where(name => webhooks.Find(name)?.Url is not null).Distinct(StringComparer.OrdinalIgnoreCase))
         {
-            yield return new($"webhook {name}", "check the address of the endpoint, and that this machine can reach it", token =>
+            yield return new($"webhook {name}", "check the endpoint URL, and make sure that this machine can reach it", token =>
                 ReachAsync($"webhook {name}", webhooks.Find(name)!.Url!, guarded: !webhooks.AllowPrivateNetworks, token));
         }
 
@@ -176,11 +176,11 @@ internal static class DoctorChecks
             yield return new("github", "check Integrations:GitHub:AppId and PrivateKey, and that this machine can reach GitHub", token => GitHubAsync(settings.GitHub, token));
 
         if (sendTo is not null && !(IsMailAddress(sendTo) ? settings.Channels.Email.IsConfigured : settings.Channels.Slack.BotToken is not null))
-            yield return new("--send-to", "configure Channels:Email or Channels:Slack:BotToken", _ => throw new InvalidOperationException($"there is no channel for {sendTo}"));
+            yield return new("--send-to", "configure Channels:Email or Channels:Slack:BotToken", _ => throw new InvalidOperationException($"no channel is configured that can send to {sendTo}"));
     }
 
     private static Finding AnyDomain => Finding.Notice(
-        "email domains", "whoever may create a request can have your company's mail sent to anybody, with a text of their own", "set Channels:Email:AllowedDomains to your own domains");
+        "email domains", "any requester can send email with their own content from your company's address to any recipient", "set Channels:Email:AllowedDomains to your own domains");
 
     private static async Task<IReadOnlyList<Finding>> GitHubAsync(GitHubOptions options, CancellationToken cancellationToken)
     {
@@ -198,30 +198,30 @@ internal static class DoctorChecks
         try
         {
             _ = new TemplateStore(directory, TimeProvider.System, NullLogger<TemplateStore>.Instance);
-            return [Finding.Ok("templates", $"those in {directory} work")];
+            return [Finding.Ok("templates", $"the templates in {directory} are valid")];
         }
         catch (TemplateException broken)
         {
-            return [.. broken.Faults.Select(fault => Finding.Wrong("templates", fault, "correct the file: the service does not start with it"))];
+            return [.. broken.Faults.Select(fault => Finding.Wrong("templates", fault, "fix the file; the server cannot start until you do"))];
         }
     }
 
     private static IReadOnlyList<Finding> SignIn(AuthOptions auth)
     {
-        const string remedy = "set Auth:Oidc to your OpenID provider";
+        const string remedy = "configure your identity provider in Auth:Oidc";
         if (auth.Oidc is not null || auth.DevSignIn)
             return [];
         return auth.Jwt.Authority is null && auth.Jwt.SigningKey is null
-            ? [Finding.Wrong("sign-in", "no person can sign in, and so nobody can approve at a page", remedy)]
-            : [Finding.Notice("sign-in", "people cannot sign in at the pages; only tokens are accepted", remedy)];
+            ? [Finding.Wrong("sign-in", "no sign-in method is configured, so users cannot approve requests in the web UI", remedy)]
+            : [Finding.Notice("sign-in", "users cannot sign in to the web UI; only tokens are accepted", remedy)];
     }
 
     /// <summary>Without a minimum policy for every workflow whoever creates a request can name the own second key as approver, or let a timeout approve.</summary>
     private static IReadOnlyList<Finding> Policies(ApprovalsOptions approvals) => approvals.PolicyRequired || approvals.Policies.Rules.Any(rule => rule is { Policy: null, WorkflowId: "*" })
         ? []
         : [Finding.Notice(
-            "policies", "whom no named policy binds also chooses who decides, and whether a timeout approves",
-            "set Approvals:PolicyRequired, or a minimum policy for every workflow: Approvals:Policies with WorkflowId *")];
+            "policies", "requesters that are not bound to a named policy can choose their own approvers and approve on timeout",
+            "set Approvals:PolicyRequired, or add a minimum policy with WorkflowId * to Approvals:Policies")];
 
     /// <summary>An operator who forbids auto-approval probably expects that an approver sees every request.</summary>
     private static IReadOnlyList<Finding> Allowances(ApprovalsOptions approvals) =>
@@ -234,9 +234,9 @@ internal static class DoctorChecks
 
     private static Finding Tokens(ServiceSettings settings) => settings switch
     {
-        { RedeemingObstacle: { } obstacle } => Finding.Notice("tokens", $"approvals are not exchanged for tokens, because {obstacle}", "change that, if a token of an approved run shall open a secret"),
-        { PublicUrl: { Scheme: "http", IsLoopback: false } issuer } => Finding.Notice("tokens", $"the issuer of tokens is {issuer}, and others trust only https", "set PublicUrl to the https address"),
-        _ => Finding.Ok("tokens", $"approvals can be exchanged for tokens of the issuer {TokenOptions.Of(settings).Issuer}"),
+        { RedeemingObstacle: { } obstacle } => Finding.Notice("tokens", $"approvals cannot be redeemed for tokens because {obstacle}", "fix this if you want approved runs to exchange their approval for a token"),
+        { PublicUrl: { Scheme: "http", IsLoopback: false } issuer } => Finding.Notice("tokens", $"the token issuer is {issuer}, but other systems trust only HTTPS issuers", "set PublicUrl to an HTTPS URL"),
+        _ => Finding.Ok("tokens", $"approvals can be redeemed for tokens issued by {TokenOptions.Of(settings).Issuer}"),
     };
 
     private static async Task<IReadOnlyList<Finding>> DatabaseAsync(ServiceSettings settings, CancellationToken cancellationToken)
@@ -250,13 +250,13 @@ internal static class DoctorChecks
             return
             [
                 Finding.Wrong(
-                    "database", $"an update of the operating system has changed the order of texts, so that these indexes may miss rows and let duplicates in: {string.Join(", ", outdated)}",
-                    "run REINDEX DATABASE, and then ALTER DATABASE … REFRESH COLLATION VERSION"),
+                    "database", $"an operating system update changed the collation order, so these indexes may miss rows or allow duplicates: {string.Join(", ", outdated)}",
+                    "run REINDEX DATABASE, then ALTER DATABASE … REFRESH COLLATION VERSION"),
             ];
         }
 
         if (schema.Missing.Count > 0)
-            return [Finding.Notice("database", $"answers; to be applied: {string.Join(", ", schema.Missing)}", "the service does it when it starts, or run 'db migrate'")];
+            return [Finding.Notice("database", $"connected; pending migrations: {string.Join(", ", schema.Missing)}", "start the server to apply them, or run 'db migrate'")];
         var time = TimeProvider.System;
         var (asked, began) = (time.GetUtcNow(), time.GetTimestamp());
         var databaseTime = (await services.GetRequiredService<IJournal>().LoadAsync([], cancellationToken)).DatabaseTime;
@@ -264,12 +264,12 @@ internal static class DoctorChecks
         var offset = databaseTime - (asked + took / 2);
         return
         [
-            Finding.Ok("database", $"{options.Provider}, schema {(schema.Newer.Count > 0 ? "of a newer version, with which this one works" : "up to date")}, answered in {Text(took.TotalMilliseconds)} ms"),
+            Finding.Ok("database", $"{options.Provider}, schema {(schema.Newer.Count > 0 ? "newer but compatible" : "up to date")}, responded in {Text(took.TotalMilliseconds)} ms"),
             offset.Duration() < MostClockOffset + took
-                ? Finding.Ok("clock", $"{Text(offset.TotalMilliseconds)} ms from the database's")
+                ? Finding.Ok("clock", $"{Text(offset.TotalMilliseconds)} ms offset from the database clock")
                 : Finding.Wrong(
-                    "clock", $"the database's clock differs by {Text(offset.TotalSeconds)} s",
-                    "synchronise both machines with NTP; deadlines go by the database's clock, tokens by this one"),
+                    "clock", $"the database clock differs from this machine's clock by {Text(offset.TotalSeconds)} s",
+                    "synchronize both machines with NTP; deadlines use the database clock, and tokens use this machine's clock"),
             .. (await PolicyWarningCheck.RunAsync(services, settings.Auth, cancellationToken))
                 .Select(warning => Finding.Notice("policies", $"{warning.Policy}: {warning.Problem}", warning.Remedy)),
             .. await UnboundRequestersAsync(services, settings.Auth.ApiKeys, databaseTime, cancellationToken),
@@ -287,7 +287,7 @@ internal static class DoctorChecks
             .Where(caller => !policies.IsBound(caller)).Select(caller => caller.Self.Text).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToList();
         return unbound.Count == 0
             ? []
-            : [Finding.Notice("policies", $"no named policy binds {string.Join(", ", unbound)}, so whoever has the key chooses who decides", "name them in the requesters of a policy: /docs/guide/policies")];
+            : [Finding.Notice("policies", $"no named policy lists {string.Join(", ", unbound)}, so anyone with those API keys can choose their own approvers", "add them to a policy's requesters; see /docs/guide/policies")];
     }
 
     private static IEnumerable<string> DirectoriesOf(ServiceSettings settings)
@@ -311,16 +311,16 @@ internal static class DoctorChecks
         var probe = Path.Combine(existing, Path.GetRandomFileName());
         File.Create(probe, 1, FileOptions.DeleteOnClose).Dispose();
         var free = new DriveInfo(existing).AvailableFreeSpace;
-        var text = $"{directory} has {Text(free / (double)LeastFreeBytes)} GiB left";
-        return [free < LeastFreeBytes ? Finding.Wrong("disk", text, "free some space: without any, nothing can be decided") : Finding.Ok("disk", text)];
+        var text = $"{directory} has {Text(free / (double)LeastFreeBytes)} GiB free";
+        return [free < LeastFreeBytes ? Finding.Wrong("disk", text, "free up disk space; decisions cannot be recorded when the disk is full") : Finding.Ok("disk", text)];
     }
 
     private static Finding NodeCertificate(DateTimeOffset end)
     {
-        var text = string.Create(CultureInfo.InvariantCulture, $"the one between the nodes ends on {end.UtcDateTime:yyyy-MM-dd}");
+        var text = string.Create(CultureInfo.InvariantCulture, $"the cluster certificate expires on {end.UtcDateTime:yyyy-MM-dd}");
         return end - TimeProvider.System.GetUtcNow() > CertificateNotice
             ? Finding.Ok("certificate", text)
-            : Finding.Notice("certificate", text, "issue a new one of the same authority, and restart the nodes one by one");
+            : Finding.Notice("certificate", text, "issue a new certificate from the same CA, then restart the nodes one at a time");
     }
 
     private static async Task<IReadOnlyList<Finding>> AuthorityAsync(Uri authority, CancellationToken cancellationToken)
@@ -328,15 +328,15 @@ internal static class DoctorChecks
         using var client = new HttpClient();
         var answer = await client.GetStringAsync(new Uri(authority.AbsoluteUri.TrimEnd('/') + "/.well-known/openid-configuration"), cancellationToken);
         return JsonNode.Parse(answer)?["jwks_uri"] is null
-            ? throw new InvalidOperationException($"{authority} is not an OpenID provider")
-            : [Finding.Ok("sign-in", $"{authority} answers")];
+            ? throw new InvalidOperationException($"{authority} is not an OpenID Connect provider")
+            : [Finding.Ok("sign-in", $"{authority} is reachable")];
     }
 
     private static async Task<IReadOnlyList<Finding>> MailAsync(EmailOptions options, string? sendTo, CancellationToken cancellationToken)
     {
         await using var transport = new SmtpTransport(options, Http, TimeProvider.System);
         await transport.CheckAsync(cancellationToken);
-        var ready = Finding.Ok("email", $"{options.Host}:{options.Port} accepts this service");
+        var ready = Finding.Ok("email", $"connected to {options.Host}:{options.Port}");
         if (!IsMailAddress(sendTo))
             return [ready];
         await transport.SendAsync(new Mail($"<{Guid.NewGuid():N}@approvals>", sendTo!, "Test message") { Text = TestText, Html = $"<p>{TestText}</p>" }, cancellationToken);
@@ -350,8 +350,8 @@ internal static class DoctorChecks
         await CheckScopesAsync(slack, cancellationToken);
         var named = options.Groups.Values.Select(group => group.SlackChannel).Append(options.Slack.Channel).Where(channel => channel?.StartsWith('#') == true);
         if (self.TryGetProperty("is_enterprise_install", out var isOrganisation) && isOrganisation.ValueKind == JsonValueKind.True && named.Any())
-            throw new InvalidOperationException($"the app is installed for a whole organisation, so name channels by their ids, such as C0123456789, and not {string.Join(", ", named.Distinct())}");
-        var ready = Finding.Ok("slack", $"the token works{(self.TryGetProperty("team", out var team) ? $" in {team}" : "")}");
+            throw new InvalidOperationException($"the app is installed organization-wide, so use channel IDs, such as C0123456789, instead of {string.Join(", ", named.Distinct())}");
+        var ready = Finding.Ok("slack", $"the token is valid{(self.TryGetProperty("team", out var team) ? $" for {team}" : "")}");
         if (sendTo is null || IsMailAddress(sendTo))
             return [ready];
         await slack.PostAsync("chat.postMessage", new JsonObject { ["channel"] = sendTo, ["text"] = TestText, ["parse"] = "none", ["link_names"] = false }, cancellationToken);
@@ -377,7 +377,7 @@ internal static class DoctorChecks
             }
             catch (SlackException refused) when (refused.Error == "missing_scope")
             {
-                throw new InvalidOperationException($"the app lacks the scope {scope}", refused);
+                throw new InvalidOperationException($"the app is missing the {scope} scope", refused);
             }
             catch (SlackException)
             {
@@ -399,7 +399,7 @@ internal static class DoctorChecks
             return [Finding.Ok("slack webhook", "exists")];
         }
 
-        return [Finding.Notice("slack webhook", "answers, but not as Slack does")];
+        return [Finding.Notice("slack webhook", "the URL is reachable, but the response does not look like it came from Slack")];
     }
 
     /// <summary>Sends HEAD, which no receiver takes for an event. Any answer means that the endpoint is there.</summary>
@@ -411,7 +411,7 @@ internal static class DoctorChecks
         using var request = new HttpRequestMessage(HttpMethod.Head, url);
         using var response = await client.SendAsync(request, cancellationToken);
         // Only the host, because the rest of such an address may be a secret.
-        return [Finding.Ok(part, $"{url.Host} answers")];
+        return [Finding.Ok(part, $"{url.Host} is reachable")];
     }
 
     private static bool IsMailAddress(string? text) => text?.Contains('@', StringComparison.Ordinal) ?? false;

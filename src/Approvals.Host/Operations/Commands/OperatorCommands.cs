@@ -21,7 +21,7 @@ public static class OperatorCommands
         string[] args, Func<ServiceSettings> settings, TextWriter output, TextWriter errors, TextWriter? terminal = null, CancellationToken cancellationToken = default)
     {
         var context = new CommandContext(settings, output, errors, new ProgressLine(terminal, TimeProvider.System));
-        var root = new RootCommand("Approvals: commands for operators.")
+        var root = new RootCommand("Administration commands for the Approvals server.")
         {
             AuditCommand.Build(context),
             DatabaseCommand.Build(context),

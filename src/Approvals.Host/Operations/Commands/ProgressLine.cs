@@ -26,7 +26,7 @@ public sealed class ProgressLine(TextWriter? terminal, TimeProvider time)
         Clear();
         var text = string.Create(CultureInfo.InvariantCulture, $"{count:N0} {what}");
         if (Events > 0)
-            text += string.Create(CultureInfo.InvariantCulture, $", about {Events:N0} events in all");
+            text += string.Create(CultureInfo.InvariantCulture, $", about {Events:N0} events in total");
         terminal.Write(text);
         (writtenAt, length) = (time.GetTimestamp(), text.Length);
     }

@@ -9,8 +9,8 @@ internal static class RebuildCommand
 {
     public static Command Build(CommandContext context)
     {
-        var check = new Option<bool>("--check") { Description = "Only compare, row by row. The service may run." };
-        var command = new Command("rebuild", "Compute state, inbox, votes, timers and search words again from the journal. The service must not run.") { check };
+        var check = new Option<bool>("--check") { Description = "Report differences without changing anything. The server can keep running." };
+        var command = new Command("rebuild", "Rebuild approval state, inboxes, votes, timers, and the search index from the audit log. Stop the server first.") { check };
         command.SetAction((parsed, cancellationToken) => context.RunAsync(async () =>
         {
             var isCheck = parsed.GetValue(check);
@@ -23,7 +23,7 @@ internal static class RebuildCommand
 
             var result = await ReadModel.RunAsync(services, isCheck, Report, context.Progress.Report, cancellationToken);
             context.Progress.Clear();
-            await context.Output.WriteLineAsync($"{result.Approvals} approvals, {result.Different} {(isCheck ? "different" : "rebuilt")}, {result.Erased} erased and left as they are");
+            await context.Output.WriteLineAsync($"{result.Approvals} approvals, {result.Different} {(isCheck ? "different" : "rebuilt")}, {result.Erased} erased and skipped");
             return isCheck && result.Different > 0 ? ExitCodes.Different : ExitCodes.Ok;
         }));
         return command;
