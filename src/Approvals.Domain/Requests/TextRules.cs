@@ -28,7 +28,7 @@ public static class TextRules
     {
         if (text is null)
             return;
-        errors.Add(field, "Must contain at least one visible character.", when: !HiddenCharacters.HasVisible(text));
+        errors.Add(field, "Must not be blank. Include at least one visible character.", when: !HiddenCharacters.HasVisible(text));
         if (Check(errors, field, text, max, "Must be a single line without control characters.", IsBreakOrControl) && HiddenCharacters.First(text) is { } hidden)
             errors.Add(field, $"Must not contain the invisible character {hidden}.");
     }

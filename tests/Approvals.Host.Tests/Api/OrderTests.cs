@@ -97,7 +97,7 @@ public sealed class OrderTests(ApiHost host) : IClassFixture<ApiHost>
             using var caller = await host.As("ci").PostAsync("/api/approvals", LargeCreateBody);
             known = Least(known, watch.Elapsed);
             await caller.ShouldBeProblemAsync(400, "invalid-request");
-            (await caller.JsonAsync()).GetProperty("errors").GetProperty("stages")[0].GetString().ShouldNotBeNull().ShouldContain("At most 500 principals");
+            (await caller.JsonAsync()).GetProperty("errors").GetProperty("stages")[0].GetString().ShouldNotBeNull().ShouldContain("at most 500 principals");
         }
 
         unknown.ShouldBeLessThan(TimeSpan.FromMilliseconds(50));

@@ -138,7 +138,7 @@ public sealed class ProvisioningTests : IClassFixture<ProvisioningTests.Node>
     [InlineData("/Users", """{"userName":"ann\u202E@example.com"}""", "invalidValue", "U+202E")]
     [InlineData("/Users", """{"userName":7}""", "invalidValue", "userName must be a string")]
     [InlineData("/Users", """{"userName":"x","emails":"ann@example.com","active":{}}""", "invalidValue", "true or false")]
-    [InlineData("/Users", """{"userName":"x","USERNAME":"y"}""", "invalidSyntax", "once")]
+    [InlineData("/Users", """{"userName":"x","USERNAME":"y"}""", "invalidSyntax", "no duplicate attributes")]
     [InlineData("/Users", "[]", "invalidSyntax", "JSON object")]
     [InlineData("/Users", "{", "invalidSyntax", "not valid JSON")]
     [InlineData("/Groups", """{"displayName":"Sales  Team"}""", "invalidValue", "consecutive spaces")]
