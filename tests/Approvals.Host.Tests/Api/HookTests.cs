@@ -32,13 +32,13 @@ public sealed class HookTests : IDisposable
     }
 
     [Theory]
-    [InlineData("not json")]
-    [InlineData("""{"hook_event_name":"PreToolUse"}""")]
-    [InlineData("")]
-    public async Task Call_that_cannot_be_read_is_refused_with_an_answer_because_an_error_lets_it_through(string body)
+    [InlineData("not json", "denied")]
+    [InlineData("""{"hook_event_name":"PreToolUse"}""", "refused")]
+    [InlineData("", "refused")]
+    public async Task Call_that_cannot_be_read_is_refused_with_an_answer_because_an_error_lets_it_through(string body, string reason)
     {
         using var agent = host.As("service:agent", "Requester");
-        DenialIn(await PostAsync(agent, "/api/hooks/claude-code", body)).ShouldContain("refused");
+        DenialIn(await PostAsync(agent, "/api/hooks/claude-code", body)).ShouldContain(reason);
         (await PostAsync(agent, "/api/hooks/copilot", body.Length == 0 ? "[" : body)).GetProperty("permissionDecision").GetString().ShouldBe("deny");
     }
 

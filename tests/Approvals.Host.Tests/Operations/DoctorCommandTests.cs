@@ -75,7 +75,7 @@ public sealed class DoctorCommandTests : IAsyncLifetime
         (await RunAsync([("PublicUrl", "https://approvals.company.com")])).Text.ShouldMatch("notice tokens .*neither DataProtection:KeyFile nor .* → ");
         var keyFile = Path.Combine(directory, "key");
         await File.WriteAllTextAsync(keyFile, "a key file of the tests with more than 32 bytes");
-        (await RunAsync([("PublicUrl", "http://approvals.company.com"), ("DataProtection:KeyFile", keyFile)])).Text.ShouldMatch("notice tokens .*https");
+        (await RunAsync([("PublicUrl", "http://approvals.company.com"), ("DataProtection:KeyFile", keyFile)])).Text.ShouldMatch("notice tokens .*HTTPS");
         (await RunAsync([("PublicUrl", "https://approvals.company.com/"), ("DataProtection:KeyFile", keyFile)])).Text.ShouldMatch(@"ok     tokens .*https://approvals\.company\.com\n");
     }
 
