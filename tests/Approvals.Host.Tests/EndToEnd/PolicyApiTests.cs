@@ -131,7 +131,7 @@ public abstract class PolicyApiTests(SharedServices services)
     [InlineData("""{"requester":["service:ci"]}""", "requester", "did you mean requesters?")]
     [InlineData("""{"requesters":["ci"]}""", "requesters[0]", "service:NAME")]
     [InlineData("""{"approvers":["user:ann"],"requireMinApprovers":2}""", "approvers", "")]
-    [InlineData("""{"approvers":"user:ann"}""", "approvers", "Must be a list")]
+    [InlineData("""{"approvers":"user:ann"}""", "approvers", "Must be an array")]
     [InlineData("""{"stages":[{"rules":[{"from":["group:a"],"mn":2}]}]}""", "stages[0].rules[0].mn", "did you mean min?")]
     [InlineData("""{"validForMs":0}""", "validForMs", "")]
     [InlineData("""{"title":"Deploy"}""", "title", "Unknown field")]

@@ -4,12 +4,12 @@ namespace Approvals.Host.Api.Errors;
 public sealed record ErrorKind(string Code, int Status, string Title)
 {
     public static readonly ErrorKind InvalidRequest = new("invalid-request", 400, "The request is invalid");
-    public static readonly ErrorKind Unauthenticated = new("unauthenticated", 401, "Authentication is required");
-    public static readonly ErrorKind Forbidden = new("forbidden", 403, "You do not have permission to do this");
+    public static readonly ErrorKind Unauthenticated = new("unauthenticated", 401, "Authentication required");
+    public static readonly ErrorKind Forbidden = new("forbidden", 403, "Permission denied");
     public static readonly ErrorKind NotAnApprover = new("not-an-approver", 403, "You are not an approver for this request");
     public static readonly ErrorKind SelfApproval = new("self-approval", 403, "You cannot approve your own request");
     public static readonly ErrorKind PolicyViolation = new("policy-violation", 403, "The request violates a policy");
-    public static readonly ErrorKind NotFound = new("not-found", 404, "The resource was not found");
+    public static readonly ErrorKind NotFound = new("not-found", 404, "Resource not found");
     public static readonly ErrorKind MethodNotAllowed = new("method-not-allowed", 405, "The HTTP method is not allowed");
     public static readonly ErrorKind AlreadyDecided = new("already-decided", 409, "The request has already been decided");
     public static readonly ErrorKind AlreadyCollected = new("already-collected", 409, "The decision has already been collected");
@@ -29,12 +29,12 @@ public sealed record ErrorKind(string Code, int Status, string Title)
     public static readonly ErrorKind VersionMismatch = new("version-mismatch", 412, "The approval has changed");
     public static readonly ErrorKind TooLarge = new("too-large", 413, "The request body is too large");
     public static readonly ErrorKind UnsupportedMediaType = new("unsupported-media-type", 415, "The request body must be JSON");
-    public static readonly ErrorKind IdempotencyKeyReused = new("idempotency-key-reused", 422, "The Idempotency-Key was already used with a different body");
+    public static readonly ErrorKind IdempotencyKeyReused = new("idempotency-key-reused", 422, "The Idempotency-Key was reused with a different body");
     public static readonly ErrorKind CommentRequired = new("comment-required", 422, "A comment is required");
     public static readonly ErrorKind InvalidInputs = new("invalid-inputs", 422, "The inputs are missing or invalid");
     public static readonly ErrorKind RateLimited = new("rate-limited", 429, "Too many requests");
     public static readonly ErrorKind Internal = new("internal-error", 500, "An internal error occurred");
-    public static readonly ErrorKind Unavailable = new("unavailable", 503, "The server is temporarily unavailable");
+    public static readonly ErrorKind Unavailable = new("unavailable", 503, "Service unavailable");
 
     public static IReadOnlyList<ErrorKind> All { get; } =
     [

@@ -71,11 +71,11 @@ internal static class OpenApiOperations
 
     private static IEnumerable<ResponseHeader> ResponseHeadersOf(IEnumerable<object> metadata, string? method)
     {
-        yield return new ResponseHeader("401", "WWW-Authenticate", "The authentication scheme, which is Bearer.");
+        yield return new ResponseHeader("401", "WWW-Authenticate", "Always Bearer.");
         if (method is "POST" or "DELETE")
-            yield return new ResponseHeader("409", "Retry-After", "The number of seconds to wait before retrying. Sent only with the in-flight error code.");
-        yield return new ResponseHeader("429", "Retry-After", "The number of seconds to wait before retrying.");
-        yield return new ResponseHeader("503", "Retry-After", "The number of seconds to wait before retrying.");
+            yield return new ResponseHeader("409", "Retry-After", "In seconds (in-flight only).");
+        yield return new ResponseHeader("429", "Retry-After", "In seconds.");
+        yield return new ResponseHeader("503", "Retry-After", "In seconds.");
         foreach (var approval in metadata.OfType<IProducesResponseTypeMetadata>().Where(produced => produced.Type == typeof(ApprovalView)))
             yield return new ResponseHeader(Text(approval.StatusCode), "ETag", ResponseHeader.Version);
     }
@@ -92,9 +92,9 @@ internal static class OpenApiOperations
     {
         if (method is not ("POST" or "DELETE"))
             yield break;
-        yield return new HeaderParameter("Idempotency-Key", "A unique key of 1 to 255 visible ASCII characters. Retries with the same key take effect only once.");
+        yield return new HeaderParameter("Idempotency-Key", "1 to 255 visible ASCII characters. Retries with the same key take effect once.");
         if (route.StartsWith("/api/approvals/{id}", StringComparison.Ordinal))
-            yield return new HeaderParameter("If-Match", "The expected version of the approval, in quotes. Returns 412 if the approval has changed.");
+            yield return new HeaderParameter("If-Match", "The expected version of the approval, in quotes.");
     }
 
     private static IEnumerable<ErrorKind> KindsOf(string route, string? method)
