@@ -14,7 +14,7 @@ except ImportError:  # Airflow 2
 
 
 def deploy(approval):
-    print("deploying what was approved:", approval.title)
+    print("deploying approved request:", approval.title)
 
 
 @dag(dag_id="deploy_with_approval", schedule=None, catchup=False)

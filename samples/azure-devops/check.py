@@ -27,12 +27,12 @@ waiting = set()
 is_ending = threading.Event()
 
 
-def withdraw(id, reason="The program that answers the check has ended."):
+def withdraw(id, reason="The Azure Pipelines check handler stopped."):
     try:
         approvals.cancel(id, reason)
     except ApprovalsException as error:
         # It may have been decided at this moment. The others are to be withdrawn all the same.
-        print("%s was not withdrawn: %s" % (id, error), flush=True)
+        print("Could not cancel %s: %s" % (id, error), flush=True)
 
 
 def complete(check):
@@ -67,7 +67,7 @@ def decide(check):
     try:
         return approvals.wait_for_decision(id, check["Ends"] - time.time())
     except TimeoutError:
-        withdraw(id, "Nobody decided while Azure takes an answer.")
+        withdraw(id, "No decision was made within the Azure Pipelines time limit.")
         return approvals.get(id)
     except ApprovalsException as error:
         if error.code != "expired":

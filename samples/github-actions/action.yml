@@ -1,29 +1,29 @@
 name: Wait for approval
-description: Asks people, waits for their decision, and fails when it is not an approval.
+description: Requests approval, waits for the decision, and fails unless the request is approved.
 inputs:
   url:
-    description: Root of the approval service.
+    description: The URL of the Approvals server.
     required: true
   token:
-    description: An API key with the role requester.
+    description: An API key with the requester role.
     required: true
   title:
-    description: One line; what is asked.
+    description: A one-line summary of the request.
     required: true
   approvers:
-    description: Principals such as group:ops, separated by commas. Empty means every approver.
+    description: A comma-separated list of principals, such as group:ops. Defaults to any approver.
     default: ""
   key:
-    description: Any text that no other approval of the same job has, also in the other jobs of a matrix. Requests with the same key are one request.
+    description: A key that is unique within the job, including across matrix jobs. Steps with the same key share one request.
     required: true
   policy:
-    description: The named policy to ask under. Empty means the only one that is meant for the key, if there is one.
+    description: The named policy to use. Defaults to the policy assigned to the API key, if there is exactly one.
     default: ""
   initiator:
-    description: Who started the run, as user:NAME with the name by which they sign in to the service. They do not vote on it.
+    description: The user who started the run, as user:NAME with their Approvals sign-in name. The initiator cannot vote on the request.
     default: user:${{ github.triggering_actor }}
   concurrency:
-    description: A newer request with the same text replaces a pending one, whose job fails. Empty means that none does.
+    description: An optional concurrency key. A newer request with the same key supersedes a pending request and fails its job.
     default: ""
 runs:
   using: composite

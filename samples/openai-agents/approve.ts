@@ -8,7 +8,7 @@ import { z } from "zod";
 
 const refund = tool({
   name: "refund",
-  description: "Pays money back to a customer.",
+  description: "Issues a refund to a customer.",
   parameters: z.object({ customer: z.string(), amount: z.number() }),
   needsApproval: true,
   execute: async ({ customer, amount }) => `Refunded ${amount} EUR to ${customer}.`,

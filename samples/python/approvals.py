@@ -105,7 +105,7 @@ class Approvals:
                 with open_without_redirects(urllib.request.Request(self.url + path, data, headers, method=method), timeout=70) as answer:
                     text = answer.read()
                 if text and not text.startswith(b"{"):
-                    raise OSError("A proxy answered with a page instead of the service.")
+                    raise OSError("A proxy returned a web page instead of the server's response.")
                 return json.loads(text) if text else None
             except urllib.error.HTTPError as error:
                 refused, after = Refused(error.code, _problem(error)), error.headers.get("Retry-After", "")
@@ -138,8 +138,8 @@ def _problem(error):
         asked, target = urllib.parse.urlsplit(error.url), urllib.parse.urlsplit(location)
         is_to_https = (asked.scheme, target.scheme, asked.hostname, asked.path) == ("http", "https", target.hostname, target.path)
         if found and (error.code in (301, 308) or is_to_https):
-            return {"code": "moved", "detail": "The service is at %s; use that address." % root}
-        return {"detail": "A proxy answered instead of the service, and leads to %s" % location}
+            return {"code": "moved", "detail": "The server redirected to %s. Use that URL instead." % root}
+        return {"detail": "A proxy intercepted the call and redirected to %s" % location}
     try:
         return json.loads(error.read())
     except (ValueError, OSError, http.client.HTTPException):
@@ -187,6 +187,6 @@ if __name__ == "__main__":
     try:
         sys.exit(main(*sys.argv[1:]))
     except urllib.error.URLError as error:
-        sys.exit("The service does not answer: %s" % error.reason)
+        sys.exit("Cannot reach the server: %s" % error.reason)
     except (Refused, OSError) as error:
         sys.exit(str(error))

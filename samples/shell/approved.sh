@@ -51,11 +51,11 @@ decision() {
       approved*) exit 0 ;;
       pending*) [ -z "$look" ] || exit 13 ;;
       rejected*) echo "Rejected: $title: $(reason)" >&2; exit 10 ;;
-      cancelled*) echo "Withdrawn: $title: $(reason)" >&2; exit 12 ;;
+      cancelled*) echo "Cancelled: $title: $(reason)" >&2; exit 12 ;;
       expired*) exit 14 ;;
-      30?" $https/"*) echo "The service is at ${https%/api/approvals}; set APPROVALS_URL to that." >&2; exit 1 ;;
+      30?" $https/"*) echo "The server redirected to ${https%/api/approvals}. Set APPROVALS_URL to that URL." >&2; exit 1 ;;
       000* | 30[237]* | 408* | 429* | 5*) sleep 2 ;;
-      *) echo "The service did not say whether $id is approved." >&2; exit 1 ;;
+      *) echo "The response did not include the status of request $id." >&2; exit 1 ;;
     esac
   done
 }
@@ -106,8 +106,8 @@ ask() {
   location=$(echo "$created" | tr -d '\r' | sed -n 's#^[Ll]ocation: *\([^?]*\).*#\1#p')
   case ${created##*code: }$location in
     20[01]*) id=${location##*/} ;;
-    30[18]*/api/approvals | 30?"$https") echo "The service is at ${location%/api/approvals}; set APPROVALS_URL to that." >&2; exit 1 ;;
-    3*) echo "A proxy answered instead of the service, and leads to $location" >&2; exit 1 ;;
+    30[18]*/api/approvals | 30?"$https") echo "The server redirected to ${location%/api/approvals}. Set APPROVALS_URL to that URL." >&2; exit 1 ;;
+    3*) echo "A proxy intercepted the call and redirected to $location" >&2; exit 1 ;;
     *) refused ;;
   esac
   [ -z "$stopped" ] || stop "$stopped"

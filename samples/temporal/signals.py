@@ -22,7 +22,7 @@ REQUESTERS = [name.strip().lower() for name in os.environ["REQUESTERS"].split(",
 def signal(approval):
     # Whoever may ask for approvals can name this webhook, a workflow, and approvers of their own choice.
     if approval.requester not in REQUESTERS:
-        print("ignored: %s was asked for by %s" % (approval.id, approval.requester), flush=True)
+        print("ignored: %s was requested by %s" % (approval.id, approval.requester), flush=True)
         return
     path = "/api/v1/namespaces/%s/workflows/%s/signal/approval" % (NAMESPACE, urllib.parse.quote(approval.workflow_id, safe=""))
     decision = {"id": approval.id, "outcome": approval.status, "reason": approval.decision.reason, "by": approval.decision.by}

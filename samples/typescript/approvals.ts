@@ -109,10 +109,10 @@ export class Approvals {
         const text = await answer.text();
         const isJson = text.startsWith("{");
         // A proxy may answer with a page, or lead to one, such as to sign in or about maintenance. The service answers with JSON, or with nothing.
-        if (!isJson && (answer.ok ? text : answer.redirected)) throw new Error(`A proxy answered with a page instead of the service: ${answer.url}`);
+        if (!isJson && (answer.ok ? text : answer.redirected)) throw new Error(`A proxy returned a web page instead of the server's response: ${answer.url}`);
         if (answer.ok) return isJson ? (JSON.parse(text) as Approval) : null;
         // A balancer led from http to https. On the way fetch drops the token, and after 302 it sends GET instead of POST.
-        const moved = answer.redirected && [401, 405].includes(answer.status) && { detail: `The service is at ${answer.url.split("/api/")[0]}; use that address.` };
+        const moved = answer.redirected && [401, 405].includes(answer.status) && { detail: `The server redirected to ${answer.url.split("/api/")[0]}. Use that URL instead.` };
         failure = new Refused(answer.status, moved || (isJson ? JSON.parse(text) : {}));
       } catch (error) {
         signal?.throwIfAborted();

@@ -70,7 +70,7 @@ internal sealed class CommandLine(
     /// <summary>All commands, in the order in which the help lists them.</summary>
     public static RootCommand Commands(Session session)
     {
-        var root = new RootCommand("Asks people for approval, waits for their decision, and decides.")
+        var root = new RootCommand("Create approval requests, wait for decisions, and vote from the command line.")
         {
             RequestCommand.Build(session),
             WaitCommand.Build(session),
@@ -119,7 +119,7 @@ internal sealed class CommandLine(
         }
 
         // A word that is not understood leads to further errors, which say nothing more.
-        var messages = parsed.UnmatchedTokens.Count > 0 ? [$"'{parsed.UnmatchedTokens[0]}' is not understood."] : parsed.Errors.Select(fault => ErrorText.OnOneLine(fault.Message)).Distinct();
+        var messages = parsed.UnmatchedTokens.Count > 0 ? [$"Unrecognized command or argument '{parsed.UnmatchedTokens[0]}'."] : parsed.Errors.Select(fault => ErrorText.OnOneLine(fault.Message)).Distinct();
         foreach (var message in messages)
             error.WriteLine($"{message} See '{PathOf(parsed.CommandResult)} --help'.");
         return ExitCodes.Usage;

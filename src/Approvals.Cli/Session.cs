@@ -16,18 +16,18 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     /// <summary>With the delays of the client about a minute, in which a service restarts.</summary>
     private const int PatientAttempts = 14;
 
-    private readonly Option<string?> url = new("--url") { Description = $"Root of the service. Default: APPROVALS_URL, or {DefaultAddress}.", HelpName = "URL", Recursive = true };
+    private readonly Option<string?> url = new("--url") { Description = $"The server URL. Default: APPROVALS_URL, or {DefaultAddress}.", HelpName = "URL", Recursive = true };
 
     private readonly Option<string?> token = new("--token")
     {
-        Description = "API key or JWT. Default: APPROVALS_TOKEN, which other users of the machine cannot see.",
+        Description = "An API key or JWT. Default: APPROVALS_TOKEN. Prefer the variable, because other users on the machine can see arguments.",
         HelpName = "TOKEN",
         Recursive = true,
     };
 
     private readonly Option<string> format = new Option<string>("--output", "-o")
     {
-        Description = "How to print the result: for people, or the answer of the service as it is.",
+        Description = "The output format. Use json to print the server's response unchanged.",
         HelpName = "table|json",
         DefaultValueFactory = _ => "table",
         Recursive = true,
@@ -68,7 +68,7 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
         using var http = new HttpClient(handler(), disposeHandler: true);
         using var answer = await http.GetAsync(address, cancellationToken);
         if (answer.Headers.Location is { } location)
-            throw new InvalidOperationException($"{address} leads to {new Uri(address, location)}. If you trust that address, use it.");
+            throw new InvalidOperationException($"{address} redirects to {new Uri(address, location)}. If you trust that URL, use it instead.");
         return await answer.EnsureSuccessStatusCode().Content.ReadAsStringAsync(cancellationToken);
     }
 
@@ -113,10 +113,10 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     {
         var root = parsed.GetValue(url) ?? Environment("APPROVALS_URL") ?? DefaultAddress;
         if (!Uri.TryCreate(root.TrimEnd('/') + "/", UriKind.Absolute, out var address) || address.Scheme is not ("http" or "https"))
-            throw new UsageException($"'{root}' is not an http or https address. Correct --url or APPROVALS_URL.");
+            throw new UsageException($"'{root}' is not a valid http or https URL. Check --url or APPROVALS_URL.");
         // They are never sent, but would stand in every link that is printed.
         if (address.UserInfo.Length > 0)
-            throw new UsageException("The address must not contain a user name or a password. Correct --url or APPROVALS_URL.");
+            throw new UsageException("The URL must not contain a user name or password. Check --url or APPROVALS_URL.");
         return Address = address;
     }
 
@@ -125,7 +125,7 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
         var bearer = (parsed.GetValue(token) ?? Environment("APPROVALS_TOKEN"))?.Trim();
         return bearer is null || bearer.All(character => character is > ' ' and <= '~')
             ? bearer
-            : throw new UsageException("The token has spaces or characters that are not ASCII. Correct --token or APPROVALS_TOKEN.");
+            : throw new UsageException("The token contains spaces or non-ASCII characters. Check --token or APPROVALS_TOKEN.");
     }
 }
 
@@ -183,6 +183,6 @@ internal sealed class OutageNotice(Terminal terminal) : DelegatingHandler
         if (isAway == outage is not null)
             return;
         isAway = outage is not null;
-        terminal.Tell(isAway ? $"The service does not answer: {outage} Trying again." : "The service answers again.");
+        terminal.Tell(isAway ? $"The server is not responding: {outage} Retrying." : "Reconnected to the server.");
     }
 }

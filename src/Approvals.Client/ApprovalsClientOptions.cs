@@ -82,7 +82,7 @@ public static class ApprovalsClientServiceCollectionExtensions
     public static IHttpClientBuilder AddApprovalsClient(this IServiceCollection services, Action<ApprovalsClientOptions>? configure = null)
     {
         var options = services.AddOptions<ApprovalsClientOptions>()
-            .Validate(options => options.Address is { IsAbsoluteUri: true, Scheme: "http" or "https" }, "Address must be the http or https address of the approval service.");
+            .Validate(options => options.Address is { IsAbsoluteUri: true, Scheme: "http" or "https" }, "Address must be the http or https URL of the Approvals server.");
         if (configure is not null)
             options.Configure(configure);
         services.TryAddSingleton(provider => new ApprovalsClient(

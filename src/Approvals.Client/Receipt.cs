@@ -58,7 +58,7 @@ public sealed record Receipt(
         ArgumentNullException.ThrowIfNull(keySet);
         var parts = receipt.Trim().Split('.');
         if (parts.Length != 3)
-            throw new ReceiptException("This is not a receipt: a JWS in compact form has three parts.");
+            throw new ReceiptException("The receipt is malformed: expected a compact JWS with three parts.");
         try
         {
             using var key = KeyOf(HeaderOf(Decode(parts[0])), keySet);
@@ -70,7 +70,7 @@ public sealed record Receipt(
         catch (Exception ex) when (ex is JsonException or CryptographicException or InvalidOperationException)
         {
             // The JSON reader throws InvalidOperationException for a text that is not valid UTF-8.
-            throw new ReceiptException("The receipt or the key set cannot be read: " + ex.Message, ex);
+            throw new ReceiptException("The receipt or key set could not be parsed: " + ex.Message, ex);
         }
     }
 
@@ -120,7 +120,7 @@ public sealed record Receipt(
         // Because a forged receipt could name a weak algorithm, we accept only ES256. Because we know no extensions, we refuse a receipt that
         // needs one (RFC 7515, section 4.1.11).
         if (root.ValueKind != JsonValueKind.Object || TextOf(root, "alg") != "ES256" || root.TryGetProperty("crit", out _) || TextOf(root, "kid") is not { } kid)
-            throw new ReceiptException("The receipt is not signed with ES256 by a key that it names.");
+            throw new ReceiptException("The receipt must be signed with ES256 and include a key ID.");
         return kid;
     }
 
@@ -128,14 +128,14 @@ public sealed record Receipt(
     {
         using var set = JsonDocument.Parse(keySet);
         if (set.RootElement.ValueKind != JsonValueKind.Object || !set.RootElement.TryGetProperty("keys", out var keys) || keys.ValueKind != JsonValueKind.Array)
-            throw new ReceiptException("This is not a key set.");
+            throw new ReceiptException("The key set is not a valid JWKS.");
         foreach (var key in keys.EnumerateArray().Where(key => key.ValueKind == JsonValueKind.Object && TextOf(key, "kid") == kid && TextOf(key, "crv") == "P-256"))
         {
             var point = new ECPoint { X = Decode(TextOf(key, "x") ?? ""), Y = Decode(TextOf(key, "y") ?? "") };
             return ECDsa.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, Q = point });
         }
 
-        throw new ReceiptException($"The key set has no key {kid}.");
+        throw new ReceiptException($"The key set does not contain the key {kid}.");
     }
 
     private static string? TextOf(JsonElement element, string name) =>
@@ -147,11 +147,11 @@ public sealed record Receipt(
         try
         {
             var bytes = Base64Url.DecodeFromChars(part);
-            return Base64Url.EncodeToString(bytes) == part ? bytes : throw new ReceiptException("A part of the receipt is not base64url.");
+            return Base64Url.EncodeToString(bytes) == part ? bytes : throw new ReceiptException("The receipt contains invalid base64url.");
         }
         catch (FormatException ex)
         {
-            throw new ReceiptException("A part of the receipt is not base64url.", ex);
+            throw new ReceiptException("The receipt contains invalid base64url.", ex);
         }
     }
 }

@@ -22,7 +22,7 @@ public sealed class OperatorTests
         run.Output.ShouldContain("ak_abcdef");
         service.Calls[0].Body.ShouldBe("""{"name":"ci","roles":["requester","auditor"],"groups":["ops"],"expiresAt":"2030-01-31T00:00:00+00:00"}""");
         (await Run.Async(service, "key", "list")).Output.ShouldContain("ak_abc…");
-        (await Run.Async(service, "key", "revoke", "0199aaaa-0000-7000-8000-000000000002")).ShouldBe(new Run(0, "", "The key is revoked.\n"));
+        (await Run.Async(service, "key", "revoke", "0199aaaa-0000-7000-8000-000000000002")).ShouldBe(new Run(0, "", "API key revoked.\n"));
     }
 
     [Fact]
@@ -65,7 +65,7 @@ public sealed class OperatorTests
         var run = await Run.Async(service, "person", "sign-out", "ann@example.com");
         run.Exit.ShouldBe(0, run.Error);
         run.Output.ShouldContain("0199aaaa-0000-7000-8000-000000000002");
-        run.Error.ShouldStartWith("user:ann@example.com is signed out");
+        run.Error.ShouldStartWith("Signed out user:ann@example.com.");
         run.Error.ShouldContain("approvals key revoke");
     }
 
@@ -103,8 +103,8 @@ public sealed class OperatorTests
             .On($"GET /api/approvals/{FakeService.Id}/notifications", $$"""{"items":[{{Delivery(1, "webhook", "failed")}},{{Delivery(2, "webhook", "sent")}},{{Delivery(3, "email", "failed")}}]}""")
             .On("POST /api/deliveries/0199aaaa-0000-7000-8000-000000000001/retry", Delivery(1, "webhook", "pending"))
             .On("POST /api/deliveries/0199aaaa-0000-7000-8000-000000000002/retry", Delivery(2, "webhook", "pending"));
-        (await Run.Async(service, "webhook", "replay", FakeService.Id)).Error.ShouldBe("1 sent again.\n");
-        (await Run.Async(service, "webhook", "replay", FakeService.Id, "--delivery", "0199aaaa-0000-7000-8000-000000000002")).Error.ShouldBe("1 sent again.\n");
+        (await Run.Async(service, "webhook", "replay", FakeService.Id)).Error.ShouldBe("Deliveries resent: 1.\n");
+        (await Run.Async(service, "webhook", "replay", FakeService.Id, "--delivery", "0199aaaa-0000-7000-8000-000000000002")).Error.ShouldBe("Deliveries resent: 1.\n");
         service.Calls.Where(call => call.Line.StartsWith("POST", StringComparison.Ordinal)).Select(call => call.Line[^7]).ShouldBe(['1', '2']);
         (await Run.Async(service, "webhook", "replay", FakeService.Id, "--delivery", "0199aaaa-0000-7000-8000-000000000003")).Exit.ShouldBe(1);
     }
@@ -126,7 +126,7 @@ public sealed class OperatorTests
         (await VerifyAsync([rows[0], rows[2]])).Error.ShouldContain("Version 2 is missing.");
         (await VerifyAsync([rows[0], rows[1] with { Payload = "{\"by\":\"user:eve\"}" }, rows[2]])).Error.ShouldContain("The payload of version 2 was changed.");
         (await VerifyAsync([rows[0], rows[1] with { Payload = null }, rows[2]])).Exit.ShouldBe(0);
-        (await VerifyAsync([rows[0], rows[1] with { Record = rows[1].Record + " " }, rows[2]])).Error.ShouldContain("The hash of version 2 does not follow");
+        (await VerifyAsync([rows[0], rows[1] with { Record = rows[1].Record + " " }, rows[2]])).Error.ShouldContain("The hash of version 2 does not match the previous entry");
     }
 
     [Theory]

@@ -87,15 +87,15 @@ public sealed class PolicyTests : IDisposable
     }
 
     [Theory]
-    [InlineData("production.json", "", "production.json is not JSON: there is nothing in it.")]
-    [InlineData("production.json", " \r\n", "production.json is not JSON: there is nothing in it.")]
-    [InlineData("production.json", "// later", "production.json is not JSON: there is nothing in it.")]
-    [InlineData("production.json", "[]", "production.json is not a policy: it is not a JSON object.")]
-    [InlineData("production.json", "{\n \"approvers\": group:release}", "production.json is not JSON: line 2: ")]
-    [InlineData("Production.json", "{}", "Production.json: 'Production' is not the name of a policy. Give it a 'name' of 1 to 100 of a-z, 0-9, '.', '_' and '-'.")]
-    [InlineData("production.txt", "{}", " has no file that ends with .json, .jsonc, .yaml or .yml.")]
+    [InlineData("production.json", "", "production.json is not valid JSON: the input is empty.")]
+    [InlineData("production.json", " \r\n", "production.json is not valid JSON: the input is empty.")]
+    [InlineData("production.json", "// later", "production.json is not valid JSON: the input is empty.")]
+    [InlineData("production.json", "[]", "production.json is not a valid policy: expected a JSON object.")]
+    [InlineData("production.json", "{\n \"approvers\": group:release}", "production.json is not valid JSON: line 2: ")]
+    [InlineData("Production.json", "{}", "Production.json: 'Production' is not a valid policy name. Set 'name' to 1 to 100 characters (a-z, 0-9, '.', '_' and '-').")]
+    [InlineData("production.txt", "{}", " contains no .json, .jsonc, .yaml or .yml files.")]
     [InlineData("production.yaml", "# later\n", "production.yaml is not valid YAML: line 1: The file is empty.")]
-    [InlineData("production.yaml", "- group:release\n", "production.yaml is not a policy: it is not a YAML mapping.")]
+    [InlineData("production.yaml", "- group:release\n", "production.yaml is not a valid policy: expected a YAML mapping.")]
     [InlineData("production.yaml", "approvers: [a\nrequireMinApprovers: 2\n", "production.yaml is not valid YAML: line ")]
     [InlineData("production.yaml", "timeoutMs: 1\ntimeoutMs: 2\n", "production.yaml is not valid YAML: line 2: ")]
     [InlineData("production.yaml", "name: a\n---\nname: b\n", "line 3: A file can contain only one document.")]
@@ -168,13 +168,13 @@ public sealed class PolicyTests : IDisposable
     {
         FileOf("production.json", "{}");
         FileOf("copy.json", """{"name":"production"}""");
-        (await Run.Async(new FakeService(), "policy", "apply", folder.FullName)).Error.ShouldMatch(@"production\.json and .*copy\.json are both the policy production\.");
+        (await Run.Async(new FakeService(), "policy", "apply", folder.FullName)).Error.ShouldMatch(@"production\.json and .*copy\.json both define the policy production\.");
     }
 
     [Fact]
     public async Task Standard_input_needs_a_name_in_it()
     {
-        (await Run.Async(new FakeService(), Written, CancellationToken.None, "policy", "apply", "-")).Error.ShouldContain("Standard input: '-' is not the name of a policy");
+        (await Run.Async(new FakeService(), Written, CancellationToken.None, "policy", "apply", "-")).Error.ShouldContain("Standard input: '-' is not a valid policy name");
         var service = new FakeService().On(List, """{"items":[]}""").On(Put, Stored());
         (await Run.Async(service, """{"name":"production"}""", CancellationToken.None, "policy", "apply", "-")).Exit.ShouldBe(0);
     }
@@ -205,7 +205,7 @@ public sealed class PolicyTests : IDisposable
         shown.Output.ShouldMatch("timeoutMs +1h\n");
         (await Run.Async(service, "policy", "show", "staged")).Output.ShouldMatch("timeoutMs +never\n");
         (await Run.Async(service, "policy", "show", "production", "-o", "json")).Output.ShouldBe(Stored() + "\n");
-        (await Run.Async(service, "policy", "delete", "production")).ShouldBe(new Run(0, "", "The policy is deleted.\n"));
+        (await Run.Async(service, "policy", "delete", "production")).ShouldBe(new Run(0, "", "Policy deleted.\n"));
         (await Run.Async(service, "policy", "delete", "..")).Exit.ShouldBe(2);
     }
 

@@ -39,7 +39,7 @@ public sealed class ReadTests
         var service = new FakeService();
         var run = await Run.Async(service, "show", name);
         run.Exit.ShouldBe(2);
-        run.Error.ShouldContain($"'{name}' is neither the id of an approval nor the address of its page.");
+        run.Error.ShouldContain($"'{name}' is not a valid request ID or URL.");
         service.Calls.ShouldBeEmpty();
     }
 
@@ -83,7 +83,7 @@ public sealed class ReadTests
                   {"id":"{{FakeService.Id}}","version":3,"status":"pending","title":"Deploy 4711","requester":"user:ci","createdAt":"2026-01-31T08:00:00.000Z"}]}
                 """),
             "list");
-        run.Error.ShouldBe($"This version of the service cannot read {FakeService.Id}: Deploy 4711 (pending)\n");
+        run.Error.ShouldBe($"This server version cannot read request {FakeService.Id}: Deploy 4711 (pending)\n");
     }
 
     [Theory]
@@ -158,14 +158,14 @@ public sealed class ReadTests
         var run = await Run.Async(new FakeService().On("GET /api/approvals/statistics", Answer), "stats", "--from", "30d");
         run.Exit.ShouldBe(0, run.Error);
         run.Output.ShouldContain("9 approved, 2 rejected, 1 pending");
-        run.Output.ShouldContain("median 13m, 95 % within 2h 3m");
-        run.Output.ShouldContain("In other workflows");
+        run.Output.ShouldContain("median 13m, 95th percentile 2h 3m");
+        run.Output.ShouldContain("Other workflows");
         run.Output.ShouldNotContain("Other approvers");
         run.Output.ShouldContain("user:ann");
     }
 
     [Theory]
-    [InlineData("unauthenticated", HttpStatusCode.Unauthorized, "unauthenticated: The token has expired. Set APPROVALS_TOKEN, or --token, to an API key or a JWT that is valid.")]
+    [InlineData("unauthenticated", HttpStatusCode.Unauthorized, "unauthenticated: The token has expired. Set APPROVALS_TOKEN or --token to a valid API key or JWT.")]
     [InlineData("self-approval", HttpStatusCode.Forbidden, "self-approval: The token has expired.")]
     public async Task Refusal_is_one_line_with_its_code_and_what_to_do(string code, HttpStatusCode status, string line)
     {
@@ -187,20 +187,20 @@ public sealed class ReadTests
     public async Task A_service_at_another_address_is_named()
     {
         var service = new FakeService().On(Show, "https://service/api/approvals/" + FakeService.Id, HttpStatusCode.PermanentRedirect);
-        (await Run.Async(service, "show", FakeService.Id)).ShouldBe(new Run(1, "", "http-308: The service is at https://service/; use that address.\n"));
+        (await Run.Async(service, "show", FakeService.Id)).ShouldBe(new Run(1, "", "http-308: The server redirected to https://service/. Use that URL instead.\n"));
     }
 
     [Fact]
     public async Task A_service_that_does_not_answer_is_named()
     {
         var run = await Run.Async(new FakeService(), "show", FakeService.Id, "--url", "http://elsewhere:1234");
-        run.ShouldBe(new Run(1, "", "http://elsewhere:1234/ does not answer: Connection refused (elsewhere:1234). Check --url or APPROVALS_URL, and that the service runs.\n"));
+        run.ShouldBe(new Run(1, "", "Cannot reach http://elsewhere:1234/: Connection refused (elsewhere:1234). Check --url or APPROVALS_URL, and make sure the server is running.\n"));
     }
 
     [Theory]
-    [InlineData("--url", "localhost:8080", "'localhost:8080' is not an http or https address.")]
-    [InlineData("--url", "https://ann:secret@example.com", "The address must not contain a user name or a password.")]
-    [InlineData("--token", "ak_ö", "The token has spaces or characters that are not ASCII.")]
+    [InlineData("--url", "localhost:8080", "'localhost:8080' is not a valid http or https URL.")]
+    [InlineData("--url", "https://ann:secret@example.com", "The URL must not contain a user name or password.")]
+    [InlineData("--token", "ak_ö", "The token contains spaces or non-ASCII characters.")]
     [InlineData("-o", "yaml", "yaml")]
     public async Task Options_of_all_commands_are_checked(string option, string value, string message)
     {

@@ -28,9 +28,9 @@ public sealed class ReceiptTests : IDisposable
     {
         var signed = SignedReceipt.Make();
         var keys = FileOf(signed.KeySet);
-        (await VerifyAsync(signed.Text[..^4] + "AAAA", keys)).ShouldBe(new Run(1, "", "The receipt is refused: The signature does not match the content of the receipt.\n"));
-        (await VerifyAsync("nonsense", keys)).Error.ShouldContain("a JWS in compact form has three parts");
-        (await VerifyAsync(signed.Text, FileOf(SignedReceipt.Make().KeySet))).Error.ShouldContain("The key set has no key");
+        (await VerifyAsync(signed.Text[..^4] + "AAAA", keys)).ShouldBe(new Run(1, "", "Receipt verification failed: The signature does not match the content of the receipt.\n"));
+        (await VerifyAsync("nonsense", keys)).Error.ShouldContain("expected a compact JWS with three parts");
+        (await VerifyAsync(signed.Text, FileOf(SignedReceipt.Make().KeySet))).Error.ShouldContain("The key set does not contain the key");
         (await VerifyAsync(signed.Text, keys + ".absent")).Error.ShouldContain("Could not find file");
     }
 
@@ -51,7 +51,7 @@ public sealed class ReceiptTests : IDisposable
     {
         var service = new FakeService().On("GET /keys", "https://elsewhere/keys", HttpStatusCode.PermanentRedirect);
         (await Run.Async(service, "receipt", "verify", FileOf(SignedReceipt.Make().Text), "--jwks", "http://elsewhere/keys"))
-            .ShouldBe(new Run(1, "", "http://elsewhere/keys leads to https://elsewhere/keys. If you trust that address, use it.\n"));
+            .ShouldBe(new Run(1, "", "http://elsewhere/keys redirects to https://elsewhere/keys. If you trust that URL, use it instead.\n"));
     }
 
     [Fact]

@@ -69,10 +69,10 @@ public sealed class RequestFileInputTests : IDisposable
     [InlineData("89504E470D0A1A0A0000000D49484452", "is binary data, not text")]
     [InlineData("610000000000000000006200", "is binary data, not text")]
     [InlineData("EFBBBF610062", "is binary data, not text")]
-    [InlineData("FFFE000061000000", "It seems to be UTF-32")]
-    [InlineData("FFFE610000D8", "It seems to be damaged UTF-16")]
-    [InlineData("610062000A00", "It seems to be UTF-16")]
-    [InlineData("4DFC6C6C6572", "It seems to be Windows-1252")]
+    [InlineData("FFFE000061000000", "It appears to be UTF-32")]
+    [InlineData("FFFE610000D8", "It appears to be malformed UTF-16")]
+    [InlineData("610062000A00", "It appears to be UTF-16")]
+    [InlineData("4DFC6C6C6572", "It appears to be Windows-1252")]
     public async Task File_that_is_not_text_is_refused(string hex, string cause)
     {
         var file = Save(Convert.FromHexString(hex));
@@ -81,10 +81,10 @@ public sealed class RequestFileInputTests : IDisposable
     }
 
     [Theory]
-    [InlineData("key 'a' is given twice", "--context", "a=@FILE", "--context", "a=@FILE")]
-    [InlineData("key 'a' is given twice", "--context", "a=@FILE", "--context", """{"a":1}""")]
-    [InlineData("key 'a' is given twice", "--context", """{"a":1,"a":2}""")]
-    [InlineData("key 'plan' is given twice", "--context", "plan=@FILE", "--terraform-plan", "FILE")]
+    [InlineData("key 'a' was specified more than once", "--context", "a=@FILE", "--context", "a=@FILE")]
+    [InlineData("key 'a' was specified more than once", "--context", "a=@FILE", "--context", """{"a":1}""")]
+    [InlineData("key 'a' was specified more than once", "--context", """{"a":1,"a":2}""")]
+    [InlineData("key 'plan' is already set by --terraform-plan", "--context", "plan=@FILE", "--terraform-plan", "FILE")]
     [InlineData("both --context a=@- and --context @- use it", "--context", "a=@-", "--context", "@-")]
     [InlineData("both --description-file and --context a=@/dev/stdin use it", "--description-file", "-", "--context", "a=@/dev/stdin")]
     [InlineData("both --file and --highlights use it", "--file", "-", "--highlights", "@-")]
@@ -92,7 +92,7 @@ public sealed class RequestFileInputTests : IDisposable
     [InlineData("either --description or --description-file", "--description", "Text", "--description-file", "FILE")]
     [InlineData("as in sql=@migration.sql", "--context", "sql=FILE")]
     [InlineData("To add it as text, use --context KEY=@", "--context", "@FILE")]
-    [InlineData("file name is empty", "--context", "sql=@")]
+    [InlineData("file name must not be empty", "--context", "sql=@")]
     [InlineData("is a directory", "--context", "sql=@.")]
     [InlineData("missing.sql", "--context", "sql=@missing.sql")]
     public async Task Unusable_options_are_refused(string cause, params string[] options)
@@ -105,8 +105,8 @@ public sealed class RequestFileInputTests : IDisposable
     public async Task Request_can_have_exactly_256_KiB_and_a_larger_one_names_its_largest_part()
     {
         var space = (256 * 1024) - """{"title":"Deploy","context":{"diff":""},"timeoutMs":0}""".Length;
-        await FailsAsync("262,145 bytes as JSON, and the limit is 262,144 (256 KiB). Its largest part is the context key 'diff'", "--context", "diff=@" + Save(new string('x', space + 1)));
-        await FailsAsync("Its largest part is the description", "--description-file", Save(new string('x', 300_000)), "--context", "sql=@" + Save(Sql));
+        await FailsAsync("262,145 bytes as JSON, and the limit is 262,144 (256 KiB). The largest part is the context key 'diff'", "--context", "diff=@" + Save(new string('x', space + 1)));
+        await FailsAsync("The largest part is the description", "--description-file", Save(new string('x', 300_000)), "--context", "sql=@" + Save(Sql));
         await SucceedsAsync("--context", "diff=@" + Save(new string('x', space)));
     }
 

@@ -52,8 +52,8 @@ public sealed class RequestTests : IDisposable
     [InlineData("utf-8", false, "")]
     [InlineData("utf-16", true, "")]
     [InlineData("utf-16BE", true, "")]
-    [InlineData("utf-16", false, "It seems to be UTF-16")]
-    [InlineData("latin1", false, "It seems to be Windows-1252")]
+    [InlineData("utf-16", false, "It appears to be UTF-16")]
+    [InlineData("latin1", false, "It appears to be Windows-1252")]
     public async Task File_is_UTF_8_or_has_a_byte_order_mark_in_every_command_that_reads_one(string name, bool isMarked, string fault)
     {
         var (file, encoding) = (Path.Combine(folder.FullName, name + ".json"), Encoding.GetEncoding(name));
@@ -70,7 +70,7 @@ public sealed class RequestTests : IDisposable
                 .On("GET /.well-known/jwks.json", """{"keys":[]}""");
             var run = await Run.Async(service, command);
             if (fault.Length > 0)
-                (run.Exit, run.Error).ShouldBe((2, $"{file} is not UTF-8. {fault}: save it as UTF-8.\n"), string.Join(' ', command));
+                (run.Exit, run.Error).ShouldBe((2, $"{file} is not UTF-8. {fault}. Save it as UTF-8 and try again.\n"), string.Join(' ', command));
             else
                 run.Error.ShouldNotContain("UTF-8");
             if (fault.Length == 0 && command[0] == "request")
@@ -86,8 +86,8 @@ public sealed class RequestTests : IDisposable
             sparse.SetLength(150_000_000);
         var service = new FakeService();
         (await Run.Async(service, "request", "--title", "Deploy", "--context", "@" + file))
-            .ShouldBe(new Run(2, "", $"{file} is too large: at most 1,048,576 bytes are read, and it has 150,000,000 bytes.\n"));
-        (await Run.Async(service, "request", "--title", "Deploy", "--context", "@/dev/zero")).Error.ShouldBe("/dev/zero is too large: at most 1,048,576 bytes are read, and it has more than that.\n");
+            .ShouldBe(new Run(2, "", $"{file} is too large: the limit is 1,048,576 bytes, and the input is 150,000,000 bytes.\n"));
+        (await Run.Async(service, "request", "--title", "Deploy", "--context", "@/dev/zero")).Error.ShouldBe("/dev/zero is too large: the limit is 1,048,576 bytes, and the input is larger.\n");
         service.Calls.ShouldBeEmpty();
     }
 
@@ -101,15 +101,15 @@ public sealed class RequestTests : IDisposable
     }
 
     [Theory]
-    [InlineData("'aprovers' is not a field", "--file", """{"title":"Deploy","aprovers":["user:ann"]}""")]
+    [InlineData("'aprovers' is an unknown field", "--file", """{"title":"Deploy","aprovers":["user:ann"]}""")]
     [InlineData("title", "--file", """{"description":"No title"}""")]
-    [InlineData("--context is not a JSON object", "--context", "[1]", "--title", "Deploy")]
-    [InlineData("--context is not JSON", "--context", "{build:1}", "--title", "Deploy")]
-    [InlineData("'30' has no unit. Write 30s, 30m or 30h.", "--timeout", "30", "--title", "Deploy")]
-    [InlineData("'soon' is not a duration", "--wait-for", "soon", "--title", "Deploy")]
+    [InlineData("--context must be a JSON object", "--context", "[1]", "--title", "Deploy")]
+    [InlineData("--context is not valid JSON", "--context", "{build:1}", "--title", "Deploy")]
+    [InlineData("'30' is missing a unit. Use 30s, 30m or 30h.", "--timeout", "30", "--title", "Deploy")]
+    [InlineData("'soon' is not a valid duration", "--wait-for", "soon", "--title", "Deploy")]
     [InlineData("--title", "--min", "2")]
-    [InlineData("--cancel-on-exit needs --wait", "--title", "Deploy", "--cancel-on-exit")]
-    [InlineData("'team' is not NAME=VALUE", "--tag", "team", "--title", "Deploy")]
+    [InlineData("--cancel-on-exit requires --wait", "--title", "Deploy", "--cancel-on-exit")]
+    [InlineData("'team' must be in the format NAME=VALUE", "--tag", "team", "--title", "Deploy")]
     public async Task What_makes_no_request_is_said_before_anything_is_sent(string message, params string[] options)
     {
         var service = new FakeService().On(Create, FakeService.Approval());
@@ -144,8 +144,8 @@ public sealed class RequestTests : IDisposable
             .On(Decision, $"https://status.example.com/api/approvals/{FakeService.Id}/decision", HttpStatusCode.Found).On(Decision, FakeService.Approval("approved"));
         var run = await Run.Async(service, "request", "--title", "Deploy", "--wait");
         run.Exit.ShouldBe(0, run.Error);
-        run.Error.ShouldContain($"The service does not answer: status 302 to https://status.example.com/api/approvals/{FakeService.Id}/decision. Trying again.");
-        run.Error.ShouldContain("The service answers again.");
+        run.Error.ShouldContain($"The server is not responding: status 302 to https://status.example.com/api/approvals/{FakeService.Id}/decision. Retrying.");
+        run.Error.ShouldContain("Reconnected to the server.");
     }
 
     [Fact]
@@ -153,7 +153,7 @@ public sealed class RequestTests : IDisposable
     {
         var service = new FakeService().On(Create, "https://service/api/approvals", HttpStatusCode.Found);
         (await Run.Async(service, "request", "--title", "Deploy", "--wait", "--idempotency-key", "build-4711"))
-            .ShouldBe(new Run(1, "", "http-302: The service is at https://service/; use that address.\n"));
+            .ShouldBe(new Run(1, "", "http-302: The server redirected to https://service/. Use that URL instead.\n"));
     }
 
     [Fact]
@@ -198,7 +198,7 @@ public sealed class RequestTests : IDisposable
         await interrupt.CancelAsync();
         var run = await running;
         run.Exit.ShouldBe(130);
-        run.Error.ShouldContain($"The request stays open; go on with: approvals wait {FakeService.Id}");
+        run.Error.ShouldContain($"The request is still pending. To resume waiting, run: approvals wait {FakeService.Id}");
         run.Output.ShouldBeEmpty();
     }
 
@@ -212,7 +212,7 @@ public sealed class RequestTests : IDisposable
         await interrupt.CancelAsync();
         var run = await running;
         run.Exit.ShouldBe(130);
-        run.Error.ShouldContain("The request was withdrawn.");
+        run.Error.ShouldContain("The request was cancelled.");
         run.Error.ShouldNotContain("--idempotency-key", customMessage: "a repeat would only find the withdrawn request");
         service.Calls[^1].Line.ShouldBe(Cancel);
     }

@@ -55,7 +55,7 @@ public sealed partial class ServiceTests(RealService service) : IClassFixture<Re
         using var shell = new Shell("approvals request --title 'Deploy 4713' --approver group:ops --wait", As(Requester));
         var id = await IdInAsync(shell);
         await service.KillAsync();
-        await shell.SaysAsync("The service does not answer");
+        await shell.SaysAsync("The server is not responding");
         await service.StartAsync();
         await PostAsync(Ann, $"/api/approvals/{id}/approve", "{}");
         (await shell.EndAsync()).Exit.ShouldBe(0);
@@ -86,7 +86,7 @@ public sealed partial class ServiceTests(RealService service) : IClassFixture<Re
         // Some programs, such as timeout, send their signal twice.
         foreach (var signal in signals)
             shell.Send(signal);
-        (await shell.EndAsync()).Error.ShouldContain("The request was withdrawn.");
+        (await shell.EndAsync()).Error.ShouldContain("The request was cancelled.");
         (await AsAsync(Requester, $"approvals wait {id}")).Exit.ShouldBe(12);
     }
 
@@ -104,7 +104,7 @@ public sealed partial class ServiceTests(RealService service) : IClassFixture<Re
     public async Task Standard_input_is_UTF_8_too()
     {
         var run = await AsAsync(Requester, """printf '{"customer":"M\374ller"}' | approvals request --title 'Deploy 4721' --context @-""");
-        (run.Exit, run.Error).ShouldBe((2, "Standard input is not UTF-8. It seems to be Windows-1252: save it as UTF-8.\n"));
+        (run.Exit, run.Error).ShouldBe((2, "Standard input is not UTF-8. It appears to be Windows-1252. Save it as UTF-8 and try again.\n"));
         run = await AsAsync(Requester, """printf '{"customer":"M\303\274ller"}' | approvals request --title 'Deploy 4721' --context @- -o json""");
         JsonNode.Parse(run.Output)!["context"]!["customer"]!.GetValue<string>().ShouldBe("Müller");
     }
@@ -191,7 +191,7 @@ public sealed partial class ServiceTests(RealService service) : IClassFixture<Re
         run.Output.ShouldContain("deployer: unchanged\n");
         run.Output.ShouldContain("not-decided: ");
         run.Output.ShouldMatch(@"\neyJ[\w-]+\.[\w-]+\.[\w-]+\n");
-        foreach (var line in (string[])["Policy +deployer, version 1", "Started by +user:bob, according to service:deployer", "Redeemed for +vault"])
+        foreach (var line in (string[])["Policy +deployer, version 1", "Started by +user:bob, as reported by service:deployer", "Redeemed for +vault"])
             run.Output.ShouldMatch(line + "\n");
     }
 

@@ -44,7 +44,7 @@ public sealed class ValidityTests
         string[] command = ["request", "--title", "Deploy", "--wait", "--redeem", "vault"];
         var run = await Run.Async(service, command);
         (run.Exit, run.Output).ShouldBe((0, "eyJ.a.b\n"));
-        run.Error.ShouldMatch("Started by +user:bob, according to service:ci\n");
+        run.Error.ShouldMatch("Started by +user:bob, as reported by service:ci\n");
         service.Calls.Count(call => call.Line.StartsWith(Decision, StringComparison.Ordinal)).ShouldBe(1, "the wait has told that it counts");
         service.Calls[^1].Body.ShouldBe("""{"audience":"vault"}""");
         (await Run.Async(service, [.. command, "-o", "json"])).Output.ShouldBe(Token + "\n");
@@ -58,7 +58,7 @@ public sealed class ValidityTests
         (run.Exit, run.Output).ShouldBe((10, ""));
         run.Error.ShouldContain("Tests are red.");
         service.Has(Redeem).ShouldBeFalse();
-        (await Run.Async(service, "request", "--title", "Deploy", "--redeem", "vault")).ShouldBe(new Run(2, "", "--redeem needs --wait.\n"));
+        (await Run.Async(service, "request", "--title", "Deploy", "--redeem", "vault")).ShouldBe(new Run(2, "", "--redeem requires --wait.\n"));
     }
 
     [Fact]
@@ -90,7 +90,7 @@ public sealed class ValidityTests
             .Refuse(Decision, HttpStatusCode.Gone, "expired", "It has expired.");
         var run = await Run.Async(service, [.. command, "-o", "json"]);
         (run.Exit, run.Output).ShouldBe((14, Approved + "\n"));
-        run.Error.ShouldContain("The approval has expired. Ask anew.\n");
+        run.Error.ShouldContain("The approval has expired. Create a new request.\n");
     }
 
     [Fact]
@@ -115,7 +115,7 @@ public sealed class ValidityTests
     public async Task Approval_is_shown_with_its_policy_and_its_time()
     {
         var shown = (await Run.Async(new FakeService().On(Get, Approved), "show", FakeService.Id)).Output;
-        foreach (var line in (string[])["Policy +production, version 3", "Concurrency +shop", "Counts until +2026-01-31 10:30:00Z .*", "Redeemed for +vault"])
+        foreach (var line in (string[])["Policy +production, version 3", "Concurrency +shop", "Valid until +2026-01-31 10:30:00Z .*", "Redeemed for +vault"])
             shown.ShouldMatch(line + "\n");
     }
 

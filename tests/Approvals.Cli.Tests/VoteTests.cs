@@ -39,7 +39,7 @@ public sealed class VoteTests
         var offered = FakeService.Approval().Replace("\"votes\":[]", """ "votes":[],"allowance":{"sameAs":["/build"],"uses":20,"forMs":7200000,"used":0,"until":null}""", StringComparison.Ordinal);
         var run = await Run.Async(new FakeService().On($"GET {Path}", offered), "show", FakeService.Id);
         string.Join(' ', run.Output.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))
-            .ShouldContain("May allow up to 20 more for 2h, with the same requester, workflow, server, sandbox setting and /build. All else is free");
+            .ShouldContain("Can pre-approve up to 20 more for 2h, with the same requester, workflow, server, sandbox setting and /build. Any other field can vary");
     }
 
     [Fact]
@@ -53,17 +53,17 @@ public sealed class VoteTests
         var run = await Run.Async(service, "allowances");
         run.Exit.ShouldBe(0, run.Error);
         run.Output.ShouldContain("6 of 10");
-        run.Output.ShouldContain("all else is free");
+        run.Output.ShouldContain("other fields can vary");
         (await Run.Async(service, "allowances", "--end", $"https://approvals.example.com/approvals/{FakeService.Id}")).Exit.ShouldBe(0);
         service.Calls[^1].Line.ShouldBe($"DELETE {Path}/allowance");
-        (await Run.Async(service, "approve", FakeService.Id, "--allow", "10")).ShouldBe(new Run(2, "", "--allow and --allow-for belong together.\n"));
+        (await Run.Async(service, "approve", FakeService.Id, "--allow", "10")).ShouldBe(new Run(2, "", "--allow and --allow-for must be used together.\n"));
     }
 
     [Fact]
     public async Task Reject_needs_a_reason_where_nobody_can_be_asked()
     {
         var service = new FakeService();
-        (await Run.Async(service, "reject", FakeService.Id)).ShouldBe(new Run(2, "", "A rejection needs a reason. Give it with --reason.\n"));
+        (await Run.Async(service, "reject", FakeService.Id)).ShouldBe(new Run(2, "", "A reason is required to reject a request. Pass it with --reason.\n"));
         service.Calls.ShouldBeEmpty();
     }
 
@@ -77,7 +77,7 @@ public sealed class VoteTests
     }
 
     [Theory]
-    [InlineData("tickets=1", "The request asks for no 'tickets'. It asks for ticket, percent, night.")]
+    [InlineData("tickets=1", "The request has no input named 'tickets'. Available inputs: ticket, percent, night.")]
     [InlineData("percent=much", "'percent' must be a number, such as 12.5.")]
     [InlineData("night=1", "'night' must be true or false.")]
     public async Task Inputs_that_do_not_fit_are_not_sent(string input, string message)
@@ -94,7 +94,7 @@ public sealed class VoteTests
         service.Calls[0].Body.ShouldBe("""{"to":"user:bob","reason":"I am away."}""");
         (await Run.Async(service, "delegate", FakeService.Id, "--revoke")).Exit.ShouldBe(0);
         foreach (var wrong in (string[][])[["delegate", FakeService.Id], ["delegate", FakeService.Id, "--revoke", "--to", "user:bob"]])
-            (await Run.Async(service, wrong)).Error.ShouldStartWith("Say either with --to who is to vote, or --revoke.");
+            (await Run.Async(service, wrong)).Error.ShouldStartWith("Specify either --to or --revoke.");
         service.Calls.Count.ShouldBe(2);
     }
 

@@ -55,9 +55,9 @@ public sealed class WorkflowTests
     }
 
     [Theory]
-    [InlineData("there is no command for the type 'aproval'", "\"type\":\"approval\"", "\"type\":\"aproval\"")]
+    [InlineData("no command is defined for the type 'aproval'", "\"type\":\"approval\"", "\"type\":\"aproval\"")]
     [InlineData("title", "\"title\":\"Approve Production Deployment\",", "")]
-    [InlineData("is not a workflow", "{\"id\":\"production", "")]
+    [InlineData("is not a valid workflow", "{\"id\":\"production", "")]
     public async Task What_is_wrong_is_said_before_anything_runs(string message, string replaced, string by)
     {
         var service = new FakeService();
@@ -75,7 +75,7 @@ public sealed class WorkflowTests
     {
         var service = new FakeService();
         var run = await RunAsync(service, Workflow, "--command", type + "=./deploy.sh");
-        run.ShouldBe(new Run(2, "", $"No job that runs a command has the type '{type}' of --command. Known are build, deploy.\n"));
+        run.ShouldBe(new Run(2, "", $"--command specifies the type '{type}', but no command job has that type. Available types: build, deploy.\n"));
         service.Calls.ShouldBeEmpty();
     }
 

@@ -93,7 +93,7 @@ public sealed class ReceiptTests
     {
         foreach (var header in new[] { """{"alg":"none","kid":"KID"}""", """{"alg":"HS256","kid":"KID"}""", """{"alg":"ES256","kid":"KID","crit":["exp"]}""", """{"alg":"ES256"}""", """{"alg":"ES256","kid":"other"}""", "[]", "{" })
             Should.Throw<ReceiptException>(() => Receipt.Verify(SignedReceipt.Make(header).Text, Signed.KeySet));
-        Should.Throw<ReceiptException>(() => Receipt.Verify(Signed.Text, SignedReceipt.Make().KeySet)).Message.ShouldContain("no key");
+        Should.Throw<ReceiptException>(() => Receipt.Verify(Signed.Text, SignedReceipt.Make().KeySet)).Message.ShouldContain("does not contain the key");
         foreach (var set in new[] { "{}", "[]", "nonsense", """{"keys":[7]}""", Signed.KeySet.Replace("\"x\":\"", "\"x\":\"AA", StringComparison.Ordinal) })
             Should.Throw<ReceiptException>(() => Receipt.Verify(Signed.Text, set));
     }

@@ -137,7 +137,7 @@ public sealed class RepeatingTests : IAsyncLifetime
     {
         service.PlannedMisbehaviours.Enqueue(Misbehaviour.Redirect($"http://localhost:{service.Address.Port}/below"));
         var moved = await Should.ThrowAsync<ApprovalsException>(() => new ApprovalsClient(service.Address, "ak_test").CreateAsync(new CreateApproval { Title = "Deploy" }));
-        moved.Message.ShouldBe($"The service is at http://localhost:{service.Address.Port}/below/; use that address.");
+        moved.Message.ShouldBe($"The server redirected to http://localhost:{service.Address.Port}/below/. Use that URL instead.");
         moved.OutcomeUnknown.ShouldBeFalse();
         service.Requests.Count.ShouldBe(1);
     }
@@ -150,7 +150,7 @@ public sealed class RepeatingTests : IAsyncLifetime
         var root = $"https://{service.Address.Host}{port}";
         service.PlannedMisbehaviours.Enqueue(Misbehaviour.Redirect(root, status));
         var moved = await Should.ThrowAsync<ApprovalsException>(() => new ApprovalsClient(service.Address, "ak_test").WaitForDecisionAsync(Guid.NewGuid()));
-        moved.Message.ShouldBe($"The service is at {root}/; use that address.");
+        moved.Message.ShouldBe($"The server redirected to {root}/. Use that URL instead.");
         service.Requests.Count.ShouldBe(1);
     }
 
@@ -171,7 +171,7 @@ public sealed class RepeatingTests : IAsyncLifetime
         using var http = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false }) { BaseAddress = service.Address };
         var client = new ApprovalsClient(http, new ApprovalsClientOptions { MaxAttempts = 1 });
         var away = await Should.ThrowAsync<ApprovalsException>(() => client.CreateAsync(new CreateApproval { Title = "Deploy" }));
-        away.Message.ShouldBe("A proxy leads to http://status.localhost:1/api/approvals instead of the service; the outcome is unknown.");
+        away.Message.ShouldBe("A proxy redirected to http://status.localhost:1/api/approvals instead of forwarding the server's response; the outcome is unknown.");
         away.OutcomeUnknown.ShouldBeTrue();
     }
 

@@ -129,7 +129,7 @@ public sealed class ValidityTests : IAsyncLifetime
         var running = Orchestrator().ExecuteAsync(Pipeline());
         service.Decide(await service.PolledApprovalAsync(), "cancelled", supersededBy: newer);
         var job = (await running).Jobs["gate"];
-        job.Reason.ShouldBe($"The request was cancelled (superseded): approval {newer} has replaced it.");
+        job.Reason.ShouldBe($"The request was cancelled (superseded): superseded by approval {newer}.");
         ApprovalOutput.Of(job).SupersededBy.ShouldBe(newer);
     }
 

@@ -41,7 +41,7 @@ public sealed class WorkflowTests : IAsyncLifetime
         service.Decide(await service.PolledApprovalAsync(), "approved");
         (await running).Succeeded.ShouldBeTrue();
         service.Created.ShouldBe(1);
-        progress.Count(report => report.Message?.StartsWith("trying again", StringComparison.Ordinal) == true).ShouldBe(2);
+        progress.Count(report => report.Message?.StartsWith("retrying", StringComparison.Ordinal) == true).ShouldBe(2);
     }
 
     [Theory]
@@ -158,7 +158,7 @@ public sealed class WorkflowTests : IAsyncLifetime
         var workflow = new Workflow("w", [new Job("a", "note", []), new Job("b", "note", ["a"])]);
         await Orchestrator(journalFile).ExecuteAsync(workflow);
         var changed = workflow with { Jobs = [workflow.Jobs[0], workflow.Jobs[1] with { Config = JsonElement.Parse("""{"build":4712}""") }] };
-        (await Should.ThrowAsync<IOException>(() => Orchestrator(journalFile).ExecuteAsync(changed))).Message.ShouldContain("were changed");
+        (await Should.ThrowAsync<IOException>(() => Orchestrator(journalFile).ExecuteAsync(changed))).Message.ShouldContain("have changed");
         ran.ShouldBe(["a", "b"]);
     }
 
@@ -180,7 +180,7 @@ public sealed class WorkflowTests : IAsyncLifetime
         var workflow = new Workflow("w", [new Job("build", "pass", []), new Job("say", "echo", ["build"], JsonElement.Parse("""{"a":1}""")), new Job("bad", "fail", ["say"])]);
         var result = await orchestrator.ExecuteAsync(workflow);
         progress.Single(report => report is { JobId: "say", Stage: JobStage.Running }).Message.ShouldBe("""say {"a":1} {"build":{"version":4711}}""");
-        result.Jobs["bad"].Reason.ShouldBe("sh ended with 3.");
+        result.Jobs["bad"].Reason.ShouldBe("sh exited with code 3.");
     }
 
     [Fact]
@@ -211,22 +211,22 @@ public sealed class WorkflowTests : IAsyncLifetime
             """);
         var invalid = await Should.ThrowAsync<InvalidWorkflowException>(() => Orchestrator().ExecuteAsync(workflow));
         invalid.Errors.ShouldBe([
-            "The workflow has the unknown field 'version'; known are id, jobs.",
-            "Job 'deploy' has the unknown field 'depends'; known are id, type, dependencies, config.",
+            "The workflow has an unknown field 'version'. Valid fields: id, jobs.",
+            "Job 'deploy' has an unknown field 'depends'. Valid fields: id, type, dependencies, config.",
             "2 jobs have the id 'build'.",
             "Job 'ask' depends on 'biuld', which does not exist.",
-            "These jobs depend on each other in a circle: circle, square.",
-            "Job 'ask': 'title' must be one line of 1 to 200 characters.",
-            "Job 'ask': 'timeoutMs' must be 0 to ten years in milliseconds.",
+            "These jobs have a circular dependency: circle, square.",
+            "Job 'ask': 'title' must be a single line of 1 to 200 characters.",
+            "Job 'ask': 'timeoutMs' must be between 0 and ten years, in milliseconds.",
             "Job 'ask': 'timeoutAction' must be one of reject, approve, escalate.",
-            "Job 'ask': 'requireMinApprovers' must be 1 to 500.",
-            "Job 'ask': 'notifyUsers' must be a list of e-mail addresses.",
+            "Job 'ask': 'requireMinApprovers' must be between 1 and 500.",
+            "Job 'ask': 'notifyUsers' must be a list of email addresses.",
             "Job 'ask': 'notifyChannels' must be a list of slack, email, webhook, in-app, teams, discord.",
             "Job 'ask': 'autoApprove' must be an object with a condition, such as {\"path\": \"/environment\", \"op\": \"eq\", \"value\": \"staging\"}.",
             "Job 'ask': 'aprovers' is unknown.",
-            "Job 'deploy' has the type 'deploy', for which there is no handler.",
+            "Job 'deploy' has the type 'deploy', which has no registered handler.",
             "Job 'untitled': 'title' is required.",
-            "Job 'untitled': 'timeoutAction' is escalate, but there is no 'escalation'."]);
+            "Job 'untitled': 'escalation' is required when 'timeoutAction' is escalate."]);
         ran.ShouldBeEmpty();
         service.Requests.ShouldBeEmpty();
     }
@@ -234,16 +234,16 @@ public sealed class WorkflowTests : IAsyncLifetime
     [Theory]
     [InlineData("""{"title":"t","approvers":["security"]}""", "'approvers' must be a list of user:NAME, group:NAME or service:NAME.")]
     [InlineData("""{"title":"t","approvers":["group:"]}""", "'approvers' must be a list of user:NAME, group:NAME or service:NAME.")]
-    [InlineData("""{"title":"t","stages":[{"name":"one","rules":[{"from":["group:ops","ann"]}]}]}""", "'stages' must be a list of stages whose rules name user:NAME, group:NAME or service:NAME in 'from'.")]
-    [InlineData("""{"title":"t","escalation":[{"afterMs":1,"to":["cto"]}]}""", "'escalation' must be a list of levels that name user:NAME, group:NAME or service:NAME in 'to'.")]
-    [InlineData("""{"title":"t","notifyUsers":[null]}""", "'notifyUsers' must be a list of e-mail addresses.")]
-    [InlineData("""{"title":"t","timeoutMs":315360000001}""", "'timeoutMs' must be 0 to ten years in milliseconds.")]
-    [InlineData("""{"title":"t","timeoutMs":0.5}""", "'timeoutMs' must be 0 to ten years in milliseconds.")]
-    [InlineData("""{"title":"t","requireMinApprovers":4294967297}""", "'requireMinApprovers' must be 1 to 500.")]
+    [InlineData("""{"title":"t","stages":[{"name":"one","rules":[{"from":["group:ops","ann"]}]}]}""", "'stages' must be a list of stages whose rules specify user:NAME, group:NAME or service:NAME in 'from'.")]
+    [InlineData("""{"title":"t","escalation":[{"afterMs":1,"to":["cto"]}]}""", "'escalation' must be a list of levels that specify user:NAME, group:NAME or service:NAME in 'to'.")]
+    [InlineData("""{"title":"t","notifyUsers":[null]}""", "'notifyUsers' must be a list of email addresses.")]
+    [InlineData("""{"title":"t","timeoutMs":315360000001}""", "'timeoutMs' must be between 0 and ten years, in milliseconds.")]
+    [InlineData("""{"title":"t","timeoutMs":0.5}""", "'timeoutMs' must be between 0 and ten years, in milliseconds.")]
+    [InlineData("""{"title":"t","requireMinApprovers":4294967297}""", "'requireMinApprovers' must be between 1 and 500.")]
     [InlineData("""{"title":"t","initiator":"group:ops"}""", "'initiator' must be user:NAME.")]
-    [InlineData("""{"title":"t","validForMs":0}""", "'validForMs' must be at least 1, in milliseconds.")]
+    [InlineData("""{"title":"t","validForMs":0}""", "'validForMs' must be at least 1 millisecond.")]
     [InlineData("""{"title":null}""", "'title' is required.")]
-    [InlineData("""{"title":"t","timeoutAction":"escalate","escalation":null}""", "'timeoutAction' is escalate, but there is no 'escalation'.")]
+    [InlineData("""{"title":"t","timeoutAction":"escalate","escalation":null}""", "'escalation' is required when 'timeoutAction' is escalate.")]
     public void Approval_that_the_service_would_refuse_is_reported(string config, string error) => ErrorsOf(config).ShouldBe(["Job 'ask': " + error]);
 
     [Theory]
@@ -255,11 +255,11 @@ public sealed class WorkflowTests : IAsyncLifetime
 
     [Theory]
     [InlineData("[]", "The workflow must be an object.")]
-    [InlineData("""{"id":"w"}""", "The workflow needs 'jobs', a list.")]
+    [InlineData("""{"id":"w"}""", "The workflow requires a 'jobs' list.")]
     [InlineData("""{"id":"w","jobs":[7]}""", "Job 1 must be an object.")]
     [InlineData("""{"id":"w","jobs":[{"id":"a"}]}""", "Job 'a' needs 'type', a text.")]
-    [InlineData("""{"id":"w","jobs":[{"id":"a","type":"note","dependencies":"b"}]}""", "Job 'a': 'dependencies' must be a list of job ids.")]
-    [InlineData("""{"id":"","jobs":[]}""", "The workflow needs 'id', a text.")]
+    [InlineData("""{"id":"w","jobs":[{"id":"a","type":"note","dependencies":"b"}]}""", "Job 'a': 'dependencies' must be a list of job IDs.")]
+    [InlineData("""{"id":"","jobs":[]}""", "The workflow requires 'id', which must be a string.")]
     public void Malformed_workflow_is_reported(string json, string error) => Orchestrator().Validate(Workflow.Parse(json)).ShouldContain(error);
 
     private IReadOnlyList<string> ErrorsOf(string config) => Orchestrator().Validate(new Workflow("w", [new Job("ask", "approval", [], JsonElement.Parse(config))]));

@@ -142,7 +142,7 @@ public sealed class ClientSampleTests(LiveService service)
         await using var run = Sample.Start(service, "sh", ["shell/approved.sh", "Deploy 4713", "echo", "the command ran"], ("APPROVALS_URL", proxy.Urls.Single()));
 
         (await run.ExitAsync()).ShouldBe(1, run.Output);
-        run.Output.ShouldContain("did not say");
+        run.Output.ShouldContain("did not include the status");
         run.Output.ShouldNotContain("the command ran");
     }
 
@@ -155,7 +155,7 @@ public sealed class ClientSampleTests(LiveService service)
         await using var balancer = await FakeProxy.RedirectAsync(service.Url);
         await using var run = Sample.Start(service, program, arguments, ("APPROVALS_URL", balancer.Urls.Single()));
         (await run.ExitAsync()).ShouldBe(1, run.Output);
-        run.Output.ShouldContain($"The service is at {service.Url}");
+        run.Output.ShouldContain($"The server redirected to {service.Url}");
     }
 
     [Theory]
@@ -176,7 +176,7 @@ public sealed class ClientSampleTests(LiveService service)
         var address = balancer.Urls.Single();
         await using var run = Sample.Start(service, program, arguments, ("APPROVALS_URL", address));
         (await run.ExitAsync()).ShouldBe(1, run.Output);
-        run.Output.ShouldContain($"The service is at {address.Replace("http:", "https:", StringComparison.Ordinal)};");
+        run.Output.ShouldContain($"The server redirected to {address.Replace("http:", "https:", StringComparison.Ordinal)}. ");
     }
 
     [Theory]
@@ -210,6 +210,6 @@ public sealed class ClientSampleTests(LiveService service)
         }));
         await using var run = Sample.Start(service, "sh", ["shell/approved.sh", "Deploy 4714"], ("APPROVALS_URL", proxy.Urls.Single()));
         (await run.ExitAsync()).ShouldBe(1, run.Output);
-        run.Output.ShouldBe("A proxy answered instead of the service, and leads to https://login.example.com/sign-in\n");
+        run.Output.ShouldBe("A proxy intercepted the call and redirected to https://login.example.com/sign-in\n");
     }
 }

@@ -47,7 +47,7 @@ public sealed class TypeScriptSampleTests(LiveService service)
             """;
         await using var run = Sample.Start(service, "node", ["--input-type=module", "--eval", program], ("APPROVALS_URL", balancer.Urls.Single()));
         (await run.ExitAsync()).ShouldBe(0, run.Output);
-        run.Output.ShouldBe($"The service is at {service.Url}; use that address.\n");
+        run.Output.ShouldBe($"The server redirected to {service.Url}. Use that URL instead.\n");
     }
 
     [Fact]
@@ -77,7 +77,7 @@ public sealed class TypeScriptSampleTests(LiveService service)
             """;
         await using var run = Sample.Start(service, "node", ["--input-type=module", "--eval", program], ("APPROVALS_URL", url));
         (await run.ExitAsync()).ShouldBe(0, run.Output);
-        run.Output.ShouldBe($"A proxy answered with a page instead of the service: {url}/api/approvals/4711\n");
+        run.Output.ShouldBe($"A proxy returned a web page instead of the server's response: {url}/api/approvals/4711\n");
     }
 
     [Fact]

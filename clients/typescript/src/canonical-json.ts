@@ -19,7 +19,7 @@ export function plain(value: unknown, convert = true, path = ""): Json {
     }
   }
   const kind = typeof value === "number" ? value : Object.prototype.toString.call(value).slice(8, -1);
-  throw new TypeError(`The value at "${path}" is no JSON: ${kind}`);
+  throw new TypeError(`The value at "${path}" is not JSON serializable: ${kind}`);
 }
 
 export function isRecord(value: unknown): value is Record<string, unknown> {

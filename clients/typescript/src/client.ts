@@ -192,13 +192,13 @@ export class ApprovalsClient {
 
 function checked(key: string): string {
   if (/^[!-~]{1,255}$/.test(key)) return key;
-  throw new TypeError("An idempotency key has 1 to 255 visible ASCII characters.");
+  throw new TypeError("The idempotency key must be 1 to 255 visible ASCII characters.");
 }
 
 /** The id becomes part of an address, so it must not lead elsewhere. */
 function checkedId(id: string): string {
   if (/^[\w-]+$/.test(id)) return id;
-  throw new TypeError(`"${id}" is not the id of an approval.`);
+  throw new TypeError(`"${id}" is not a valid request ID.`);
 }
 
 const pathOf = (id: string, rest = "") => `/api/approvals/${checkedId(id)}${rest}`;

@@ -67,7 +67,7 @@ interface Changes {
 export function changesSince(exchange: Exchange, since: number | undefined, signal?: AbortSignal): Promise<Changes> {
   const wait = since === undefined ? 0 : 25;
   const answer = exchange.once<Changes>({ path: `/embed/changes?since=${since ?? 0}&wait=${wait}`, signal, limitMs: wait * 1_000 + graceMs });
-  return answer.then((changes) => changes ?? Promise.reject(new ApprovalsError("The service did not say what has changed.")));
+  return answer.then((changes) => changes ?? Promise.reject(new ApprovalsError("The server returned an empty response instead of changes.")));
 }
 
 /** Joins the changes of this time in one answer, because a busy service would otherwise answer every poll at once. */

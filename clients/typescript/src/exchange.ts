@@ -49,7 +49,7 @@ export class Exchange {
   constructor(options: ApprovalsClientOptions) {
     this.options = options;
     this.url = (options.url ?? environment("APPROVALS_URL") ?? "http://localhost:8080").replace(/\/+$/, "");
-    if (!/^https?:\/\//i.test(this.url)) throw new TypeError(`"${this.url}" is not an http or https address.`);
+    if (!/^https?:\/\//i.test(this.url)) throw new TypeError(`"${this.url}" is not a valid http or https URL.`);
   }
 
   /** Repeats the call while its outcome is unknown or the service asks to wait. Each call has a key, or the same effect again. */
@@ -88,9 +88,9 @@ export class Exchange {
       if (json) return json as T;
     }
     const root = this.movedTo(answer, call);
-    if (root) throw new ApprovalsError(`The service is at ${root}; use that address.`, answer.status);
+    if (root) throw new ApprovalsError(`The server redirected to ${root}. Use that URL instead.`, answer.status);
     // A proxy that wants somebody to sign in, or to know about maintenance, answers with its page, or leads there. Browsers hide where to.
-    if (answer.status < 400) throw new ApprovalsError(`A proxy answered instead of the service at ${this.url}; the outcome is unknown.`);
+    if (answer.status < 400) throw new ApprovalsError(`A proxy responded instead of the server at ${this.url}; the outcome is unknown.`);
     throw refusal(answer, type.includes("json") ? (parse(text) as Problem | null) : null);
   }
 
@@ -99,12 +99,12 @@ export class Exchange {
       return await within(call.limitMs ?? usualLimitMs, call.signal, async (signal) => {
         const answer = await this.fetch(call, token, signal);
         const text = await answer.text();
-        if (isCut(answer, text)) throw new Error("the connection ended within the body");
+        if (isCut(answer, text)) throw new Error("the response body was truncated");
         return [answer, text];
       });
     } catch (failure) {
       call.signal?.throwIfAborted();
-      throw new ApprovalsError(`No answer came from ${this.url} (${causeOf(failure)}); the outcome is unknown.`, null, null, null, failure);
+      throw new ApprovalsError(`No response from ${this.url} (${causeOf(failure)}); the outcome is unknown.`, null, null, null, failure);
     }
   }
 
@@ -157,7 +157,7 @@ function isCut({ status, headers }: Response, text: string): boolean {
 
 function refusal(answer: Response, problem: Problem | null): ApprovalsError {
   const fields = Object.entries(problem?.errors ?? {}).map(([name, texts]) => ` ${name}: ${texts.join(" ")}`);
-  const message = (problem?.detail ?? problem?.title ?? `The service answered ${answer.status}.`) + fields.join("");
+  const message = (problem?.detail ?? problem?.title ?? `The server returned HTTP ${answer.status}.`) + fields.join("");
   const after = answer.headers.get("Retry-After");
   // A date is by the clock of the service, and the one here may be hours off.
   const delay = after === null ? null : /^\d+$/.test(after) ? Number(after) * 1_000 : Date.parse(after) - (Date.parse(answer.headers.get("Date") ?? "") || Date.now());

@@ -92,7 +92,7 @@ export class Gate {
       const named = frozen.length === 1 && isRecord(only) ? only : undefined;
       const context = { ...options.context, ...(named ?? { arguments: frozen }) };
       const approval = await this.ask(filled(title, named ?? Object.fromEntries(frozen.entries())), { ...options, context });
-      if (approval.contextHash !== contextHash(context)) throw new ApprovalsError("Something else was approved than this call.", 409, { code: "context-mismatch" });
+      if (approval.contextHash !== contextHash(context)) throw new ApprovalsError("This call does not match the approved context.", 409, { code: "context-mismatch" });
       return await run(...frozen);
     };
   }
@@ -145,7 +145,7 @@ export const gate = new Gate();
 /** A title is one line of at most 200 characters. Whatever is cut off is in the context. */
 function filled(title: string, values: Record<string, unknown>): string {
   const text = title.replace(/\{(\w+)\}/g, (_, name: string) => {
-    if (!Object.hasOwn(values, name)) throw new TypeError(`The title names "${name}", which is no argument of this call.`);
+    if (!Object.hasOwn(values, name)) throw new TypeError(`The title refers to "${name}", which is not an argument of this call.`);
     const value = values[name];
     return (typeof value === "string" ? value : canonical(value)).replace(/\s+/g, " ");
   });

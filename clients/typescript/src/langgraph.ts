@@ -81,7 +81,7 @@ async function answer(name: string[], value: unknown, options: RunOptions): Prom
 
 function questionIn(value: unknown): CreateApproval {
   if (isRecord(value) && typeof value["title"] === "string") return value as unknown as CreateApproval;
-  throw new TypeError("The value of an interrupt is a title, or the fields of a request with a title.");
+  throw new TypeError("The interrupt value must be a title, or a request object with a title.");
 }
 
 /** A call about which `humanInTheLoopMiddleware` asks. */

@@ -48,12 +48,12 @@ export class Receipt {
    */
   static async verify(receipt: string, keySet: KeySet): Promise<Receipt> {
     const [header, payload, signature, ...more] = receipt.trim().split(".");
-    if (!header || !payload || !signature || more.length > 0) throw new ReceiptError("A receipt has three parts.");
+    if (!header || !payload || !signature || more.length > 0) throw new ReceiptError("The receipt must be a three-part JWS.");
     const { alg, kid, crit } = json(header) as { alg?: unknown; kid?: unknown; crit?: unknown };
     // A forged receipt could name a weak algorithm. And whoever knows no extensions refuses a receipt that needs one (RFC 7515, section 4.1.11).
-    if (alg !== "ES256" || typeof kid !== "string" || crit !== undefined) throw new ReceiptError("The receipt is not signed with ES256 by a key that it names.");
+    if (alg !== "ES256" || typeof kid !== "string" || crit !== undefined) throw new ReceiptError("The receipt must be signed with ES256 and include a key ID.");
     const key = keySet.keys.find((one) => one.kid === kid && one.crv === "P-256");
-    if (!key) throw new ReceiptError(`The key set has no key ${kid}.`);
+    if (!key) throw new ReceiptError(`The key set does not contain the key ${kid}.`);
     const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
     let isValid: boolean;
     try {
@@ -61,7 +61,7 @@ export class Receipt {
       const imported = await crypto.subtle.importKey("jwk", { kty: "EC", crv: "P-256", x: x!, y: y! }, algorithm, false, ["verify"]);
       isValid = await crypto.subtle.verify(algorithm, imported, bytes(signature), new TextEncoder().encode(`${header}.${payload}`));
     } catch (unusable) {
-      throw unusable instanceof ReceiptError ? unusable : new ReceiptError(`The key ${kid} cannot be used.`, { cause: unusable });
+      throw unusable instanceof ReceiptError ? unusable : new ReceiptError(`The key ${kid} is invalid.`, { cause: unusable });
     }
     if (!isValid) throw new ReceiptError("The signature does not match the content of the receipt.");
     return new Receipt(json(payload) as ReceiptContent);
@@ -76,7 +76,7 @@ export class Receipt {
   approves(id: string, context: Readonly<Record<string, unknown>>, ...policy: [policy?: string]): boolean {
     const { approvalId, outcome, cause, validUntil, votes, policy: applied } = this.content;
     // A receipt without a policy has no name either. So a worker whose setting is missing would accept the requester's own rules.
-    if (policy.length > 0 && !policy[0]) throw new TypeError("The name of the policy is missing.");
+    if (policy.length > 0 && !policy[0]) throw new TypeError("The policy name must not be empty.");
     const isByPeople = () => cause === "votes" && applied?.name === policy[0] && votes.some((vote) => vote.verdict === "approve" && vote.by.startsWith("user:"));
     const isCurrent = !validUntil || Date.parse(validUntil) > Date.now();
     return outcome === "approved" && approvalId === id.toLowerCase() && isCurrent && this.isAbout(context) && (policy.length === 0 || isByPeople());
@@ -96,7 +96,7 @@ function bytes(part: string): Uint8Array<ArrayBuffer> {
   } catch {
     // Refused below.
   }
-  throw new ReceiptError("A part of the receipt is not base64url.");
+  throw new ReceiptError("The receipt contains invalid base64url.");
 }
 
 function json(part: string): object {
@@ -106,5 +106,5 @@ function json(part: string): object {
   } catch (unreadable) {
     if (unreadable instanceof ReceiptError) throw unreadable;
   }
-  throw new ReceiptError("A part of the receipt is not a JSON object.");
+  throw new ReceiptError("The receipt header or payload is not a JSON object.");
 }

@@ -3,7 +3,7 @@ export async function within<T>(milliseconds: number, signal: AbortSignal | unde
   signal?.throwIfAborted();
   const controller = new AbortController();
   const end = () => controller.abort(signal?.reason);
-  const timer = setTimeout(() => controller.abort(new Error(`There was no answer within ${milliseconds / 1_000} s.`)), milliseconds);
+  const timer = setTimeout(() => controller.abort(new Error(`No response was received within ${milliseconds / 1_000} s.`)), milliseconds);
   signal?.addEventListener("abort", end, { once: true });
   try {
     return await run(controller.signal);

@@ -60,12 +60,12 @@ test("A balancer that leads elsewhere for good is named, and a page of a proxy i
   let location;
   const url = await serve(t, ({ path }) => ({ ...(location ? { status: location[0], headers: { Location: location[1] + path } } : { text: "<html>Sign in first.</html>", headers: { "Content-Type": "text/html" } }) }));
   const client = new ApprovalsClient({ url, token: "t", maxAttempts: 1 });
-  await assert.rejects(client.get("4711"), { outcomeUnknown: true, message: /^A proxy answered instead of the service/ });
+  await assert.rejects(client.get("4711"), { outcomeUnknown: true, message: /^A proxy responded instead of the server/ });
   location = [308, "https://approvals.example.com/here"];
-  await assert.rejects(client.get("4711"), { status: 308, message: "The service is at https://approvals.example.com/here; use that address." });
+  await assert.rejects(client.get("4711"), { status: 308, message: "The server redirected to https://approvals.example.com/here. Use that URL instead." });
   await assert.rejects(client.waitForDecision("4711"), { status: 308 });
   location = [302, url.replace("http:", "https:")];
-  await assert.rejects(client.get("4711"), { message: `The service is at ${location[1]}; use that address.` });
+  await assert.rejects(client.get("4711"), { message: `The server redirected to ${location[1]}. Use that URL instead.` });
   location = [302, "https://login.example.com/?to="];
   await assert.rejects(client.get("4711"), { outcomeUnknown: true });
 });

@@ -6,7 +6,7 @@ namespace Approvals.Cli.Arguments;
 /// <summary>The argument that names an approval: its id, or the address of its page.</summary>
 internal static class ApprovalId
 {
-    public static Argument<Guid> Argument() => new("ID") { Description = "Id of the approval, or the address of its page.", CustomParser = Parse };
+    public static Argument<Guid> Argument() => new("ID") { Description = "The request ID, or the URL of the request page.", CustomParser = Parse };
 
     public static Argument<Guid?> OptionalArgument(string description) =>
         new("ID") { Description = description, Arity = ArgumentArity.ZeroOrOne, CustomParser = result => result.Tokens.Count == 0 ? null : Parse(result) };
@@ -21,7 +21,7 @@ internal static class ApprovalId
     {
         var text = result.Tokens[0].Value;
         if (!TryParse(text, out var id))
-            result.AddError($"'{text}' is neither the id of an approval nor the address of its page.");
+            result.AddError($"'{text}' is not a valid request ID or URL.");
         return id;
     }
 }

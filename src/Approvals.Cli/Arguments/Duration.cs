@@ -26,7 +26,7 @@ internal static class Duration
     /// <summary>Returns null, and what is wrong, when the text is no duration.</summary>
     public static TimeSpan? Parse(string text, out string error)
     {
-        error = $"'{text}' is not a duration {Examples}.";
+        error = $"'{text}' is not a valid duration. Use a value {Examples}.";
         if (text.Contains(':', StringComparison.Ordinal))
             return TimeSpan.TryParseExact(text, "c", CultureInfo.InvariantCulture, out var clock) && clock >= TimeSpan.Zero ? clock : null;
         var digits = text.AsSpan().TrimEnd("abcdefghijklmnopqrstuvwxyz");
@@ -44,7 +44,7 @@ internal static class Duration
         // A bare number is in milliseconds everywhere else, which nobody means who writes --timeout 30.
         if (digits.Length == text.Length && count is > 0 and < 1000)
         {
-            error = $"'{text}' has no unit. Write {text}s, {text}m or {text}h.";
+            error = $"'{text}' is missing a unit. Use {text}s, {text}m or {text}h.";
             return null;
         }
 

@@ -91,7 +91,7 @@ internal static class EarlierWords
         }
         catch (Exception other) when (other is JsonException or InvalidOperationException)
         {
-            throw new UsageException("--inputs must be a JSON object. Better is an --input for each, such as --input ticket=CHG-1.");
+            throw new UsageException("--inputs must be a JSON object. Alternatively, pass --input once per value, such as --input ticket=CHG-1.");
         }
     }
 }

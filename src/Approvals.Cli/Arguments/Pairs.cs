@@ -16,9 +16,9 @@ internal static class Pairs
             foreach (var text in result.Tokens.Select(token => token.Value))
             {
                 if (text.Split('=', 2) is not [{ Length: > 0 } key, var value])
-                    result.AddError($"'{text}' is not NAME=VALUE.");
+                    result.AddError($"'{text}' must be in the format NAME=VALUE.");
                 else if (!pairs.TryAdd(key, value))
-                    result.AddError($"'{key}' is given twice.");
+                    result.AddError($"'{key}' was specified more than once.");
             }
 
             return pairs;

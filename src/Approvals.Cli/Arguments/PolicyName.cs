@@ -5,15 +5,15 @@ namespace Approvals.Cli.Arguments;
 /// <summary>The name of a named policy. It is checked here, because it becomes a part of an address.</summary>
 internal static class PolicyName
 {
-    public const string Rule = "1 to 100 of a-z, 0-9, '.', '_' and '-'";
+    public const string Rule = "1 to 100 characters (a-z, 0-9, '.', '_' and '-')";
 
     public static Argument<string> Argument()
     {
-        var argument = new Argument<string>("NAME") { Description = "Name of the policy, as 'approvals policy list' shows it." };
+        var argument = new Argument<string>("NAME") { Description = "The policy name, as shown by 'approvals policy list'." };
         argument.Validators.Add(result =>
         {
             if (result.Tokens is [{ Value: var name }] && !IsValid(name))
-                result.AddError($"'{name}' is not the name of a policy: it has {Rule}.");
+                result.AddError($"'{name}' is not a valid policy name. Use {Rule}.");
         });
         return argument;
     }

@@ -21,8 +21,8 @@ internal static class RequestSize
         if (size <= MaxBytes)
             return;
         var (name, bytes) = Parts(request).MaxBy(part => part.Bytes);
-        var cause = bytes > size / 10 ? string.Create(CultureInfo.InvariantCulture, $" Its largest part is {name}, with {bytes:N0} bytes.") : "";
-        throw new UsageException(string.Create(CultureInfo.InvariantCulture, $"The request is too large: it has {size:N0} bytes as JSON, and the limit is {MaxBytes:N0} (256 KiB).{cause}"));
+        var cause = bytes > size / 10 ? string.Create(CultureInfo.InvariantCulture, $" The largest part is {name} ({bytes:N0} bytes).") : "";
+        throw new UsageException(string.Create(CultureInfo.InvariantCulture, $"The request is too large: it is {size:N0} bytes as JSON, and the limit is {MaxBytes:N0} (256 KiB).{cause}"));
     }
 
     private static IEnumerable<(string Name, int Bytes)> Parts(CreateApproval request)

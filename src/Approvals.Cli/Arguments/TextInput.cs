@@ -33,7 +33,7 @@ internal static class TextInput
         while (stream.Read(buffer) is > 0 and var length)
         {
             if (bytes.Length + length > maxBytes)
-                throw TooLarge(name, maxBytes, "more than that");
+                throw TooLarge(name, maxBytes, "larger");
             bytes.Write(buffer, 0, length);
         }
 
@@ -55,8 +55,8 @@ internal static class TextInput
         catch (DecoderFallbackException)
         {
             throw new UsageException(GuessEncoding(bytes) is { } guess
-                ? $"{name} is not UTF-8. It seems to be {guess}: save it as UTF-8."
-                : $"{name} is binary data, not text. Only UTF-8 and UTF-16 text can be read.");
+                ? $"{name} is not UTF-8. It appears to be {guess}. Save it as UTF-8 and try again."
+                : $"{name} is binary data, not text. Only UTF-8 and UTF-16 text is supported.");
         }
     }
 
@@ -66,7 +66,7 @@ internal static class TextInput
         if (bytes is [0xFF, 0xFE, 0, 0, ..] or [0, 0, 0xFE, 0xFF, ..])
             return "UTF-32";
         if (bytes is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..])
-            return "damaged UTF-16";
+            return "malformed UTF-16";
         if (!bytes.Any(value => IsBinary((char)value)))
             return "Windows-1252";
         // In UTF-16, every second byte of ASCII text is zero.
@@ -77,7 +77,7 @@ internal static class TextInput
 
     private static bool IsBinary(char character) => character is < ' ' and not ('\t' or '\n' or '\f' or '\r' or '\e');
 
-    private static UsageException TooLarge(string name, int maxBytes, string size) => new($"{name} is too large: at most {Format(maxBytes)} bytes are read, and it has {size}.");
+    private static UsageException TooLarge(string name, int maxBytes, string size) => new($"{name} is too large: the limit is {Format(maxBytes)} bytes, and the input is {size}.");
 
     private static string Format(long bytes) => bytes.ToString("N0", CultureInfo.InvariantCulture);
 }

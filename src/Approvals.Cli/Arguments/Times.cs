@@ -18,7 +18,7 @@ internal static class Times
                 return time;
             if (Duration.Parse(text, out _) is { } duration)
                 return TimeProvider.System.GetUtcNow() + (isPast ? -duration : duration);
-            result.AddError($"'{text}' is not a time such as 2026-01-31, 2026-01-31T09:30:00Z or {(isPast ? "7d (ago)" : "90d (from now)")}.");
+            result.AddError($"'{text}' is not a valid time. Use a value such as 2026-01-31, 2026-01-31T09:30:00Z or {(isPast ? "7d (ago)" : "90d (from now)")}.");
             return null;
         },
     };

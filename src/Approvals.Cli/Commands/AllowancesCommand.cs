@@ -12,17 +12,17 @@ internal static class AllowancesCommand
     {
         var end = new Option<Guid?>("--end")
         {
-            Description = "End what this approval allows; its id, or the address of its page.",
+            Description = "Revoke the allowance that was granted with this request (ID or URL).",
             HelpName = "ID",
             CustomParser = result =>
             {
                 if (ApprovalId.TryParse(result.Tokens[0].Value, out var id))
                     return id;
-                result.AddError($"'{result.Tokens[0].Value}' is neither the id of an approval nor the address of its page.");
+                result.AddError($"'{result.Tokens[0].Value}' is not a valid request ID or URL.");
                 return null;
             },
         };
-        var command = new Command("allowances", "List what is approved without asking, because people allowed it with an earlier request, or end it.") { end };
+        var command = new Command("allowances", "List or revoke active allowances. An allowance pre-approves similar requests.") { end };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var client = session.Client(parsed);
@@ -32,7 +32,7 @@ internal static class AllowancesCommand
                 return ExitCodes.Ok;
             }
 
-            var table = Format.Table("Id", "By", "Requester", "Same (all else is free)", "Left", "Ends");
+            var table = Format.Table("Id", "By", "Requester", "Must match (other fields can vary)", "Remaining", "Expires");
             foreach (var allowance in await client.AllowancesAsync(cancellationToken))
             {
                 table.AddRow(

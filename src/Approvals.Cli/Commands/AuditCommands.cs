@@ -12,12 +12,12 @@ namespace Approvals.Cli.Commands;
 /// <summary><c>approvals audit</c>: the events of one approval over the API, or the whole journal in the database.</summary>
 internal static class AuditCommands
 {
-    public static Command Build(Session session) => new("audit", "The audit log, which is the journal.") { Show(session), HostCommands.AuditVerify(session), HostCommands.AuditExport(session) };
+    public static Command Build(Session session) => new("audit", "Inspect, verify and export the audit log.") { Show(session), HostCommands.AuditVerify(session), HostCommands.AuditExport(session) };
 
     private static Command Show(Session session)
     {
         var id = ApprovalId.Argument();
-        var command = new Command("show", "Show every event of an approval, and check their hash chain. The exit code is 1 if it is broken.") { id };
+        var command = new Command("show", "Show the audit events of a request and verify their hash chain. Exits with 1 if the chain is broken.") { id };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var entries = await session.Client(parsed).AuditAsync(parsed.GetValue(id), cancellationToken);
@@ -47,17 +47,17 @@ internal static class AuditChain
             if (entry.Version != ++version)
                 return $"Version {version} is missing.";
             if (entry.PrevHash != previous || entry.Hash != Sha256(previous + entry.Record))
-                return $"The hash of version {version} does not follow from the row before.";
+                return $"The hash of version {version} does not match the previous entry.";
             using var record = JsonDocument.Parse(entry.Record);
             if (record.RootElement.GetProperty("approvalId").GetGuid() != id || record.RootElement.GetProperty("version").GetInt32() != version)
-                return $"The record of version {version} belongs to another row.";
+                return $"The record of version {version} belongs to a different entry.";
             // A payload is null after an erasure, and when it has a client address that the caller may not see. The hash covers it all the same.
             if (entry.Payload is { } payload && record.RootElement.GetProperty("payloadHash").GetString() != Sha256(payload))
-                return $"The payload of version {version} was changed.";
+                return $"The payload of version {version} was modified.";
             previous = entry.Hash;
         }
 
-        return version == 0 ? "There are no events." : null;
+        return version == 0 ? "No events were found." : null;
     }
 
     private static string Sha256(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));

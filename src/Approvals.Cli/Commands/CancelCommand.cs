@@ -10,8 +10,8 @@ internal static class CancelCommand
     public static Command Build(Session session)
     {
         var id = ApprovalId.Argument();
-        var reason = new Option<string?>("--reason") { Description = "Why.", HelpName = "TEXT" };
-        var command = new Command("cancel", "Withdraw a request.") { id, reason };
+        var reason = new Option<string?>("--reason") { Description = "The reason, which is recorded with the request.", HelpName = "TEXT" };
+        var command = new Command("cancel", "Cancel a pending request. Requires the operator role unless you are the requester.") { id, reason };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var approval = await session.Client(parsed).CancelAsync(parsed.GetValue(id), parsed.GetValue(reason), cancellationToken);

@@ -8,11 +8,11 @@ namespace Approvals.Cli.Commands;
 /// <summary><c>approvals cluster</c>: the nodes of the service.</summary>
 internal static class ClusterCommands
 {
-    public static Command Build(Session session) => new("cluster", "The nodes of the service; for operators.") { Status(session), Drain(session) };
+    public static Command Build(Session session) => new("cluster", "Inspect and manage cluster nodes.") { Status(session), Drain(session) };
 
     private static Command Status(Session session)
     {
-        var command = new Command("status", "Show the nodes and how much waits; also for auditors.");
+        var command = new Command("status", "Show the cluster nodes and their backlog. Requires the operator or auditor role.");
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var cluster = await session.Api(parsed).GetAsync("api/cluster", AnswerJson.Default.ClusterState, cancellationToken);
@@ -27,7 +27,7 @@ internal static class ClusterCommands
             session.Print(parsed, new Rows(
                 nodes, Text.Empty,
                 Format.Facts(
-                    ("Pending approvals", Format.Cell(cluster.Pending)), ("Overdue timers", Format.Cell(cluster.Overdue)), ("Messages to send", Format.Cell(cluster.Backlog)),
+                    ("Pending approvals", Format.Cell(cluster.Pending)), ("Overdue timers", Format.Cell(cluster.Overdue)), ("Queued notifications", Format.Cell(cluster.Backlog)),
                     ("Journal lag", Format.Cell($"{cluster.JournalLagMs} ms")))));
             return ExitCodes.Ok;
         });
@@ -36,20 +36,20 @@ internal static class ClusterCommands
 
     private static Text StateOf(ClusterNode node) => node switch
     {
-        { State: "up", Reachable: false } => Format.Cell("up, not reachable", new Style(Color.Red)),
+        { State: "up", Reachable: false } => Format.Cell("up, unreachable", new Style(Color.Red)),
         { State: "up" } => Format.Cell(node.State, new Style(Color.Green)),
         _ => Format.Cell(node.State),
     };
 
     private static Command Drain(Session session)
     {
-        var node = new Argument<string?>("NODE") { Description = "Id of the node, as 'approvals cluster status' shows it. Default: the one that answers.", Arity = ArgumentArity.ZeroOrOne };
-        var command = new Command("drain", "Make a node leave the cluster. It goes on serving until it is stopped.") { node };
+        var node = new Argument<string?>("NODE") { Description = "The node ID, as shown by 'approvals cluster status'. Default: the node that handles the call.", Arity = ArgumentArity.ZeroOrOne };
+        var command = new Command("drain", "Gracefully remove a node from the cluster. The node keeps serving traffic until you stop it. Requires the operator role.") { node };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var answer = await session.Api(parsed)
                 .PostAsync("api/cluster/drain", new DrainBody(parsed.GetValue(node)), AnswerJson.Default.DrainBody, AnswerJson.Default.DrainAnswer, cancellationToken);
-            session.Print(parsed, Format.Cell($"Node {answer.Node} leaves. Stop it when 'approvals cluster status' shows it without shards."));
+            session.Print(parsed, Format.Cell($"Node {answer.Node} is leaving the cluster. Stop it once 'approvals cluster status' shows that it has no shards."));
             return ExitCodes.Ok;
         });
         return command;

@@ -40,9 +40,9 @@ internal static class CompletionCommand
 
     public static Command Build(Session session)
     {
-        var shell = new Argument<string>("SHELL") { Description = "bash, zsh, fish or pwsh." };
+        var shell = new Argument<string>("SHELL") { Description = "The shell: bash, zsh, fish or pwsh." };
         shell.AcceptOnlyFromAmong([.. Scripts.Keys]);
-        var command = new Command("completion", "Print a script that completes commands and options in a shell.") { shell };
+        var command = new Command("completion", "Generate a shell completion script.") { shell };
         command.SetAction(parsed => session.Output.WriteLine(Scripts[parsed.GetValue(shell)!]));
         return command;
     }

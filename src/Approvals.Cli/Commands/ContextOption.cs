@@ -48,7 +48,7 @@ internal static class ContextOption
         // A JSON string can contain "=@" too.
         _ when value.TrimStart() is ['{' or '[' or '"', ..] => (null, null),
         [{ Length: > 0 } key, ['@', .. var path]] => (key, path),
-        [_, _] => throw new UsageException($"{Name} takes a JSON object, @FILE or KEY=@FILE. To add a text file, write a key and an @, as in sql=@migration.sql."),
+        [_, _] => throw new UsageException($"{Name} must be a JSON object, @FILE or KEY=@FILE. To attach a text file, use KEY=@FILE, as in sql=@migration.sql."),
         _ => (null, null),
     };
 
@@ -60,14 +60,14 @@ internal static class ContextOption
         }
         catch (JsonException fault)
         {
-            throw new UsageException($"{Name} is not JSON: {ErrorText.Of(fault)}{(path is null ? "" : $" To add it as text, use {Name} KEY=@{path}.")}");
+            throw new UsageException($"{Name} is not valid JSON: {ErrorText.Of(fault)}{(path is null ? "" : $" To add it as text, use {Name} KEY=@{path}.")}");
         }
     }
 
     private static void AddMembers(JsonObject context, JsonElement members, string source)
     {
         if (members.ValueKind != JsonValueKind.Object)
-            throw new UsageException($"{source} is not a JSON object, such as {{\"build\": 4711}}.");
+            throw new UsageException($"{source} must be a JSON object, such as {{\"build\": 4711}}.");
         foreach (var member in members.EnumerateObject())
             Add(context, member.Name, JsonNode.Parse(member.Value.GetRawText()));
     }
@@ -75,6 +75,6 @@ internal static class ContextOption
     private static void Add(JsonObject context, string key, JsonNode? value)
     {
         if (!context.TryAdd(key, value))
-            throw new UsageException($"The context key '{key}' is given twice. Use a different key for each value.");
+            throw new UsageException($"The context key '{key}' was specified more than once. Use a different key for each value.");
     }
 }

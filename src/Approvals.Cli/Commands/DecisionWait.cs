@@ -21,7 +21,7 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
     public static readonly TimeSpan LongestExit = TimeSpan.FromSeconds(5);
 
     public static Option<TimeSpan?> LimitOption() =>
-        Duration.Option("--wait-for", "Wait no longer than this. Without a decision the exit code is 13, and the request stays open.");
+        Duration.Option("--wait-for", "The maximum time to wait. If there is no decision by then, the command exits with 13.");
 
     /// <summary>Whether the request was withdrawn because its command ended, and not by a person.</summary>
     public static bool HasWithdrawn(Approval approval) => approval is { Status: ApprovalStatus.Cancelled, Decision.Reason: WithdrawalReason };
@@ -54,7 +54,7 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
         // Whoever stops the command does not want what would follow an approval, even if it was there at that moment.
         cancellationToken.ThrowIfCancellationRequested();
         if (code == ExitCodes.Expired)
-            session.Terminal.Tell("The approval has expired. Ask anew.");
+            session.Terminal.Tell("The approval has expired. Create a new request.");
         var view = ApprovalView.Details(approval, session.PageOf(approval.Id));
         if (audience is null)
             session.Print(parsed, view);
@@ -68,7 +68,7 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
     /// <returns>The decided approval, or the pending one when the time is over, and the exit code.</returns>
     private async Task<(Approval Approval, int Code)> WaitAsync(Approval pending, CancellationToken cancellationToken)
     {
-        var howToGoOn = cancelsOnExit ? "" : $" The request stays open; go on with: approvals wait {pending.Id}";
+        var howToGoOn = cancelsOnExit ? "" : $" The request is still pending. To resume waiting, run: approvals wait {pending.Id}";
         var deadline = pending.Deadline is null ? "" : $" until {Format.Time(pending.Deadline)}";
         session.Terminal.Tell($"Waiting for {ApprovalView.WaitingOn(pending)}{deadline}: {session.PageOf(pending.Id)}");
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -81,7 +81,7 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            session.Terminal.Tell($"There is no decision yet.{howToGoOn}");
+            session.Terminal.Tell($"No decision yet.{howToGoOn}");
             return (pending, ExitCodes.Pending);
         }
         catch (ApprovalsException late) when (late.Code == ErrorCodes.Expired)
@@ -104,7 +104,7 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
         try
         {
             var cancelled = await client.CancelAsync(pending.Id, WithdrawalReason, end.Token);
-            session.Terminal.Tell("The request was withdrawn.");
+            session.Terminal.Tell("The request was cancelled.");
             return cancelled;
         }
         catch (ApprovalsException late) when (late.Code == ErrorCodes.AlreadyDecided)
@@ -113,7 +113,7 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
         }
         catch (Exception fault) when (fault is ApprovalsException or OperationCanceledException)
         {
-            session.Terminal.Tell($"The request could not be withdrawn, and people may still be asked. Withdraw it with: approvals cancel {pending.Id}");
+            session.Terminal.Tell($"The request could not be cancelled and may still be pending. To cancel it, run: approvals cancel {pending.Id}");
             return pending;
         }
     }

@@ -10,14 +10,14 @@ internal static class DelegateCommand
     public static Command Build(Session session)
     {
         var id = ApprovalId.Argument();
-        var to = new Option<string?>("--to") { Description = "The person who is to vote instead of me: user:NAME.", HelpName = "PRINCIPAL" };
-        var reason = new Option<string?>("--reason") { Description = "Why.", HelpName = "TEXT" };
-        var revoke = new Option<bool>("--revoke") { Description = "Take my vote back from the person that I delegated it to." };
-        var command = new Command("delegate", "Let another person vote instead of me.") { id, to, reason, revoke };
+        var to = new Option<string?>("--to") { Description = "The user who votes on your behalf, as user:NAME.", HelpName = "PRINCIPAL" };
+        var reason = new Option<string?>("--reason") { Description = "The reason, which is recorded with the request.", HelpName = "TEXT" };
+        var revoke = new Option<bool>("--revoke") { Description = "Revoke your delegation." };
+        var command = new Command("delegate", "Delegate your vote on a request to another user.") { id, to, reason, revoke };
         command.Validators.Add(result =>
         {
             if (result.GetValue(revoke) == result.GetValue(to) is not null)
-                result.AddError("Say either with --to who is to vote, or --revoke.");
+                result.AddError("Specify either --to or --revoke.");
         });
         command.SetAction(async (parsed, cancellationToken) =>
         {

@@ -16,13 +16,13 @@ internal static partial class HostCommands
 
     public static Command Database(Session session) => Build(session, "Create, migrate or copy the database.", "db");
 
-    public static Command Rebuild(Session session) => Build(session, "Compute the lists again from the journal.", "rebuild");
+    public static Command Rebuild(Session session) => Build(session, "Rebuild the request lists from the journal.", "rebuild");
 
-    public static Command Doctor(Session session) => Build(session, "Check settings, database, mail, Slack and webhooks, and say what to do.", "doctor");
+    public static Command Doctor(Session session) => Build(session, "Check the settings, database, email, Slack and webhooks, and suggest fixes.", "doctor");
 
-    public static Command AuditVerify(Session session) => Build(session, "Check the hash chains of the whole journal, and compare them with the approvals.", "audit", "verify");
+    public static Command AuditVerify(Session session) => Build(session, "Verify every hash chain in the audit log, and compare the log with the stored requests.", "audit", "verify");
 
-    public static Command AuditExport(Session session) => Build(session, "Print the whole journal, one JSON object a line.", "audit", "export");
+    public static Command AuditExport(Session session) => Build(session, "Export the entire audit log as JSON Lines.", "audit", "export");
 
     private static Command Build(Session session, string description, params string[] path)
     {
@@ -37,9 +37,9 @@ internal static partial class HostCommands
     private static async Task<int> RunAsync(Session session, IReadOnlyList<string> arguments, CancellationToken cancellationToken)
     {
         var host = session.Environment(Variable)
-            ?? throw new UsageException($"'approvals {arguments[0]}' works on the settings and the database of the service. Run it where these are, with {Variable} set to the path of Approvals.Host.dll or approvals-server.");
+            ?? throw new UsageException($"'approvals {arguments[0]}' needs access to the server's settings and database. Run it on the server, with {Variable} set to the path of Approvals.Host.dll or approvals-server.");
         if (!File.Exists(host))
-            throw new UsageException($"{Variable} names '{host}', which is not there.");
+            throw new UsageException($"{Variable} is set to '{host}', which does not exist.");
         // The program needs no .NET on the machine where it brings its own.
         string[] start = host.EndsWith(".dll", StringComparison.OrdinalIgnoreCase) ? ["dotnet", host] : [host];
         using var process = Process.Start(new ProcessStartInfo(start[0], [.. start[1..], .. arguments]) { UseShellExecute = false })!;

@@ -9,21 +9,21 @@ namespace Approvals.Cli.Commands;
 /// <summary><c>approvals key</c>: API keys, for operators.</summary>
 internal static class KeyCommands
 {
-    public static Command Build(Session session) => new("key", "API keys of programs; for operators.") { Create(session), List(session), Revoke(session) };
+    public static Command Build(Session session) => new("key", "Manage API keys. Requires the operator role.") { Create(session), List(session), Revoke(session) };
 
     private static Command Create(Session session)
     {
-        var name = new Argument<string>("NAME") { Description = "The key acts as service:NAME." };
-        var roles = new Option<string[]>("--role") { Description = "What the key may do: requester, approver, auditor or operator. Can be repeated.", HelpName = "ROLE", Required = true };
+        var name = new Argument<string>("NAME") { Description = "The key name. The key authenticates as service:NAME." };
+        var roles = new Option<string[]>("--role") { Description = "A role to grant: requester, approver, auditor or operator. Can be repeated.", HelpName = "ROLE", Required = true };
         roles.AcceptOnlyFromAmong("requester", "approver", "auditor", "operator");
-        var groups = new Option<string[]>("--group") { Description = "A group that the key belongs to. Can be repeated.", HelpName = "NAME" };
-        var expires = Times.Option("--expires", "When it ends; 90d means in ninety days. Default: never.", isPast: false);
-        var owner = new Option<string?>("--owner") { Description = "For the key of an agent: who answers for it and may stop it.", HelpName = "USER" };
-        var run = new Option<string?>("--run") { Description = "With --owner: the run or session for which the agent works.", HelpName = "TEXT" };
-        var host = new Option<string?>("--host") { Description = "With --owner: the machine on which it works.", HelpName = "TEXT" };
-        var questions = new Option<int?>("--questions-per-hour") { Description = "With --owner: how often it may ask people. Default: not limited.", HelpName = "N" };
-        var calls = new Option<int?>("--calls-per-hour") { Description = "With --owner: how many requests it may make, also those that nobody is asked about. Default: not limited.", HelpName = "N" };
-        var command = new Command("create", "Make a key. It is shown this once.") { name, roles, groups, expires, owner, run, host, questions, calls };
+        var groups = new Option<string[]>("--group") { Description = "A group to add the key to. Can be repeated.", HelpName = "NAME" };
+        var expires = Times.Option("--expires", "When the key expires. For example, 90d means 90 days from now. Default: never.", isPast: false);
+        var owner = new Option<string?>("--owner") { Description = "For an agent key: the user who is responsible for the agent and can stop it.", HelpName = "USER" };
+        var run = new Option<string?>("--run") { Description = "The run or session that the agent belongs to. Requires --owner.", HelpName = "TEXT" };
+        var host = new Option<string?>("--host") { Description = "The machine that the agent runs on. Requires --owner.", HelpName = "TEXT" };
+        var questions = new Option<int?>("--questions-per-hour") { Description = "The hourly limit on requests that need a human decision. Requires --owner. Default: unlimited.", HelpName = "N" };
+        var calls = new Option<int?>("--calls-per-hour") { Description = "The hourly limit on all requests, including those approved automatically. Requires --owner. Default: unlimited.", HelpName = "N" };
+        var command = new Command("create", "Create an API key. The key is shown only once.") { name, roles, groups, expires, owner, run, host, questions, calls };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var agent = new AgentProfile(parsed.GetValue(owner) ?? "")
@@ -34,7 +34,7 @@ internal static class KeyCommands
                 CallsPerHour = parsed.GetValue(calls),
             };
             if (parsed.GetValue(owner) is null && agent != new AgentProfile(""))
-                throw new UsageException("--run, --host, --questions-per-hour and --calls-per-hour need --owner.");
+                throw new UsageException("--run, --host, --questions-per-hour and --calls-per-hour require --owner.");
             var body = new KeyBody(parsed.GetValue(name)!, parsed.GetValue(roles) ?? [], parsed.GetValue(groups) ?? [])
             {
                 ExpiresAt = parsed.GetValue(expires),
@@ -43,11 +43,11 @@ internal static class KeyCommands
             var key = await session.Api(parsed).PostAsync("api/keys", body, AnswerJson.Default.KeyBody, AnswerJson.Default.ApiKey, cancellationToken);
             // The service shows a key only in its first answer, and when that was lost the request was repeated.
             if (key.Key is null)
-                throw new InvalidOperationException($"The key was made, but the answer that showed it was lost. Revoke it with 'approvals key revoke {key.Id}' and make another.");
+                throw new InvalidOperationException($"The key was created, but the response that contained it was lost. Revoke it with 'approvals key revoke {key.Id}' and create a new one.");
             session.Print(parsed, Format.Facts(
-                ("Key", Format.Text(key.Key)), ("Acts as", Format.Text("service:" + key.Name)), ("Roles", Format.Text(string.Join(", ", key.Roles))),
+                ("Key", Format.Text(key.Key)), ("Principal", Format.Text("service:" + key.Name)), ("Roles", Format.Text(string.Join(", ", key.Roles))),
                 ("Groups", Format.Text(string.Join(", ", key.Groups))), ("Owner", Format.Text(key.Agent?.Owner)), ("Expires", Format.Text(Format.Time(key.ExpiresAt) ?? "never")), ("Id", Format.Text(key.Id.ToString()))));
-            session.Terminal.Tell("Keep the key: it is not shown again.");
+            session.Terminal.Tell("Copy this key now. You won't see it again.");
             return ExitCodes.Ok;
         });
         return command;
@@ -55,7 +55,7 @@ internal static class KeyCommands
 
     private static Command List(Session session)
     {
-        var command = new Command("list", "List the keys that were made and not revoked.");
+        var command = new Command("list", "List the API keys that have not been revoked.");
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var keys = await session.Api(parsed).GetAsync("api/keys", AnswerJson.Default.KeyList, cancellationToken);
@@ -76,12 +76,12 @@ internal static class KeyCommands
 
     private static Command Revoke(Session session)
     {
-        var id = new Argument<Guid>("ID") { Description = "Id of the key, as 'approvals key list' shows it." };
-        var command = new Command("revoke", "Revoke a key. It stops working within a few seconds.") { id };
+        var id = new Argument<Guid>("ID") { Description = "The key ID, as shown by 'approvals key list'." };
+        var command = new Command("revoke", "Revoke an API key. The key stops working within a few seconds.") { id };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             await session.Api(parsed).DeleteAsync($"api/keys/{parsed.GetValue(id):D}", cancellationToken);
-            session.Terminal.Tell("The key is revoked.");
+            session.Terminal.Tell("API key revoked.");
             return ExitCodes.Ok;
         });
         return command;

@@ -18,11 +18,11 @@ internal static class ListCommands
 
     public static Command Pending(Session session)
     {
-        var mine = new Option<bool>("--mine") { Description = "Only those that wait for my vote." };
-        var sort = new Option<string?>("--sort") { Description = "The order. Default: deadline, the nearest first.", HelpName = "ORDER" };
+        var mine = new Option<bool>("--mine") { Description = "Show only requests that are waiting for your vote." };
+        var sort = new Option<string?>("--sort") { Description = "The sort order. Default: deadline, soonest first.", HelpName = "ORDER" };
         sort.AcceptOnlyFromAmong("deadline", "created", "priority");
         var filters = new ListFilters();
-        var command = new Command("list", "List pending approvals.") { mine, sort };
+        var command = new Command("list", "List pending requests.") { mine, sort };
         filters.AddTo(command);
         command.SetAction(async (parsed, cancellationToken) =>
         {
@@ -34,13 +34,13 @@ internal static class ListCommands
 
     public static Command History(Session session)
     {
-        var status = new Option<string?>("--status") { Description = "Only those with this outcome.", HelpName = "STATUS" };
+        var status = new Option<string?>("--status") { Description = "Filter by outcome.", HelpName = "STATUS" };
         status.AcceptOnlyFromAmong("approved", "rejected", "cancelled");
-        var from = Times.Option("--from", "Decided at this time or later; 7d means seven days ago.");
-        var to = Times.Option("--to", "Decided before this time.");
-        var approver = new Option<string?>("--approver") { Description = "Only those on which this principal voted.", HelpName = "PRINCIPAL" };
+        var from = Times.Option("--from", "Show requests decided at or after this time. For example, 7d means seven days ago.");
+        var to = Times.Option("--to", "Show requests decided before this time.");
+        var approver = new Option<string?>("--approver") { Description = "Show only requests that this principal voted on.", HelpName = "PRINCIPAL" };
         var filters = new ListFilters();
-        var command = new Command("history", "List decided approvals, the newest decision first.") { status, from, to, approver };
+        var command = new Command("history", "List decided requests, most recent first.") { status, from, to, approver };
         filters.AddTo(command);
         command.SetAction(async (parsed, cancellationToken) =>
         {
@@ -78,11 +78,11 @@ internal static class ListCommands
             return ExitCodes.Ok;
         var unreadable = page.Unreadable ?? [];
         if (page.Items.Count + unreadable.Count == 0)
-            session.Terminal.Tell("There are none.");
+            session.Terminal.Tell("No requests found.");
         foreach (var approval in unreadable)
-            session.Terminal.Tell($"This version of the service cannot read {approval.Id}: {HiddenCharacters.Mark(approval.Title)} ({approval.Status})");
+            session.Terminal.Tell($"This server version cannot read request {approval.Id}: {HiddenCharacters.Mark(approval.Title)} ({approval.Status})");
         if (page.NextCursor is not null)
-            session.Terminal.Tell($"There are more. See them with a higher --limit, or go on with --cursor {page.NextCursor}");
+            session.Terminal.Tell($"More results are available. Increase --limit, or get the next page with --cursor {page.NextCursor}");
         return ExitCodes.Ok;
     }
 
@@ -108,11 +108,11 @@ internal static class ListCommands
 /// <summary>The filters that both lists have.</summary>
 internal sealed class ListFilters
 {
-    private readonly Option<string?> query = new("--query", "-q") { Description = "Words in title or description, or their beginnings.", HelpName = "WORDS" };
-    private readonly Option<string?> workflow = new("--workflow") { Description = "Only those of this workflow.", HelpName = "NAME" };
-    private readonly Option<string?> requester = new("--requester") { Description = "Only those that this principal asked for.", HelpName = "PRINCIPAL" };
-    private readonly Option<IReadOnlyDictionary<string, string>?> tag = Pairs.Option("--tag", "Only those with this tag.");
-    private readonly Option<string?> priority = new("--priority") { Description = "Only those of this priority.", HelpName = "PRIORITY" };
+    private readonly Option<string?> query = new("--query", "-q") { Description = "Search titles and descriptions for words or word prefixes.", HelpName = "WORDS" };
+    private readonly Option<string?> workflow = new("--workflow") { Description = "Filter by workflow.", HelpName = "NAME" };
+    private readonly Option<string?> requester = new("--requester") { Description = "Filter by requester.", HelpName = "PRINCIPAL" };
+    private readonly Option<IReadOnlyDictionary<string, string>?> tag = Pairs.Option("--tag", "Filter by tag.");
+    private readonly Option<string?> priority = new("--priority") { Description = "Filter by priority.", HelpName = "PRIORITY" };
 
     public ListFilters()
     {
@@ -120,9 +120,9 @@ internal sealed class ListFilters
         priority.AcceptOnlyFromAmong("low", "normal", "high", "critical");
     }
 
-    public Option<int> Limit { get; } = new("--limit") { Description = "At most so many.", HelpName = "N", DefaultValueFactory = _ => 50 };
+    public Option<int> Limit { get; } = new("--limit") { Description = "The maximum number of results.", HelpName = "N", DefaultValueFactory = _ => 50 };
 
-    public Option<string?> Cursor { get; } = new("--cursor") { Description = "Go on after a list that had more.", HelpName = "CURSOR" };
+    public Option<string?> Cursor { get; } = new("--cursor") { Description = "The pagination cursor: the nextCursor value of the previous page.", HelpName = "CURSOR" };
 
     public void AddTo(Command command)
     {

@@ -11,9 +11,9 @@ namespace Approvals.Cli.Commands;
 /// <summary><c>approvals person</c>: the sessions of one person, and what the service knows about the person; for operators.</summary>
 internal static class PersonCommands
 {
-    public static Command Build(Session session) => new("person", "Sign a person out, or export or erase what the service knows; for operators.") { SignOut(session), Export(session), Erase(session) };
+    public static Command Build(Session session) => new("person", "Sign a person out, or export or erase their data. Requires the operator role.") { SignOut(session), Export(session), Erase(session) };
 
-    private static Argument<string> Name() => new("NAME") { Description = "The person, with or without user: before the name." };
+    private static Argument<string> Name() => new("NAME") { Description = "The user name, with or without the user: prefix." };
 
     private static string PathOf(string name, string call, string? cursor) =>
         new Query($"api/people/{Uri.EscapeDataString(name)}/{call}").Add("cursor", cursor).ToString();
@@ -21,7 +21,7 @@ internal static class PersonCommands
     private static Command SignOut(Session session)
     {
         var name = Name();
-        var command = new Command("sign-out", "End all sessions and tokens of a person.") { name };
+        var command = new Command("sign-out", "Revoke all of a person's sessions and tokens, and list the API keys they created, which remain valid.") { name };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var answer = await session.Api(parsed).PostAsync(PathOf(parsed.GetValue(name)!, "sign-out", null), AnswerJson.Default.PersonSignOut, cancellationToken);
@@ -29,9 +29,9 @@ internal static class PersonCommands
             foreach (var key in answer.Keys)
                 table.AddRow(Format.Cell(key.Prefix + "…"), Format.Cell(key.Name), Format.Cell(key.Id.ToString()));
             session.Print(parsed, table);
-            session.Terminal.Tell($"{answer.Person} is signed out, on every node within 5 seconds.");
+            session.Terminal.Tell($"Signed out {answer.Person}. This takes effect on every node within 5 seconds.");
             if (answer.Keys.Count > 0)
-                session.Terminal.Tell("The API keys above were made by this person and still work. End them with 'approvals key revoke ID'.");
+                session.Terminal.Tell("The API keys above were created by this person and are still valid. Revoke them with 'approvals key revoke ID'.");
             return ExitCodes.Ok;
         });
         return command;
@@ -41,7 +41,7 @@ internal static class PersonCommands
     private static Command Export(Session session)
     {
         var name = Name();
-        var command = new Command("export", "Print everything about a person as JSON.") { name };
+        var command = new Command("export", "Export all data about a person as JSON.") { name };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var api = session.Api(parsed);
@@ -70,13 +70,13 @@ internal static class PersonCommands
     private static Command Erase(Session session)
     {
         var name = Name();
-        var reason = new Option<string>("--reason") { Description = "Why. It stays in the journal, so it must not name the person.", HelpName = "TEXT", Required = true };
-        var yes = new Option<bool>("--yes") { Description = "Really do it. What is erased cannot be restored." };
-        var command = new Command("erase", "Erase a person from everything but pending approvals.") { name, reason, yes };
+        var reason = new Option<string>("--reason") { Description = "The reason for the erasure. It is kept in the audit log, so it must not identify the person.", HelpName = "TEXT", Required = true };
+        var yes = new Option<bool>("--yes") { Description = "Confirm the erasure, which cannot be undone. The command does nothing without this option." };
+        var command = new Command("erase", "Erase a person's data, and list the pending requests and policy histories that still mention them. Safe to run again.") { name, reason, yes };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             if (!parsed.GetValue(yes))
-                throw new UsageException($"This erases the texts of all decided approvals that name '{parsed.GetValue(name)}', for everybody and for ever. Look at 'approvals person export' first, and add --yes.");
+                throw new UsageException($"This permanently erases the content of all decided requests that mention '{parsed.GetValue(name)}', for all users. Review the data with 'approvals person export', then add --yes to confirm.");
             var (api, erased, pending, remaining) = (session.Api(parsed), 0, new List<Guid>(), new List<RemainingData>());
             string? cursor = null;
             do
@@ -94,9 +94,9 @@ internal static class PersonCommands
             foreach (var id in pending)
                 table.AddRow(Format.Cell(id.ToString()));
             session.Print(parsed, table, () => JsonSerializer.Serialize(new PersonErasure(erased, pending, null, remaining), AnswerJson.Default.PersonErasure));
-            session.Terminal.Tell($"The person was removed from {erased} approvals.");
+            session.Terminal.Tell($"The person was removed from {erased} requests.");
             if (pending.Count > 0)
-                session.Terminal.Tell("The pending ones still name the person. Decide or cancel them, and repeat this command.");
+                session.Terminal.Tell("Pending requests still mention this person. Decide or cancel them, then run this command again.");
             foreach (var record in remaining)
                 session.Terminal.Tell($"Not erased: {record.Kind} {record.Name}. {record.Reason}");
             return ExitCodes.Ok;

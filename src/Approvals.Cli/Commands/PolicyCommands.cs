@@ -14,17 +14,17 @@ internal static class PolicyCommands
     private const string Policies = "api/policies";
 
     public static Command Build(Session session) =>
-        new("policy", "Named policies: who decides, whoever asks.") { List(session), Show(session), Apply(session), Delete(session) };
+        new("policy", "Manage named policies, which set who must approve a request.") { List(session), Show(session), Apply(session), Delete(session) };
 
     private static string PathOf(string name) => $"{Policies}/{name}";
 
     private static Command List(Session session)
     {
-        var command = new Command("list", "List the policies. Operators and auditors see all, others those that they may ask under.");
+        var command = new Command("list", "List policies. Operators and auditors see all policies. Other users see the policies they can use.");
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var policies = await session.Api(parsed).GetAsync(Policies, AnswerJson.Default.PolicyList, cancellationToken);
-            var table = Format.Table("Name", "Version", "Who asks", "Who decides", "Changed by");
+            var table = Format.Table("Name", "Version", "Requesters", "Approvers", "Changed by");
             foreach (var policy in policies.Items)
             {
                 table.AddRow(
@@ -41,7 +41,7 @@ internal static class PolicyCommands
     private static Command Show(Session session)
     {
         var name = PolicyName.Argument();
-        var command = new Command("show", "Show what a policy sets. With -o json it is a file for 'apply'.") { name };
+        var command = new Command("show", "Show a policy. With -o json, the output can be passed to 'approvals policy apply'.") { name };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var policy = await session.Api(parsed).GetAsync(PathOf(parsed.GetValue(name)!), AnswerJson.Default.JsonElement, cancellationToken);
@@ -58,10 +58,10 @@ internal static class PolicyCommands
 
     private static Command Apply(Session session)
     {
-        var paths = new Argument<string[]>("FILE") { Description = "A policy as JSON or YAML, or a folder of them; - reads JSON from standard input. Can be repeated.", Arity = ArgumentArity.OneOrMore };
-        var check = new Option<bool>("--check") { Description = "Change nothing, and end with exit code 1 if something would change." };
-        var prune = new Option<bool>("--prune") { Description = "Delete the policies that no file has." };
-        var command = new Command("apply", "Make the policies what the files say, and print what changes.") { paths, check, prune };
+        var paths = new Argument<string[]>("FILE") { Description = "A JSON or YAML policy file, or a directory of policy files. Use - to read JSON from standard input. Can be repeated.", Arity = ArgumentArity.OneOrMore };
+        var check = new Option<bool>("--check") { Description = "Perform a dry run, and exit with 1 if anything would change." };
+        var prune = new Option<bool>("--prune") { Description = "Delete policies that are not defined in any of the files." };
+        var command = new Command("apply", "Create or update policies from files, and print the changes. Requires the operator role.") { paths, check, prune };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var files = await PolicyFile.ReadAsync(parsed.GetValue(paths)!, session.Terminal, cancellationToken);
@@ -73,11 +73,11 @@ internal static class PolicyCommands
     private static Command Delete(Session session)
     {
         var name = PolicyName.Argument();
-        var command = new Command("delete", "Delete a policy. Those whom it binds stay bound.") { name };
+        var command = new Command("delete", "Delete a policy. Its requesters remain restricted to named policies. Requires the operator role.") { name };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             await session.Api(parsed).DeleteAsync(PathOf(parsed.GetValue(name)!), cancellationToken);
-            session.Terminal.Tell("The policy is deleted.");
+            session.Terminal.Tell("Policy deleted.");
             return ExitCodes.Ok;
         });
         return command;

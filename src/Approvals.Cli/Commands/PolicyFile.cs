@@ -29,7 +29,7 @@ internal sealed record PolicyFile(string Path, string Name, JsonElement Document
         {
             var policy = Parse(path, await terminal.ReadAsync(path, cancellationToken));
             if (!policies.TryAdd(policy.Name, policy))
-                throw new UsageException($"{path} and {policies[policy.Name].Path} are both the policy {policy.Name}.");
+                throw new UsageException($"{path} and {policies[policy.Name].Path} both define the policy {policy.Name}.");
         }
 
         return [.. policies.Values];
@@ -40,7 +40,7 @@ internal sealed record PolicyFile(string Path, string Name, JsonElement Document
         if (!Directory.Exists(path))
             return [path];
         string[] files = [.. Directory.EnumerateFiles(path, "*", Everywhere).Where(file => HasEnding(file, Endings)).Order(StringComparer.Ordinal)];
-        return files.Length > 0 ? files : throw new UsageException($"{path} has no file that ends with {string.Join(", ", Endings[..^1])} or {Endings[^1]}.");
+        return files.Length > 0 ? files : throw new UsageException($"{path} contains no {string.Join(", ", Endings[..^1])} or {Endings[^1]} files.");
     }
 
     private static bool HasEnding(string path, string[] endings) => endings.Contains(System.IO.Path.GetExtension(path), StringComparer.OrdinalIgnoreCase);
@@ -56,7 +56,7 @@ internal sealed record PolicyFile(string Path, string Name, JsonElement Document
             var isYaml = HasEnding(path, YamlEndings);
             var document = JsonElement.Parse(isYaml ? YamlToJson.Convert(text) : text, Format);
             if (document.ValueKind != JsonValueKind.Object)
-                throw new UsageException($"{source} is not a policy: it is not a {(isYaml ? "YAML mapping" : "JSON object")}.");
+                throw new UsageException($"{source} is not a valid policy: expected a {(isYaml ? "YAML mapping" : "JSON object")}.");
             var fileName = System.IO.Path.GetFileNameWithoutExtension(path);
             var name = FieldOf(document, "name") ?? fileName;
             // Only an exported policy has a version. Under another file name it is a copy, which would overwrite the original.
@@ -68,11 +68,11 @@ internal sealed record PolicyFile(string Path, string Name, JsonElement Document
 
             return name != "-" && PolicyName.IsValid(name)
                 ? new PolicyFile(source, name, document)
-                : throw new UsageException($"{source}: '{name}' is not the name of a policy. Give it a 'name' of {PolicyName.Rule}.");
+                : throw new UsageException($"{source}: '{name}' is not a valid policy name. Set 'name' to {PolicyName.Rule}.");
         }
         catch (JsonException fault)
         {
-            throw new UsageException($"{source} is not JSON: {ErrorText.Of(fault)}");
+            throw new UsageException($"{source} is not valid JSON: {ErrorText.Of(fault)}");
         }
         catch (YamlException fault)
         {

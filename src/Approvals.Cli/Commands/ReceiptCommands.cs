@@ -11,12 +11,12 @@ namespace Approvals.Cli.Commands;
 /// <summary><c>approvals receipt</c>: signed proof of a decision.</summary>
 internal static class ReceiptCommands
 {
-    public static Command Build(Session session) => new("receipt", "Signed proof of a decision.") { Get(session), Verify(session) };
+    public static Command Build(Session session) => new("receipt", "Get and verify receipts, which are signed proof of a decision.") { Get(session), Verify(session) };
 
     private static Command Get(Session session)
     {
         var id = ApprovalId.Argument();
-        var command = new Command("get", "Print the receipt of a decided approval, to be kept.") { id };
+        var command = new Command("get", "Print the signed receipt of a decided request.") { id };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             session.Output.WriteLine(await session.Client(parsed).ReceiptAsync(parsed.GetValue(id), cancellationToken));
@@ -27,9 +27,9 @@ internal static class ReceiptCommands
 
     private static Command Verify(Session session)
     {
-        var file = new Argument<string>("FILE") { Description = "The receipt; - reads standard input." };
-        var keys = new Option<string?>("--jwks") { Description = "The keys of the service: a file, with which nothing goes over the network, or an address. Default: those of the service.", HelpName = "FILE|URL" };
-        var command = new Command("verify", "Check the signature of a receipt and print what it says. The exit code is 1 if it is not genuine.") { file, keys };
+        var file = new Argument<string>("FILE") { Description = "The receipt file. Use - to read standard input." };
+        var keys = new Option<string?>("--jwks") { Description = "The server's public keys (JWKS), as a file or URL. Use a file to verify offline. Default: fetch the keys from the server.", HelpName = "FILE|URL" };
+        var command = new Command("verify", "Verify a receipt's signature and print its contents. Exits with 1 if the receipt is invalid. A valid receipt for a rejection exits with 0.") { file, keys };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var text = (await session.Terminal.ReadAsync(parsed.GetValue(file)!, cancellationToken)).Trim();
@@ -54,7 +54,7 @@ internal static class ReceiptCommands
         }
         catch (ReceiptException refused)
         {
-            throw new InvalidOperationException("The receipt is refused: " + refused.Message, refused);
+            throw new InvalidOperationException("Receipt verification failed: " + refused.Message, refused);
         }
     }
 
@@ -66,7 +66,7 @@ internal static class ReceiptCommands
         ("Workflow", Format.Text(string.Join(" / ", new[] { receipt.WorkflowId, receipt.JobId }.OfType<string>()))),
         ("Outcome", Format.Text($"{receipt.Outcome.ToString().ToLowerInvariant()} ({receipt.Cause})")),
         ("Decided", Format.Text(Format.Time(receipt.DecidedAt))),
-        ("Counts until", Format.Text(Format.Time(receipt.ValidUntil))),
+        ("Valid until", Format.Text(Format.Time(receipt.ValidUntil))),
         ("Votes", Format.Text(string.Join('\n', receipt.Votes.Select(vote =>
             $"{vote.Verdict.ToString().ToLowerInvariant()} by {vote.By}{(vote.OnBehalfOf is { } delegator ? $" on behalf of {delegator}" : "")}, {Format.Time(vote.At)}, {vote.Channel}")))),
         ("Context", Format.Text(receipt.ContextHash)),

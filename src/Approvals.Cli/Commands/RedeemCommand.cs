@@ -9,9 +9,9 @@ internal static class RedeemCommand
     public static Command Build(Session session)
     {
         var id = ApprovalId.Argument();
-        var audience = new Option<string>("--audience") { Description = "Whom the token is for: one that the policy allows.", HelpName = "AUDIENCE", Required = true };
-        var context = ContextOption.Create("Facts that must be those that were approved");
-        var command = new Command("redeem", "Exchange an approval for a token, and print the token alone.") { id, audience, context };
+        var audience = new Option<string>("--audience") { Description = "The token audience. It must be allowed by the policy.", HelpName = "AUDIENCE", Required = true };
+        var context = ContextOption.Create("The context you are about to act on, which must match the approved context");
+        var command = new Command("redeem", "Exchange an approval for a token, and print only the token.") { id, audience, context };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             StandardInputUse.RequireSingle(ContextOption.Files(parsed.GetValue(context) ?? []));

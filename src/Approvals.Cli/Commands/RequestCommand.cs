@@ -15,12 +15,12 @@ internal static class RequestCommand
     public static Command Build(Session session)
     {
         var options = new RequestOptions();
-        var key = new Option<string?>("--idempotency-key") { Description = "A repeat with the same key finds the same request instead of asking again.", HelpName = "KEY" };
-        var wait = new Option<bool>("--wait") { Description = "Wait for the decision; the exit code tells it." };
+        var key = new Option<string?>("--idempotency-key") { Description = "A key that makes retries safe. Running the command again with the same key returns the existing request.", HelpName = "KEY" };
+        var wait = new Option<bool>("--wait") { Description = "Wait for the decision. The exit code indicates the outcome." };
         var limit = DecisionWait.LimitOption();
-        var cancelsOnExit = new Option<bool>("--cancel-on-exit") { Description = "With --wait: withdraw the request when the command ends without a decision." };
-        var audience = new Option<string?>("--redeem") { Description = "With --wait: exchange the approval for a token for this audience, and print the token alone.", HelpName = "AUDIENCE" };
-        var command = new Command("request", "Ask for an approval.") { key, wait, limit, cancelsOnExit, audience };
+        var cancelsOnExit = new Option<bool>("--cancel-on-exit") { Description = "Cancel the request if the command exits before a decision is made. Requires --wait." };
+        var audience = new Option<string?>("--redeem") { Description = "Exchange the approval for a token for this audience, and print only the token. Requires --wait.", HelpName = "AUDIENCE" };
+        var command = new Command("request", "Create an approval request.") { key, wait, limit, cancelsOnExit, audience };
         options.AddTo(command);
         command.SetAction(async (parsed, cancellationToken) =>
         {
@@ -28,14 +28,14 @@ internal static class RequestCommand
             var isWaiting = parsed.GetValue(wait) || parsed.GetValue(limit) is not null;
             var isWithdrawn = parsed.GetValue(cancelsOnExit);
             if (isWithdrawn && !isWaiting)
-                throw new UsageException("--cancel-on-exit needs --wait.");
+                throw new UsageException("--cancel-on-exit requires --wait.");
             if (parsed.GetValue(audience) is not null && !isWaiting)
-                throw new UsageException("--redeem needs --wait.");
+                throw new UsageException("--redeem requires --wait.");
             var client = isWaiting ? session.PatientClient(parsed) : session.Client(parsed);
             var chosen = parsed.GetValue(key) ?? Guid.NewGuid().ToString("N");
             // It is said before the request is sent, because whoever is interrupted from then on needs it to find the same request again.
             if (isWaiting && !isWithdrawn && parsed.GetValue(key) is null)
-                session.Terminal.Tell($"To continue after an interruption, repeat the command with --idempotency-key {chosen}");
+                session.Terminal.Tell($"To resume after an interruption, run the command again with --idempotency-key {chosen}");
 
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
             await using var parent = isWithdrawn ? ParentProcess.OnEnd(stop.Cancel) : null;
@@ -51,7 +51,7 @@ internal static class RequestCommand
         return command;
     }
 
-    private static string HowToRepeat(string key) => $"The request may exist. Repeat the command with --idempotency-key {key}, which asks only once.";
+    private static string HowToRepeat(string key) => $"The request may have been created. Retry with --idempotency-key {key} to avoid creating a duplicate.";
 
     private static async Task<Approval> CreateAsync(Session session, ApprovalsClient client, CreateApproval request, string key, CancellationToken cancellationToken)
     {
@@ -82,28 +82,28 @@ internal static class RequestCommand
 /// <summary>The options that describe a request. Each replaces the field of the same meaning in <c>--file</c>.</summary>
 internal sealed class RequestOptions
 {
-    private readonly Option<string?> title = new("--title") { Description = "What is asked, on one line.", HelpName = "TEXT" };
-    private readonly Option<string?> description = new("--description") { Description = "What approvers need to know, in Markdown.", HelpName = "TEXT" };
-    private readonly Option<string?> descriptionFile = new("--description-file") { Description = "Read the description from a file; - reads standard input.", HelpName = "FILE" };
-    private readonly Option<string[]> context = ContextOption.Create("The facts to decide on");
-    private readonly Option<string?> terraformPlan = new("--terraform-plan") { Description = "Add the output of 'terraform show -json PLAN' to the context, without sensitive values; - reads standard input.", HelpName = "FILE" };
-    private readonly Option<string?> policy = new("--policy") { Description = "The named policy to ask under. It says who decides and when.", HelpName = "NAME" };
-    private readonly Option<string?> initiator = new("--initiator") { Description = "Who started the run, as user:NAME. They do not vote on it.", HelpName = "USER" };
-    private readonly Option<string?> concurrency = new("--concurrency") { Description = "Replaces pending requests with the same text, such as those of older builds.", HelpName = "TEXT" };
-    private readonly Option<string?> highlights = new("--highlights") { Description = "What people see first, as a JSON list such as [{\"path\":\"/amount\",\"kind\":\"money\",\"currency\":\"EUR\"}]; @FILE reads a file, @- standard input.", HelpName = "JSON" };
-    private readonly Option<string?> link = new("--link") { Description = "The address of the run that asks.", HelpName = "URL" };
-    private readonly Option<TimeSpan?> validFor = Duration.Option("--valid-for", "How long an approval counts. Default: for ever.");
-    private readonly Option<string[]> approvers = new("--approver") { Description = "Who may approve: user:NAME, group:NAME or service:NAME. Can be repeated. Default: any approver.", HelpName = "PRINCIPAL" };
-    private readonly Option<int?> min = new("--min") { Description = "How many of them must approve. Default: 1.", HelpName = "N" };
-    private readonly Option<string?> timeout = new("--timeout") { Description = "How long there is to decide, such as 30m, or never. Default: that of the service.", HelpName = "DURATION" };
-    private readonly Option<string?> onTimeout = new Option<string?>("--on-timeout") { Description = "What happens then. Default: that of the service.", HelpName = "ACTION" };
-    private readonly Option<string?> priority = new Option<string?>("--priority") { Description = "How urgent it is. Default: normal.", HelpName = "PRIORITY" };
-    private readonly Option<string?> workflow = new("--workflow") { Description = "The workflow that asks.", HelpName = "NAME" };
-    private readonly Option<string?> job = new("--job") { Description = "The job of the workflow that asks.", HelpName = "NAME" };
-    private readonly Option<IReadOnlyDictionary<string, string>?> tags = Pairs.Option("--tag", "A tag to find the request by. Can be repeated.");
-    private readonly Option<string[]> notify = new("--notify") { Description = "E-mail address of somebody who is to know of it beside the approvers. Can be repeated.", HelpName = "ADDRESS" };
-    private readonly Option<string[]> channels = new("--channel") { Description = "How people are told: slack, email, webhook, in-app, teams or discord. Can be repeated.", HelpName = "CHANNEL" };
-    private readonly Option<string?> file = new("--file") { Description = "The request as JSON, as the API takes it; - reads standard input. The other options replace its fields.", HelpName = "FILE" };
+    private readonly Option<string?> title = new("--title") { Description = "A one-line summary of the request. Required unless --file sets it.", HelpName = "TEXT" };
+    private readonly Option<string?> description = new("--description") { Description = "Details for approvers, in Markdown.", HelpName = "TEXT" };
+    private readonly Option<string?> descriptionFile = new("--description-file") { Description = "Read the description from a file. Use - to read standard input.", HelpName = "FILE" };
+    private readonly Option<string[]> context = ContextOption.Create("Data for approvers to review");
+    private readonly Option<string?> terraformPlan = new("--terraform-plan") { Description = "Add the output of 'terraform show -json PLAN' to the context, without sensitive values. Use - to read standard input.", HelpName = "FILE" };
+    private readonly Option<string?> policy = new("--policy") { Description = "The named policy to use. The policy sets the approvers and the deadline.", HelpName = "NAME" };
+    private readonly Option<string?> initiator = new("--initiator") { Description = "The user who started the run, as user:NAME with their sign-in name. The initiator cannot vote on the request.", HelpName = "USER" };
+    private readonly Option<string?> concurrency = new("--concurrency") { Description = "A concurrency key. The new request supersedes pending requests with the same key, such as those from older builds.", HelpName = "TEXT" };
+    private readonly Option<string?> highlights = new("--highlights") { Description = "The values to show first, as a JSON array such as [{\"path\":\"/amount\",\"kind\":\"money\",\"currency\":\"EUR\"}]. Use @FILE to read a file, or @- to read standard input.", HelpName = "JSON" };
+    private readonly Option<string?> link = new("--link") { Description = "The URL of the run that needs approval.", HelpName = "URL" };
+    private readonly Option<TimeSpan?> validFor = Duration.Option("--valid-for", "How long the approval remains valid. Default: no expiration.");
+    private readonly Option<string[]> approvers = new("--approver") { Description = "An approver: user:NAME, group:NAME or service:NAME. Can be repeated. Default: any approver.", HelpName = "PRINCIPAL" };
+    private readonly Option<int?> min = new("--min") { Description = "The number of approvals required. Default: 1.", HelpName = "N" };
+    private readonly Option<string?> timeout = new("--timeout") { Description = "How long approvers have to decide, such as 30m, or never. Default: the server setting.", HelpName = "DURATION" };
+    private readonly Option<string?> onTimeout = new Option<string?>("--on-timeout") { Description = "The action to take when the request times out. Default: the server setting.", HelpName = "ACTION" };
+    private readonly Option<string?> priority = new Option<string?>("--priority") { Description = "The request priority. Default: normal.", HelpName = "PRIORITY" };
+    private readonly Option<string?> workflow = new("--workflow") { Description = "The workflow that the request belongs to.", HelpName = "NAME" };
+    private readonly Option<string?> job = new("--job") { Description = "The workflow job that the request belongs to.", HelpName = "NAME" };
+    private readonly Option<IReadOnlyDictionary<string, string>?> tags = Pairs.Option("--tag", "A tag for filtering requests. Can be repeated.");
+    private readonly Option<string[]> notify = new("--notify") { Description = "An email address to notify in addition to the approvers. Can be repeated.", HelpName = "EMAIL" };
+    private readonly Option<string[]> channels = new("--channel") { Description = "A notification channel: slack, email, webhook, in-app, teams or discord. Can be repeated.", HelpName = "CHANNEL" };
+    private readonly Option<string?> file = new("--file") { Description = "A JSON file with the request body, as accepted by the API. Use - to read standard input. Other options override its fields.", HelpName = "FILE" };
 
     public RequestOptions()
     {
@@ -140,7 +140,7 @@ internal sealed class RequestOptions
     {
         var request = parsed.GetValue(file) is { } path
             ? RequestFile.Parse(await terminal.ReadAsync(path, cancellationToken), TextInput.NameOf(path))
-            : new CreateApproval { Title = parsed.GetValue(title) ?? throw new UsageException("Say with --title what is asked, or name a request with --file.") };
+            : new CreateApproval { Title = parsed.GetValue(title) ?? throw new UsageException("A title is required. Pass --title, or pass a request file with --file.") };
         return request with
         {
             Title = parsed.GetValue(title) ?? request.Title,
@@ -176,7 +176,7 @@ internal sealed class RequestOptions
         }
         catch (JsonException fault)
         {
-            throw new UsageException($"--highlights is not a list of highlights: {RequestFile.Explain(fault)}");
+            throw new UsageException($"--highlights is not a valid list of highlights: {RequestFile.Explain(fault)}");
         }
     }
 
@@ -198,11 +198,11 @@ internal static class RequestFile
     {
         try
         {
-            return JsonSerializer.Deserialize(json, RequestJson.Default.CreateApproval) ?? throw new JsonException("It is null.");
+            return JsonSerializer.Deserialize(json, RequestJson.Default.CreateApproval) ?? throw new JsonException("The value is null.");
         }
         catch (JsonException fault)
         {
-            throw new UsageException($"{source} is not a request: {Explain(fault)}");
+            throw new UsageException($"{source} is not a valid request: {Explain(fault)}");
         }
     }
 
@@ -210,9 +210,9 @@ internal static class RequestFile
     public static string Explain(JsonException fault)
     {
         if (fault.Message.Contains("missing required", StringComparison.Ordinal))
-            return "it has no 'title'.";
+            return "'title' is required.";
         // With an inner exception of its own kind the text is not JSON at all.
-        return fault is { Path: { Length: > 2 } path, InnerException: not JsonException } ? $"'{path[2..]}' is not a field of it, or has a value of another type." : ErrorText.Of(fault);
+        return fault is { Path: { Length: > 2 } path, InnerException: not JsonException } ? $"'{path[2..]}' is an unknown field or has the wrong type." : ErrorText.Of(fault);
     }
 }
 

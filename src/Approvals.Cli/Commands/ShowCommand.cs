@@ -10,7 +10,7 @@ internal static class ShowCommand
     public static Command Build(Session session)
     {
         var id = ApprovalId.Argument();
-        var command = new Command("show", "Show an approval with its votes and comments.") { id };
+        var command = new Command("show", "Show a request with its votes and comments.") { id };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var approval = await session.Client(parsed).GetAsync(parsed.GetValue(id), cancellationToken);

@@ -13,9 +13,9 @@ internal static class StatisticsCommand
 {
     public static Command Build(Session session)
     {
-        var from = Times.Option("--from", "Created at this time or later; 30d means thirty days ago. Default: the first approval.");
-        var to = Times.Option("--to", "Created before this time. Default: now.");
-        var command = new Command("stats", "Show how many approvals there were, how fast they were decided, and by whom; for auditors and operators.") { from, to };
+        var from = Times.Option("--from", "Include requests created at or after this time. For example, 30d means 30 days ago. Default: all time.");
+        var to = Times.Option("--to", "Include requests created before this time. Default: now.");
+        var command = new Command("stats", "Show request volume, time to decision and approver activity. Requires the operator or auditor role.") { from, to };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var statistics = await session.Client(parsed).StatisticsAsync(parsed.GetValue(from), parsed.GetValue(to), cancellationToken);
@@ -45,10 +45,10 @@ internal static class StatisticsCommand
                 ("Total", Format.Cell(statistics.Total)),
                 ("Outcomes", Format.Text(Counts(statistics.ByOutcome))),
                 ("Causes", Format.Text(Counts(statistics.ByCause))),
-                ("Time to decision", Format.Text(statistics.TimeToDecisionMs is { P50: { } median, P95: { } slow } ? $"median {Duration(median)}, 95 % within {Duration(slow)}" : null)),
+                ("Time to decision", Format.Text(statistics.TimeToDecisionMs is { P50: { } median, P95: { } slow } ? $"median {Duration(median)}, 95th percentile {Duration(slow)}" : null)),
                 ("Timed out", Format.Text(Share(statistics.TimeoutRate))),
                 ("Escalated", Format.Text(Share(statistics.EscalationRate))),
-                ("In other workflows", Unlisted(statistics.Total - statistics.PerWorkflow.Sum(row => row.Total))),
+                ("Other workflows", Unlisted(statistics.Total - statistics.PerWorkflow.Sum(row => row.Total))),
                 ("Other approvers", Unlisted(statistics.ActiveApprovers - statistics.PerApprover.Count))),
             Text.Empty, workflows, Text.Empty, approvers,
         });

@@ -10,21 +10,21 @@ namespace Approvals.Cli.Commands;
 /// <summary><c>approvals template</c>: message templates, for operators.</summary>
 internal static class TemplateCommand
 {
-    public static Command Build(Session session) => new("template", "Templates of messages; for operators.") { Preview(session) };
+    public static Command Build(Session session) => new("template", "Preview notification templates. Requires the operator role.") { Preview(session) };
 
     private static Command Preview(Session session)
     {
-        var name = new Argument<string>("TEMPLATE") { Description = "The message, such as approval-requested." };
+        var name = new Argument<string>("TEMPLATE") { Description = "The template name, such as approval-requested." };
         var channel = new Option<string>("--channel") { Description = "The channel, such as email or slack.", HelpName = "CHANNEL", DefaultValueFactory = _ => "email" };
-        var part = new Option<string?>("--part") { Description = "Only this part of the message, such as subject, text or html.", HelpName = "PART" };
-        var source = new Option<string?>("--source") { Description = "Try this template instead of the stored one; - reads standard input.", HelpName = "FILE" };
-        var approval = new Option<string?>("--approval") { Description = "The approval that the message is about. Default: a sample.", HelpName = "ID" };
-        var command = new Command("preview", "Show what a message looks like.") { name, channel, part, source, approval };
+        var part = new Option<string?>("--part") { Description = "Show only this part of the notification, such as subject, text or html.", HelpName = "PART" };
+        var source = new Option<string?>("--source") { Description = "A template file to preview instead of the stored template. Use - to read standard input.", HelpName = "FILE" };
+        var approval = new Option<string?>("--approval") { Description = "The request to render the template with. Default: a sample request.", HelpName = "ID" };
+        var command = new Command("preview", "Preview a notification.") { name, channel, part, source, approval };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             Guid? about = parsed.GetValue(approval) is not { } text ? null
                 : ApprovalId.TryParse(text, out var id) ? id
-                : throw new UsageException($"'{text}' is neither the id of an approval nor the address of its page.");
+                : throw new UsageException($"'{text}' is not a valid request ID or URL.");
             var template = parsed.GetValue(source) is { } file ? await session.Terminal.ReadAsync(file, cancellationToken) : null;
             var body = new TemplateBody(parsed.GetValue(name)!, parsed.GetValue(channel)!) { Part = parsed.GetValue(part), Source = template, ApprovalId = about };
             var preview = await session.Api(parsed).PostAsync("api/templates/preview", body, AnswerJson.Default.TemplateBody, AnswerJson.Default.TemplatePreview, cancellationToken);

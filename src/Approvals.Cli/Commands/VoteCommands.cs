@@ -14,17 +14,17 @@ internal static class VoteCommands
 {
     public static Command Approve(Session session)
     {
-        var options = new VoteOptions("Why; it becomes the beginning of the comment.");
-        var allow = new Option<int?>("--allow") { Description = "Also allow this many later requests like it, if the policy offers that. Nobody is asked about them.", HelpName = "N" };
-        var time = Duration.Option("--allow-for", "For how long after the decision.");
-        var command = options.AddTo(new Command("approve", "Vote for a request."));
+        var options = new VoteOptions("The reason for approving. It is added to the start of the comment.");
+        var allow = new Option<int?>("--allow") { Description = "Pre-approve this many similar requests, if the policy offers an allowance. Requires --allow-for.", HelpName = "N" };
+        var time = Duration.Option("--allow-for", "How long the allowance lasts after the decision. Requires --allow.");
+        var command = options.AddTo(new Command("approve", "Vote to approve a request."));
         command.Options.Add(allow);
         command.Options.Add(time);
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var (uses, span) = (parsed.GetValue(allow), parsed.GetValue(time));
             if ((uses is null) != (span is null))
-                throw new UsageException("--allow and --allow-for belong together.");
+                throw new UsageException("--allow and --allow-for must be used together.");
             var client = session.Client(parsed);
             var remarks = new[] { parsed.GetValue(options.Reason), parsed.GetValue(options.Comment) }.Where(text => !string.IsNullOrWhiteSpace(text)).ToList();
             var body = new ApproveBody(
@@ -39,15 +39,15 @@ internal static class VoteCommands
 
     public static Command Reject(Session session)
     {
-        var options = new VoteOptions("Why. Without it, the comment is the reason.");
-        var command = options.AddTo(new Command("reject", "Vote against a request."));
+        var options = new VoteOptions("The reason for rejecting. Default: the comment. If both are missing, the command prompts for a reason in a terminal.");
+        var command = options.AddTo(new Command("reject", "Vote to reject a request."));
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var (reason, comment) = (parsed.GetValue(options.Reason), parsed.GetValue(options.Comment));
             if (string.IsNullOrWhiteSpace(reason))
-                (reason, comment) = (comment ?? await session.Terminal.AskAsync("Why?", cancellationToken), null);
+                (reason, comment) = (comment ?? await session.Terminal.AskAsync("Reason:", cancellationToken), null);
             if (string.IsNullOrWhiteSpace(reason))
-                throw new UsageException("A rejection needs a reason. Give it with --reason.");
+                throw new UsageException("A reason is required to reject a request. Pass it with --reason.");
             var client = session.Client(parsed);
             var body = new RejectBody(reason, comment, await options.InputsAsync(parsed, client, cancellationToken), parsed.GetValue(options.Revision));
             return Print(session, parsed, await client.RejectAsync(parsed.GetValue(options.Id), body, cancellationToken));
@@ -65,15 +65,15 @@ internal static class VoteCommands
 /// <summary>The argument and the options that both votes have.</summary>
 internal sealed class VoteOptions(string whatReasonMeans)
 {
-    private readonly Option<IReadOnlyDictionary<string, string>?> inputs = Pairs.Option("--input", "A value that the request asks for. Can be repeated.");
+    private readonly Option<IReadOnlyDictionary<string, string>?> inputs = Pairs.Option("--input", "A value for one of the request's input fields. Can be repeated.");
 
     public Argument<Guid> Id { get; } = ApprovalId.Argument();
 
     public Option<string?> Reason { get; } = new("--reason") { Description = whatReasonMeans, HelpName = "TEXT" };
 
-    public Option<string?> Comment { get; } = new("--comment") { Description = "What else there is to say.", HelpName = "TEXT" };
+    public Option<string?> Comment { get; } = new("--comment") { Description = "A comment to add to your vote.", HelpName = "TEXT" };
 
-    public Option<int?> Revision { get; } = new("--revision") { Description = "The revision that was read; the vote is refused if another stage has opened since.", HelpName = "N" };
+    public Option<int?> Revision { get; } = new("--revision") { Description = "The revision you reviewed. The vote fails if the request has since moved to another stage.", HelpName = "N" };
 
     public Command AddTo(Command command)
     {
@@ -94,7 +94,7 @@ internal sealed class VoteOptions(string whatReasonMeans)
         foreach (var (name, text) in given)
         {
             var definition = definitions.FirstOrDefault(input => input.Name == name)
-                ?? throw new UsageException($"The request asks for no '{name}'. It asks for {(definitions.Count == 0 ? "nothing" : string.Join(", ", definitions.Select(input => input.Name)))}.");
+                ?? throw new UsageException($"The request has no input named '{name}'. Available inputs: {(definitions.Count == 0 ? "none" : string.Join(", ", definitions.Select(input => input.Name)))}.");
             values[name] = definition.Type switch
             {
                 "number" => decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)

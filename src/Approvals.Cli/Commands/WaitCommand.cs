@@ -10,7 +10,7 @@ internal static class WaitCommand
     {
         var id = ApprovalId.Argument();
         var limit = DecisionWait.LimitOption();
-        var command = new Command("wait", "Wait for the decision; the exit code tells it.") { id, limit };
+        var command = new Command("wait", "Wait for a request to be decided. The exit code indicates the outcome.") { id, limit };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var client = session.PatientClient(parsed);

@@ -17,8 +17,8 @@ internal static class WatchCommand
 
     public static Command Build(Session session)
     {
-        var argument = ApprovalId.OptionalArgument("Only this approval, until it is decided. The exit code tells the decision, as that of 'wait'.");
-        var command = new Command("watch", "Print what happens to approvals as it happens; with -o json one object a line.") { argument };
+        var argument = ApprovalId.OptionalArgument("Watch only this request, and exit when it is decided. The exit codes are the same as for 'approvals wait'.");
+        var command = new Command("watch", "Stream request events as they happen. With -o json, prints one JSON object per line.") { argument };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var only = parsed.GetValue(argument);

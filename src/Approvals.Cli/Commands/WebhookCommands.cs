@@ -10,19 +10,19 @@ namespace Approvals.Cli.Commands;
 /// <summary><c>approvals webhook</c>: tries an endpoint, and sends again what did not arrive; for operators.</summary>
 internal static class WebhookCommands
 {
-    public static Command Build(Session session) => new("webhook", "Webhook endpoints; for operators.") { Test(session), Replay(session) };
+    public static Command Build(Session session) => new("webhook", "Test and replay webhooks. Requires the operator role.") { Test(session), Replay(session) };
 
     private static Command Test(Session session)
     {
-        var name = new Argument<string>("NAME") { Description = "The endpoint, as the configuration names it.", DefaultValueFactory = _ => "default" };
-        var command = new Command("test", "Send a signed test event to an endpoint. The exit code is 1 if it was not accepted.") { name };
+        var name = new Argument<string>("NAME") { Description = "The name of a configured endpoint. The endpoint named default is Channels:Webhook:Url.", DefaultValueFactory = _ => "default" };
+        var command = new Command("test", "Send a signed test event to an endpoint. Exits with 1 if the endpoint does not accept it.") { name };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var path = $"api/webhooks/{Uri.EscapeDataString(parsed.GetValue(name)!)}/test";
             var result = await session.Api(parsed).PostAsync(path, AnswerJson.Default.WebhookTest, cancellationToken);
             session.Print(parsed, Format.Facts(
                 ("Result", Format.Text(result.Status)), ("HTTP status", Format.Text(result.Code?.ToString(CultureInfo.InvariantCulture))), ("Error", Format.Text(result.Error)),
-                ("Took", Format.Text($"{result.DurationMs} ms")), ("webhook-id", Format.Text(result.Id.ToString()))));
+                ("Duration", Format.Text($"{result.DurationMs} ms")), ("webhook-id", Format.Text(result.Id.ToString()))));
             return result.Status == "sent" ? ExitCodes.Ok : ExitCodes.Error;
         });
         return command;
@@ -31,8 +31,8 @@ internal static class WebhookCommands
     private static Command Replay(Session session)
     {
         var id = ApprovalId.Argument();
-        var delivery = new Option<Guid?>("--delivery") { Description = "Only this delivery, also if it arrived. Default: all that failed.", HelpName = "ID" };
-        var command = new Command("replay", "Send the webhooks about an approval again.") { id, delivery };
+        var delivery = new Option<Guid?>("--delivery") { Description = "Resend only this delivery, even if it succeeded. Default: all failed deliveries.", HelpName = "ID" };
+        var command = new Command("replay", "Resend the webhooks for a request.") { id, delivery };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var api = session.Api(parsed);
@@ -40,12 +40,12 @@ internal static class WebhookCommands
             var known = (await api.GetAsync(path, AnswerJson.Default.DeliveryList, cancellationToken)).Items.Where(item => item.Channel == "webhook").ToList();
             var chosen = known.Where(item => parsed.GetValue(delivery) is { } one ? item.Id == one : item.Status == "failed").ToList();
             if (parsed.GetValue(delivery) is { } absent && chosen.Count == 0)
-                throw new InvalidOperationException($"No webhook of this approval has the id {absent}.");
+                throw new InvalidOperationException($"This request has no webhook delivery with ID {absent}.");
             foreach (var item in chosen)
                 await api.PostAsync($"api/deliveries/{item.Id:D}/retry", AnswerJson.Default.Delivery, cancellationToken);
             var after = await api.GetAsync(path, AnswerJson.Default.DeliveryList, cancellationToken);
             session.Print(parsed, View(after.Items.Where(item => item.Channel == "webhook")));
-            session.Terminal.Tell(chosen.Count == 0 ? "None had failed, so none was sent again." : $"{chosen.Count} sent again.");
+            session.Terminal.Tell(chosen.Count == 0 ? "No failed deliveries to resend." : $"Deliveries resent: {chosen.Count}.");
             return ExitCodes.Ok;
         });
         return command;

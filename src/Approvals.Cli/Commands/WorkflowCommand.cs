@@ -13,23 +13,23 @@ internal static class WorkflowCommand
 {
     private const string ApprovalType = "approval";
 
-    public static Command Build(Session session) => new("workflow", "Jobs that depend on each other, with approvals between them.") { Run(session) };
+    public static Command Build(Session session) => new("workflow", "Run workflows that combine jobs and approvals.") { Run(session) };
 
     private static Command Run(Session session)
     {
-        var file = new Argument<string>("FILE") { Description = "The workflow as JSON; - reads standard input." };
-        var commands = Pairs.Option("--command", "The shell command for the jobs of a type, such as build='make all'. Can be repeated.");
+        var file = new Argument<string>("FILE") { Description = "The workflow definition, as JSON. Use - to read standard input." };
+        var commands = Pairs.Option("--command", "The shell command for a job type, such as build='make all'. Can be repeated.");
         var journal = new Option<string?>("--journal")
         {
-            Description = "Keeps the jobs of one run that succeeded. A repeat with the same file goes on where it was interrupted; a new run needs a new file.",
+            Description = "A file that records completed jobs. Run the command again with the same file to resume. Use a new file for each new run.",
             HelpName = "FILE",
         };
         var runId = new Option<string?>("--run-id")
         {
-            Description = "Names the run. A repeat with the same name asks nobody twice; a new run needs a new name.",
+            Description = "The run ID. Running the command again with the same ID reuses the existing requests. Use a new ID for each new run.",
             HelpName = "NAME",
         };
-        var command = new Command("run", "Run the jobs of a workflow. Those after a rejected approval are skipped.") { file, commands, journal, runId };
+        var command = new Command("run", "Run a workflow. Jobs that depend on a rejected request are skipped.") { file, commands, journal, runId };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var workflow = Read(await session.Terminal.ReadAsync(parsed.GetValue(file)!, cancellationToken), parsed.GetValue(file)!);
@@ -37,13 +37,13 @@ internal static class WorkflowCommand
             var types = workflow.Jobs.Select(job => job.Type).Where(type => type != ApprovalType).Distinct().ToList();
             // Because a job without a command may mark a step, a mistyped type would leave its jobs out and still succeed.
             if (parsed.GetValue(commands)?.Keys.FirstOrDefault(type => !types.Contains(type)) is { } unknown)
-                throw new UsageException($"No job that runs a command has the type '{unknown}' of --command. Known are {string.Join(", ", types)}.");
+                throw new UsageException($"--command specifies the type '{unknown}', but no command job has that type. Available types: {string.Join(", ", types)}.");
             foreach (var type in types)
                 orchestrator.RegisterHandler(type, new ShellJobHandler(parsed.GetValue(commands)?.GetValueOrDefault(type)));
             orchestrator.RegisterHandler(ApprovalType, new ApprovalJobHandler(session.PatientClient(parsed)));
             var name = parsed.GetValue(runId);
             if (name is null && parsed.GetValue(journal) is null)
-                session.Terminal.Tell($"To continue after an interruption, repeat the command with --run-id {name = Guid.CreateVersion7().ToString()}");
+                session.Terminal.Tell($"To resume after an interruption, run the command again with --run-id {name = Guid.CreateVersion7().ToString()}");
             var result = await ExecuteAsync(orchestrator, workflow, name, cancellationToken);
             session.Print(parsed, View(result), () => JsonSerializer.Serialize(result, AnswerJson.Default.WorkflowResult));
             return ExitCodeOf(workflow, result);
@@ -59,7 +59,7 @@ internal static class WorkflowCommand
         }
         catch (JsonException fault)
         {
-            throw new UsageException($"{source} is not a workflow: {ErrorText.Of(fault)}");
+            throw new UsageException($"{source} is not a valid workflow: {ErrorText.Of(fault)}");
         }
     }
 
@@ -103,14 +103,14 @@ internal sealed class ShellJobHandler(string? command) : IJobHandler
     {
         // A job without settings may mark a step. One with settings that nobody uses is a mistake, such as an approval whose type is misspelt.
         if (CommandOf(job) is null && job.Config.ValueKind == JsonValueKind.Object && job.Config.EnumerateObject().Any())
-            yield return $"there is no command for the type '{job.Type}'. Give one as 'run' in its 'config', or with --command {job.Type}=COMMAND.";
+            yield return $"no command is defined for the type '{job.Type}'. Set 'run' in the job's 'config', or pass --command {job.Type}=COMMAND.";
     }
 
     public async Task<JobResult> RunAsync(JobRun run, CancellationToken cancellationToken)
     {
         if (CommandOf(run.Job) is { } text)
             return await (OperatingSystem.IsWindows() ? new CommandJobHandler("cmd.exe", "/d", "/c", text) : new CommandJobHandler("/bin/sh", "-c", text)).RunAsync(run, cancellationToken);
-        run.Report("there is no command to run");
+        run.Report("no command to run");
         return JobResult.Success();
     }
 

@@ -20,15 +20,15 @@ internal static class HookCommand
 
     public static Command Build(Session session)
     {
-        var agent = new Argument<string>("AGENT") { Description = $"Whose hook this is: {string.Join(", ", HookFormat.Names)}." };
+        var agent = new Argument<string>("AGENT") { Description = $"The agent that calls the hook: {string.Join(", ", HookFormat.Names)}." };
         agent.AcceptOnlyFromAmong([.. HookFormat.Names]);
-        var wait = Duration.Option("--wait", "How long people have to decide. Keep it 5 s below the time that the agent gives the hook. Default: so much below the agent's own default.");
-        var late = new Option<string>("--on-timeout") { Description = "What happens then: refuse the call, or leave it to the agent to ask where it runs.", HelpName = "refuse|ask", DefaultValueFactory = _ => "refuse" };
+        var wait = Duration.Option("--wait", "How long approvers have to decide. Keep it at least 5 seconds below the agent's hook timeout. Default: 5 seconds less than the agent's default timeout.");
+        var late = new Option<string>("--on-timeout") { Description = "The action to take on timeout: refuse denies the call, and ask falls back to the agent's own permission prompt.", HelpName = "refuse|ask", DefaultValueFactory = _ => "refuse" };
         late.AcceptOnlyFromAmong("refuse", "ask");
-        var policy = new Option<string?>("--policy") { Description = "The named policy to ask under.", HelpName = "NAME" };
-        var approvers = new Option<string[]>("--approver") { Description = "Who may approve: user:NAME, group:NAME or service:NAME. Can be repeated. Default: any approver.", HelpName = "PRINCIPAL" };
-        var skip = new Option<bool>("--skip-read-only") { Description = "Leave tools that are known to be read-only to the agent's own permissions." };
-        var command = new Command(Name, "Ask for approval of the tool call that an agent's hook describes on standard input.") { agent, wait, late, policy, approvers, skip };
+        var policy = new Option<string?>("--policy") { Description = "The named policy to use.", HelpName = "NAME" };
+        var approvers = new Option<string[]>("--approver") { Description = "An approver: user:NAME, group:NAME or service:NAME. Can be repeated. Default: any approver.", HelpName = "PRINCIPAL" };
+        var skip = new Option<bool>("--skip-read-only") { Description = "Skip approval for known read-only tools. The agent's own permissions still apply." };
+        var command = new Command(Name, "Request approval for a coding agent's tool call, read from standard input. Any error denies the call.") { agent, wait, late, policy, approvers, skip };
         command.Subcommands.Add(SettingsCommands.Install(session));
         command.Subcommands.Add(SettingsCommands.Check(session));
         command.SetAction(async (parsed, cancellationToken) =>
@@ -55,7 +55,7 @@ internal static class HookCommand
     {
         if (parsed.CommandResult.Command.Name != Name)
             return null;
-        const string Reason = "This call is refused, because the command line of its hook is wrong.";
+        const string Reason = "The tool call was denied because the hook command has invalid arguments.";
         var words = parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(argument => argument.Tokens).Select(token => token.Value).Concat(parsed.UnmatchedTokens);
         return Write(session, words.Select(HookFormat.Find).OfType<HookFormat>().FirstOrDefault()?.Fail(Reason) ?? HookFormat.FailUnknown(Reason));
     }
@@ -78,12 +78,12 @@ internal static class HookCommand
         }
         catch (OperationCanceledException)
         {
-            return format.Fail("This call is refused, because its hook was ended before anybody had decided.");
+            return format.Fail("The tool call was denied because the hook was stopped before a decision was made.");
         }
         catch (Exception failure)
         {
             // Because an agent runs the tool after a hook that has crashed, we refuse the call whatever went wrong.
-            return format.Fail($"This call is refused, because nobody could be asked about it: {(failure is JsonException wrong ? ErrorText.Of(wrong) : ErrorText.OnOneLine(failure.Message))}");
+            return format.Fail($"The tool call was denied because approval could not be requested: {(failure is JsonException wrong ? ErrorText.Of(wrong) : ErrorText.OnOneLine(failure.Message))}");
         }
 
         void Report(JsonElement input, string text)

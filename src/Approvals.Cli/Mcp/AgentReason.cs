@@ -22,7 +22,7 @@ internal static class AgentReason
         properties.TryAdd(Argument, new JsonObject
         {
             ["type"] = "string",
-            ["description"] = "People decide whether this call is made. Tell them in a sentence or two why you want to make it. The tool does not get this argument.",
+            ["description"] = "This call requires human approval. Explain in one or two sentences why you want to make it. This argument is not passed to the tool.",
         });
     }
 
@@ -38,7 +38,7 @@ internal static class AgentReason
     /// <summary>Markdown in which people see the words as those of the agent, and as they are: no sign in them has an effect.</summary>
     public static string Quote(string reason)
     {
-        var text = new StringBuilder("The agent gives this reason:\n");
+        var text = new StringBuilder("The agent's reason:\n");
         foreach (var line in (reason.Length > Longest ? reason[..(Longest - 1)] + "…" : reason).Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
         {
             text.Append("\n> ");

@@ -19,25 +19,25 @@ internal static partial class CallReport
     {
         var seconds = duration.TotalSeconds.ToString("0.0", CultureInfo.InvariantCulture);
         if (answer is JsonRpcError refused)
-            return $"It failed after {seconds} s: {Mask(refused.Error.Message)}";
+            return $"The tool failed after {seconds} s: {Mask(refused.Error.Message)}";
         var result = (answer as JsonRpcResponse)?.Result as JsonObject ?? [];
         if (result["inputRequests"] is not null)
-            return "The tool asks something before it runs.";
+            return "The tool requested more input before running.";
         if (result["taskId"] is not null)
-            return "It has started, and goes on as a task of the other server.";
+            return "The tool started and is running as a task on the upstream server.";
         var parts = (result["content"] as JsonArray ?? []).OfType<JsonObject>().ToList();
         var text = string.Join('\n', parts.Select(part => part["text"]).OfType<JsonValue>().Where(part => part.GetValueKind() == JsonValueKind.String).Select(part => part.GetValue<string>()));
         if (result["isError"]?.GetValueKind() == JsonValueKind.True)
-            return $"It failed after {seconds} s: {Mask(text)}";
+            return $"The tool failed after {seconds} s: {Mask(text)}";
         var others = parts.Count(part => part["text"] is null);
-        return string.Create(CultureInfo.InvariantCulture, $"It ran in {seconds} s and returned {text.Length:N0} {(text.Length == 1 ? "character" : "characters")}{(others == 0 ? "" : others == 1 ? " and 1 other part" : $" and {others:N0} other parts")}.");
+        return string.Create(CultureInfo.InvariantCulture, $"The tool ran in {seconds} s and returned {text.Length:N0} {(text.Length == 1 ? "character" : "characters")}{(others == 0 ? "" : others == 1 ? " and 1 other part" : $" and {others:N0} other parts")}.");
     }
 
     private static string Mask(string text)
     {
         var line = HiddenCharacters.MarkLine(string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)));
         var masked = Credential().Replace(line, "[removed]");
-        return masked.Length == 0 ? "it gave no reason." : masked.Length <= LongestError ? masked : masked[..(char.IsHighSurrogate(masked[LongestError - 1]) ? LongestError - 1 : LongestError)] + "…";
+        return masked.Length == 0 ? "no error message was returned." : masked.Length <= LongestError ? masked : masked[..(char.IsHighSurrogate(masked[LongestError - 1]) ? LongestError - 1 : LongestError)] + "…";
     }
 
     /// <summary>The value after a telling name, the user of an address, and words that no person writes.</summary>

@@ -19,7 +19,7 @@ internal sealed class CallTask(bool isExtension, CancellationTokenSource end, Ti
     private readonly Lock gate = new();
     private readonly DateTimeOffset created = time.GetUtcNow();
     private readonly TaskCompletionSource<JsonRpcMessageWithId> ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private (string Status, string Message, DateTimeOffset At) state = ("working", "People are asked to approve the call.", time.GetUtcNow());
+    private (string Status, string Message, DateTimeOffset At) state = ("working", "The call is waiting for approval.", time.GetUtcNow());
     private JsonRpcMessageWithId? answer;
     private JsonObject? questions;
     private TaskCompletionSource<JsonNode?>? answers;
@@ -43,7 +43,7 @@ internal sealed class CallTask(bool isExtension, CancellationTokenSource end, Ti
     public void End(JsonRpcMessageWithId result)
     {
         if (TryEnd(result))
-            Change(result is JsonRpcError ? "failed" : "completed", result is JsonRpcError error ? error.Error.Message : "The call is over.");
+            Change(result is JsonRpcError ? "failed" : "completed", result is JsonRpcError error ? error.Error.Message : "The call has finished.");
     }
 
     /// <returns>False when it has ended before.</returns>
@@ -51,7 +51,7 @@ internal sealed class CallTask(bool isExtension, CancellationTokenSource end, Ti
     {
         if (!TryEnd(new JsonRpcError { Error = new JsonRpcErrorDetail { Code = (int)McpErrorCode.InvalidRequest, Message = "The task was cancelled." } }))
             return false;
-        Change("cancelled", "The client has cancelled the call.");
+        Change("cancelled", "The client cancelled the call.");
         await end.CancelAsync();
         return true;
     }
@@ -66,7 +66,7 @@ internal sealed class CallTask(bool isExtension, CancellationTokenSource end, Ti
             answered = answers = new TaskCompletionSource<JsonNode?>(TaskCreationOptions.RunContinuationsAsynchronously);
         }
 
-        Change("input_required", "The tool asks something.");
+        Change("input_required", "The tool needs more input.");
         return await answered.Task.WaitAsync(cancellationToken);
     }
 

@@ -55,7 +55,7 @@ internal sealed class CallTasks(Func<JsonRpcMessage, Task> send, TimeProvider ti
             state = new JsonObject
             {
                 ["task"] = state,
-                ["_meta"] = new JsonObject { ["io.modelcontextprotocol/model-immediate-response"] = "People are asked to approve this call. Go on with other work: its result comes when they have decided." },
+                ["_meta"] = new JsonObject { ["io.modelcontextprotocol/model-immediate-response"] = "This call is waiting for approval. Continue with other work. The result will be available after the approvers decide." },
             };
             task.Changed = () => _ = send(new JsonRpcNotification { Method = "notifications/tasks/status", Params = task.Describe(withResult: false) });
         }
@@ -81,12 +81,12 @@ internal sealed class CallTasks(Func<JsonRpcMessage, Task> send, TimeProvider ti
                 };
             case "tasks/cancel":
                 var isCancelled = await task.CancelAsync();
-                return isCancelled || task.IsExtension ? Answer(task, task.IsExtension ? [] : task.Describe(withResult: false)) : Refuse("The task has ended.");
+                return isCancelled || task.IsExtension ? Answer(task, task.IsExtension ? [] : task.Describe(withResult: false)) : Refuse("The task has already finished.");
             case "tasks/update":
                 task.Answer(request.Params?["inputResponses"]);
                 return Answer(task, []);
             default:
-                return Refuse("There is no such request about a task.");
+                return Refuse("Unknown task method.");
         }
 
         JsonRpcResponse Answer(CallTask about, JsonObject result)

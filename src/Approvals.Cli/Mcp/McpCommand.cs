@@ -17,18 +17,18 @@ internal static class McpCommand
 {
     public static Command Build(Session session)
     {
-        var proxy = new Option<string?>("--proxy") { Description = "Command line or address of another MCP server: pass its tools on, and ask for approval before the required ones.", HelpName = "COMMAND|URL" };
-        var name = new Option<string?>("--name") { Description = "With --proxy: the server name that approvers see. Use a different name for each server. Default: derived from --proxy.", HelpName = "NAME" };
-        var required = new Option<string[]>("--require") { Description = "With --proxy: a tool that needs approval; * stands for any text. Repeat it. Default: every tool.", HelpName = "TOOL" };
-        var approvers = new Option<string[]>("--approver") { Description = "With --proxy: user:NAME, group:NAME or service:NAME; repeat it. Default: every approver.", HelpName = "PRINCIPAL" };
-        var policy = new Option<string?>("--policy") { Description = "With --proxy: the named policy to ask under.", HelpName = "NAME" };
-        var wait = Duration.Option("--wait", "With --proxy: how long a call waits before it says that nobody has decided yet. Default: 45s.");
-        var inputs = new Option<string?>("--inputs") { Description = "With --proxy: the values that people fill in, as a JSON array; @FILE reads a file.", HelpName = "JSON" };
-        var command = new Command("mcp", "Let an agent ask for approvals over the Model Context Protocol (stdio).") { proxy, name, required, approvers, policy, wait, inputs };
+        var proxy = new Option<string?>("--proxy") { Description = "The command line or URL of an upstream MCP server. Proxies its tools, and requires approval for those selected by --require.", HelpName = "COMMAND|URL" };
+        var name = new Option<string?>("--name") { Description = "The server name that approvers see. Use a different name for each server. Requires --proxy. Default: derived from --proxy.", HelpName = "NAME" };
+        var required = new Option<string[]>("--require") { Description = "A tool that needs approval. Use * as a wildcard. Can be repeated. Requires --proxy. Default: all tools.", HelpName = "TOOL" };
+        var approvers = new Option<string[]>("--approver") { Description = "An approver: user:NAME, group:NAME or service:NAME. Can be repeated. Requires --proxy. Default: any approver.", HelpName = "PRINCIPAL" };
+        var policy = new Option<string?>("--policy") { Description = "The named policy to use. Requires --proxy.", HelpName = "NAME" };
+        var wait = Duration.Option("--wait", "How long a call waits before it reports that the request is still pending. Requires --proxy. Default: 45s.");
+        var inputs = new Option<string?>("--inputs") { Description = "The input fields for approvers to fill in, as a JSON array. Use @FILE to read a file. Requires --proxy.", HelpName = "JSON" };
+        var command = new Command("mcp", "Run a Model Context Protocol (MCP) server over stdio, so that an AI agent can request approval.") { proxy, name, required, approvers, policy, wait, inputs };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             if (parsed.GetValue(proxy) is null && command.Options.FirstOrDefault(option => option != proxy && parsed.GetResult(option) is { Implicit: false }) is { } alone)
-                throw new UsageException($"{alone.Name} needs --proxy.");
+                throw new UsageException($"{alone.Name} requires --proxy.");
             if (parsed.GetValue(name) is { } given && !ToolGate.IsName(given))
                 throw new UsageException("--name must be one line of 1 to 200 visible characters, without leading or trailing spaces.");
             var api = ApiOf(session, parsed);
@@ -65,15 +65,15 @@ internal static class McpCommand
         if (text is null)
             return null;
         if (text == "@-")
-            throw new UsageException("--inputs cannot read standard input, because the agent speaks there.");
+            throw new UsageException("--inputs cannot read standard input, because it is used for MCP messages. Pass a file instead.");
         try
         {
             var json = JsonNode.Parse(text.StartsWith('@') ? await session.Terminal.ReadAsync(text[1..], cancellationToken) : text);
-            return json as JsonArray ?? throw new UsageException("""--inputs is not a JSON array, such as [{"name": "ticket", "required": true}].""");
+            return json as JsonArray ?? throw new UsageException("""--inputs must be a JSON array, such as [{"name": "ticket", "required": true}].""");
         }
         catch (JsonException fault)
         {
-            throw new UsageException($"--inputs is not JSON: {ErrorText.Of(fault)}");
+            throw new UsageException($"--inputs is not valid JSON: {ErrorText.Of(fault)}");
         }
     }
 
@@ -150,7 +150,7 @@ internal sealed class ClientApi(ApprovalsClient client, ServiceApi service, Uri 
         catch (JsonException unknown)
         {
             // The only texts of a request that the client cannot send are those outside a fixed list, such as an unknown priority.
-            throw new RefusedException("invalid-request", $"{unknown.Path?.TrimStart('$', '.')} has no such value.");
+            throw new RefusedException("invalid-request", $"{unknown.Path?.TrimStart('$', '.')} has an invalid value.");
         }
     }
 }

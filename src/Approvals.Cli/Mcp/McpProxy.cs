@@ -182,7 +182,7 @@ internal sealed class McpProxy
         }
 
         var refusal = call is null
-            ? "The call cannot be read, so nobody can approve it. Pass a name, arguments as an object, inputResponses and requestState where the server has asked back, and nothing else."
+            ? "The call is malformed and cannot be submitted for approval. Pass only name, arguments (an object) and, if the server requested input, inputResponses and requestState."
             : await tools.CheckAsync(call.Name, request.Params?["_meta"] as JsonObject, end.Token);
         end.Token.ThrowIfCancellationRequested();
         await (refusal is null ? server.SendMessageAsync(request, end.Token) : RefuseAsync(request, refusal));
@@ -208,7 +208,7 @@ internal sealed class McpProxy
     {
         try
         {
-            var question = new Question("Answer what a running tool asks", "The answer was not passed on", context) { Server = calls.ServerName };
+            var question = new Question("Respond to an input request from a running tool", "The response was not forwarded", context) { Server = calls.ServerName };
             var verdict = await gate.AskAsync(question, null, cancellationToken);
             await (verdict.Refusal is { } refusal ? refuse(refusal) : server.SendMessageAsync(answer, cancellationToken));
         }
@@ -218,7 +218,7 @@ internal sealed class McpProxy
         }
         catch (Exception fault)
         {
-            await refuse($"The answer was not passed on: {fault.Message}");
+            await refuse($"The response was not forwarded: {fault.Message}");
         }
     }
 

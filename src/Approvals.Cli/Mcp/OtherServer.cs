@@ -24,7 +24,7 @@ internal static class OtherServer
     {
         var words = CommandLineParser.SplitCommandLine(commandLine).ToList();
         if (words.Count == 0)
-            throw new UsageException("--proxy needs the command line or the address of an MCP server.");
+            throw new UsageException("--proxy requires the command line or URL of an MCP server.");
         var command = new StdioClientTransport(new StdioClientTransportOptions
         {
             Command = words[0],
@@ -54,8 +54,8 @@ internal static class OtherServer
     private static Uri AddressOf(string target)
     {
         if (!Uri.TryCreate(target, UriKind.Absolute, out var address))
-            throw new UsageException($"'{target}' is not an address. Correct --proxy.");
+            throw new UsageException($"'{target}' is not a valid URL. Check --proxy.");
         // Other users of the machine see it in the list of processes.
-        return address.UserInfo.Length == 0 ? address : throw new UsageException("--proxy must not contain a user name or a password. Set APPROVALS_PROXY_TOKEN instead.");
+        return address.UserInfo.Length == 0 ? address : throw new UsageException("--proxy must not contain a user name or password. Set APPROVALS_PROXY_TOKEN instead.");
     }
 }

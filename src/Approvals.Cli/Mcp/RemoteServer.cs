@@ -112,7 +112,7 @@ internal sealed class RemoteServer(ITransport http, IAsyncDisposable owned, Text
         }
         catch (Exception fault) when (fault is HttpRequestException or IOException or McpException)
         {
-            await error.WriteLineAsync($"The other server did not take a message: {fault.Message}");
+            await error.WriteLineAsync($"Could not send a message to the upstream server: {fault.Message}");
         }
     }
 
@@ -125,9 +125,9 @@ internal sealed class RemoteServer(ITransport http, IAsyncDisposable owned, Text
             Message = told.Message,
             Data = told.Data.Count == 0 ? null : JsonSerializer.SerializeToElement(told.Data.Cast<DictionaryEntry>().ToDictionary(entry => (string)entry.Key, entry => entry.Value, StringComparer.Ordinal)),
         },
-        HttpRequestException { StatusCode: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden } => Fault("it wants another credential. Tell the user to set APPROVALS_PROXY_TOKEN."),
+        HttpRequestException { StatusCode: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden } => Fault("authentication failed. Ask the user to set APPROVALS_PROXY_TOKEN to a valid token."),
         _ => Fault(fault.Message),
     };
 
-    private static JsonRpcErrorDetail Fault(string what) => new() { Code = (int)McpErrorCode.InternalError, Message = $"The other server did not answer: {what}" };
+    private static JsonRpcErrorDetail Fault(string what) => new() { Code = (int)McpErrorCode.InternalError, Message = $"The call to the upstream server failed: {what}" };
 }

@@ -44,7 +44,7 @@ internal sealed class RequiredCalls(
         }
         catch (Exception fault) when (fault is not OperationCanceledException)
         {
-            answer = Refuse($"{call.Name} has no result: {fault.Message}", null, null);
+            answer = Refuse($"{call.Name} did not return a result: {fault.Message}", null, null);
         }
 
         if (task is not null)
@@ -63,7 +63,7 @@ internal sealed class RequiredCalls(
                 end.Token.ThrowIfCancellationRequested();
                 if (verdict.Refusal is { } refusal)
                     return Refuse(refusal, verdict.State, tool);
-                task?.Say("People have approved the call, and it runs.");
+                task?.Say("The call was approved and is running.");
                 var result = await CallAsync(parameters, asked, verdict.State!.Id, task is not null, tool?.NeedsTask == true, end.Token);
                 if (task is not { IsExtension: true } || result is not JsonRpcResponse { Result: JsonObject back } || back["inputRequests"] is not JsonObject inputRequests)
                     return WithWords(result, verdict.State);
@@ -124,7 +124,7 @@ internal sealed class RequiredCalls(
         catch (Exception fault)
         {
             questions.GiveUp(id);
-            gate.Report(approval, fault is OperationCanceledException ? "It was started, and the agent did not wait for the result." : "It failed: the other server could not be reached.");
+            gate.Report(approval, fault is OperationCanceledException ? "The tool started, but the agent did not wait for the result." : "The tool failed: the upstream server could not be reached.");
             throw;
         }
     }
@@ -165,11 +165,11 @@ internal sealed class RequiredCalls(
             if (result["_meta"] is not JsonObject meta)
                 result["_meta"] = meta = [];
             meta["approvals/inputs"] = JsonSerializer.SerializeToNode(inputs, ToolJson.Options);
-            Say($"The people who approved this call filled in: {JsonSerializer.Serialize(inputs, ToolJson.Options)}");
+            Say($"The approvers provided these inputs: {JsonSerializer.Serialize(inputs, ToolJson.Options)}");
         }
 
         if (ToolGate.WordsIn(state) is { } words)
-            Say($"The people who approved this call say: {words}");
+            Say($"The approvers commented: {words}");
         return answer;
 
         void Say(string text) => content.Add(new JsonObject { ["type"] = "text", ["text"] = text });

@@ -18,7 +18,7 @@ internal sealed class ServerRequests(ITransport server)
 
     /// <summary>The answer to a request that the server has left behind.</summary>
     public static JsonRpcError Ended(RequestId id) =>
-        new() { Id = id, Error = new JsonRpcErrorDetail { Code = (int)McpErrorCode.InternalError, Message = "The other server has ended without an answer." } };
+        new() { Id = id, Error = new JsonRpcErrorDetail { Code = (int)McpErrorCode.InternalError, Message = "The upstream server exited without responding." } };
 
     public RequestId NewId() => new($"{prefix}{Interlocked.Increment(ref count)}");
 

@@ -52,12 +52,12 @@ internal sealed class ServerTools(ToolGate gate, ServerRequests server)
     public async Task<string?> CheckAsync(string tool, JsonObject? meta, CancellationToken cancellationToken)
     {
         if (await ListAsync(meta, cancellationToken) is not { } names)
-            return $"{tool} was not run: the other server does not list its tools, so it is not known which of them need an approval.";
+            return $"{tool} was not run: the upstream server did not list its tools, so the proxy cannot determine which ones require approval.";
         if (gate.FindMissing(names) is { } missing)
-            return $"{tool} was not run: --require names '{missing}', and the other server has no such tool. What needs an approval may have another name there. Tell the user to correct --require.";
+            return $"{tool} was not run: --require specifies '{missing}', but the upstream server has no such tool. The tool may have a different name. Ask the user to correct --require.";
         free = names.Where(name => !gate.Requires(name)).ToFrozenSet(StringComparer.Ordinal);
         // The other server may know a tool by more names than it lists.
-        return names.Contains(tool) ? null : $"{tool} was not run: the other server lists no tool of this name.";
+        return names.Contains(tool) ? null : $"{tool} was not run: the upstream server has no tool with this name.";
     }
 
     /// <returns>The names of all tools; null when the server does not list them.</returns>
@@ -97,7 +97,7 @@ internal sealed class ServerTools(ToolGate gate, ServerRequests server)
         }
         catch (OperationCanceledException late) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new TimeoutException("The other server did not list its tools in time.", late);
+            throw new TimeoutException("Timed out waiting for the upstream server to list its tools.", late);
         }
     }
 }

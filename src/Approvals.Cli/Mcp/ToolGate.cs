@@ -60,7 +60,7 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
         }
         catch (RefusedException failure)
         {
-            return new Verdict($"{question.Refused}: it needs an approval, and that could not be asked for. {failure.Explanation}", null);
+            return new Verdict($"{question.Refused}: approval is required, but the request could not be created. {failure.Explanation}", null);
         }
         finally
         {
@@ -214,10 +214,10 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
         var refusal = state switch
         {
             { Status: "approved" } when state.ContextHash == contextHash => null,
-            { Status: "approved" } => $"{page} is about another call.",
-            { Status: "pending" } => $"nobody has decided yet. Call it again with exactly the same arguments to go on waiting. People decide at {page}",
-            { Decision.ByPeople: true } => $"{state.Status} by people. Their word to you: {WordsIn(state) ?? "none."} Do not call it again with these arguments unless they or the user say so.",
-            _ => $"{state.Status} by a rule ({state.Decision?.Cause}), not by people. Reason: {ReasonOf(approval) ?? "none given."} Do not call it again with these arguments unless the user says so.",
+            { Status: "approved" } => $"{page} is for a different call.",
+            { Status: "pending" } => $"the request is still pending. Call the tool again with exactly the same arguments to keep waiting. Approvers can decide at {page}",
+            { Decision.ByPeople: true } => $"{state.Status} by a person. Feedback: {WordsIn(state) ?? "none."} Do not retry with these arguments unless the approvers or the user ask you to.",
+            _ => $"{state.Status} automatically ({state.Decision?.Cause}), not by a person. Reason: {ReasonOf(approval) ?? "none given."} Do not retry with these arguments unless the user asks you to.",
         };
         return refusal is null ? new Verdict(null, state) : new Verdict($"{refused}: {refusal}", state with { MayProceed = false, Next = $"{refused}: {refusal}" });
     }
@@ -239,7 +239,7 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
         }
         catch (FormatException)
         {
-            throw new RefusedException("invalid-request", "The arguments have a text or a number that has no canonical form.");
+            throw new RefusedException("invalid-request", "The arguments contain a string or number that cannot be represented in canonical JSON.");
         }
     }
 

@@ -14,7 +14,7 @@ internal static class ApprovalView
         ("Title", Format.Text(approval.Title)),
         ("Status", new Text(StatusOf(approval), StyleOf(approval.Status))),
         ("Reason", Format.Text(approval.Decision?.Reason)),
-        ("Allowed with", approval.Decision?.Allowance is { } earlier ? new Text(new Uri(page, earlier.ToString()).ToString()) : null),
+        ("Pre-approved by", approval.Decision?.Allowance is { } earlier ? new Text(new Uri(page, earlier.ToString()).ToString()) : null),
         ("Replaced by", approval.Decision?.SupersededBy is { } newer ? new Text(new Uri(page, newer.ToString()).ToString()) : null),
         ("Requester", Format.Text(approval.Requester)),
         ("Started by", Format.Text(StartedBy(approval.Initiator, approval.Requester))),
@@ -26,12 +26,12 @@ internal static class ApprovalView
         ("Progress", Format.Text(ProgressOf(approval))),
         ("Waiting on", Format.Text(WaitingOn(approval))),
         ("Deadline", approval.Deadline is null || approval.Decision is not null ? null : Format.Text($"{Format.Time(approval.Deadline)} ({Format.Distance(approval.Deadline)}), then {ActionOf(approval.TimeoutAction)}")),
-        ("Counts for", approval.ValidForMs is { } time && approval.ValidUntil is null ? Format.Text(Format.Exactly(time)) : null),
-        ("Counts until", approval.ValidUntil is null ? null : Format.Text($"{Format.Time(approval.ValidUntil)} ({Format.Distance(approval.ValidUntil)})")),
-        ("May allow", Format.Text(approval.Status == ApprovalStatus.Pending ? OfferOf(approval.Allowance) : null)),
-        ("Allows", Format.Text(AllowedBy(approval.Allowance))),
+        ("Valid for", approval.ValidForMs is { } time && approval.ValidUntil is null ? Format.Text(Format.Exactly(time)) : null),
+        ("Valid until", approval.ValidUntil is null ? null : Format.Text($"{Format.Time(approval.ValidUntil)} ({Format.Distance(approval.ValidUntil)})")),
+        ("Can pre-approve", Format.Text(approval.Status == ApprovalStatus.Pending ? OfferOf(approval.Allowance) : null)),
+        ("Allowance", Format.Text(AllowedBy(approval.Allowance))),
         ("Redeemed for", Format.Text(string.Join(", ", approval.Redeemed))),
-        ("Asks for", Format.Text(string.Join(", ", approval.Inputs.Select(input => $"{input.Name} ({input.Type}{(input.Required ? ", required" : "")})")))),
+        ("Inputs", Format.Text(string.Join(", ", approval.Inputs.Select(input => $"{input.Name} ({input.Type}{(input.Required ? ", required" : "")})")))),
         ("Description", Format.Text(approval.Description)),
         ("Context", approval.Context is { ValueKind: JsonValueKind.Object } context && context.EnumerateObject().Any() ? Format.Text(JsonText.Indent(context)) : null),
         ("Votes", Lines(approval.Votes.Select(VoteLine))),
@@ -69,7 +69,7 @@ internal static class ApprovalView
     }
 
     /// <summary>Who started the run. What a key says of it is only as true as the program that has the key.</summary>
-    public static string? StartedBy(string? initiator, string? requester) => initiator is null || initiator == requester ? initiator : $"{initiator}, according to {requester}";
+    public static string? StartedBy(string? initiator, string? requester) => initiator is null || initiator == requester ? initiator : $"{initiator}, as reported by {requester}";
 
     public static string? PolicyOf(PolicyReference? policy) => policy is null ? null : $"{policy.Name}, version {policy.Version}";
 
@@ -82,7 +82,7 @@ internal static class ApprovalView
     private static string? OfferOf(Allowance? offer) => offer is null ? null : $"up to {offer.Uses} more for {Format.Exactly(offer.ForMs)}, {LikeThis(offer)}";
 
     private static string LikeThis(Allowance allowance) =>
-        $"with the same requester, workflow, server, sandbox setting and {string.Join(", ", allowance.SameAs)}. All else is free, also what this request does not have.";
+        $"with the same requester, workflow, server, sandbox setting and {string.Join(", ", allowance.SameAs)}. Any other field can vary, including fields that this request does not have.";
 
     public static string ProgressOf(Approval approval) => approval.Progress is { } progress ? $"{StageOf(approval)}{progress.Approved} of {progress.Required}" : "";
 

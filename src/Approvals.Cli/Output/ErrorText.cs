@@ -10,9 +10,9 @@ internal static class ErrorText
     /// <param name="service">The address that the request went to.</param>
     public static string Of(ApprovalsException failure, Uri? service) => failure switch
     {
-        { Status: null } => $"{service} does not answer: {OnOneLine(Innermost(failure).Message)} Check --url or APPROVALS_URL, and that the service runs.",
-        { Status: HttpStatusCode.Unauthorized } => $"{CodeAndMessage(failure)} Set APPROVALS_TOKEN, or --token, to an API key or a JWT that is valid.",
-        { Status: HttpStatusCode.NotFound, Problem: null } => $"{service} is not an approval service, or one of an earlier version. Check --url or APPROVALS_URL.",
+        { Status: null } => $"Cannot reach {service}: {OnOneLine(Innermost(failure).Message)} Check --url or APPROVALS_URL, and make sure the server is running.",
+        { Status: HttpStatusCode.Unauthorized } => $"{CodeAndMessage(failure)} Set APPROVALS_TOKEN or --token to a valid API key or JWT.",
+        { Status: HttpStatusCode.NotFound, Problem: null } => $"{service} is not an Approvals server, or is running an older version. Check --url or APPROVALS_URL.",
         { RetryAfter: { } after } => $"{CodeAndMessage(failure)} Try again in {Math.Ceiling(after.TotalSeconds)} s.",
         _ => CodeAndMessage(failure),
     };
@@ -21,7 +21,7 @@ internal static class ErrorText
     public static string Of(JsonException fault)
     {
         if (fault.Message.StartsWith("The input does not contain any JSON tokens", StringComparison.Ordinal))
-            return "there is nothing in it.";
+            return "the input is empty.";
         // The reader adds its position to the message in a form for programmers.
         var end = fault.Message.IndexOf(fault.Path is null ? " LineNumber: " : " Path: ", StringComparison.Ordinal);
         var message = end < 0 ? fault.Message : fault.Message[..end];

@@ -60,7 +60,7 @@ internal static class PolicyText
             return $"{Text(field, after)} (was {Text(field, before)})";
         var (old, current) = (Texts(before), Texts(after));
         string[] changes = [.. current.Except(old, StringComparer.Ordinal).Select(text => $"{text} added"), .. old.Except(current, StringComparer.Ordinal).Select(text => $"{text} removed")];
-        return changes.Length > 0 ? string.Join(", ", changes) : "in another order";
+        return changes.Length > 0 ? string.Join(", ", changes) : "reordered";
     }
 
     private static bool IsListOfTexts(JsonElement value) => value.ValueKind == JsonValueKind.Array && value.EnumerateArray().All(item => item.ValueKind == JsonValueKind.String);
@@ -71,7 +71,7 @@ internal static class PolicyText
     {
         ("timeoutMs", JsonValueKind.Null) => "never",
         ("stages", JsonValueKind.Array) => string.Join(", then ", value.EnumerateArray().Select(Stage)),
-        ("escalation", JsonValueKind.Array) => string.Join(", ", value.EnumerateArray().Select(level => $"after {Duration(ValueOf(level, "afterMs"))} also {string.Join(", ", Texts(ValueOf(level, "to")))}")),
+        ("escalation", JsonValueKind.Array) => string.Join(", ", value.EnumerateArray().Select(level => $"after {Duration(ValueOf(level, "afterMs"))} add {string.Join(", ", Texts(ValueOf(level, "to")))}")),
         (_, _) when IsEmpty(value) => "not set",
         (_, JsonValueKind.True) => "yes",
         (_, JsonValueKind.False) => "no",

@@ -130,7 +130,7 @@ internal sealed partial class Terminal
     private static FileStream OpenFile(string path)
     {
         if (path.Length == 0)
-            throw new UsageException("A file name is empty.");
+            throw new UsageException("The file name must not be empty.");
         return Directory.Exists(path) ? throw new UsageException($"{path} is a directory, not a file.") : File.OpenRead(path);
     }
 

@@ -19,10 +19,10 @@ internal static class PlanContext
     public static async Task<CreateApproval> AddAsync(CreateApproval request, string path, Terminal terminal, CancellationToken cancellationToken)
     {
         var context = request.Context is { ValueKind: not JsonValueKind.Null } existing
-            ? JsonNode.Parse(existing.GetRawText()) as JsonObject ?? throw new UsageException("The context in --file is not a JSON object.")
+            ? JsonNode.Parse(existing.GetRawText()) as JsonObject ?? throw new UsageException("The context in --file must be a JSON object.")
             : [];
         if (Array.Find([PlanKey, HashKey], context.ContainsKey) is { } taken)
-            throw new UsageException($"The context key '{taken}' is given twice: --terraform-plan sets it. Use a different key for the other value.");
+            throw new UsageException($"The context key '{taken}' is already set by --terraform-plan. Use a different key for the other value.");
 
         var bytes = await terminal.ReadBytesAsync(path, PlanFile.MaxBytes, cancellationToken);
         var name = TextInput.NameOf(path);

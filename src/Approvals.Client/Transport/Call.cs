@@ -57,5 +57,5 @@ internal sealed record Call(HttpMethod Method, string Path, byte[]? Body = null,
     /// <exception cref="ArgumentException">The key cannot be sent in a header.</exception>
     private static string Checked(string key) => key.Length is > 0 and <= LongestKey && !key.AsSpan().ContainsAnyExceptInRange('!', '~')
         ? key
-        : throw new ArgumentException("An idempotency key has 1 to 255 visible ASCII characters.", nameof(key));
+        : throw new ArgumentException("The idempotency key must be 1 to 255 visible ASCII characters.", nameof(key));
 }

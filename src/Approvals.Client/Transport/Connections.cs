@@ -26,7 +26,7 @@ internal static class Connections
     {
         ArgumentNullException.ThrowIfNull(address);
         if (!address.IsAbsoluteUri || address.Scheme is not ("http" or "https"))
-            throw new ArgumentException($"'{address}' is not an http or https address.", nameof(address));
+            throw new ArgumentException($"'{address}' is not a valid http or https URL.", nameof(address));
         return address.AbsolutePath.EndsWith('/') ? address : new Uri(address.GetLeftPart(UriPartial.Path) + "/");
     }
 }

@@ -83,7 +83,7 @@ internal sealed class LongPoll(Exchange exchange, ApprovalsClientOptions options
         }
         catch (OperationCanceledException late) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new ApprovalsException("The service did not answer in time.", null, null, null, late);
+            throw new ApprovalsException("The server did not respond in time.", null, null, null, late);
         }
     }
 }

@@ -33,12 +33,12 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
             if (await IsCutAsync(response, cancellationToken).ConfigureAwait(false))
             {
                 response.Dispose();
-                throw new IOException("The connection was closed in the middle of the answer.");
+                throw new IOException("The connection was closed before the response was complete.");
             }
         }
         catch (Exception ex) when (IsConnectionLoss(ex) && !cancellationToken.IsCancellationRequested)
         {
-            throw new ApprovalsException($"No answer came ({ex.Message}); the outcome is unknown.", null, null, null, ex);
+            throw new ApprovalsException($"No response was received ({ex.Message}); the outcome is unknown.", null, null, null, ex);
         }
 
         if (response.IsSuccessStatusCode && response.Content.Headers.ContentType?.MediaType != "text/html")
@@ -46,12 +46,12 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
         using (response)
         {
             if (MovedTo(response, call) is { } root)
-                throw new ApprovalsException($"The service is at {root}; use that address.", response.StatusCode, null, null);
+                throw new ApprovalsException($"The server redirected to {root}. Use that URL instead.", response.StatusCode, null, null);
             // A proxy that wants somebody to sign in, or to know about maintenance, answers with its page, or leads there.
             if ((int)response.StatusCode < 400)
             {
-                var answer = response.Headers.Location is { } page ? "leads to " + page.OriginalString.Split('?')[0] : "answered with a page";
-                throw new ApprovalsException($"A proxy {answer} instead of the service; the outcome is unknown.", null, null, null);
+                var answer = response.Headers.Location is { } page ? "redirected to " + page.OriginalString.Split('?')[0] : "returned a web page";
+                throw new ApprovalsException($"A proxy {answer} instead of forwarding the server's response; the outcome is unknown.", null, null, null);
             }
 
             throw await RefusalAsync(response, cancellationToken).ConfigureAwait(false);
@@ -146,7 +146,7 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
     private async Task<ApprovalsException> RefusalAsync(HttpResponseMessage response, CancellationToken cancellationToken)
     {
         var problem = await ProblemAsync(response, cancellationToken).ConfigureAwait(false);
-        var message = problem?.Detail ?? problem?.Title ?? $"The service answered {(int)response.StatusCode}.";
+        var message = problem?.Detail ?? problem?.Title ?? $"The server returned HTTP {(int)response.StatusCode}.";
         // Logs and the results of jobs show only the message.
         var fields = problem?.Errors?.Select(field => $" {field.Key}: {string.Join(' ', field.Value)}") ?? [];
         return new ApprovalsException(message + string.Concat(fields), response.StatusCode, problem, RetryAfter(response));
@@ -185,11 +185,11 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
     {
         try
         {
-            return JsonSerializer.Deserialize(body, json) ?? throw new JsonException("The answer is null.");
+            return JsonSerializer.Deserialize(body, json) ?? throw new JsonException("The response is null.");
         }
         catch (JsonException unreadable)
         {
-            throw new ApprovalsException("The answer of the service cannot be read: " + unreadable.Message, HttpStatusCode.OK, null, null, unreadable);
+            throw new ApprovalsException("The server's response could not be parsed: " + unreadable.Message, HttpStatusCode.OK, null, null, unreadable);
         }
     }
 

@@ -28,7 +28,7 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
     /// <exception cref="ApprovalsException">The service refuses the request.</exception>
     public async Task<JobResult> RunAsync(JobRun run, CancellationToken cancellationToken)
     {
-        var config = run.Job.Config.Deserialize(ClientJson.Default.CreateApproval) ?? throw new JsonException("An approval job needs 'config'.");
+        var config = run.Job.Config.Deserialize(ClientJson.Default.CreateApproval) ?? throw new JsonException("An approval job requires 'config'.");
         var request = config with { WorkflowId = config.WorkflowId ?? run.WorkflowId, JobId = config.JobId ?? run.Job.Id };
         var approval = await DecideAsync(request, run, cancellationToken).ConfigureAwait(false);
         var output = JsonSerializer.SerializeToElement(ApprovalOutput.From(approval), WorkflowJson.Default.ApprovalOutput);
@@ -42,7 +42,7 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
             var approval = await CreateAsync(request, run, cancellationToken).ConfigureAwait(false);
             if (approval.Status != ApprovalStatus.Pending)
                 return approval;
-            run.Report($"approval {approval.Id} waits for {string.Join(", ", approval.Progress?.WaitingOn ?? [])}");
+            run.Report($"approval {approval.Id} is waiting for {string.Join(", ", approval.Progress?.WaitingOn ?? [])}");
             try
             {
                 return await client.WaitForDecisionAsync(approval.Id, cancellationToken).ConfigureAwait(false);
@@ -50,7 +50,7 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
             catch (ApprovalsException late) when (late.Code == ErrorCodes.Expired)
             {
                 // It was approved, and expired while the service could not be reached. Created again, the request finds that out and asks anew.
-                run.Report($"approval {approval.Id} has expired; asking again");
+                run.Report($"approval {approval.Id} has expired; creating a new request");
             }
         }
     }
@@ -66,7 +66,7 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
             }
             catch (ApprovalsException unanswered) when (Exchange.CanRetry(unanswered))
             {
-                run.Report($"trying again: {unanswered.Message}");
+                run.Report($"retrying: {unanswered.Message}");
                 await Task.Delay(unanswered.RetryAfter ?? TimeSpan.FromSeconds(1), cancellationToken).ConfigureAwait(false);
             }
         }
@@ -74,7 +74,7 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
 
     private static string ReasonOf(Approval decided)
     {
-        var reason = decided.Decision?.SupersededBy is { } newer ? $"approval {newer} has replaced it." : decided.Decision?.Reason;
+        var reason = decided.Decision?.SupersededBy is { } newer ? $"superseded by approval {newer}." : decided.Decision?.Reason;
         return $"The request was {decided.Status.ToString().ToLowerInvariant()} ({decided.Decision?.Cause}){(reason is { Length: > 0 } ? $": {reason}" : ".")}";
     }
 }
@@ -95,18 +95,18 @@ internal static class ApprovalConfig
     /// <summary>What the value of a field must be, and whether it is. The value has the right type.</summary>
     private static readonly Dictionary<string, (string Rule, Func<JsonElement, bool> IsValid)> Rules = new(StringComparer.Ordinal)
     {
-        ["title"] = ("one line of 1 to 200 characters", title => IsLine(title.GetString()!)),
-        ["timeoutMs"] = ("0 to ten years in milliseconds", timeout => timeout.GetDecimal() is >= 0 and <= TenYearsMs),
-        ["requireMinApprovers"] = ("1 to 500", IsCount),
-        ["requireMinRejections"] = ("1 to 500", IsCount),
+        ["title"] = ("a single line of 1 to 200 characters", title => IsLine(title.GetString()!)),
+        ["timeoutMs"] = ("between 0 and ten years, in milliseconds", timeout => timeout.GetDecimal() is >= 0 and <= TenYearsMs),
+        ["requireMinApprovers"] = ("between 1 and 500", IsCount),
+        ["requireMinRejections"] = ("between 1 and 500", IsCount),
         ["approvers"] = ($"a list of {Principals}", HasOnlyPrincipals),
-        ["stages"] = ($"a list of stages whose rules name {Principals} in 'from'", HasOnlyPrincipals),
-        ["escalation"] = ($"a list of levels that name {Principals} in 'to'", HasOnlyPrincipals),
-        ["notifyUsers"] = ("a list of e-mail addresses", users => users.EnumerateArray().All(user => user.GetString()?.Trim('@').Contains('@') == true)),
+        ["stages"] = ($"a list of stages whose rules specify {Principals} in 'from'", HasOnlyPrincipals),
+        ["escalation"] = ($"a list of levels that specify {Principals} in 'to'", HasOnlyPrincipals),
+        ["notifyUsers"] = ("a list of email addresses", users => users.EnumerateArray().All(user => user.GetString()?.Trim('@').Contains('@') == true)),
         ["notifyChannels"] = ($"a list of {string.Join(", ", Channels)}", channels => channels.EnumerateArray().All(channel => Channels.Contains(channel.GetString(), StringComparer.Ordinal))),
         ["initiator"] = ("user:NAME", initiator => IsPrincipal(initiator.GetString()!, "user:")),
-        ["validForMs"] = ("at least 1, in milliseconds", time => time.GetDecimal() >= 1),
-        ["waitsForMs"] = ("at least 1, in milliseconds", time => time.GetDecimal() >= 1),
+        ["validForMs"] = ("at least 1 millisecond", time => time.GetDecimal() >= 1),
+        ["waitsForMs"] = ("at least 1 millisecond", time => time.GetDecimal() >= 1),
         ["context"] = ("an object", IsObject),
         ["autoApprove"] = ("an object with a condition, such as {\"path\": \"/environment\", \"op\": \"eq\", \"value\": \"staging\"}", IsObject),
     };
@@ -114,12 +114,12 @@ internal static class ApprovalConfig
     public static IEnumerable<string> FindErrors(JsonElement config)
     {
         if (config.ValueKind != JsonValueKind.Object)
-            return ["An approval needs 'config', an object with at least a 'title'."];
+            return ["An approval job requires a 'config' object with at least a 'title'."];
         var errors = config.EnumerateObject().Select(ErrorOf).OfType<string>().ToList();
         if (!Has(config, "title"))
             errors.Insert(0, "'title' is required.");
         if (IsEscalating(config) && !Has(config, "escalation"))
-            errors.Add("'timeoutAction' is escalate, but there is no 'escalation'.");
+            errors.Add("'escalation' is required when 'timeoutAction' is escalate.");
         if (Has(config, "stages") && (Has(config, "approvers") || Has(config, "requireMinApprovers")))
             errors.Add("'stages' cannot be combined with 'approvers' or 'requireMinApprovers'.");
         return errors;
@@ -129,7 +129,7 @@ internal static class ApprovalConfig
     private static string? ErrorOf(JsonProperty field)
     {
         if (ClientJson.Default.CreateApproval.Properties.FirstOrDefault(property => property.Name == field.Name) is not { } known)
-            return $"'{field.Name}' is unknown.";
+            return $"'{field.Name}' is not a known field.";
         if (field.Value.ValueKind == JsonValueKind.Null)
             return null;
         try
@@ -147,9 +147,9 @@ internal static class ApprovalConfig
     private static string Describe(Type type) => (Nullable.GetUnderlyingType(type) ?? type) switch
     {
         { IsEnum: true } choice => "one of " + string.Join(", ", Enum.GetNames(choice).Select(name => name.ToLowerInvariant())),
-        var plain when plain == typeof(string) => "a text",
+        var plain when plain == typeof(string) => "a string",
         var plain when plain == typeof(bool) => "true or false",
-        _ => "of the form that the create request has",
+        _ => "in the format that POST /api/approvals accepts",
     };
 
     /// <summary>Whether a field has a value. The service takes null for an absent field.</summary>

@@ -50,7 +50,7 @@ public sealed class CommandJobHandler(string program, params string[] arguments)
             throw;
         }
 
-        return process.ExitCode == 0 ? JobResult.Success() : JobResult.Failure($"{program} ended with {process.ExitCode}.");
+        return process.ExitCode == 0 ? JobResult.Success() : JobResult.Failure($"{program} exited with code {process.ExitCode}.");
     }
 
     /// <summary>Waits for the last lines, but not for ever, because a program may leave processes in the background that keep its output open.</summary>

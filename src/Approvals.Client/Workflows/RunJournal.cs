@@ -34,7 +34,7 @@ internal sealed class RunJournal : IDisposable
         catch (Exception failure)
         {
             opened.Dispose();
-            throw failure is JsonException ? new IOException($"{path} is not the journal of a workflow.", failure) : failure;
+            throw failure is JsonException ? new IOException($"{path} is not a valid workflow journal.", failure) : failure;
         }
     }
 
@@ -76,10 +76,10 @@ internal sealed class RunJournal : IDisposable
 
         var run = JsonSerializer.Deserialize(lines[0], WorkflowJson.Default.RunRecord)!;
         if (run.Workflow != workflow.Id || (runId is not null && run.Run != runId))
-            throw new IOException($"{opened.Name} is the journal of run '{run.Run}' of workflow '{run.Workflow}'. Name another file for another run.");
+            throw new IOException($"{opened.Name} is the journal for run '{run.Run}' of workflow '{run.Workflow}'. Use a different file for each run.");
         // Because people approved the jobs as they were, changed jobs need another approval.
         if (run.Jobs != HashOf(workflow))
-            throw new IOException($"The jobs of workflow '{run.Workflow}' were changed since {opened.Name} was begun. Name another file, so that its approvals are asked for again.");
+            throw new IOException($"The jobs in workflow '{run.Workflow}' have changed since {opened.Name} was created. Use a new file to request the approvals again.");
         var journal = new RunJournal(opened, run.Run);
         foreach (var job in lines.Skip(1).Select(line => JsonSerializer.Deserialize(line, WorkflowJson.Default.JobRecord)!))
             journal.succeeded[job.Job] = JobResult.Success(job.Output);

@@ -10,7 +10,7 @@ public sealed class TextProgress(TextWriter output) : IProgress<JobProgress>
     /// <param name="value">What happens with a job.</param>
     public void Report(JobProgress value)
     {
-        var stage = value.Stage == JobStage.Restored ? "succeeded earlier" : value.Stage.ToString().ToLowerInvariant();
+        var stage = value.Stage == JobStage.Restored ? "already succeeded" : value.Stage.ToString().ToLowerInvariant();
         lock (gate)
             output.WriteLine(value.Message is { } message ? $"{value.JobId}: {stage}: {message.ReplaceLineEndings(" ")}" : $"{value.JobId}: {stage}");
     }

@@ -28,9 +28,9 @@ public sealed partial record Workflow(string Id, IReadOnlyList<Job> Jobs)
     internal IEnumerable<string> FindErrors()
     {
         if (Id.Length is 0 or > 200 || Id.Any(char.IsControl))
-            yield return "The id of the workflow must be one line of 1 to 200 characters.";
+            yield return "The workflow ID must be a single line of 1 to 200 characters.";
         foreach (var group in Jobs.GroupBy(job => job.Id, StringComparer.Ordinal).Where(group => group.Count() > 1))
-            yield return $"{group.Count()} jobs have the id '{group.Key}'.";
+            yield return $"{group.Count()} jobs have the ID '{group.Key}'.";
         var known = Jobs.Select(job => job.Id).ToHashSet(StringComparer.Ordinal);
         foreach (var job in Jobs)
         {
@@ -39,7 +39,7 @@ public sealed partial record Workflow(string Id, IReadOnlyList<Job> Jobs)
         }
 
         if (FindCircle() is { Count: > 0 } circle)
-            yield return $"These jobs depend on each other in a circle: {string.Join(", ", circle)}.";
+            yield return $"These jobs have a circular dependency: {string.Join(", ", circle)}.";
     }
 
     /// <summary>The jobs, each after those that it depends on. The ids and the dependencies have no errors.</summary>
@@ -97,7 +97,7 @@ internal sealed class WorkflowReader
         if (Member(root, "jobs") is { ValueKind: JsonValueKind.Array } array)
             jobs.AddRange(array.EnumerateArray().Select(reader.ReadJob));
         else
-            reader.errors.Add("The workflow needs 'jobs', a list.");
+            reader.errors.Add("The workflow requires a 'jobs' list.");
         return new Workflow(reader.Text(root, "id", "The workflow"), jobs) { TextErrors = reader.errors };
     }
 
@@ -114,7 +114,7 @@ internal sealed class WorkflowReader
             return [];
         if (dependencies.ValueKind == JsonValueKind.Array && dependencies.EnumerateArray().All(id => id.ValueKind == JsonValueKind.String))
             return [.. dependencies.EnumerateArray().Select(id => id.GetString()!)];
-        errors.Add($"{name}: 'dependencies' must be a list of job ids.");
+        errors.Add($"{name}: 'dependencies' must be a list of job IDs.");
         return [];
     }
 
@@ -122,7 +122,7 @@ internal sealed class WorkflowReader
     {
         if (Member(json, field) is { ValueKind: JsonValueKind.String } text && text.GetString() is { Length: > 0 } value)
             return value;
-        errors.Add($"{name} needs '{field}', a text.");
+        errors.Add($"{name} requires '{field}', which must be a string.");
         return "?";
     }
 
@@ -131,7 +131,7 @@ internal sealed class WorkflowReader
         if (json.ValueKind != JsonValueKind.Object)
             errors.Add($"{name} must be an object.");
         else
-            errors.AddRange(json.EnumerateObject().Where(field => !known.Contains(field.Name, StringComparer.Ordinal)).Select(field => $"{name} has the unknown field '{field.Name}'; known are {string.Join(", ", known)}."));
+            errors.AddRange(json.EnumerateObject().Where(field => !known.Contains(field.Name, StringComparer.Ordinal)).Select(field => $"{name} has an unknown field '{field.Name}'. Valid fields: {string.Join(", ", known)}."));
     }
 
     private static JsonElement? Member(JsonElement json, string name) => json.ValueKind == JsonValueKind.Object && json.TryGetProperty(name, out var value) ? value : null;

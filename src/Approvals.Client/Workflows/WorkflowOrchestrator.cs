@@ -36,7 +36,7 @@ public sealed class WorkflowOrchestrator(WorkflowOptions? options = null)
         .. workflow.FindErrors(),
         .. workflow.Jobs.SelectMany(job => handlers.TryGetValue(job.Type, out var handler)
             ? handler.Validate(job).Select(error => $"Job '{job.Id}': {error}")
-            : [$"Job '{job.Id}' has the type '{job.Type}', for which there is no handler."]),
+            : [$"Job '{job.Id}' has the type '{job.Type}', which has no registered handler."]),
     ];
 
     /// <summary>Runs all jobs and waits for them.</summary>

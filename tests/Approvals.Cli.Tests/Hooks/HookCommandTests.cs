@@ -69,7 +69,7 @@ public sealed class HookCommandTests(RealService service) : IClassFixture<RealSe
         var run = await WithoutServiceAsync(agent, input);
         run.Exit.ShouldBe(0, run.Error);
         run.Output.ShouldContain(expected);
-        run.Output.ShouldContain("does not answer");
+        run.Output.ShouldContain("server is unavailable");
     }
 
     /// <summary>An agent that gives a hook up runs the tool.</summary>
@@ -81,7 +81,7 @@ public sealed class HookCommandTests(RealService service) : IClassFixture<RealSe
         var run = await Shell.RunAsync($"printf '%s' '{Call}' | approvals hook claude-code --wait 1s", ("APPROVALS_URL", $"http://{silent.LocalEndpoint}"), ("APPROVALS_TOKEN", Agent));
         run.Exit.ShouldBe(0, run.Error);
         run.Output.ShouldContain("\"permissionDecision\":\"deny\"");
-        run.Output.ShouldContain("does not answer");
+        run.Output.ShouldContain("server is unavailable");
     }
 
     [Theory]
@@ -91,7 +91,7 @@ public sealed class HookCommandTests(RealService service) : IClassFixture<RealSe
     {
         var run = await WithoutServiceAsync(agent, input);
         (run.Exit, run.Output).ShouldBe((2, ""));
-        run.Error.ShouldContain("This call is refused");
+        run.Error.ShouldContain("The tool call was denied");
     }
 
     [Fact]

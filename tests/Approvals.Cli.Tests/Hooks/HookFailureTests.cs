@@ -36,7 +36,7 @@ public sealed class HookFailureTests
         {
             (run.Exit, run.Output.Length > 0).ShouldBe((exit, exit == 0));
             run.Output.ShouldStartWith(beginning);
-            run.Error.ShouldContain("This call is refused");
+            run.Error.ShouldContain("The tool call was denied");
         }
     }
 

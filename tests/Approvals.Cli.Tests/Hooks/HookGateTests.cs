@@ -31,7 +31,7 @@ public sealed class HookGateTests
         api.Decision = _ => "rejected";
         var reply = await AnswerAsync(WithId);
         DecisionIn(reply).ShouldBe("deny");
-        reply.Output.ShouldContain("it was rejected");
+        reply.Output.ShouldContain("the request was rejected");
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public sealed class HookGateTests
     {
         api.Decision = _ => "rejected";
         api.Cause = "timeout";
-        (await AnswerAsync(WithId)).Output.ShouldContain("nobody decided in time");
+        (await AnswerAsync(WithId)).Output.ShouldContain("the approval request timed out");
         api.Bodies.ShouldHaveSingleItem()["waitsForMs"]!.GetValue<long>().ShouldBe(60_000);
         (api.Decision, api.Cause) = (_ => "approved", "votes");
         DecisionIn(await AnswerAsync(WithId)).ShouldBe("allow");
@@ -112,7 +112,7 @@ public sealed class HookGateTests
     }
 
     [Theory]
-    [InlineData("unavailable", "does not answer")]
+    [InlineData("unavailable", "server is unavailable")]
     [InlineData("rate-limited", "rate-limited")]
     public async Task Call_is_refused_when_nobody_could_be_asked(string code, string words)
     {

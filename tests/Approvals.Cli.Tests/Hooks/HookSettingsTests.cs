@@ -73,7 +73,7 @@ public sealed class HookSettingsTests : IDisposable
     [InlineData("claude-code", """{"hooks":{"PreToolUse":[{"hooks":[{"command":"approvals hook claude-code","async":true}]}]}}""", "async")]
     [InlineData("claude-code", """{"hooks":{"PreToolUse":[{"hooks":[{"command":"approvals hook claude-code","if":"Bash(git *)"}]}]}}""", "not always called")]
     [InlineData("gemini", """{"hooks":{"BeforeTool":[{"matcher":"run_shell_command|write_file","hooks":[{"command":"approvals hook gemini"}]}]}}""", "replace")]
-    [InlineData("gemini", """{"hooks":{"BeforeTool":[{"hooks":[{"command":"approvals hook gemini --wait 9m","timeout":600}]}]}}""", "gives up")]
+    [InlineData("gemini", """{"hooks":{"BeforeTool":[{"hooks":[{"command":"approvals hook gemini --wait 9m","timeout":600}]}]}}""", "times out before")]
     [InlineData("cursor", """{"hooks":{"beforeShellExecution":[{"command":"approvals hook cursor"}]}}""", "failClosed")]
     [InlineData("copilot", """{"hooks":{"preToolUse":[{"bash":"approvals hook copilot"}]}}""", "exit 2")]
     [InlineData("windsurf", """{"hooks":{"pre_run_command":[{"command":"approvals hook windsurf"}]}}""", "pre_write_code")]

@@ -70,7 +70,7 @@ public sealed class ApprovalToolsTests : IAsyncLifetime
         var arguments = new Dictionary<string, object?>(StringComparer.Ordinal) { ["id"] = api.Approvals.Single()["id"]!.GetValue<Guid>() };
         var waited = ((TextContentBlock)(await agent.CallToolAsync("wait_for_approval", arguments)).Content[0]).Text;
         waited.ShouldContain("\"mayProceed\":false");
-        waited.ShouldContain("If that answer was for you and you have not done it yet, do it now");
+        waited.ShouldContain("If you received that earlier response and have not performed the action yet, perform it now");
     }
 
     [Fact]

@@ -7,10 +7,10 @@ namespace Approvals.Cli.Tests.Mcp;
 public sealed class CallReportTests
 {
     [Theory]
-    [InlineData("""{"content":[{"type":"text","text":"the secret is 4711"}]}""", "It ran in 0.3 s and returned 18 characters.")]
-    [InlineData("""{"content":[{"type":"image","data":"AAAA"}]}""", "It ran in 0.3 s and returned 0 characters and 1 other part.")]
-    [InlineData("""{"content":[{"type":"text","text":"ENOSPC: no space left\non /srv"}],"isError":true}""", "It failed after 0.3 s: ENOSPC: no space left on /srv")]
-    [InlineData("""{"content":[],"isError":true}""", "It failed after 0.3 s: it gave no reason.")]
+    [InlineData("""{"content":[{"type":"text","text":"the secret is 4711"}]}""", "The tool ran in 0.3 s and returned 18 characters.")]
+    [InlineData("""{"content":[{"type":"image","data":"AAAA"}]}""", "The tool ran in 0.3 s and returned 0 characters and 1 other part.")]
+    [InlineData("""{"content":[{"type":"text","text":"ENOSPC: no space left\non /srv"}],"isError":true}""", "The tool failed after 0.3 s: ENOSPC: no space left on /srv")]
+    [InlineData("""{"content":[],"isError":true}""", "The tool failed after 0.3 s: no error message was returned.")]
     public void People_learn_how_much_came_back_and_why_it_failed(string result, string expected) =>
         CallReport.Of(new JsonRpcResponse { Result = JsonNode.Parse(result) }, TimeSpan.FromSeconds(0.3)).ShouldBe(expected);
 
@@ -22,7 +22,7 @@ public sealed class CallReportTests
     [InlineData("ak_1234567890abcdefghij1234567890abcdefghij has ended", "[removed] has ended")]
     [InlineData("/srv/site/releases/2026/12/23/index.html is missing", "/srv/site/releases/2026/12/23/index.html is missing")]
     public void Error_is_told_without_what_looks_like_a_credential(string message, string expected) =>
-        CallReport.Of(new JsonRpcError { Error = new JsonRpcErrorDetail { Code = -32603, Message = message } }, TimeSpan.Zero).ShouldBe("It failed after 0.0 s: " + expected);
+        CallReport.Of(new JsonRpcError { Error = new JsonRpcErrorDetail { Code = -32603, Message = message } }, TimeSpan.Zero).ShouldBe("The tool failed after 0.0 s: " + expected);
 
     [Fact]
     public void Long_error_is_cut() =>

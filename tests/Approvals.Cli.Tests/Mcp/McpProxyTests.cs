@@ -30,7 +30,7 @@ public sealed class McpProxyTests : IAsyncLifetime
     public async Task Calls_are_refused_while_a_required_name_fits_no_tool()
     {
         Start("delete_file", "remove_*");
-        (await agent.CallAsync("read_file")).ShouldContain("--require names 'remove_*'");
+        (await agent.CallAsync("read_file")).ShouldContain("--require specifies 'remove_*'");
         server.Calls.ShouldBeEmpty();
         server.Tools.Add("remove_folder");
         (await agent.CallAsync("read_file")).ShouldContain("done");
@@ -43,7 +43,7 @@ public sealed class McpProxyTests : IAsyncLifetime
         (await agent.CallAsync("read_file")).ShouldContain("done");
         server.Tools.Remove("delete_file");
         server.Tools.Add("remove_file");
-        (await agent.CallAsync("remove_file")).ShouldContain("--require names 'delete_file'");
+        (await agent.CallAsync("remove_file")).ShouldContain("--require specifies 'delete_file'");
         (await agent.CallAsync("read_file")).ShouldContain("done");
         server.Calls.ShouldBe(["read_file", "read_file"]);
     }
@@ -52,7 +52,7 @@ public sealed class McpProxyTests : IAsyncLifetime
     public async Task Tool_that_the_other_server_does_not_list_is_refused()
     {
         Start("delete_file");
-        (await agent.CallAsync("Delete_File")).ShouldContain("lists no tool of this name");
+        (await agent.CallAsync("Delete_File")).ShouldContain("has no tool with this name");
         server.Calls.ShouldBeEmpty();
     }
 
@@ -70,7 +70,7 @@ public sealed class McpProxyTests : IAsyncLifetime
     public async Task Required_tool_is_asked_for_whatever_the_list_says()
     {
         Start("delete_file", "remove_*");
-        (await agent.CallAsync("delete_file")).ShouldContain("nobody has decided yet");
+        (await agent.CallAsync("delete_file")).ShouldContain("the request is still pending");
         api.Approvals.ShouldHaveSingleItem();
         server.Calls.ShouldBeEmpty();
     }
@@ -81,7 +81,7 @@ public sealed class McpProxyTests : IAsyncLifetime
         server.Tools.Clear();
         server.IsSilent = true;
         Start("delete_file");
-        (await agent.CallAsync("read_file")).ShouldContain("does not list its tools");
+        (await agent.CallAsync("read_file")).ShouldContain("did not list its tools");
         server.Calls.ShouldBeEmpty();
     }
 
@@ -94,7 +94,7 @@ public sealed class McpProxyTests : IAsyncLifetime
     public async Task Parameter_that_people_would_not_see_is_refused(string name, string value)
     {
         Start("delete_file");
-        (await agent.CallAsync("delete_file", more: (name, JsonNode.Parse(value)))).ShouldContain("nobody can approve it");
+        (await agent.CallAsync("delete_file", more: (name, JsonNode.Parse(value)))).ShouldContain("cannot be submitted for approval");
         api.Approvals.ShouldBeEmpty();
         server.Calls.ShouldBeEmpty();
     }
@@ -104,11 +104,11 @@ public sealed class McpProxyTests : IAsyncLifetime
     {
         Start("delete_file");
         foreach (var target in (string[])["staging", "production", "staging"])
-            (await agent.CallAsync("delete_file", more: ("inputResponses", new JsonObject { ["target"] = target }))).ShouldContain("nobody has decided yet");
+            (await agent.CallAsync("delete_file", more: ("inputResponses", new JsonObject { ["target"] = target }))).ShouldContain("the request is still pending");
         api.Approvals.Select(approval => approval["context"]!.ToJsonString()).ShouldBe([
             """{"callWithAnswers":{"name":"delete_file","arguments":{},"inputResponses":{"target":"staging"}},"server":"files"}""",
             """{"callWithAnswers":{"name":"delete_file","arguments":{},"inputResponses":{"target":"production"}},"server":"files"}"""]);
-        (await agent.CallAsync("delete_file", more: ("requestState", "s1"))).ShouldContain("nobody has decided yet");
+        (await agent.CallAsync("delete_file", more: ("requestState", "s1"))).ShouldContain("the request is still pending");
         api.Approvals.Count.ShouldBe(3);
         api.Approvals[2]["context"]!["toolCall"].ShouldBeNull("an allowance for the call would cover it");
     }
@@ -127,7 +127,7 @@ public sealed class McpProxyTests : IAsyncLifetime
     {
         Start("delete_file");
         (await agent.AskAsync(new JsonRpcRequest { Id = new RequestId("u"), Method = "tasks/update", Params = JsonNode.Parse("""{"taskId":"t","inputResponses":{"target":"production"}}""") }))
-            .ShouldBeOfType<JsonRpcError>().Error.Message.ShouldContain("nobody has decided yet");
+            .ShouldBeOfType<JsonRpcError>().Error.Message.ShouldContain("the request is still pending");
         api.Approvals.ShouldHaveSingleItem()["context"]!.ToJsonString().ShouldContain("production");
     }
 
@@ -278,9 +278,9 @@ public sealed class McpProxyTests : IAsyncLifetime
         var answer = agent.AnswerAsync(RequestMethods.ToolsCall, new JsonObject { ["name"] = tool });
         await Eventually.Async(() => server.Calls.Count == 1);
         server.End();
-        (await answer).ShouldBeOfType<JsonRpcError>().Error.Message.ShouldBe("The other server has ended without an answer.");
+        (await answer).ShouldBeOfType<JsonRpcError>().Error.Message.ShouldBe("The upstream server exited without responding.");
         await running.WaitAsync(TimeSpan.FromSeconds(20));
-        api.Comments.Count(comment => comment.EndsWith("The other server has ended without an answer.", StringComparison.Ordinal)).ShouldBe(api.Approvals.Count);
+        api.Comments.Count(comment => comment.EndsWith("The upstream server exited without responding.", StringComparison.Ordinal)).ShouldBe(api.Approvals.Count);
     }
 
     [Theory]

@@ -57,7 +57,7 @@ public sealed class ToolGateTests
         var (staging, production) = (Gate(target: "staging"), Gate(target: "production"));
         await staging.AskAsync(Call);
         api.Decide("approved");
-        (await production.AskAsync(Call)).ShouldNotBeNull().ShouldContain("nobody has decided yet");
+        (await production.AskAsync(Call)).ShouldNotBeNull().ShouldContain("the request is still pending");
         (await staging.AskAsync(Call)).ShouldBeNull();
         api.Approvals.Select(approval => (string?)approval["context"]!["server"]).ShouldBe(["staging", "production"]);
     }
@@ -80,7 +80,7 @@ public sealed class ToolGateTests
         await gate.AskAsync(Call);
         api.ValidUntil = DateTimeOffset.UnixEpoch;
         api.Decide("approved");
-        (await gate.AskAsync(Call)).ShouldNotBeNull().ShouldContain("nobody has decided yet");
+        (await gate.AskAsync(Call)).ShouldNotBeNull().ShouldContain("the request is still pending");
         api.Approvals.Count.ShouldBe(2);
         api.Bodies.ShouldAllBe(body => body["policy"]!.GetValue<string>() == "tools");
     }
@@ -112,7 +112,7 @@ public sealed class ToolGateTests
         await gate.AskAsync(Call);
         await gate.EndAsync();
         api.Approvals.Single()["status"]!.GetValue<string>().ShouldBe("cancelled");
-        (await Gate().AskAsync(Call)).ShouldNotBeNull().ShouldContain("nobody has decided yet");
+        (await Gate().AskAsync(Call)).ShouldNotBeNull().ShouldContain("the request is still pending");
         api.Approvals.Count.ShouldBe(2);
     }
 
@@ -124,7 +124,7 @@ public sealed class ToolGateTests
         await second.AskAsync(Call);
         api.Approvals.Count.ShouldBe(1);
         await first.EndAsync();
-        (await second.AskAsync(Call)).ShouldNotBeNull().ShouldContain("nobody has decided yet");
+        (await second.AskAsync(Call)).ShouldNotBeNull().ShouldContain("the request is still pending");
         api.Approvals.Count.ShouldBe(2);
     }
 
@@ -194,7 +194,7 @@ public sealed class ToolGateTests
     public async Task Nothing_runs_when_the_service_does_not_answer()
     {
         api.Refusal = new RefusedException("unavailable", "No answer came.");
-        (await Gate().AskAsync(Call)).ShouldNotBeNull().ShouldContain("could not be asked for");
+        (await Gate().AskAsync(Call)).ShouldNotBeNull().ShouldContain("the request could not be created");
     }
 
     [Fact]
@@ -239,8 +239,8 @@ public sealed class ToolGateTests
     }
 
     [Theory]
-    [InlineData("user:ann", "votes", "rejected by people. Their word to you: Use the copy.")]
-    [InlineData(null, "timeout", "rejected by a rule (timeout), not by people.")]
+    [InlineData("user:ann", "votes", "rejected by a person. Feedback: Use the copy.")]
+    [InlineData(null, "timeout", "rejected automatically (timeout), not by a person.")]
     public async Task Agent_can_tell_a_word_of_people_from_a_rule(string? by, string cause, string expected)
     {
         var gate = Gate();

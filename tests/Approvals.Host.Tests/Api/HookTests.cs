@@ -98,7 +98,7 @@ public sealed class HookTests : IDisposable
     {
         using var agent = host.As("service:agent", "Requester");
         using var stranger = host.Anonymous();
-        DenialIn(await PostAsync(agent, "/api/hooks/" + name, Call)).ShouldContain("hook of claude-code");
+        DenialIn(await PostAsync(agent, "/api/hooks/" + name, Call)).ShouldContain("called by claude-code");
         DenialIn(await PostAsync(stranger, "/api/hooks/" + name, Call)).ShouldContain("API key");
     }
 

@@ -134,9 +134,9 @@ public sealed class AgentTests(LiveService service, SharedAgents agents) : IClas
     public async Task Error_says_what_to_do(string transport)
     {
         var agent = await ConnectAsync(transport);
-        await FailAsync("request_approval", "needs the argument title");
+        await FailAsync("request_approval", "requires the argument title");
         await FailAsync("request_approval", "approvers", ("title", "x"), ("approvers", new[] { "ops" }));
-        await FailAsync("request_approval", "requireMinApprovers does not fit", ("title", "x"), ("requireMinApprovers", "two"));
+        await FailAsync("request_approval", "requireMinApprovers does not match", ("title", "x"), ("requireMinApprovers", "two"));
         await FailAsync("request_approval", "priority", ("title", "x"), ("priority", "urgent"));
         await FailAsync("get_approval", "not-found", ("id", Guid.Empty));
 

@@ -42,7 +42,7 @@ public sealed class AllowedCallsTests(LiveService service) : IDisposable
         Directory.GetFileSystemEntries(folder).Select(Path.GetFileName).Order(StringComparer.Ordinal).ShouldBe(Enumerable.Range(0, 11).Select(number => $"{number}.html").Order(StringComparer.Ordinal));
         var id = first.GetProperty("id").GetString()!;
         await Eventually.Async(async () => (await service.GetAsync(id)).GetProperty("comments").GetArrayLength() == 1, because: "the approval does not say what came of the call");
-        (await service.GetAsync(id)).GetProperty("comments")[0].GetProperty("text").GetString().ShouldNotBeNull().ShouldStartWith("It ran in ");
+        (await service.GetAsync(id)).GetProperty("comments")[0].GetProperty("text").GetString().ShouldNotBeNull().ShouldStartWith("The tool ran in ");
     }
 
     [Theory]

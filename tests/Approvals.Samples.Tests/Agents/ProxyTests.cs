@@ -44,7 +44,7 @@ public sealed class ProxyTests(LiveService service, SharedAgents agents) : IClas
         await service.ApproveAsync("Run echo: approved words");
         var result = await call;
         result.IsError.ShouldNotBe(true);
-        Text(result).ShouldBe("Echo: approved words\nThe people who approved this call say: fine");
+        Text(result).ShouldBe("Echo: approved words\nThe approvers commented: fine");
     }
 
     [Fact]
@@ -77,11 +77,11 @@ public sealed class ProxyTests(LiveService service, SharedAgents agents) : IClas
             Tool.Transport(service, "--proxy", $"node \"{Server}\" stdio", "--require", "trigger-elicitation-request", "--approver", "group:ops"), options);
         var call = agent.CallToolAsync("trigger-elicitation-request").AsTask();
         await service.ApproveAsync("Run trigger-elicitation-request");
-        var asked = (await service.FindAsync("Answer what a running tool asks")).GetProperty("context").GetRawText();
+        var asked = (await service.FindAsync("Respond to an input request from a running tool")).GetProperty("context").GetRawText();
         asked.ShouldContain("Please provide inputs for the following fields:");
         asked.ShouldContain("Mallory");
         call.IsCompleted.ShouldBeFalse();
-        await service.ApproveAsync("Answer what a running tool asks");
+        await service.ApproveAsync("Respond to an input request from a running tool");
         Text(await call).ShouldContain("Mallory");
     }
 
@@ -160,7 +160,7 @@ public sealed class ProxyTests(LiveService service, SharedAgents agents) : IClas
     public async Task Call_waits_as_long_as_the_option_says()
     {
         await using var agent = await McpClient.CreateAsync(Tool.Transport(service, "--proxy", $"node \"{Server}\" stdio", "--require", "echo", "--approver", "group:ops", "--wait", "0s"));
-        Text(await agent.CallToolAsync("echo", Arguments(("message", "at once")))).ShouldContain("nobody has decided yet");
+        Text(await agent.CallToolAsync("echo", Arguments(("message", "at once")))).ShouldContain("the request is still pending");
     }
 
     [Fact]

@@ -9,7 +9,7 @@ from approvals.airflow import ApprovalOperator
 
 
 def deploy(approval):
-    print("deploying what was approved:", approval.title)
+    print("deploying approved request:", approval.title)
 
 
 def deploy_task(operator=ApprovalOperator, context=None, **options):

@@ -74,7 +74,7 @@ class AsyncApprovalsClient:
             return await asyncio.wait_for(decision, timeout)
         except asyncio.TimeoutError:
             # asyncio has a TimeoutError of its own before Python 3.11.
-            raise TimeoutError(f"Nobody has decided about {id} yet.") from None
+            raise TimeoutError(f"Request {id} is still pending.") from None
 
     def changes(
         self, since: Optional[int] = None

@@ -131,7 +131,7 @@ class Exchange:
                 call.method, call.path, headers, call.body, timeout
             )
             if _is_cut(answer):
-                raise ConnectionError("The connection ended within the body")
+                raise ConnectionError("The response body was truncated")
             return answer
         except ssl.SSLCertVerificationError:
             # Nothing was sent, and trying again would not help.
@@ -139,7 +139,7 @@ class Exchange:
         except OSError as lost:
             url = self.connections.url
             raise ApprovalsException(
-                f"{url} does not answer ({lost}); the outcome is unknown."
+                f"No response from {url} ({lost}); the outcome is unknown."
             ) from lost
 
     def _current_token(self) -> str:
@@ -154,21 +154,22 @@ class Exchange:
                 root = _moved_to(asked, call.path, answer.status, location)
                 if root:
                     return ApprovalsException(
-                        f"The service is at {root}; use that address.",
+                        f"The server redirected to {root}. "
+                        "Use that URL instead.",
                         answer.status,
                     )
             # A proxy that wants somebody to sign in, or to know about
             # maintenance, answers with its page, or leads there.
-            how = "answered with a page"
+            how = "returned a web page"
             if location is not None:
-                how = "leads to " + location.split("?")[0]
+                how = "redirected to " + location.split("?")[0]
             return ApprovalsException(
-                f"A proxy {how} instead of the service; "
+                f"A proxy {how} instead of forwarding the server's response; "
                 "the outcome is unknown."
             )
         problem = _problem(answer.body)
         message = problem.get("detail") or problem.get("title")
-        texts = [str(message or f"The service answered {answer.status}.")]
+        texts = [str(message or f"The server returned HTTP {answer.status}.")]
         fields = problem.get("errors")
         if isinstance(fields, dict):
             for name, errors in fields.items():
@@ -187,7 +188,7 @@ def read(body: bytes) -> Any:
         return json.loads(body)
     except ValueError as unreadable:
         raise ApprovalsException(
-            f"The answer of the service cannot be read: {unreadable}", 200
+            f"The server's response could not be parsed: {unreadable}", 200
         ) from unreadable
 
 

@@ -347,7 +347,7 @@ class ApprovalsClient:
 def _path(id: str, action: str = "") -> str:
     # What is no id must not become another path.
     if not id or not all(c.isalnum() or c == "-" for c in id):
-        raise ValueError(f"{id!r} is not the id of an approval.")
+        raise ValueError(f"{id!r} is not a valid request ID.")
     return f"/api/approvals/{id}" + ("/" + action if action else "")
 
 
@@ -356,7 +356,9 @@ def _checked(key: Optional[str]) -> Optional[str]:
         0 < len(key) <= _LONGEST_KEY and all("!" <= c <= "~" for c in key)
     ):
         return key
-    raise ValueError("An idempotency key is 1 to 255 visible characters.")
+    raise ValueError(
+        "The idempotency key must be 1 to 255 visible ASCII characters."
+    )
 
 
 _clients: "weakref.WeakSet[ApprovalsClient]" = weakref.WeakSet()

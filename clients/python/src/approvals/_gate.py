@@ -361,7 +361,7 @@ def _names_in(title: str) -> Set[str]:
 def _freeze(approval: Approval, facts: Mapping[str, Any]) -> None:
     if approval.context_hash != hash_of(facts):
         raise ApprovalsException(
-            "An argument has changed since people were asked.",
+            "An argument changed after approval was requested.",
             409,
             {"code": ErrorCodes.CONTEXT_MISMATCH},
         )

@@ -24,7 +24,7 @@ class _WholeLines(io.BufferedReader):
     def readline(self, size: Optional[int] = -1, /) -> bytes:
         line = super().readline(size)
         if not line.endswith(b"\n") and len(line) != size:
-            raise ConnectionError("The connection ended before the answer did")
+            raise ConnectionError("The response was truncated")
         return line
 
 
@@ -46,7 +46,7 @@ class Connections:
     def __init__(self, url: str) -> None:
         address = urllib.parse.urlsplit(url)
         if address.scheme not in ("http", "https") or not address.hostname:
-            raise ValueError(f"{url!r} is not an http or https address.")
+            raise ValueError(f"{url!r} is not a valid http or https URL.")
         self.url = url.rstrip("/")
         self._is_secure = address.scheme == "https"
         self._host = address.hostname

@@ -17,7 +17,7 @@ _MAX_SAFE = 2**53
 def refuse(value: Any) -> NoReturn:
     """Raises TypeError for a value that people could not be shown."""
     kind = type(value).__name__
-    raise TypeError(f"A value of type {kind} has no form in JSON.")
+    raise TypeError(f"A value of type {kind} is not JSON serializable.")
 
 
 def plain(value: Any, default: Callable[[Any], Any] = refuse) -> Any:
@@ -33,7 +33,7 @@ def plain(value: Any, default: Callable[[Any], Any] = refuse) -> Any:
         return int(value)
     if isinstance(value, float):
         if not math.isfinite(value):
-            raise TypeError(f"JSON has no number {value}.")
+            raise TypeError(f"{value} is not a valid JSON number.")
         return float(value)
     if isinstance(value, decimal.Decimal):
         return _number(value)
@@ -85,13 +85,13 @@ def _utf16(name: str) -> bytes:
 
 def _name(name: Any) -> str:
     if not isinstance(name, str):
-        raise TypeError(f"A name in JSON is a text, not {name!r}.")
+        raise TypeError(f"JSON keys must be strings, not {name!r}.")
     return name
 
 
 def _number(value: decimal.Decimal) -> Any:
     if not value.is_finite():
-        raise TypeError(f"JSON has no number {value}.")
+        raise TypeError(f"{value} is not a valid JSON number.")
     if value == value.to_integral_value():
         return int(value)
     # Two amounts must not become one because a double holds fewer digits.

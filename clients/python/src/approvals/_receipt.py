@@ -43,7 +43,7 @@ class Receipt(JsonObject):
         """
         parts = receipt.strip().split(".")
         if len(parts) != 3:
-            raise ReceiptException("A receipt is a JWS and has three parts.")
+            raise ReceiptException("The receipt must be a three-part JWS.")
         try:
             key = _key(json.loads(_decode(parts[0])), json.loads(key_set))
             is_genuine = _es256.verify(
@@ -56,7 +56,7 @@ class Receipt(JsonObject):
                 return Receipt(json.loads(_decode(parts[1])))
         except (ValueError, TypeError, KeyError, AttributeError) as unreadable:
             raise ReceiptException(
-                f"The receipt or the key set cannot be read: {unreadable}"
+                f"The receipt or key set could not be parsed: {unreadable}"
             ) from unreadable
         raise ReceiptException("The signature does not match the receipt.")
 
@@ -72,7 +72,7 @@ class Receipt(JsonObject):
         # Without a policy a receipt has no name of one either, so a setting
         # that is missing must not fit.
         if not policy:
-            raise ValueError("The policy has no name.")
+            raise ValueError("The policy name must not be empty.")
         now = datetime.datetime.now(datetime.timezone.utc)
         return (
             self.outcome == "approved"
@@ -108,12 +108,12 @@ def _key(header: Dict[str, Any], key_set: Dict[str, Any]) -> Dict[str, str]:
         if key.get("kid") == kid and key.get("crv") == "P-256":
             found: Dict[str, str] = key
             return found
-    raise ReceiptException(f"The key set has no key {kid}.")
+    raise ReceiptException(f"The key set does not contain the key {kid}.")
 
 
 def _decode(part: str) -> bytes:
     """Only the one text of the bytes: else one receipt had several."""
     data = base64.urlsafe_b64decode(part + "=" * (-len(part) % 4))
     if base64.urlsafe_b64encode(data).decode().rstrip("=") != part:
-        raise ValueError("a part is not base64url")
+        raise ValueError("invalid base64url")
     return data

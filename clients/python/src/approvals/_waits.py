@@ -264,4 +264,4 @@ class Waits:
 
 
 def _too_late(id: str) -> TimeoutError:
-    return TimeoutError(f"Nobody has decided about {id} yet.")
+    return TimeoutError(f"Request {id} is still pending.")

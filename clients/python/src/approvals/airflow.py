@@ -211,7 +211,7 @@ class ApprovalTrigger(BaseTrigger):
                 with contextlib.suppress(asyncio.CancelledError):
                     await asyncio.wait([withdrawal])
             if error := withdrawal.exception():
-                self.log.error("Could not withdraw %s: %s", self.id, error)
+                self.log.error("Could not cancel %s: %s", self.id, error)
             raise
         except ApprovalsException as failure:
             # One that has expired is asked for anew by the task.

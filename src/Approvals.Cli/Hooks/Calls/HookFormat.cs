@@ -123,7 +123,7 @@ internal abstract class HookFormat
     /// <exception cref="FormatException">The input describes a tool call, and the event is not harmless.</exception>
     protected static HookCall? NoCall(JsonElement input, string? eventName, params string[] harmless) =>
         input.ValueKind == JsonValueKind.Object && !harmless.Contains(eventName, StringComparer.Ordinal) && ToolMembers.Any(name => input.TryGetProperty(name, out _))
-            ? throw new FormatException("The hook's input describes a tool call under an unknown event.")
+            ? throw new FormatException("The hook input describes a tool call for an unknown event.")
             : null;
 
     protected static JsonElement Member(JsonElement input, string name) => input.ValueKind == JsonValueKind.Object && input.TryGetProperty(name, out var value) ? value : default;
@@ -148,10 +148,10 @@ internal abstract class HookFormat
 
     protected static string DecisionOf(HookAnswer answer) => answer.Verdict switch { HookVerdict.Allow => "allow", HookVerdict.AskThere => "ask", _ => "deny" };
 
-    protected static string RequiredText(JsonElement input, string name) => Text(input, name) ?? throw new FormatException($"The hook's input has no {name}.");
+    protected static string RequiredText(JsonElement input, string name) => Text(input, name) ?? throw new FormatException($"The hook input is missing {name}.");
 
     protected static JsonElement Required(JsonElement input, string name) =>
-        input.ValueKind == JsonValueKind.Object && input.TryGetProperty(name, out var value) ? value : throw new FormatException($"The hook's input has no {name}.");
+        input.ValueKind == JsonValueKind.Object && input.TryGetProperty(name, out var value) ? value : throw new FormatException($"The hook input is missing {name}.");
 
     /// <summary>The arguments of a tool, which some agents send as JSON within a text.</summary>
     protected static JsonElement Arguments(JsonElement value)

@@ -42,14 +42,14 @@ internal sealed class HookGate(string agent, HookFormat format, IApprovalApi api
             return format.Skip;
         if (call is not null)
             return format.Write(call, await AskInTimeAsync(call, report, cancellationToken).ConfigureAwait(false));
-        return input.ValueKind == JsonValueKind.Object && input.EnumerateObject().Any() ? RefuseOther(input) ?? HookReply.Nothing : Unreadable(format, "The hook's input says nothing.");
+        return input.ValueKind == JsonValueKind.Object && input.EnumerateObject().Any() ? RefuseOther(input) ?? HookReply.Nothing : Unreadable(format, "The hook input is empty.");
     }
 
     /// <summary>Refuses the call of another agent as that one reads it; null if the input is none.</summary>
     private HookReply? RefuseOther(JsonElement input) =>
-        HookFormat.FindOther(format, input) is { } other ? Unreadable(HookFormat.Find(other)!, $"This is a hook of {other}, and was set up as one of {agent}.") : null;
+        HookFormat.FindOther(format, input) is { } other ? Unreadable(HookFormat.Find(other)!, $"The hook was called by {other}, but is configured for {agent}.") : null;
 
-    private static HookReply Unreadable(HookFormat reader, string why) => reader.Fail($"{why} The call is refused, because nobody could be asked about it.");
+    private static HookReply Unreadable(HookFormat reader, string why) => reader.Fail($"{why} The tool call was denied because approval could not be requested.");
 
     private static string KeyOf(HookCall call, JsonObject body) =>
         "hook-" + HashOf(new JsonObject { ["body"] = body.DeepClone(), ["session"] = call.Session, ["id"] = call.Id });
@@ -73,7 +73,7 @@ internal sealed class HookGate(string agent, HookFormat format, IApprovalApi api
     }
 
     private static HookAnswer Away(string detail) =>
-        new(HookVerdict.Refuse, $"The approval service does not answer, so this call is refused: nobody could be asked. Try again when the service is back. ({detail})");
+        new(HookVerdict.Refuse, $"The tool call was denied because the Approvals server is unavailable. Try again when the server is back. ({detail})");
 
     private async Task<HookAnswer> AskInTimeAsync(HookCall call, Action<string>? report, CancellationToken cancellationToken)
     {
@@ -84,7 +84,7 @@ internal sealed class HookGate(string agent, HookFormat format, IApprovalApi api
         }
         catch (TimeoutException)
         {
-            return Away("Timed out waiting for its answer.");
+            return Away("Timed out waiting for a response.");
         }
     }
 
@@ -115,11 +115,11 @@ internal sealed class HookGate(string agent, HookFormat format, IApprovalApi api
         {
             return refused.Code == "unavailable"
                 ? Away(refused.Message)
-                : new HookAnswer(HookVerdict.Refuse, $"This call is refused, because nobody could be asked about it: {refused.Message} ({refused.Code})");
+                : new HookAnswer(HookVerdict.Refuse, $"The tool call was denied because approval could not be requested: {refused.Message} ({refused.Code})");
         }
         catch (FormatException)
         {
-            return new HookAnswer(HookVerdict.Refuse, "This call is refused, because nobody could be asked about it: its arguments have a text or a number without a canonical form.");
+            return new HookAnswer(HookVerdict.Refuse, "The tool call was denied because approval could not be requested: its arguments contain a string or number that cannot be represented in canonical JSON.");
         }
     }
 
@@ -201,8 +201,8 @@ internal sealed class HookGate(string agent, HookFormat format, IApprovalApi api
     }
 
     private HookAnswer Late(HookCall call) => options.WhenLate == HookVerdict.AskThere && format.CanAskThere(call)
-        ? new HookAnswer(HookVerdict.AskThere, "Nobody decided in the inbox in time.")
-        : new HookAnswer(HookVerdict.Refuse, "This call is refused: nobody decided in time, and the question has ended. Ask the user before you try it again.");
+        ? new HookAnswer(HookVerdict.AskThere, "The approval request timed out in the inbox.")
+        : new HookAnswer(HookVerdict.Refuse, "The tool call was denied because the approval request timed out. Ask the user before you try again.");
 
     private HookAnswer Judge(JsonElement approval, JsonObject body)
     {
@@ -212,11 +212,11 @@ internal sealed class HookGate(string agent, HookFormat format, IApprovalApi api
             var comment = CommentsOf(approval, "approve", except: null);
             return approval.GetProperty("contextHash").ValueEquals("sha256:" + HashOf(body["context"]!))
                 ? new HookAnswer(HookVerdict.Allow, $"Approved: {page} {comment}".TrimEnd()) { Comment = comment }
-                : new HookAnswer(HookVerdict.Refuse, $"This call is refused: {page} is about another one.");
+                : new HookAnswer(HookVerdict.Refuse, $"The tool call was denied because {page} is for a different call.");
         }
 
         var given = DecisionText(approval, "reason");
         var reason = (given is null ? "" : $" Reason: {given}") + (CommentsOf(approval, "reject", except: given) is { } comments ? $" {comments}" : "");
-        return new HookAnswer(HookVerdict.Refuse, $"This call is refused: it was {StatusOf(approval)}.{reason} ({page}) Do not try it again unless the user says so.");
+        return new HookAnswer(HookVerdict.Refuse, $"The tool call was denied because the request was {StatusOf(approval)}.{reason} ({page}) Do not retry unless the user asks you to.");
     }
 }

@@ -11,7 +11,7 @@ internal sealed class ClineSettings() : AgentSettings("cline", ".clinerules/hook
     {
         var lines = (string.IsNullOrWhiteSpace(content) ? $"#!/bin/sh\n{HookLine.Of(Agent).Text}\n" : content).Split('\n');
         if (!lines.Any(line => HookLine.Find(line, Agent) is not null))
-            throw new FormatException("The file is another hook script, and Cline reads only one answer from it. Move that script away first.");
+            throw new FormatException("The file contains a different hook script, and Cline reads only one response from it. Move that script first.");
         return string.Join('\n', lines.Select(line => HookLine.Find(line, Agent)?.Waiting(wait) is { } call ? Guarded(call) : line));
     }
 

@@ -131,7 +131,7 @@ internal sealed class JsonSettings(string agent, string path, params HookEvent[]
         else if (NeedsExitCode && LineOf(handler)?.Tail == "")
             yield return $"The tool runs if the {eventName} hook cannot start or crashes, because the command does not end with '{ExitBlocking}'.";
         if (WaitOf(handler) + Reserve > TimeoutOf(handler))
-            yield return $"The agent gives up on the {eventName} hook before the hook answers, because the timeout is not at least 5 s longer than --wait.";
+            yield return $"The agent times out before the {eventName} hook responds, because the timeout is not at least 5 s longer than --wait.";
     }
 
     private HookLine? LineOf(JsonObject handler) => HookLine.Find(handler[CommandMembers[0]]?.ToString(), Agent);

@@ -13,7 +13,7 @@ internal static class SettingsCommands
     {
         var (agent, file) = (AgentArgument(), FileOption());
         var wait = Duration.Option("--wait", "How long approvers have to decide. Default: the value of the existing hook, or 9m if the agent's timeout can be set.");
-        var command = new Command("install", "Add the approval hook to an agent's settings, or repair the hook that is there.") { agent, file, wait };
+        var command = new Command("install", "Add the approval hook to an agent's settings, or repair an existing hook. Exits with 1 if the file cannot be merged or still lets calls through.") { agent, file, wait };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var settings = SupportedAgents.Of(parsed.GetValue(agent)!);
@@ -38,7 +38,7 @@ internal static class SettingsCommands
     public static Command Check(Session session)
     {
         var (agent, file) = (AgentArgument(), FileOption());
-        var command = new Command("check", "Report the tool calls that an agent's settings let through without approval.") { agent, file };
+        var command = new Command("check", "Report tool calls that an agent's settings let through without approval. Exits with 1 if it finds a problem.") { agent, file };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var settings = SupportedAgents.Of(parsed.GetValue(agent)!);
@@ -51,7 +51,7 @@ internal static class SettingsCommands
     private static Argument<string> AgentArgument() =>
         new Argument<string>("AGENT") { Description = $"The agent: {string.Join(", ", HookFormat.Names)}." }.AcceptOnlyFromAmong([.. HookFormat.Names]);
 
-    private static Option<string?> FileOption() => new("--file") { Description = "The settings file. Default: the agent's usual file.", HelpName = "FILE" };
+    private static Option<string?> FileOption() => new("--file") { Description = "The settings file. Default: the agent's standard settings file.", HelpName = "FILE" };
 
     private static async Task<string?> ReadAsync(string path, CancellationToken cancellationToken) => File.Exists(path) ? await File.ReadAllTextAsync(path, cancellationToken) : null;
 
@@ -107,7 +107,7 @@ internal static class SettingsCommands
         else
         {
             WriteList(session, gaps.Count == 0 ? $"{path} gates every tool that is not known to be read-only." : $"Problems in {path}:", gaps);
-            WriteList(session, "Limits of this agent:", settings.Limits);
+            WriteList(session, "Limitations of this agent:", settings.Limits);
         }
 
         return gaps.Count == 0 ? ExitCodes.Ok : ExitCodes.Error;

@@ -6,13 +6,13 @@ namespace Approvals.Cli.Mcp.Tools;
 /// <summary>What every tool returns: the part of an approval that an agent needs. The descriptions are part of the output schema.</summary>
 internal sealed record ApprovalState
 {
-    [Description("Pass it to the other tools.")]
+    [Description("The request ID. Pass it to the other tools.")]
     public required Guid Id { get; init; }
 
     [Description("pending, approved, rejected or cancelled.")]
     public required string Status { get; init; }
 
-    [Description("True only when the request is approved and, if it is about a tool call, the call that you passed is the approved one. It is true in one answer only, so go on when you see it.")]
+    [Description("True only if the request is approved and, for a tool call, the call you passed matches the approved call. It is true in only one response, so proceed when you see it.")]
     public bool MayProceed { get; init; }
 
     [Description("What to do next.")]
@@ -20,24 +20,24 @@ internal sealed record ApprovalState
 
     public required string Title { get; init; }
 
-    [Description("sha256: and the SHA-256 of the context in canonical JSON (RFC 8785). A tool call is part of the context.")]
+    [Description("The SHA-256 hash of the context in canonical JSON (RFC 8785), prefixed with sha256:. The context includes the tool call, if any.")]
     public required string ContextHash { get; init; }
 
-    [Description("The page on which people decide.")]
+    [Description("The URL of the page where approvers decide.")]
     public string Url { get; init; } = "";
 
     public ApprovalProgress? Progress { get; init; }
 
-    [Description("After this time the request is rejected.")]
+    [Description("The request is rejected if it is still pending at this time.")]
     public DateTimeOffset? Deadline { get; init; }
 
-    [Description("After this time the approval counts no more. Absent: for ever, or not approved.")]
+    [Description("When the approval expires. Omitted if it never expires or the request is not approved.")]
     public DateTimeOffset? ValidUntil { get; init; }
 
-    [Description("Absent while the request is pending.")]
+    [Description("Omitted while the request is pending.")]
     public ApprovalDecision? Decision { get; init; }
 
-    [Description("What the approvers said.")]
+    [Description("The approvers' votes and comments.")]
     public IReadOnlyList<ApprovalVote> Votes { get; init; } = [];
 
     /// <summary>Reads an approval in the form of the HTTP API.</summary>
@@ -49,7 +49,7 @@ internal sealed record ApprovalState
     {
         var state = approval.Deserialize<ApprovalState>(ToolJson.ReadOptions)!;
         if (call is not null && !call.IsFrozenIn(approval))
-            throw new RefusedException("tool-call-changed", $"This tool call is not the one that approval {state.Id} is about. Do not make it. Make exactly the call that was asked for, or call request_approval for this one.");
+            throw new RefusedException("tool-call-changed", $"This tool call does not match the call in request {state.Id}. Do not make it. Make exactly the call you submitted, or call request_approval for the new call.");
         var isUnchecked = call is null && ToolCall.IsPartOf(approval);
         var hasExpired = state.ValidUntil <= now;
         return state with
@@ -58,36 +58,36 @@ internal sealed record ApprovalState
             MayProceed = state.Status == "approved" && !isUnchecked && !hasExpired,
             Next = state.Status switch
             {
-                "pending" => "Not decided yet: call wait_for_approval with this id, and again for as long as the status is pending. Do not go on before.",
+                "pending" => "Still pending: call wait_for_approval with this id until the status is no longer pending. Do not proceed yet.",
                 "approved" when hasExpired => "Approved, but the approval has expired: call request_approval again.",
                 "approved" when isUnchecked => "Approved for one exact tool call: pass that call as toolCall to get_approval before you make it.",
-                "approved" => "Approved: do exactly what was asked for, once.",
-                "cancelled" when state.Decision?.SupersededBy is { } newer => $"Replaced by the newer request {newer}: do not do it.",
-                "cancelled" => "Withdrawn: do not do it.",
-                _ when state.Decision?.ByPeople == true => "Rejected by people: do not do it. The reason and the comments are their word to you, so act on it, and tell the user.",
-                _ => "Rejected by a rule, not by people: do not do it, and tell the user the cause.",
+                "approved" => "Approved: perform exactly the approved action, once.",
+                "cancelled" when state.Decision?.SupersededBy is { } newer => $"Superseded by the newer request {newer}: do not proceed.",
+                "cancelled" => "Cancelled: do not proceed.",
+                _ when state.Decision?.ByPeople == true => "Rejected by a person: do not proceed. Follow the feedback in the reason and comments, and tell the user.",
+                _ => "Rejected automatically, not by a person: do not proceed, and tell the user the cause.",
             },
         };
     }
 }
 
-internal sealed record ApprovalProgress(int Approved, int Required, [property: Description("Whose vote is missing.")] IReadOnlyList<string> WaitingOn);
+internal sealed record ApprovalProgress(int Approved, int Required, [property: Description("The approvers who have not voted yet.")] IReadOnlyList<string> WaitingOn);
 
 internal sealed record ApprovalDecision
 {
     public required string Outcome { get; init; }
 
-    [Description("votes, timeout, auto, allowance (people allowed it when they approved an earlier request like it), cancel, superseded (by a newer request), override or unreachable.")]
+    [Description("votes, timeout, auto, allowance (pre-approved with an earlier, similar request), cancel, superseded (by a newer request), override or unreachable.")]
     public required string Cause { get; init; }
 
     public IReadOnlyList<string> By { get; init; } = [];
 
-    [Description("True when people decided, so that the reason and the comments are their word to you. False when a rule did, such as the deadline.")]
+    [Description("True if a person decided, in which case the reason and comments are feedback for you. False if the decision was automatic, such as a timeout.")]
     public bool ByPeople => By.Any(name => name.StartsWith("user:", StringComparison.Ordinal));
 
     public string? Reason { get; init; }
 
-    [Description("Values that the approver filled in.")]
+    [Description("The input values that the approver provided.")]
     public IReadOnlyDictionary<string, JsonElement>? Inputs { get; init; }
 
     public required DateTimeOffset At { get; init; }

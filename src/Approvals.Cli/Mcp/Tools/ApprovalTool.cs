@@ -37,9 +37,9 @@ internal sealed class ApprovalTool<TArguments>(Tool definition, Func<TArguments,
         var properties = definition.InputSchema.GetProperty("properties");
         var known = properties.EnumerateObject().Select(property => property.Name).ToList();
         if (arguments.Keys.FirstOrDefault(name => !known.Contains(name, StringComparer.Ordinal)) is { } unknown)
-            throw new RefusedException("invalid-request", $"{definition.Name} has no argument '{unknown}'. It takes {string.Join(", ", known)}.");
+            throw new RefusedException("invalid-request", $"{definition.Name} has no argument '{unknown}'. Valid arguments: {string.Join(", ", known)}.");
         if (definition.InputSchema.GetProperty("required").EnumerateArray().Select(name => name.GetString()!).FirstOrDefault(name => !arguments.ContainsKey(name)) is { } missing)
-            throw new RefusedException("invalid-request", $"{definition.Name} needs the argument {missing}.");
+            throw new RefusedException("invalid-request", $"{definition.Name} requires the argument {missing}.");
         try
         {
             var values = arguments.ToDictionary(argument => argument.Key, argument => Normalize(argument.Value, properties.GetProperty(argument.Key)), StringComparer.Ordinal);
@@ -47,8 +47,8 @@ internal sealed class ApprovalTool<TArguments>(Tool definition, Func<TArguments,
         }
         catch (JsonException misfit)
         {
-            var place = misfit.Path is ['$', '.', .. var path] ? path : "A member that occurs twice";
-            throw new RefusedException("invalid-request", $"{place} does not fit the input schema of {definition.Name}.");
+            var place = misfit.Path is ['$', '.', .. var path] ? path : "A duplicate property";
+            throw new RefusedException("invalid-request", $"{place} does not match the input schema of {definition.Name}.");
         }
     }
 

@@ -15,30 +15,30 @@ namespace Approvals.Cli.Mcp.Tools;
 internal sealed class ApprovalTools(IApprovalApi api, TimeProvider time)
 {
     public const string Instructions =
-        "Ask people for approval before you do something that they should decide: call request_approval, then wait_for_approval for as long as the status is pending. "
-        + "Go on only when mayProceed is true, which it is once: an approval is for one run, and the next one asks again. You cannot approve anything yourself.";
+        "Request approval before any action that needs a human decision: call request_approval, then call wait_for_approval until the status is no longer pending. "
+        + "Proceed only when mayProceed is true. It is true only once: each approval covers one run, and the next run needs a new request. You cannot approve requests yourself.";
 
     /// <summary>Some agents ask once more before they act, and would otherwise take this for a refusal.</summary>
     private const string ToldBefore =
-        "Approved, and an earlier answer said so: mayProceed is true only once. If that answer was for you and you have not done it yet, do it now, once. Otherwise call request_approval again.";
+        "Approved, but already reported: mayProceed is true only once. If you received that earlier response and have not performed the action yet, perform it now, once. Otherwise, call request_approval again.";
 
     private static readonly Tool Request = Define<RequestArguments>(
         "request_approval", "Request approval", new ToolAnnotations { ReadOnlyHint = false, DestructiveHint = false, IdempotentHint = false, OpenWorldHint = true },
-        "Asks people to approve something before you do it. Returns at once; while the status is pending, call wait_for_approval with the id. To ask about a tool call, pass the exact call as toolCall: "
-        + "people see it, and the approval is for that call only. If nobody decides in time, the request is rejected. An approval counts once: ask again before you do the same thing another time.");
+        "Requests human approval for an action before you perform it. Returns immediately. While the status is pending, call wait_for_approval with the id. To request approval for a tool call, pass the exact call as toolCall. "
+        + "Approvers see the call, and the approval covers only that call. The request is rejected if it times out. Each approval is single-use: create a new request before you repeat the action.");
 
     private static readonly Tool Get = Define<GetArguments>(
         "get_approval", "Get approval", new ToolAnnotations { ReadOnlyHint = true, OpenWorldHint = true },
-        "Returns the state of an approval at once. Pass the tool call that you are about to make as toolCall: an error says that it is not the one that was asked for.");
+        "Returns the current state of a request without waiting. Pass the tool call you are about to make as toolCall. Returns an error if it differs from the call you submitted.");
 
     private static readonly Tool Wait = Define<WaitArguments>(
         "wait_for_approval", "Wait for approval", new ToolAnnotations { ReadOnlyHint = true, OpenWorldHint = true },
-        "Waits until people have decided, and returns the approval. When waitSeconds are over it returns with the status pending: call it again. Pass the tool call that you are about to "
-        + "make as toolCall: an error says that it is not the one that was asked for.");
+        "Waits for a decision and returns the request. If waitSeconds elapses first, the status is pending and you should call this tool again. Pass the tool call you are about to "
+        + "make as toolCall. Returns an error if it differs from the call you submitted.");
 
     private static readonly Tool Cancel = Define<CancelArguments>(
         "cancel_approval", "Cancel approval", new ToolAnnotations { ReadOnlyHint = false, DestructiveHint = true, IdempotentHint = true, OpenWorldHint = true },
-        "Withdraws a pending request of yours that is not needed any more.");
+        "Cancels one of your pending requests that you no longer need.");
 
     /// <summary>The keys of requests that may exist although no answer came, by the request.</summary>
     private readonly ConcurrentDictionary<string, string> lost = new(StringComparer.Ordinal);
@@ -54,7 +54,7 @@ internal sealed class ApprovalTools(IApprovalApi api, TimeProvider time)
     private async Task<ApprovalState> RequestAsync(RequestArguments arguments, RequestContext<CallToolRequestParams> request, CancellationToken cancellationToken)
     {
         if (arguments.IdempotencyKey is { } key && (key.Length is 0 or > 255 || key.AsSpan().ContainsAnyExceptInRange('!', '~')))
-            throw new RefusedException("invalid-request", "idempotencyKey has 1 to 255 visible ASCII characters.");
+            throw new RefusedException("invalid-request", "idempotencyKey must be 1 to 255 visible ASCII characters.");
         var body = JsonSerializer.SerializeToNode(arguments with { ToolCall = null, IdempotencyKey = null }, ToolJson.Options)!.AsObject();
         if (arguments.ToolCall is { } call)
             body["context"] = call.AddTo(body["context"]?.DeepClone().AsObject() ?? []);
@@ -81,7 +81,7 @@ internal sealed class ApprovalTools(IApprovalApi api, TimeProvider time)
         {
             lost[text] = key;
             // It is told too, because over HTTP the repeat can reach another node.
-            throw new RefusedException(unknown.Code, $"{unknown.Message} People may be asked already. With the idempotencyKey {key} they are asked only once.");
+            throw new RefusedException(unknown.Code, $"{unknown.Message} The request may have been created. Retry with the idempotencyKey {key} to avoid creating a duplicate.");
         }
         catch
         {
@@ -140,40 +140,40 @@ internal sealed class ApprovalTools(IApprovalApi api, TimeProvider time)
 /// <summary>The arguments of <c>request_approval</c>. Their names and limits are those of <c>POST /api/approvals</c>.</summary>
 internal sealed record RequestArguments
 {
-    [Description("One line: what you want to do.")]
+    [Description("A one-line summary of what you want to do.")]
     [MaxLength(200)]
     public required string Title { get; init; }
 
-    [Description("Markdown: why, what it affects, and how it can be undone.")]
+    [Description("Why the action is needed, what it affects, and how to undo it, in Markdown.")]
     public string? Description { get; init; }
 
-    [Description("Facts to decide on, such as the environment, the amount or the version.")]
+    [Description("Data for approvers to review, such as the environment, amount or version.")]
     public IReadOnlyDictionary<string, JsonElement>? Context { get; init; }
 
-    [Description("The exact tool call that you will make after the approval.")]
+    [Description("The exact tool call you will make once it is approved.")]
     public ToolCall? ToolCall { get; init; }
 
-    [Description("The named policy of the service to ask under. It says who decides and when, so leave out what it sets. Absent: the one that is meant for you, if there is only one.")]
+    [Description("The named policy to use. It sets the approvers and the deadline, so omit the fields it sets. Default: the policy assigned to you, if there is exactly one.")]
     public string? Policy { get; init; }
 
-    [Description("Who may approve: user:NAME, group:NAME or service:NAME. Absent: every approver of the service.")]
+    [Description("Who can approve: user:NAME, group:NAME or service:NAME. Default: any approver.")]
     public IReadOnlyList<string>? Approvers { get; init; }
 
-    [Description("How many of them must approve; 1 by default.")]
+    [Description("The number of approvals required. Default: 1.")]
     [Range(1, 500)]
     public int? RequireMinApprovers { get; init; }
 
-    [Description("Milliseconds until the request is rejected if nobody decides. Absent: the service's default.")]
+    [Description("The timeout in milliseconds, after which a pending request is rejected. Default: the server setting.")]
     [Range(1, 315_360_000_000)]
     public long? TimeoutMs { get; init; }
 
-    [Description("Values that people fill in when they approve, at most 50, such as the number of a ticket. You get them as decision.inputs.")]
+    [Description("Up to 50 fields for approvers to fill in, such as a ticket number. The values are returned in decision.inputs.")]
     public IReadOnlyList<RequestedInput>? Inputs { get; init; }
 
     [Description("low, normal, high or critical.")]
     public string? Priority { get; init; }
 
-    [Description("The workflow or project that this belongs to.")]
+    [Description("The workflow or project that the request belongs to.")]
     public string? WorkflowId { get; init; }
 
     [Description("The step in the workflow.")]
@@ -181,13 +181,13 @@ internal sealed record RequestArguments
 
     public IReadOnlyDictionary<string, string>? Tags { get; init; }
 
-    [Description("E-mail addresses of further people to tell.")]
+    [Description("Additional email addresses to notify.")]
     public IReadOnlyList<string>? NotifyUsers { get; init; }
 
-    [Description("slack, email, webhook, in-app, teams or discord. Absent: the service's default.")]
+    [Description("slack, email, webhook, in-app, teams or discord. Default: the server setting.")]
     public IReadOnlyList<string>? NotifyChannels { get; init; }
 
-    [Description("Names this run of the task, such as pay-invoice-17. A repeated call with the same key and arguments finds the same request, also after a restart, until you were told its decision. After that the key asks people again.")]
+    [Description("Identifies this run of the task, such as pay-invoice-17. Retrying with the same key and arguments returns the same request, even after a restart, until you receive its decision. After that, the key creates a new request.")]
     [MaxLength(255)]
     public string? IdempotencyKey { get; init; }
 }
@@ -199,24 +199,24 @@ internal sealed record RequestedInput
     [MaxLength(200)]
     public required string Name { get; init; }
 
-    [Description("What people read beside the field. Absent: the name.")]
+    [Description("The label shown next to the field. Default: the name.")]
     [MaxLength(200)]
     public string? Label { get; init; }
 
-    [Description("string, number, boolean or choice; string by default.")]
+    [Description("string, number, boolean or choice. Default: string.")]
     public string? Type { get; init; }
 
-    [Description("The texts to choose from. Only with the type choice.")]
+    [Description("The options to choose from. Applies only to the choice type.")]
     public IReadOnlyList<string>? Choices { get; init; }
 
     [Description("A regular expression that a string must match.")]
     [MaxLength(500)]
     public string? Pattern { get; init; }
 
-    [Description("The text with which the field begins.")]
+    [Description("The initial value of the field.")]
     public string? Default { get; init; }
 
-    [Description("True: nobody can approve without this value.")]
+    [Description("If true, approvers must provide this value to approve.")]
     public bool? Required { get; init; }
 }
 
@@ -242,7 +242,7 @@ internal sealed record WaitArguments
     [Description("The tool call that you are about to make.")]
     public ToolCall? ToolCall { get; init; }
 
-    [Description("How long to wait at most; 45 by default, which is less than the time limit of most clients.")]
+    [Description("The maximum time to wait, in seconds. Default: 45, which is below the timeout of most clients.")]
     [Range(0, Longest)]
     public int? WaitSeconds { get; init; }
 }
@@ -252,6 +252,6 @@ internal sealed record CancelArguments
     [Description("The id that request_approval returned.")]
     public required Guid Id { get; init; }
 
-    [Description("Why it is not needed any more.")]
+    [Description("Why the request is no longer needed.")]
     public string? Reason { get; init; }
 }

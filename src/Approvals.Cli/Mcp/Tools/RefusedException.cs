@@ -27,14 +27,14 @@ internal sealed class RefusedException(string code, string detail, IReadOnlyDict
     private string Advice => Code switch
     {
         "invalid-request" or "too-large" => "Correct the arguments and call the tool again.",
-        "unauthenticated" => "Tell the user that this MCP server needs a valid API key or token of the approval service; do not go on without an approval.",
-        "policy-violation" => "Leave out what the policy sets, or name a policy that you may ask under. If there is none, tell the user; do not go on without an approval.",
-        "forbidden" => "Tell the user; do not go on without an approval.",
+        "unauthenticated" => "Tell the user that this MCP server needs a valid API key or token for the Approvals server. Do not proceed without approval.",
+        "policy-violation" => "Omit the fields that the policy sets, or specify a policy that you can use. If there is none, tell the user. Do not proceed without approval.",
+        "forbidden" => "Tell the user. Do not proceed without approval.",
         "not-found" => "Use an id that request_approval returned.",
         "already-decided" => "Call get_approval to read the decision.",
-        "expired" => "The approval counts no more. Call request_approval again.",
-        "idempotency-key-reused" => "Use another idempotencyKey for another request.",
-        "rate-limited" => "Call the tool again with the same arguments then, and not before.",
+        "expired" => "The approval has expired. Call request_approval again.",
+        "idempotency-key-reused" => "Use a different idempotencyKey for each new request.",
+        "rate-limited" => "Wait until the rate limit resets, then call the tool again with the same arguments.",
         "in-flight" or "unavailable" => "Call the tool again with the same arguments in a few seconds.",
         _ => "",
     };

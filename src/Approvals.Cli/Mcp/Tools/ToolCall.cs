@@ -19,16 +19,16 @@ internal sealed record ToolCall
     [Description("The arguments of the tool, exactly as you will pass them.")]
     public IReadOnlyDictionary<string, JsonElement>? Arguments { get; init; }
 
-    [Description("The requestState of the call, if the server has asked back.")]
+    [Description("The requestState of the call, if the server requested more input.")]
     public string? RequestState { get; init; }
 
-    [Description("The inputResponses of the call: your answers, if the server has asked back.")]
+    [Description("The inputResponses of the call, if the server requested more input.")]
     public IReadOnlyDictionary<string, JsonElement>? InputResponses { get; init; }
 
     /// <summary>Returns the context with this call in it.</summary>
     /// <exception cref="RefusedException">The context has a member of this name already.</exception>
     public JsonObject AddTo(JsonObject context) => context.ContainsKey(Member)
-        ? throw new RefusedException("invalid-request", $"The context must not have a member {Member} beside the argument {Member}.")
+        ? throw new RefusedException("invalid-request", $"The context must not contain a {Member} property when the {Member} argument is set.")
         : Put(context);
 
     /// <summary>Whether an approval has a tool call in its context.</summary>
