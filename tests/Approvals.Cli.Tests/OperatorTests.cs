@@ -50,7 +50,7 @@ public sealed class OperatorTests
         var erased = await Run.Async(service, "person", "erase", "ann@example.com", "--reason", "Ticket 7", "--yes");
         erased.Exit.ShouldBe(0, erased.Error);
         erased.Output.ShouldContain(FakeService.Id);
-        erased.Error.ShouldStartWith("The person was removed from 3 approvals.\n");
+        erased.Error.ShouldStartWith("The person was removed from 3 requests.\n");
         erased.Error.ShouldContain("Not erased: policy production. It is history.");
         service.Calls.Select(call => call.Line.Split('?').ElementAtOrDefault(1)).ShouldBe([null, "cursor=next", null, "cursor=next"]);
         service.Calls[^1].Body.ShouldBe("""{"reason":"Ticket 7"}""");
@@ -79,7 +79,7 @@ public sealed class OperatorTests
                 """)
             .On("POST /api/cluster/drain", """{"node":"n1"}""", HttpStatusCode.Accepted);
         (await Run.Async(service, "cluster", "status")).Output.ShouldMatch(@"n1 +up +0\.1\.0 .* 3 +7\n[\s\S]*Pending approvals +12");
-        (await Run.Async(service, "cluster", "drain", "n1")).Output.ShouldContain("Node n1 leaves.");
+        (await Run.Async(service, "cluster", "drain", "n1")).Output.ShouldContain("Node n1 is leaving the cluster.");
         (await Run.Async(service, "cluster", "drain")).Exit.ShouldBe(0);
         service.Calls.Select(call => call.Body).ShouldBe(["", """{"node":"n1"}""", "{}"]);
     }
@@ -124,7 +124,7 @@ public sealed class OperatorTests
         var rows = Chain(3);
         (await VerifyAsync(rows)).Exit.ShouldBe(0);
         (await VerifyAsync([rows[0], rows[2]])).Error.ShouldContain("Version 2 is missing.");
-        (await VerifyAsync([rows[0], rows[1] with { Payload = "{\"by\":\"user:eve\"}" }, rows[2]])).Error.ShouldContain("The payload of version 2 was changed.");
+        (await VerifyAsync([rows[0], rows[1] with { Payload = "{\"by\":\"user:eve\"}" }, rows[2]])).Error.ShouldContain("The payload of version 2 was modified.");
         (await VerifyAsync([rows[0], rows[1] with { Payload = null }, rows[2]])).Exit.ShouldBe(0);
         (await VerifyAsync([rows[0], rows[1] with { Record = rows[1].Record + " " }, rows[2]])).Error.ShouldContain("The hash of version 2 does not match the previous entry");
     }

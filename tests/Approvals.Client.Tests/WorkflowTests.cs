@@ -213,7 +213,7 @@ public sealed class WorkflowTests : IAsyncLifetime
         invalid.Errors.ShouldBe([
             "The workflow has an unknown field 'version'. Valid fields: id, jobs.",
             "Job 'deploy' has an unknown field 'depends'. Valid fields: id, type, dependencies, config.",
-            "2 jobs have the id 'build'.",
+            "2 jobs have the ID 'build'.",
             "Job 'ask' depends on 'biuld', which does not exist.",
             "These jobs have a circular dependency: circle, square.",
             "Job 'ask': 'title' must be a single line of 1 to 200 characters.",
@@ -223,7 +223,7 @@ public sealed class WorkflowTests : IAsyncLifetime
             "Job 'ask': 'notifyUsers' must be a list of email addresses.",
             "Job 'ask': 'notifyChannels' must be a list of slack, email, webhook, in-app, teams, discord.",
             "Job 'ask': 'autoApprove' must be an object with a condition, such as {\"path\": \"/environment\", \"op\": \"eq\", \"value\": \"staging\"}.",
-            "Job 'ask': 'aprovers' is unknown.",
+            "Job 'ask': 'aprovers' is not a known field.",
             "Job 'deploy' has the type 'deploy', which has no registered handler.",
             "Job 'untitled': 'title' is required.",
             "Job 'untitled': 'escalation' is required when 'timeoutAction' is escalate."]);
@@ -257,7 +257,7 @@ public sealed class WorkflowTests : IAsyncLifetime
     [InlineData("[]", "The workflow must be an object.")]
     [InlineData("""{"id":"w"}""", "The workflow requires a 'jobs' list.")]
     [InlineData("""{"id":"w","jobs":[7]}""", "Job 1 must be an object.")]
-    [InlineData("""{"id":"w","jobs":[{"id":"a"}]}""", "Job 'a' needs 'type', a text.")]
+    [InlineData("""{"id":"w","jobs":[{"id":"a"}]}""", "Job 'a' requires 'type', which must be a string.")]
     [InlineData("""{"id":"w","jobs":[{"id":"a","type":"note","dependencies":"b"}]}""", "Job 'a': 'dependencies' must be a list of job IDs.")]
     [InlineData("""{"id":"","jobs":[]}""", "The workflow requires 'id', which must be a string.")]
     public void Malformed_workflow_is_reported(string json, string error) => Orchestrator().Validate(Workflow.Parse(json)).ShouldContain(error);

@@ -10,7 +10,7 @@ internal static class RedeemCommand
     {
         var id = ApprovalId.Argument();
         var audience = new Option<string>("--audience") { Description = "The token audience. It must be allowed by the policy.", HelpName = "AUDIENCE", Required = true };
-        var context = ContextOption.Create("The context you are about to act on, which must match the approved context");
+        var context = ContextOption.Create("The context to check against the approved context");
         var command = new Command("redeem", "Exchange an approval for a token, and print only the token.") { id, audience, context };
         command.SetAction(async (parsed, cancellationToken) =>
         {

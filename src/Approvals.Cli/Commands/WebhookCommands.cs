@@ -14,7 +14,7 @@ internal static class WebhookCommands
 
     private static Command Test(Session session)
     {
-        var name = new Argument<string>("NAME") { Description = "The name of a configured endpoint. The endpoint named default is Channels:Webhook:Url.", DefaultValueFactory = _ => "default" };
+        var name = new Argument<string>("NAME") { Description = "The name of a configured endpoint. 'default' refers to Channels:Webhook:Url.", DefaultValueFactory = _ => "default" };
         var command = new Command("test", "Send a signed test event to an endpoint. Exits with 1 if the endpoint does not accept it.") { name };
         command.SetAction(async (parsed, cancellationToken) =>
         {

@@ -66,9 +66,9 @@ public sealed class HookGateTests
     }
 
     [Theory]
-    [InlineData("claude-code", """{"hook_event_name":"BeforeTool","tool_name":"run_shell_command","tool_input":{"command":"ls"}}""", """{"decision":"deny","reason":"This is a hook of gemini""")]
-    [InlineData("claude-code", """{"hookName":"PreToolUse","preToolUse":{"toolName":"a","parameters":{}}}""", """{"cancel":true,"errorMessage":"This is a hook of cline""")]
-    [InlineData("copilot", """{"hookName":"PreToolUse","preToolUse":{"toolName":"a","parameters":{}}}""", """{"cancel":true,"errorMessage":"This is a hook of cline""")]
+    [InlineData("claude-code", """{"hook_event_name":"BeforeTool","tool_name":"run_shell_command","tool_input":{"command":"ls"}}""", """{"decision":"deny","reason":"The hook was called by gemini""")]
+    [InlineData("claude-code", """{"hookName":"PreToolUse","preToolUse":{"toolName":"a","parameters":{}}}""", """{"cancel":true,"errorMessage":"The hook was called by cline""")]
+    [InlineData("copilot", """{"hookName":"PreToolUse","preToolUse":{"toolName":"a","parameters":{}}}""", """{"cancel":true,"errorMessage":"The hook was called by cline""")]
     [InlineData("copilot", "{}", """{"permissionDecision":"deny",""")]
     public async Task Hook_that_was_set_up_for_another_agent_is_refused_as_its_sender_reads_it(string agent, string input, string beginning) =>
         (await new HookGate(agent, HookFormat.Find(agent)!, api, Options, TimeProvider.System).AnswerAsync(HookFormat.Parse(input), null, default)).Output.ShouldStartWith(beginning);

@@ -1,0 +1,64 @@
+using System.CommandLine;
+using System.CommandLine.Completions;
+using System.Text.RegularExpressions;
+
+namespace Approvals.Cli.Tests.Support;
+
+/// <summary>Renders the command tree as the Markdown reference in docs/command-line.md.</summary>
+internal static partial class CommandReference
+{
+    public static string GlobalOptions(RootCommand root) => Table("Option", root.Options.Where(option => option.Recursive && option.Name != "--help").Select(RowOf));
+
+    public static string Commands(RootCommand root) => string.Join('\n', root.Subcommands.SelectMany(command => SectionsOf(command, "approvals")));
+
+    private static IEnumerable<string> SectionsOf(Command command, string parent)
+    {
+        var path = $"{parent} {command.Name}";
+        string[] parts =
+        [
+            $"### `{string.Join(' ', command.Arguments.Select(UsageOf).Prepend(path))}`\n",
+            DescriptionOf(command) + "\n",
+            Table("Argument", command.Arguments.Select(RowOf)),
+            Table("Option", command.Options.Select(RowOf)),
+        ];
+        return command.Subcommands.SelectMany(child => SectionsOf(child, path)).Prepend(string.Join('\n', parts.Where(part => part.Length > 0)));
+    }
+
+    private static string UsageOf(Argument argument) => argument.Arity.MinimumNumberOfValues == 0 || argument.HasDefaultValue ? $"[{argument.Name}]" : argument.Name;
+
+    private static string RowOf(Argument argument) =>
+        Row($"`{argument.Name}`", DescriptionOf(argument) + (argument.HasDefaultValue ? $" Default: `{argument.GetDefaultValue()}`." : ""));
+
+    private static string RowOf(Option option)
+    {
+        var isFlag = option.ValueType == typeof(bool);
+        var names = option.Aliases.Prepend(option.Name).Select(name => isFlag ? $"`{name}`" : $"`{name} {option.HelpName}`");
+        var description = DescriptionOf(option);
+        var values = isFlag ? [] : option.GetCompletions(CompletionContext.Empty).Select(item => item.Label).ToList();
+        if (!values.TrueForAll(value => description.Contains(value, StringComparison.Ordinal)))
+            description += $" One of {string.Join(", ", values.Select(value => $"`{value}`"))}.";
+        if (option.Required)
+            description += " Required.";
+        if (!isFlag && option.HasDefaultValue)
+            description += $" Default: `{option.GetDefaultValue()}`.";
+        return Row(string.Join(", ", names), description);
+    }
+
+    private static string DescriptionOf(Symbol symbol)
+    {
+        symbol.Description.ShouldNotBeNullOrWhiteSpace($"{symbol.Name} has no description");
+        return Code().Replace(symbol.Description, match => $"`{match.Groups["code"].Value}`");
+    }
+
+    private static string Row(string name, string description) => $"| {Escape(name)} | {Escape(description)} |\n";
+
+    private static string Escape(string cell) => cell.Replace("|", "\\|", StringComparison.Ordinal);
+
+    private static string Table(string heading, IEnumerable<string> rows) => string.Concat(rows) is { Length: > 0 } body ? $"| {heading} | Description |\n|---|---|\n{body}" : "";
+
+    /// <summary>The parts of help text to format as code: quoted commands, options, variables, principals, file references, URLs and JSON.</summary>
+    [GeneratedRegex(
+        @"(?<= )'(?<code>[^']+)'|(?<code>\w+='[^']+'|--[a-z-]+|-o json|\b[A-Z]+(_[A-Z]+)+|\b\w+(:\w+)+|(KEY=)?@(FILE|-)|http://[\w:]+|\[\{.*\}\]|(?<= )[*-](?= ))",
+        RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    private static partial Regex Code();
+}
