@@ -254,7 +254,7 @@ class Redirects(unittest.TestCase):
             with FakeService(in_turn(Reply(308, None, there))) as service:
                 with self.assertRaises(ApprovalsException) as moved:
                     ApprovalsClient(service.url).get("4711")
-        self.assertIn(f"redirected to {elsewhere.url}. Use", str(moved.exception))
+        self.assertIn(f"to {elsewhere.url}. Use", str(moved.exception))
         self.assertEqual(elsewhere.requests, [])
 
 

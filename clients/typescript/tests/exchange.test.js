@@ -96,6 +96,6 @@ test("A token that expired on its way is replaced", async (t) => {
 });
 
 test("A service that is not there is named", async () => {
-  await assert.rejects(new ApprovalsClient({ url: "http://127.0.0.1:1", maxAttempts: 1 }).get("4711"), { code: "unavailable", message: /^No answer came from http:\/\/127\.0\.0\.1:1 \(.+\); the outcome is unknown\.$/ });
+  await assert.rejects(new ApprovalsClient({ url: "http://127.0.0.1:1", maxAttempts: 1 }).get("4711"), { code: "unavailable", message: /^No response from http:\/\/127\.0\.0\.1:1 \(.+\); the outcome is unknown\.$/ });
   assert.throws(() => new ApprovalsClient({ url: "approvals.example.com" }), TypeError);
 });

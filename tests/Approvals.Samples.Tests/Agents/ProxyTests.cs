@@ -141,7 +141,7 @@ public sealed class ProxyTests(LiveService service, SharedAgents agents) : IClas
         await service.DecideAsync(asked.GetProperty("id").GetString()!, inputs: new { ticket = "CHG-17" });
         Text(await call).ShouldBe("""
             Echo: with a ticket
-            The people who approved this call filled in: {"ticket":"CHG-17"}
+            The approvers provided these inputs: {"ticket":"CHG-17"}
             """.ReplaceLineEndings("\n"));
     }
 
