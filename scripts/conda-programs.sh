@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs Airflow, Vault and Helm from conda-forge for the tests of ./test --all. The tests look for them in the same cache folder.
+# Installs Airflow, Vault and Helm from conda-forge for the system tests. The tests look for them in the same cache folder.
 set -euo pipefail
 cache="${XDG_CACHE_HOME:-$HOME/.cache}/approvals"
 

@@ -10,12 +10,12 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    # ./test installs Debian packages and creates network namespaces.
+    # The system tests install Debian packages and create network namespaces.
     container:
       image: debian:12
       options: --privileged --shm-size 1g
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl git libicu72
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git libicu72
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
         with:
@@ -24,7 +24,13 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
-      - run: ./test
+      # The system tests fetch Airflow, Vault and Helm from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - run: ./lint
+      - run: ./test --all
   package:
     runs-on: ubuntu-24.04
     steps:

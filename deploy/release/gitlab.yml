@@ -25,8 +25,15 @@ variables:
 test:
   stage: build
   extends: .dotnet
+  # micromamba fetches Node.js, Airflow, Vault and Helm from conda-forge.
+  image:
+    name: mambaorg/micromamba:debian12
+    docker:
+      user: root
+  timeout: 3h
   script:
-    - ./test
+    - ./lint
+    - ./test --all
 
 package:
   stage: build
