@@ -8,7 +8,6 @@ using Markdig.Syntax.Inlines;
 namespace Approvals.Architecture.Tests;
 
 /// <summary>Checks the links in the documentation, because the files and types that they name can be renamed or moved.</summary>
-[Trait("Tier", "Lint")]
 public sealed partial class DocumentationTests
 {
     private static readonly MarkdownPipeline Pipeline = new MarkdownPipelineBuilder().UseAutoIdentifiers(AutoIdentifierOptions.GitHub).UsePipeTables().Build();
