@@ -47,6 +47,6 @@ test("JSON is canonical", () => {
 
 test("What JSON cannot hold is refused with its place", () => {
   for (const [value, kind] of [[NaN, "NaN"], [new Map([[1, 2]]), "Map"], [() => 1, "Function"], [new Uint8Array(1), "Uint8Array"]]) {
-    assert.throws(() => canonical({ amounts: [1, value] }), { name: "TypeError", message: `The value at "/amounts/1" is not valid JSON serializable: ${kind}` });
+    assert.throws(() => canonical({ amounts: [1, value] }), { name: "TypeError", message: `The value at "/amounts/1" is not JSON serializable: ${kind}` });
   }
 });
