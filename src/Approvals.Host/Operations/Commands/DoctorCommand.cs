@@ -188,7 +188,7 @@ internal static class DoctorChecks
         using var cache = new MemoryCache(new MemoryCacheOptions());
         var app = await new GitHubApi(connection, new GitHubTokens(connection, options, cache, TimeProvider.System)).AppAsync(cancellationToken);
         var missing = string.Join(", ", app.Missing);
-        return [missing.Length == 0 ? Finding.Ok("github", $"answers the app {app.Slug}") : Finding.Wrong("github", $"the app {app.Slug} lacks {missing}", "correct the app at GitHub")];
+        return [missing.Length == 0 ? Finding.Ok("github", $"connected as the app {app.Slug}") : Finding.Wrong("github", $"the app {app.Slug} is missing {missing}", "update the app's permissions and events on GitHub")];
     }
 
     private static IReadOnlyList<Finding> Templates(string? directory)
