@@ -1,9 +1,19 @@
+using Approvals.Application;
+
 namespace Approvals.Actors;
 
 /// <summary>Limits of the actor runtime. They protect memory and latency; safety does not depend on them.</summary>
-public sealed class ActorOptions
+/// <param name="timeLimits">For tests: scales the default timeouts.</param>
+public sealed class ActorOptions(TimeLimits timeLimits)
 {
     public const string MeterName = "Approvals.Actors";
+
+    public ActorOptions()
+        : this(TimeLimits.Standard)
+    {
+    }
+
+    public TimeLimits TimeLimits { get; } = timeLimits;
 
     /// <summary>An entity that is unused for this long is passivated. Its approval stays in the database.</summary>
     public TimeSpan IdleAfter { get; set; } = TimeSpan.FromSeconds(120);
@@ -42,13 +52,13 @@ public sealed class ActorOptions
     /// How long the gateway waits for an answer. Longer than <see cref="AppendTimeout"/>, because the entity's own answer says more precisely what went
     /// wrong.
     /// </summary>
-    public TimeSpan AskTimeout { get; set; } = TimeSpan.FromSeconds(15);
+    public TimeSpan AskTimeout { get; set; } = timeLimits.Scale(TimeSpan.FromSeconds(15));
 
     /// <summary>
     /// How long an append may take. Longer than the limits of the storage, because its errors are more precise. All acknowledgements of a node pass
     /// through one queue, so an append that never ended would hold all of them back.
     /// </summary>
-    public TimeSpan AppendTimeout { get; set; } = TimeSpan.FromSeconds(12);
+    public TimeSpan AppendTimeout { get; set; } = timeLimits.Scale(TimeSpan.FromSeconds(12));
 
     /// <summary>Maximum pause between two scans for due timers of passive approvals.</summary>
     public TimeSpan ScanInterval { get; set; } = TimeSpan.FromSeconds(2);

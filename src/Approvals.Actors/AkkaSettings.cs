@@ -1,10 +1,13 @@
 using Akka.Configuration;
+using Approvals.Application;
 
 namespace Approvals.Actors;
 
 /// <summary>Settings of Akka that are the same for every operator.</summary>
 internal static class AkkaSettings
 {
+    private static readonly string[] JournalTimeouts = ["approvals.journal.recovery-event-timeout", "approvals.journal.circuit-breaker.call-timeout"];
+
     public static Config System { get; } = ConfigurationFactory.ParseString(
         """
         akka {
@@ -50,4 +53,10 @@ internal static class AkkaSettings
           replay-filter.mode = off
         }
         """);
+
+    /// <summary><see cref="Journal"/> with scaled timeouts.</summary>
+    public static Config JournalWith(TimeLimits limits) => limits == TimeLimits.Standard
+        ? Journal
+        : ConfigurationFactory.ParseString(string.Join('\n', JournalTimeouts.Select(
+            path => FormattableString.Invariant($"{path} = {limits.Scale(Journal.GetTimeSpan(path)).TotalSeconds}s")))).WithFallback(Journal);
 }

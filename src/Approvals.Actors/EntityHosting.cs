@@ -24,7 +24,7 @@ internal static class EntityHosting
 
     /// <summary>Adds the journal plugin over the storage, and settings that keep Akka's own limits from interrupting it.</summary>
     public static AkkaConfigurationBuilder AddApprovalJournal(this AkkaConfigurationBuilder builder, IServiceProvider services) => builder
-        .AddHocon(AkkaSettings.Journal, HoconAddMode.Prepend)
+        .AddHocon(AkkaSettings.JournalWith(services.GetRequiredService<ActorOptions>().TimeLimits), HoconAddMode.Prepend)
         .AddSetup(services.GetRequiredService<JournalSetup>());
 
     /// <summary>Starts the entities of a process without a cluster.</summary>

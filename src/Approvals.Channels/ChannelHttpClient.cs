@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using Approvals.Application;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Channels;
@@ -34,8 +35,8 @@ public static class ChannelHttpClient
 
     /// <summary>Gives up a connection after <see cref="ConnectTimeout"/>, with an exception for which <see cref="HttpRetry.IsOutage"/> is true.</summary>
     internal static IHttpClientBuilder AddConnectTimeout(this IHttpClientBuilder client) => client
-        .UseSocketsHttpHandler((handler, _) => handler.ConnectTimeout = ConnectTimeout)
-        .AddHttpMessageHandler(() => new ConnectionErrorHandler());
+        .UseSocketsHttpHandler((handler, provider) => handler.ConnectTimeout = TimeLimits.From(provider).Scale(ConnectTimeout))
+        .AddHttpMessageHandler(provider => new ConnectionErrorHandler(TimeLimits.From(provider).Scale(ConnectTimeout)));
 
     /// <summary>
     /// Makes clients that singletons may keep. The handler lives as long as the service and renews its connections every 2 minutes, because a connection
@@ -61,7 +62,7 @@ public static class ChannelHttpClient
     /// .NET reports a connection that took too long like a cancelled call, and one that was reset just after it opened with a bare socket error. Because
     /// nothing was sent in either case, we report both as a connection error.
     /// </summary>
-    private sealed class ConnectionErrorHandler : DelegatingHandler
+    private sealed class ConnectionErrorHandler(TimeSpan connectTimeout) : DelegatingHandler
     {
         protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
         {
@@ -71,7 +72,7 @@ public static class ChannelHttpClient
             }
             catch (OperationCanceledException failure) when (!cancellationToken.IsCancellationRequested)
             {
-                throw new HttpRequestException(HttpRequestError.ConnectionError, $"The connection timed out after {ConnectTimeout.TotalSeconds} s.", failure);
+                throw new HttpRequestException(HttpRequestError.ConnectionError, $"The connection timed out after {connectTimeout.TotalSeconds} s.", failure);
             }
             catch (SocketException reset)
             {

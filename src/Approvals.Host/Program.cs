@@ -49,7 +49,8 @@ try
     builder.Services.AddAuth(settings.Auth, settings.RateLimits);
     builder.Services.AddSessions(settings);
     builder.Services.AddStorage(settings.Database);
-    builder.Services.AddApprovals(new ActorOptions { ScanInterval = settings.Approvals.TimeoutCheckInterval }, ClusterLifecycle.NodeOf(settings.Cluster), settings.Nodes);
+    builder.Services.AddApprovals(
+        new ActorOptions(settings.TimeLimits) { ScanInterval = settings.Approvals.TimeoutCheckInterval }, ClusterLifecycle.NodeOf(settings.Cluster, settings.TimeLimits), settings.Nodes);
     builder.Services.AddChannels(settings);
     builder.Services.AddApi(settings);
     builder.Services.AddScim(settings.Auth.Scim);

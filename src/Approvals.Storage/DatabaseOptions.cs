@@ -1,3 +1,5 @@
+using Approvals.Application;
+
 namespace Approvals.Storage;
 
 /// <summary>The section <c>Database</c>. It has no ToString, because a connection string may contain a password.</summary>
@@ -25,4 +27,7 @@ public sealed class DatabaseOptions
 
     /// <summary>Maximum number of entries that wait for a batch. Further callers are asked to come back later.</summary>
     public int QueueCapacity { get; init; } = 8192;
+
+    /// <summary>For tests: scales the time limits for connections, statements, locks and the commit queue.</summary>
+    public TimeLimits TimeLimits { get; init; } = TimeLimits.Standard;
 }

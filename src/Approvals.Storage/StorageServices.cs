@@ -93,7 +93,7 @@ public static class StorageServices
 
     private static IServiceCollection AddPostgres(this IServiceCollection services, DatabaseOptions options) => services
         .AddSingleton(provider => new PostgresDatabase(
-            options.ConnectionString, provider.GetRequiredService<TimeProvider>(), provider.GetService<ILogger<PostgresDatabase>>()))
+            options.ConnectionString, provider.GetRequiredService<TimeProvider>(), provider.GetService<ILogger<PostgresDatabase>>(), options.TimeLimits))
         .AddSingleton<SqlDatabase>(provider => provider.GetRequiredService<PostgresDatabase>())
         .AddSingleton<IJournal>(provider => new SqlJournal(
             provider.GetRequiredService<SqlDatabase>(),

@@ -9,12 +9,12 @@ namespace Approvals.Testing;
 /// </summary>
 public static class Eventually
 {
-    private static readonly TimeSpan DefaultDeadline = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan DefaultDeadline = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan ShortestPause = TimeSpan.FromMilliseconds(5);
     private static readonly TimeSpan LongestPause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Stall = TimeSpan.FromMilliseconds(250);
 
-    /// <param name="deadline">The longest time to wait; by default 20 seconds.</param>
+    /// <param name="deadline">The longest time to wait; by default 60 seconds.</param>
     /// <exception cref="TimeoutException">The condition was still false after the deadline.</exception>
     public static async Task Async(Func<Task<bool>> condition, TimeSpan? deadline = null, string because = "the condition did not come true")
     {

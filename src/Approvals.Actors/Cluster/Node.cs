@@ -5,6 +5,8 @@ namespace Approvals.Actors.Cluster;
 /// <summary>This process as a node of the cluster, and its heartbeat settings.</summary>
 public sealed class Node
 {
+    public static TimeSpan DefaultUpLimit => ClusterDiscovery.UpLimit;
+
     /// <summary>Unique for each start of the process, because a restarted node is a new member.</summary>
     public string Id { get; init; } = $"{Environment.MachineName.ToLowerInvariant()}-{RandomNumberGenerator.GetHexString(8, lowercase: true)}";
 
@@ -25,5 +27,5 @@ public sealed class Node
     public TimeSpan ForgetAfter { get; init; } = TimeSpan.FromMinutes(10);
 
     /// <summary>The node ends when it did not become a full member within this time.</summary>
-    public TimeSpan UpLimit { get; init; } = ClusterDiscovery.UpLimit;
+    public TimeSpan UpLimit { get; init; } = DefaultUpLimit;
 }

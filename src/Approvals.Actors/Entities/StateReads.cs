@@ -13,12 +13,14 @@ internal sealed class StateReads : IDisposable
     private readonly DatabaseClock clock;
     private readonly TimeProvider time;
     private readonly BatchLoader loader;
+    private readonly TimeSpan longestWait;
 
     /// <summary>These reads may wait for a lock, and each holds a connection that all other reads need too. So only two run at a time.</summary>
     private readonly SemaphoreSlim settledReads = new(2);
 
-    public StateReads(IJournal journal, DatabaseClock clock, TimeProvider time)
+    public StateReads(IJournal journal, DatabaseClock clock, TimeProvider time, ActorOptions? options = null)
     {
+        longestWait = options?.TimeLimits.Scale(LongestWait) ?? LongestWait;
         (this.journal, this.clock, this.time) = (journal, clock, time);
         loader = new BatchLoader(LoadAsync, time);
     }
@@ -68,7 +70,7 @@ internal sealed class StateReads : IDisposable
 
     private async Task<LoadResult> LoadSettledAsync(Guid id)
     {
-        if (!await settledReads.WaitAsync(LongestWait))
+        if (!await settledReads.WaitAsync(longestWait))
             throw new JournalOverloadedException("Too many decisions are being loaded. Try again later.");
         try
         {

@@ -47,7 +47,8 @@ internal sealed class ClusterRoute : IDisposable
         if (!services.Clock.IsKnown && !await TryAsync(services.Reads.ReadAsync(id)))
             return new CommandFailed(id, CommandFailure.NotDone, "The database time is not available yet. No changes were made. Try again shortly.");
         var (sentAt, areChanging) = (services.Clock.Now, services.Members.AreChanging);
-        var execute = new ExecuteCommand(id, command, Guid.NewGuid(), sentAt + (areChanging ? ShardLimitWhileChanging : ShardLimit)) { TraceParent = EntityTraces.Current };
+        var limit = services.Options.TimeLimits.Scale(areChanging ? ShardLimitWhileChanging : ShardLimit);
+        var execute = new ExecuteCommand(id, command, Guid.NewGuid(), sentAt + limit) { TraceParent = EntityTraces.Current };
         if (services.Members.IsOutOfReach(Shard.Of(id)))
             return Count(byStandIn, await AskStandInAsync(execute, sentAt));
 
@@ -125,7 +126,7 @@ internal sealed class ClusterRoute : IDisposable
         try
         {
             // A new message, because the state that answers it has to be confirmed after it was sent.
-            var again = new ExecuteCommand(execute.ApprovalId, execute.Command, execute.CommandId, sentAt + StandInLimit) { TraceParent = execute.TraceParent };
+            var again = new ExecuteCommand(execute.ApprovalId, execute.Command, execute.CommandId, sentAt + services.Options.TimeLimits.Scale(StandInLimit)) { TraceParent = execute.TraceParent };
             var reply = await CommandAttempt.AskAsync(standIns, again, services.Options.AskTimeout);
             // An entity that finds the command carried out says "unchanged". But the caller has sent it once, and it has changed the approval.
             return reply is CommandReply answer && answer.Approval?.HasApplied(execute.CommandId) == true ? answer with { Changed = true } : reply;

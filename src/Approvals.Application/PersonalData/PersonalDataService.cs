@@ -14,7 +14,9 @@ namespace Approvals.Application.PersonalData;
 /// Exports and erases everything about one person. Because it examines every approval, it works in portions: each call ends after some seconds and
 /// says where the next one goes on.
 /// </summary>
-public sealed class PersonalDataService(IPersonalDataStore store, PersonDirectory people, IDirectoryUserStore directory, IApprovalReader approvals, IDeliveryLog deliveries, IApprovalGateway gateway, TimeProvider time)
+public sealed class PersonalDataService(
+    IPersonalDataStore store, PersonDirectory people, IDirectoryUserStore directory, IApprovalReader approvals, IDeliveryLog deliveries, IApprovalGateway gateway, TimeProvider time,
+    TimeLimits? timeLimits = null)
 {
     /// <summary>Shorter than the time after which proxies usually give up a request.</summary>
     private static readonly TimeSpan Portion = TimeSpan.FromSeconds(20);
@@ -157,7 +159,7 @@ public sealed class PersonalDataService(IPersonalDataStore store, PersonDirector
         IReadOnlyList<Principal> names, Guid? after, TimeSpan limit, Func<Principal, PersonOccurrence, Func<bool>, Task<bool>> visit, CancellationToken cancellationToken)
     {
         var started = time.GetTimestamp();
-        bool IsInTime() => time.GetElapsedTime(started) < limit;
+        bool IsInTime() => time.GetElapsedTime(started) < (timeLimits ?? TimeLimits.Standard).Scale(limit);
         var position = after ?? Guid.Empty;
         while (true)
         {

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Text;
+using Approvals.Application;
 using Approvals.Channels.Templates;
 using MailKit.Net.Smtp;
 using MailKit.Security;
@@ -17,10 +18,11 @@ internal sealed class SmtpSession : SmtpClient
     private static readonly TimeSpan ResponseLimit = TimeSpan.FromSeconds(2);
 
     private readonly EmailOptions options;
+    private readonly TimeLimits timeLimits;
 
-    private SmtpSession(EmailOptions options)
+    private SmtpSession(EmailOptions options, TimeLimits timeLimits)
     {
-        this.options = options;
+        (this.options, this.timeLimits) = (options, timeLimits);
         CheckCertificateRevocation = options.CheckRevocation;
         if (SmtpCertificates.ClientOf(options) is { } certificate)
             ClientCertificates = [certificate];
@@ -37,12 +39,12 @@ internal sealed class SmtpSession : SmtpClient
     /// The session could not be opened, or not before the cancellation. The exception never has a code, because the server's reply was about this service and not
     /// about a mail.
     /// </exception>
-    public static async Task<SmtpSession> OpenAsync(EmailOptions options, AccessTokens? tokens, long now, CancellationToken cancellationToken)
+    public static async Task<SmtpSession> OpenAsync(EmailOptions options, AccessTokens? tokens, TimeLimits timeLimits, long now, CancellationToken cancellationToken)
     {
         SmtpSession? session = null;
         try
         {
-            session = new SmtpSession(options) { OpenedAt = now };
+            session = new SmtpSession(options, timeLimits) { OpenedAt = now };
             var name = options.HeloName ?? await FullNameAsync(cancellationToken);
             var socket = await SocketToAsync(options, cancellationToken);
             session.LocalDomain = name ?? AddressOf(socket);
@@ -61,7 +63,7 @@ internal sealed class SmtpSession : SmtpClient
     public async Task<bool> IsAliveAsync(CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(ResponseLimit);
+        limit.CancelAfter(timeLimits.Scale(ResponseLimit));
         try
         {
             await NoOpAsync(limit.Token);
@@ -92,7 +94,7 @@ internal sealed class SmtpSession : SmtpClient
     /// <summary>Sends QUIT, waits briefly for the reply and closes the connection.</summary>
     public async Task EndAsync()
     {
-        using var limit = new CancellationTokenSource(ResponseLimit);
+        using var limit = new CancellationTokenSource(timeLimits.Scale(ResponseLimit));
         try
         {
             await DisconnectAsync(quit: true, limit.Token);

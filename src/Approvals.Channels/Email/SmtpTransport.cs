@@ -1,4 +1,5 @@
 using System.Text;
+using Approvals.Application;
 using MailKit;
 using MailKit.Net.Smtp;
 using MimeKit;
@@ -17,12 +18,13 @@ public sealed class SmtpTransport : IMailTransport, IAsyncDisposable, IDisposabl
     private readonly MimeMessages messages;
     private readonly SmtpSessionPool sessions;
 
-    public SmtpTransport(EmailOptions options, IHttpClientFactory http, TimeProvider time)
+    public SmtpTransport(EmailOptions options, IHttpClientFactory http, TimeProvider time, TimeLimits? timeLimits = null)
     {
         this.options = options;
         messages = new MimeMessages(options);
         var tokens = options.OAuth is { } oauth ? new AccessTokens(oauth, http, time) : null;
-        sessions = new SmtpSessionPool((now, cancellationToken) => SmtpSession.OpenAsync(options, tokens, now, cancellationToken), options.Connections, time);
+        sessions = new SmtpSessionPool(
+            (now, cancellationToken) => SmtpSession.OpenAsync(options, tokens, timeLimits ?? TimeLimits.Standard, now, cancellationToken), options.Connections, time);
     }
 
     public async Task SendAsync(Mail mail, CancellationToken cancellationToken)

@@ -1,3 +1,4 @@
+using Approvals.Application;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
@@ -12,14 +13,14 @@ public static class WebhookServices
     {
         services.AddSingleton(options).AddSingleton<WebhookSender>().TryAddSingleton(new GuardedConnection(options.AllowPrivateNetworks));
         services.AddHttpClient(WebhookSender.ClientName, client => client.Timeout = Timeout.InfiniteTimeSpan)
-            .UseSocketsHttpHandler((handler, provider) => Limit(handler, provider.GetRequiredService<GuardedConnection>()))
+            .UseSocketsHttpHandler((handler, provider) => Limit(handler, provider.GetRequiredService<GuardedConnection>(), TimeLimits.From(provider)))
             .AddConnectTimeout()
             .KeepForSingletons();
         return options.IsConfigured ? services.AddSingleton<IChannel, WebhookChannel>() : services;
     }
 
     /// <summary>No proxy is used, because the guard would check the address of the proxy instead of the receiver's.</summary>
-    private static void Limit(SocketsHttpHandler handler, GuardedConnection connection)
+    private static void Limit(SocketsHttpHandler handler, GuardedConnection connection, TimeLimits timeLimits)
     {
         handler.AllowAutoRedirect = false;
         handler.UseProxy = false;
@@ -27,7 +28,7 @@ public static class WebhookServices
         handler.ConnectCallback = connection.ConnectAsync;
         handler.MaxResponseHeadersLength = MostHeaderKilobytes;
         handler.MaxResponseDrainSize = MostDrainedBytes;
-        handler.ResponseDrainTimeout = TimeSpan.FromSeconds(1);
+        handler.ResponseDrainTimeout = timeLimits.Scale(TimeSpan.FromSeconds(1));
         handler.MaxConnectionsPerServer = 32;
     }
 }

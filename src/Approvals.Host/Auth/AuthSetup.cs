@@ -1,4 +1,5 @@
 using Approvals.Actors.Changes;
+using Approvals.Application;
 using Approvals.Channels;
 using Approvals.Host.Agents;
 using Approvals.Host.Auth.ApiKeys;
@@ -61,5 +62,6 @@ public static class AuthSetup
         authority,
         new HttpDocumentRetriever(provider.GetRequiredService<IHttpClientFactory>().CreateClient(ProviderHttpClient)) { RequireHttps = authority.Scheme == Uri.UriSchemeHttps },
         provider.GetRequiredService<TimeProvider>(),
-        provider.GetRequiredService<ILogger<AuthorityKeys>>());
+        provider.GetRequiredService<ILogger<AuthorityKeys>>(),
+        TimeLimits.From(provider));
 }

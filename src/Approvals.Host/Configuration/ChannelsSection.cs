@@ -1,3 +1,4 @@
+using Approvals.Application;
 using Approvals.Channels;
 using Approvals.Channels.Deliveries;
 using Approvals.Channels.Discord;
@@ -12,7 +13,7 @@ namespace Approvals.Host.Configuration;
 public static class ChannelsSection
 {
     /// <param name="membershipTrust">What is known of people is kept at least as long as their groups are believed.</param>
-    public static ChannelsOptions Read(SectionReader section, TimeSpan membershipTrust)
+    public static ChannelsOptions Read(SectionReader section, TimeSpan membershipTrust, TimeLimits? timeLimits = null)
     {
         var defaults = new ChannelsOptions();
         return new()
@@ -26,7 +27,7 @@ public static class ChannelsSection
             Default = section.Channels(nameof(defaults.Default)) is { Count: > 0 } named ? named : defaults.Default,
             ApproveWhenTruncated = section.Flag(nameof(defaults.ApproveWhenTruncated)) ?? defaults.ApproveWhenTruncated,
             Retry = RetrySection.Read(section.Section(nameof(defaults.Retry))),
-            Delivery = DeliverySections.ReadDelivery(section.Section(nameof(defaults.Delivery))),
+            Delivery = DeliverySections.ReadDelivery(section.Section(nameof(defaults.Delivery)), timeLimits),
             Digest = DeliverySections.ReadDigest(section.Section(nameof(defaults.Digest))),
             Breaker = DeliverySections.ReadBreaker(section.Section(nameof(defaults.Breaker))),
             Limits = DeliverySections.ReadLimits(section, nameof(defaults.Limits)),
@@ -132,14 +133,19 @@ public static class WebhookSection
 /// <summary>Reads the settings in <c>Channels</c> that say when and how often messages are sent.</summary>
 public static class DeliverySections
 {
-    public static DeliveryOptions ReadDelivery(SectionReader section)
+    public static DeliveryOptions ReadDelivery(SectionReader section, TimeLimits? timeLimits = null)
     {
         var defaults = new DeliveryOptions();
+        var pollInterval = section.PositiveDuration(nameof(defaults.PollInterval));
+        var (sendTimeout, lease) = (section.PositiveDuration(nameof(defaults.SendTimeout)), section.PositiveDuration(nameof(defaults.Lease)));
+        // The two limits must fit each other, so neither is scaled if one is configured.
+        if (timeLimits is not null && sendTimeout is null && lease is null)
+            (sendTimeout, lease) = (timeLimits.Scale(defaults.SendTimeout), timeLimits.Scale(defaults.Lease));
         var options = new DeliveryOptions
         {
-            PollInterval = section.PositiveDuration(nameof(defaults.PollInterval)) ?? defaults.PollInterval,
-            SendTimeout = section.PositiveDuration(nameof(defaults.SendTimeout)) ?? defaults.SendTimeout,
-            Lease = section.PositiveDuration(nameof(defaults.Lease)) ?? defaults.Lease,
+            PollInterval = pollInterval ?? defaults.PollInterval,
+            SendTimeout = sendTimeout ?? defaults.SendTimeout,
+            Lease = lease ?? defaults.Lease,
             Concurrency = section.Integer(nameof(defaults.Concurrency), 1, 1_000) ?? defaults.Concurrency,
             PerDestination = section.Integer(nameof(defaults.PerDestination), 1, 1_000) ?? defaults.PerDestination,
             BatchSize = section.Integer(nameof(defaults.BatchSize), 1, 2_000) ?? defaults.BatchSize,

@@ -1,4 +1,5 @@
 using Approvals.Actors.Cluster;
+using Approvals.Application;
 
 namespace Approvals.Host.Configuration;
 
@@ -23,13 +24,13 @@ public sealed class ClusterOptions
     /// True in Development and on SQLite. There no load balancer needs time to notice a leaving node, so the drain delay is 0 by default instead of 5
     /// s.
     /// </param>
-    public static ClusterOptions Read(SectionReader section, bool alone)
+    public static ClusterOptions Read(SectionReader section, bool alone, TimeLimits? timeLimits = null)
     {
         var defaults = new ClusterOptions();
         var options = new ClusterOptions
         {
             HeartbeatInterval = section.PositiveDuration(nameof(HeartbeatInterval)) ?? defaults.HeartbeatInterval,
-            NodeTimeout = section.PositiveDuration(nameof(NodeTimeout)) ?? defaults.NodeTimeout,
+            NodeTimeout = section.PositiveDuration(nameof(NodeTimeout)) ?? (timeLimits ?? TimeLimits.Standard).Scale(defaults.NodeTimeout),
             DrainDelay = section.Duration(nameof(DrainDelay)) ?? (alone ? TimeSpan.Zero : TimeSpan.FromSeconds(5)),
             AdvertisedAddress = section.Url(nameof(AdvertisedAddress)),
             Remoting = ReadRemoting(section.Section(nameof(Remoting))),

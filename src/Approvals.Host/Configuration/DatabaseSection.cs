@@ -1,3 +1,4 @@
+using Approvals.Application;
 using Approvals.Storage;
 using Microsoft.Data.Sqlite;
 using Npgsql;
@@ -7,7 +8,7 @@ namespace Approvals.Host.Configuration;
 /// <summary>Reads the section <c>Database</c>.</summary>
 public static class DatabaseSection
 {
-    public static DatabaseOptions Read(SectionReader section)
+    public static DatabaseOptions Read(SectionReader section, TimeLimits? timeLimits = null)
     {
         var defaults = new DatabaseOptions();
         var provider = section.Text(nameof(DatabaseOptions.Provider))?.ToLowerInvariant() ?? defaults.Provider;
@@ -25,6 +26,7 @@ public static class DatabaseSection
             WriterConnections = section.Integer(nameof(DatabaseOptions.WriterConnections), 1, 64) ?? defaults.WriterConnections,
             BatchSize = section.Integer(nameof(DatabaseOptions.BatchSize), 1, 10_000) ?? defaults.BatchSize,
             QueueCapacity = section.Integer(nameof(DatabaseOptions.QueueCapacity), 1, 1_000_000) ?? defaults.QueueCapacity,
+            TimeLimits = timeLimits ?? defaults.TimeLimits,
         };
     }
 

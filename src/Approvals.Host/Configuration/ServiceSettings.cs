@@ -1,4 +1,5 @@
 using Approvals.Actors.Cluster;
+using Approvals.Application;
 using Approvals.Channels;
 using Approvals.Channels.Email;
 using Approvals.Channels.GitHub;
@@ -62,6 +63,9 @@ public sealed class ServiceSettings
     /// <summary>For tests: a file with the number of seconds by which this node's clock is wrong.</summary>
     public string? ClockOffsetFile { get; init; }
 
+    /// <summary>For tests: <c>Testing:TimeLimitFactor</c>.</summary>
+    public TimeLimits TimeLimits { get; init; } = TimeLimits.Standard;
+
     /// <summary>Why no approval can be exchanged for a token; null if it can.</summary>
     public string? RedeemingObstacle => PublicUrl is null
         ? "PublicUrl is not set (tokens use it as their issuer)"
@@ -75,8 +79,10 @@ public sealed class ServiceSettings
     {
         var errors = new List<string>();
         var root = new SectionReader(configuration, "", errors);
-        var database = DatabaseSection.Read(root.Section(nameof(Database)));
-        var cluster = ClusterOptions.Read(root.Section(nameof(Cluster)), alone: development || database.Provider == DatabaseOptions.Sqlite);
+        // With its own reader, so that error messages do not offer the section to operators.
+        var timeLimits = new TimeLimits(new SectionReader(configuration, "Testing", errors).Integer("TimeLimitFactor", 1, TimeLimits.MaxFactor) ?? 1);
+        var database = DatabaseSection.Read(root.Section(nameof(Database)), timeLimits);
+        var cluster = ClusterOptions.Read(root.Section(nameof(Cluster)), alone: development || database.Provider == DatabaseOptions.Sqlite, timeLimits);
         var auth = AuthOptions.Read(root.Section(nameof(Auth)), development);
         var hocon = HoconConfigurationProvider.TextIn(configuration);
         var settings = new ServiceSettings
@@ -84,7 +90,7 @@ public sealed class ServiceSettings
             Database = database,
             Approvals = ApprovalsOptions.Read(root.Section(nameof(Approvals))),
             Auth = auth,
-            Channels = ChannelsSection.Read(root.Section(nameof(Channels)), auth.MembershipTrust),
+            Channels = ChannelsSection.Read(root.Section(nameof(Channels)), auth.MembershipTrust, timeLimits),
             GitHub = GitHubSection.Read(root.Section("Integrations").Section(nameof(GitHub))),
             Cluster = cluster,
             Nodes = database.Provider == DatabaseOptions.Postgres ? new ApprovalsClusterSettings { Remoting = cluster.Remoting, Hocon = hocon } : null,
@@ -102,6 +108,7 @@ public sealed class ServiceSettings
             OtlpEndpoint = root.Url("OTEL_EXPORTER_OTLP_ENDPOINT"),
             MetricsPort = root.Section("Metrics").Integer("Port", 1, ushort.MaxValue),
             ClockOffsetFile = configuration["Testing:ClockOffsetFile"],
+            TimeLimits = timeLimits,
         };
         if (settings.Channels.Retention > TimeSpan.Zero && settings.Channels.Retention < settings.Auth.MembershipTrust)
             root.Section(nameof(Channels)).AddError(nameof(ChannelsOptions.Retention), "must be at least Auth:MembershipTrust, or 0 to keep data indefinitely. A shorter period would delete group memberships that are still valid");

@@ -1,5 +1,6 @@
 using System.Reflection;
 using Approvals.Actors.Cluster;
+using Approvals.Application;
 using Approvals.Host.Configuration;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
@@ -24,10 +25,11 @@ public sealed class ClusterLifecycle(
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public static Node NodeOf(ClusterOptions options) => new()
+    public static Node NodeOf(ClusterOptions options, TimeLimits? timeLimits = null) => new()
     {
         Version = typeof(ClusterLifecycle).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion,
         HeartbeatInterval = options.HeartbeatInterval,
         NodeTimeout = options.NodeTimeout,
+        UpLimit = (timeLimits ?? TimeLimits.Standard).Scale(Node.DefaultUpLimit),
     };
 }

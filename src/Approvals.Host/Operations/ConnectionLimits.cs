@@ -1,3 +1,4 @@
+using Approvals.Application;
 using Approvals.Host.Configuration;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 
@@ -12,14 +13,16 @@ public static class ConnectionLimits
     public static void Limit(this KestrelServerOptions server, ConnectionOptions options, ProxyOptions proxies)
     {
         var limits = server.Limits;
+        var timeLimits = TimeLimits.From(server.ApplicationServices);
+        var slowestTransfer = new MinDataRate(SlowestTransfer.BytesPerSecond, timeLimits.Scale(SlowestTransfer.GracePeriod));
         limits.MaxRequestBodySize = OperationsSetup.MaxBodyBytes;
         limits.MaxRequestHeadersTotalSize = 32 * 1024;
         limits.MaxRequestLineSize = 8 * 1024;
         limits.MaxRequestHeaderCount = 64;
-        limits.RequestHeadersTimeout = TimeSpan.FromSeconds(15);
+        limits.RequestHeadersTimeout = timeLimits.Scale(TimeSpan.FromSeconds(15));
         limits.KeepAliveTimeout = TimeSpan.FromMinutes(2);
-        limits.MinRequestBodyDataRate = SlowestTransfer;
-        limits.MinResponseDataRate = SlowestTransfer;
+        limits.MinRequestBodyDataRate = slowestTransfer;
+        limits.MinResponseDataRate = slowestTransfer;
         limits.MaxConcurrentConnections = options.Limit;
         limits.MaxConcurrentUpgradedConnections = options.Limit;
         var addresses = new ConnectionsPerAddress(options.LimitPerAddress, proxies.Known, server.ApplicationServices.GetRequiredService<ILogger<ConnectionsPerAddress>>());

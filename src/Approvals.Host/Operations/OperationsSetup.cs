@@ -16,6 +16,7 @@ public static class OperationsSetup
         // What this process writes must not depend on the language settings of the machine.
         CultureInfo.DefaultThreadCurrentCulture = CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
         builder.Services.AddSingleton(settings.Cluster);
+        builder.Services.AddSingleton(settings.TimeLimits);
         builder.Services.AddSingleton(settings.ClockOffsetFile is { } file ? new SteppedTimeProvider(file) : TimeProvider.System);
         builder.Services.AddTelemetry(settings);
         builder.Services.AddSingleton<DrainState>();

@@ -1,3 +1,4 @@
+using Approvals.Application;
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 
@@ -6,7 +7,7 @@ namespace Approvals.Host.Operations;
 /// <summary>
 /// Says whether this node should get requests: the schema is prepared, the node is warm, the database answers, and the node is not leaving.
 /// </summary>
-public sealed class Readiness(IApprovalReader reader, DrainState drain)
+public sealed class Readiness(IApprovalReader reader, DrainState drain, TimeLimits? timeLimits = null)
 {
     /// <summary>Short, so that a probe gets the answer "not ready" before its own timeout.</summary>
     private static readonly TimeSpan PingTimeout = TimeSpan.FromSeconds(2);
@@ -30,7 +31,7 @@ public sealed class Readiness(IApprovalReader reader, DrainState drain)
     private async Task<bool> AnswersAsync(CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(PingTimeout);
+        limit.CancelAfter((timeLimits ?? TimeLimits.Standard).Scale(PingTimeout));
         try
         {
             // WaitAsync is needed too, because a database driver that ignores its token must not block the probe.

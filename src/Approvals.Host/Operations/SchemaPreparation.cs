@@ -1,5 +1,6 @@
 using System.Data.Common;
 using System.Net.Sockets;
+using Approvals.Application;
 using Approvals.Application.Journal;
 using Polly;
 using Polly.Retry;
@@ -11,7 +12,7 @@ namespace Approvals.Host.Operations;
 /// database must not be used (unsafe settings, incompatible schema, changed migration).
 /// </summary>
 public sealed class SchemaPreparation(
-    ISchema schema, Readiness readiness, IHostApplicationLifetime lifetime, TimeProvider time, ILogger<SchemaPreparation> log)
+    ISchema schema, Readiness readiness, IHostApplicationLifetime lifetime, TimeProvider time, ILogger<SchemaPreparation> log, TimeLimits? timeLimits = null)
     : BackgroundService, IHostedLifecycleService
 {
     /// <summary>How long the start waits for a slow database before it continues without it.</summary>
@@ -37,7 +38,7 @@ public sealed class SchemaPreparation(
         first = PrepareAsync(lifetime.ApplicationStopping);
         try
         {
-            await first.WaitAsync(FirstAttempt, time, cancellationToken);
+            await first.WaitAsync((timeLimits ?? TimeLimits.Standard).Scale(FirstAttempt), time, cancellationToken);
         }
         catch (TimeoutException) when (!first.IsCompleted)
         {

@@ -1,4 +1,5 @@
 using System.Text;
+using Approvals.Application;
 using Approvals.Application.Gateway;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -14,7 +15,8 @@ namespace Approvals.Host.Operations;
 /// two seconds at 200 requests a second on two busy cores. Nothing is written, and a node also serves when its warm-up has failed.
 /// </summary>
 public sealed class WarmUp(
-    PipelineAccessor tap, Readiness readiness, DryRun dryRun, AuthOptions auth, IServiceScopeFactory scopes, TimeProvider time, ILogger<WarmUp> log) : BackgroundService
+    PipelineAccessor tap, Readiness readiness, DryRun dryRun, AuthOptions auth, IServiceScopeFactory scopes, TimeProvider time, ILogger<WarmUp> log,
+    TimeLimits? timeLimits = null) : BackgroundService
 {
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(10);
 
@@ -30,7 +32,7 @@ public sealed class WarmUp(
         await readiness.WhenSchemaPrepared.WaitAsync(stoppingToken);
         var pipeline = await tap.Pipeline.WaitAsync(stoppingToken);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken);
-        limit.CancelAfter(Longest);
+        limit.CancelAfter((timeLimits ?? TimeLimits.Standard).Scale(Longest));
         try
         {
             await RunAsync(pipeline, limit.Token).WaitAsync(limit.Token);

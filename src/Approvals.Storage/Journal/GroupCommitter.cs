@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using System.Threading.Channels;
+using Approvals.Application;
 using Approvals.Application.Journal;
 
 namespace Approvals.Storage.Journal;
@@ -8,7 +9,11 @@ namespace Approvals.Storage.Journal;
 /// <summary>Group commit: entries of many actors in few transactions. While batches are synced, the next one is collected. It uses no thread when idle.</summary>
 internal sealed class GroupCommitter : IAsyncDisposable
 {
+    /// <summary>An entry that waits this long before it is sent fails: the database hangs, and the caller should rather come back later.</summary>
+    private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(5);
+
     private readonly Channel<PendingEntry> queue;
+    private readonly TimeSpan longestWait;
     private readonly int batchSize;
     private readonly BatchWindow window;
     private readonly IReadOnlyList<Task> loops;
@@ -21,9 +26,10 @@ internal sealed class GroupCommitter : IAsyncDisposable
     private readonly BatchSplit split = new();
     private readonly CommitMeters meters = new(new Meter("Approvals.Storage"));
 
-    public GroupCommitter(IReadOnlyList<IBatchWriter> writers, int capacity, int batchSize)
+    public GroupCommitter(IReadOnlyList<IBatchWriter> writers, int capacity, int batchSize, TimeLimits? timeLimits = null)
     {
         this.batchSize = batchSize;
+        longestWait = (timeLimits ?? TimeLimits.Standard).Scale(LongestWait);
         queue = Channel.CreateBounded<PendingEntry>(new BoundedChannelOptions(capacity));
         window = new BatchWindow(writers.Count);
         loops = [.. writers.Select((writer, number) => Task.Run(() => RunAsync(number, writer)))];
@@ -103,7 +109,7 @@ internal sealed class GroupCommitter : IAsyncDisposable
         {
             while (batch.Count < batchSize && (deferred.TryDequeue(out var pending) || queue.Reader.TryRead(out pending)))
             {
-                if (pending.TryGiveUp())
+                if (pending.TryGiveUp(longestWait))
                     continue;
                 if (pending.Entry.IsCheck || TryReserve(pending.Entry))
                     batch.Add(pending);

@@ -8,9 +8,6 @@ namespace Approvals.Storage.Journal;
 /// <summary>An entry with its serialized state, and the outcome for which its caller waits.</summary>
 internal sealed class PendingEntry(JournalEntry entry, CancellationToken cancellationToken)
 {
-    /// <summary>An entry that waits this long before it is sent fails: the database hangs, and the caller should rather come back later.</summary>
-    private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(5);
-
     private readonly CancellationToken cancellation = cancellationToken;
     private readonly long queuedAt = Stopwatch.GetTimestamp();
     private readonly TaskCompletionSource<AppendResult> outcome = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -37,10 +34,10 @@ internal sealed class PendingEntry(JournalEntry entry, CancellationToken cancell
     public Task<AppendResult> Outcome => outcome.Task;
 
     /// <summary>True when the caller has cancelled, or the entry has waited for too long. Then it has its outcome, and is not sent.</summary>
-    public bool TryGiveUp() => cancellation.IsCancellationRequested
+    public bool TryGiveUp(TimeSpan longestWait) => cancellation.IsCancellationRequested
         ? outcome.TrySetCanceled(cancellation)
-        : Stopwatch.GetElapsedTime(queuedAt) > LongestWait && outcome.TrySetException(new JournalOverloadedException(
-            "The write timed out in the queue and was not sent to the database.", new TimeoutException($"Queued for more than {LongestWait}.")));
+        : Stopwatch.GetElapsedTime(queuedAt) > longestWait && outcome.TrySetException(new JournalOverloadedException(
+            "The write timed out in the queue and was not sent to the database.", new TimeoutException($"Queued for more than {longestWait}.")));
 
     /// <param name="judgedAt">The database's time when it checked the entry.</param>
     /// <param name="accepted">Null if the request has to be judged again, see <see cref="Rejection.Judgement"/>.</param>

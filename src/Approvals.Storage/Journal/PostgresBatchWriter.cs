@@ -23,11 +23,11 @@ internal sealed class PostgresBatchWriter(PostgresDatabase database, TimeSpan? r
     /// neither idle nor runs a statement. Nothing of the batch was committed, and a node that comes back learns that the outcome of its batch is
     /// unknown.
     /// </summary>
-    private const string EndHungWritersSql = $"""
+    private readonly string endHungWritersSql = $"""
         SELECT count(pg_terminate_backend(a.pid)) FROM pg_stat_activity a
         WHERE a.backend_xid IS NOT NULL
           AND a.datname = current_database() AND a.application_name LIKE '{PostgresDatabase.WriterName}%' AND a.wait_event = 'ClientRead'
-          AND a.xact_start < clock_timestamp() - interval '3 seconds'
+          AND a.xact_start < clock_timestamp() - interval '{3 * database.TimeLimits.Factor} seconds'
         """;
 
     private static readonly TimeSpan LongestPlanAge = TimeSpan.FromMinutes(1);
@@ -62,7 +62,7 @@ internal sealed class PostgresBatchWriter(PostgresDatabase database, TimeSpan? r
             var locked = await connection.QueryAsync(LockedSql, new { ids = ids.ToArray() }, row => row.GetGuid(0), CancellationToken.None);
             try
             {
-                await connection.ExecuteAsync(EndHungWritersSql, null, CancellationToken.None);
+                await connection.ExecuteAsync(endHungWritersSql, null, CancellationToken.None);
             }
             catch (PostgresException) when (connection.State == ConnectionState.Open)
             {

@@ -24,7 +24,7 @@ internal sealed class SqlJournal(
         FROM (SELECT statement_timestamp() AS at) now LEFT JOIN settled ON true
         """;
 
-    private readonly GroupCommitter committer = new(writers, options.QueueCapacity, options.BatchSize);
+    private readonly GroupCommitter committer = new(writers, options.QueueCapacity, options.BatchSize, options.TimeLimits);
 
     public Task<AppendResult> AppendAsync(JournalEntry entry, CancellationToken cancellationToken) => breaker is null
         ? committer.AppendAsync(entry, cancellationToken)

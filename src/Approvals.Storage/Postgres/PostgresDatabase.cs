@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using Approvals.Application;
 using Approvals.Application.Journal;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -20,8 +21,9 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
 
     // The server enforces these limits even when a client hangs: no lock remains, and no open transaction holds back the low-water mark of the event
     // stream. It asks a silent client every 2 s whether it is there, because by default a question that is lost is repeated after 75 s.
-    private const string Limits = Promises
-        + " -c statement_timeout=5000 -c lock_timeout=2000 -c idle_in_transaction_session_timeout=10000 -c tcp_keepalives_idle=10 -c tcp_keepalives_interval=2"
+    private static string ServerLimits(int factor) => Promises
+        + $" -c statement_timeout={AnswerSeconds * factor}s -c lock_timeout={2 * factor}s -c idle_in_transaction_session_timeout={10 * factor}s"
+        + " -c tcp_keepalives_idle=10 -c tcp_keepalives_interval=2"
         // The setting of a role could hide the warning that StandbyMonitor needs.
         + " -c client_min_messages=warning";
 
@@ -34,7 +36,7 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
     private const string KeptPlans = " -c enable_seqscan=off -c jit=off";
 
     // An entry that waits longer than this for a lock is separated from its batch, because the other entries in it wait too.
-    private const string PinnedPlans = " -c plan_cache_mode=force_generic_plan -c lock_timeout=500" + IndexOnly;
+    private static string PinnedPlans(int factor) => $" -c plan_cache_mode=force_generic_plan -c lock_timeout={500 * factor}" + IndexOnly;
 
     // A queue is empty at one moment and long at the next. A plan that was kept from an empty queue would read the whole table of a long one.
     private const string FreshPlans = " -c plan_cache_mode=force_custom_plan" + IndexOnly;
@@ -51,33 +53,36 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
 
     /// <remarks>The pools are small, because a server accepts 100 connections by default, and several nodes share them.</remarks>
     [SetsRequiredMembers]
-    public PostgresDatabase(string connectionString, TimeProvider time, ILogger? log = null)
+    public PostgresDatabase(string connectionString, TimeProvider time, ILogger? log = null, TimeLimits? timeLimits = null)
         : base(SqlDialect.Postgres)
     {
         log ??= NullLogger.Instance;
+        TimeLimits = timeLimits ?? TimeLimits.Standard;
+        var factor = TimeLimits.Factor;
+        var limits = ServerLimits(factor);
         (writes, checks, reads) = (new DatabaseBreaker("writes", time, log), new DatabaseBreaker("checks", time, log), new DatabaseBreaker("reads", time, log));
-        var requests = Open(Settings(connectionString, Limits + KeptPlans, connections: 8));
+        var requests = Open(Settings(connectionString, limits + KeptPlans, factor, connections: 8));
         (Requests, States) = (new PostgresPool(requests), new PostgresPool(requests, reads));
-        Lists = OpenLists(connectionString, reads);
+        Lists = OpenLists(connectionString, reads, factor: factor);
         // Without the breaker, because it may choose a report to test the server, and would refuse all other reads until the report ends. The time is
         // shorter than that after which proxies usually give up a request.
-        Reports = OpenLists(connectionString, breaker: null, maxConnections: 2, seconds: 20);
+        Reports = OpenLists(connectionString, breaker: null, maxConnections: 2, seconds: 20, factor);
         // A database that has accepted a write answers checks and reads too.
         Background = new PostgresPool(
-            Open(Settings(connectionString, Limits, connections: 3)),
+            Open(Settings(connectionString, limits, factor, connections: 3)),
             afterWrite: () => Task.WhenAll(writes.RecordAnswerAsync(), checks.RecordAnswerAsync(), reads.RecordAnswerAsync()));
-        Deliveries = new PostgresPool(Open(Settings(connectionString, Limits + FreshPlans, connections: 8)));
-        var writer = Settings(connectionString, Limits + PinnedPlans, connections: 1);
+        Deliveries = new PostgresPool(Open(Settings(connectionString, limits + FreshPlans, factor, connections: 8)));
+        var writer = Settings(connectionString, limits + PinnedPlans(factor), factor, connections: 1);
         writer.Pooling = false;
         // Large enough to send a batch in one piece. The server begins with the first statement as soon as it arrives, and would keep its locks if this
         // process hung before it sent the last one.
         writer.WriteBufferSize = 1024 * 1024;
         writer.ApplicationName = WriterName;
         Writer = Open(writer);
-        var plain = Settings(connectionString, "-c statement_timeout=5000", connections: 1);
+        var plain = Settings(connectionString, $"-c statement_timeout={AnswerSeconds * factor}s", factor, connections: 1);
         plain.Pooling = false;
         Plain = Open(plain);
-        var unlimited = Settings(connectionString, Promises + " -c statement_timeout=0 -c lock_timeout=0 -c idle_in_transaction_session_timeout=0", connections: 1);
+        var unlimited = Settings(connectionString, Promises + " -c statement_timeout=0 -c lock_timeout=0 -c idle_in_transaction_session_timeout=0", factor, connections: 1);
         unlimited.Pooling = false;
         unlimited.CommandTimeout = 0;
         Unlimited = new PostgresPool(Open(unlimited));
@@ -85,6 +90,8 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
             unlimited.TargetSessionAttributes ??= "read-write";
         UnlimitedConnectionString = unlimited.ConnectionString;
     }
+
+    public TimeLimits TimeLimits { get; }
 
     /// <summary>For the sessions that commit. They are not pooled, because each has one user, who opens another one when it has ended.</summary>
     public PostgresSource Writer { get; }
@@ -100,10 +107,11 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
 
     /// <summary>Opens the pool for lists. It only reads and is separate, so that a slow list cannot delay a commit.</summary>
     /// <param name="seconds">How long one statement may take.</param>
-    public static PostgresPool OpenLists(string connectionString, DatabaseBreaker? breaker, int maxConnections = 16, int seconds = AnswerSeconds)
+    /// <param name="factor">See <see cref="Application.TimeLimits"/>.</param>
+    public static PostgresPool OpenLists(string connectionString, DatabaseBreaker? breaker, int maxConnections = 16, int seconds = AnswerSeconds, int factor = 1)
     {
-        var settings = Settings(connectionString, $"{Limits}{ListPlans} -c statement_timeout={seconds}s", maxConnections);
-        (settings.CommandTimeout, settings.Timeout) = (seconds + 1, seconds);
+        var settings = Settings(connectionString, $"{ServerLimits(factor)}{ListPlans} -c statement_timeout={seconds * factor}s", factor, maxConnections);
+        (settings.CommandTimeout, settings.Timeout) = ((seconds + 1) * factor, seconds * factor);
         settings.ApplicationName = "approvals-reader";
         // A session that is read-only by its own setting never counts as "read-write", on any host.
         if (HasSeveralHosts(settings) && TargetOf(settings) == TargetSessionAttributes.ReadWrite)
@@ -131,15 +139,15 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
             breaker.Dispose();
     }
 
-    private static NpgsqlConnectionStringBuilder Settings(string connectionString, string options, int connections)
+    private static NpgsqlConnectionStringBuilder Settings(string connectionString, string options, int factor, int connections)
     {
         var settings = new NpgsqlConnectionStringBuilder(connectionString)
         {
-            Timeout = AnswerSeconds,
+            Timeout = AnswerSeconds * factor,
             // Longer than the server's own limit, so that a slow statement can be distinguished from a server that does not answer.
-            CommandTimeout = AnswerSeconds + 1,
+            CommandTimeout = (AnswerSeconds + 1) * factor,
             // A server that hangs does not answer a cancellation either, so the connection is given up soon after.
-            CancellationTimeout = 500,
+            CancellationTimeout = 500 * factor,
             TcpKeepAlive = true,
             TcpKeepAliveTime = 10,
             TcpKeepAliveInterval = 5,

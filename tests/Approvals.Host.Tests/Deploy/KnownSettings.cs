@@ -13,7 +13,7 @@ internal sealed class KnownSettings : IConfigurationProvider, IConfigurationSour
     private const string FileSuffix = "_FILE";
 
     /// <summary>Keys that are no settings of operators: for tests, for a value that only stops the start, and earlier names.</summary>
-    private static readonly string[] Internal = ["Testing:ClockOffsetFile", "Approvals:EnableAuditLog", "Channels:Slack:GroupsLast", "Database:Lanes"];
+    private static readonly string[] Internal = ["Testing:ClockOffsetFile", "Testing:TimeLimitFactor", "Approvals:EnableAuditLog", "Channels:Slack:GroupsLast", "Database:Lanes"];
 
     /// <summary>What the web server and the log read themselves, and the service only checks.</summary>
     private static readonly string[] OfFramework = ["Kestrel:", "Serilog:", "urls"];

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Approvals.Application;
 using Approvals.Channels.GitHub;
 using Approvals.Host.Api.Answers;
 using Approvals.Host.Api.Binding;
@@ -37,7 +38,7 @@ internal static class GitHubEndpoints
             return NoApp;
         if (cache.Get<GitHubAppView>(typeof(GitHubAppView)) is { } known)
             return JsonAnswer.Of(known);
-        using var limit = new CancellationTokenSource(Timeout, time);
+        using var limit = new CancellationTokenSource(TimeLimits.From(context.RequestServices).Scale(Timeout), time);
         try
         {
             var app = await context.RequestServices.GetRequiredService<GitHubApi>().AppAsync(limit.Token);
@@ -56,7 +57,7 @@ internal static class GitHubEndpoints
         if (options is not { IsConfigured: true, WebhookSecret: { Length: > 0 } secret } || await SignedBody.ReadAsync(context.Request) is not { } body
             || WebhookSignatureValidator.Verify(headers["X-Hub-Signature-256"], secret, body) != WebhookSignatureValidationResult.Valid)
             return Forged;
-        using var limit = new CancellationTokenSource(Timeout, time);
+        using var limit = new CancellationTokenSource(TimeLimits.From(context.RequestServices).Scale(Timeout), time);
         try
         {
             var refusal = await context.RequestServices.GetRequiredService<DeploymentRequests>().TakeAsync(headers["X-GitHub-Event"], body, limit.Token);

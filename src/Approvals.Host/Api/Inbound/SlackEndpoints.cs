@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Approvals.Application;
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Channels.Slack;
@@ -36,7 +37,7 @@ internal static class SlackEndpoints
             var interaction = SlackInteraction.Parse(payload);
             if (interaction is null || !options.TakesDecisions)
                 return Results.Ok();
-            if (interaction is SlackInteraction.ViewSubmission submission && submission.ErrorAnswer(await RequestOfAsync(submission, approvals, time)) is { } error)
+            if (interaction is SlackInteraction.ViewSubmission submission && submission.ErrorAnswer(await RequestOfAsync(submission, approvals, time, context)) is { } error)
                 return Results.Text(error.ToJsonString(), "application/json");
             return queue.TryEnqueue(interaction) ? Results.Ok() : Problems.Overloaded;
         }
@@ -47,11 +48,11 @@ internal static class SlackEndpoints
     }
 
     /// <summary>Null for a rejection, which has no inputs, and when the request is not there in time, because Slack waits for 3 seconds only.</summary>
-    private static async Task<ApprovalRequest?> RequestOfAsync(SlackInteraction.ViewSubmission submission, IApprovalReader approvals, TimeProvider time)
+    private static async Task<ApprovalRequest?> RequestOfAsync(SlackInteraction.ViewSubmission submission, IApprovalReader approvals, TimeProvider time, HttpContext context)
     {
         if (submission.Verdict == Verdict.Reject)
             return null;
-        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(1), time);
+        using var timeout = new CancellationTokenSource(TimeLimits.From(context.RequestServices).Scale(TimeSpan.FromSeconds(1)), time);
         try
         {
             return (await approvals.FindAsync(submission.Question.Approval, timeout.Token))?.Request;

@@ -1,3 +1,4 @@
+using Approvals.Application;
 using Approvals.Application.Changes;
 using Approvals.Host.Api.Errors;
 using Approvals.Host.Api.Queries;
@@ -11,7 +12,7 @@ namespace Approvals.Host.Api.Streaming;
 /// The event stream as a plain HTTP answer, for scripts that have a token but cannot send it with a WebSocket. It answers with the changes since a
 /// position as soon as there is one, and with none when the wait is over. A client that continues from the returned position misses nothing.
 /// </summary>
-public sealed class StreamPoll(StreamHub hub, CredentialLifetimes lifetimes, DrainState drain, TimeProvider time)
+public sealed class StreamPoll(StreamHub hub, CredentialLifetimes lifetimes, DrainState drain, TimeProvider time, TimeLimits? timeLimits = null)
 {
     /// <summary>Proxies end a call that has no answer for longer than this.</summary>
     private const int LongestSeconds = 25;
@@ -26,7 +27,7 @@ public sealed class StreamPoll(StreamHub hub, CredentialLifetimes lifetimes, Dra
         using var lifetime = lifetimes.Begin(context);
         var client = new StreamClient(lifetime.Caller);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, lifetime.Over, drain.Ending);
-        stop.CancelAfter(wait + TimeSpan.FromSeconds(5));
+        stop.CancelAfter(wait + (timeLimits ?? TimeLimits.Standard).Scale(TimeSpan.FromSeconds(5)));
         try
         {
             var joined = await hub.JoinAsync(client, stop.Token);

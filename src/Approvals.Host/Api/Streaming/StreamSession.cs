@@ -1,5 +1,6 @@
 using System.Net.WebSockets;
 using System.Text.Json;
+using Approvals.Application;
 using Approvals.Host.Auth;
 using Approvals.Host.Operations;
 
@@ -9,7 +10,7 @@ namespace Approvals.Host.Api.Streaming;
 /// One open WebSocket. It sends the waiting messages of its client every 100 ms, and sooner when an approval is decided. It ends when the client
 /// leaves or is too slow, when its credential ends, or when this node leaves. The client then connects to any node with its last position.
 /// </summary>
-public sealed class StreamSession(StreamHub hub, DrainState drain, TimeProvider time)
+public sealed class StreamSession(StreamHub hub, DrainState drain, TimeProvider time, TimeLimits? timeLimits = null)
 {
     /// <summary>Several changes of an approval within this time become one message.</summary>
     private static readonly TimeSpan SendInterval = TimeSpan.FromMilliseconds(100);
@@ -20,7 +21,10 @@ public sealed class StreamSession(StreamHub hub, DrainState drain, TimeProvider 
     private static readonly TimeSpan PositionInterval = TimeSpan.FromSeconds(15);
 
     /// <summary>A send that takes longer has failed.</summary>
-    private static readonly TimeSpan SendTimeout = TimeSpan.FromSeconds(10);
+    private readonly TimeSpan sendTimeout = (timeLimits ?? TimeLimits.Standard).Scale(TimeSpan.FromSeconds(10));
+
+    /// <summary>How long the session waits for the client to confirm the close.</summary>
+    private static readonly TimeSpan CloseReplyTimeout = TimeSpan.FromSeconds(2);
 
     public async Task RunAsync(WebSocket socket, StreamClient client, long? since, CredentialLifetime lifetime, CancellationToken aborted)
     {
@@ -48,7 +52,7 @@ public sealed class StreamSession(StreamHub hub, DrainState drain, TimeProvider 
         {
             hub.Leave(client);
             if (socket.State is not (WebSocketState.Closed or WebSocketState.CloseReceived))
-                await receiving.WaitAsync(SendTimeout / 5, time, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await receiving.WaitAsync(CloseReplyTimeout, time, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             socket.Abort();
             await receiving;
         }
@@ -87,14 +91,14 @@ public sealed class StreamSession(StreamHub hub, DrainState drain, TimeProvider 
     private async Task SendAsync(WebSocket socket, StreamFrame frame, CancellationToken cancellationToken)
     {
         var bytes = JsonSerializer.SerializeToUtf8Bytes(frame, StreamJson.Default.StreamFrame);
-        using var timeout = new CancellationTokenSource(SendTimeout, time);
+        using var timeout = new CancellationTokenSource(sendTimeout, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         await socket.SendAsync(bytes.AsMemory(), WebSocketMessageType.Text, WebSocketMessageFlags.EndOfMessage, either.Token);
     }
 
     private async Task CloseAsync(WebSocket socket, CredentialLifetime lifetime)
     {
-        using var timeout = new CancellationTokenSource(SendTimeout / 5, time);
+        using var timeout = new CancellationTokenSource(sendTimeout / 5, time);
         try
         {
             // The client continues from its position, after which no event says that the caller may see more, or less, than before.

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Frozen;
 using System.Net;
 using System.Threading.RateLimiting;
+using Approvals.Application;
 using Approvals.Application.Journal;
 using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
@@ -17,7 +18,9 @@ namespace Approvals.Host.Auth.ApiKeys;
 /// Finds the identity of an API key. Keys of the configuration are in memory. Keys that operators created are read from the database, because a new
 /// key must work on every node at once. The result is cached for two seconds, because a revoked key must not work on any node after five.
 /// </summary>
-public sealed class ApiKeyDirectory(ConfiguredApiKeys configured, IApiKeyStore store, RateLimitOptions limits, IMemoryCache cache, TimeProvider time, ILogger<ApiKeyDirectory> log) : IDisposable
+public sealed class ApiKeyDirectory(
+    ConfiguredApiKeys configured, IApiKeyStore store, RateLimitOptions limits, IMemoryCache cache, TimeProvider time, ILogger<ApiKeyDirectory> log,
+    TimeLimits? timeLimits = null) : IDisposable
 {
     /// <summary>How long a valid key is cached, counted from the beginning of the read by the monotonic clock, which nobody sets.</summary>
     public static readonly TimeSpan ValidKeyCacheDuration = TimeSpan.FromSeconds(2);
@@ -129,7 +132,7 @@ public sealed class ApiKeyDirectory(ConfiguredApiKeys configured, IApiKeyStore s
 
     private async Task<Entry> LookUpInTurnAsync(TokenDigest digest)
     {
-        if (!await unknownReads.WaitAsync(LongestWait))
+        if (!await unknownReads.WaitAsync((timeLimits ?? TimeLimits.Standard).Scale(LongestWait)))
             throw new JournalOverloadedException("Too many API key lookups are in progress. Try again later.");
         try
         {

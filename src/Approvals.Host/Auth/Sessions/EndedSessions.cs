@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Approvals.Actors.Changes;
+using Approvals.Application;
 using Approvals.Application.Journal;
 using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
@@ -14,7 +15,8 @@ namespace Approvals.Host.Auth.Sessions;
 /// a person whom an operator signed out. What ends on this node is refused here at once. Other nodes poll the database every two seconds, so no request
 /// has to read it.
 /// </summary>
-public sealed class EndedSessions(IEndedSessionStore store, Readiness readiness, TimeProvider time, ILogger<EndedSessions> log) : IHostedService, IReconciler
+public sealed class EndedSessions(IEndedSessionStore store, Readiness readiness, TimeProvider time, ILogger<EndedSessions> log, TimeLimits? timeLimits = null)
+    : IHostedService, IReconciler
 {
     /// <summary>How long a person who signs in or out waits for the database. The write goes on after that.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(1);
@@ -59,7 +61,7 @@ public sealed class EndedSessions(IEndedSessionStore store, Readiness readiness,
         try
         {
             // Not cancelled with the request, because a person who signs out may close the page at once.
-            await WriteAsync(session, CancellationToken.None).WaitAsync(LongestWait, time);
+            await WriteAsync(session, CancellationToken.None).WaitAsync((timeLimits ?? TimeLimits.Standard).Scale(LongestWait), time);
         }
         catch (Exception failure) when (failure is JournalException or TimeoutException)
         {

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Claims;
 using System.Text.Json;
+using Approvals.Application;
 using Approvals.Domain.Principals;
 using Approvals.Host.Auth.Sessions;
 using Approvals.Host.Auth.Tokens;
@@ -23,7 +24,8 @@ namespace Approvals.Host.Auth.SignIn;
 /// this session and takes nothing away elsewhere, because it may only have expired.
 /// </summary>
 public sealed class OidcRecheck(
-    OidcOptions oidc, ClaimReader claims, SessionRenewals renewals, ICurrentRights newest, EndedSessions ended, IMemoryCache answers, TimeProvider time, ILogger<OidcRecheck> log)
+    OidcOptions oidc, ClaimReader claims, SessionRenewals renewals, ICurrentRights newest, EndedSessions ended, IMemoryCache answers, TimeProvider time, ILogger<OidcRecheck> log,
+    TimeLimits? timeLimits = null)
 {
     public static readonly TimeSpan Interval = TimeSpan.FromMinutes(5);
     public static readonly TimeSpan MaxAgeWithoutAnswer = TimeSpan.FromMinutes(30);
@@ -146,7 +148,7 @@ public sealed class OidcRecheck(
         AuthenticationTicket? kept = null;
         try
         {
-            using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(5));
+            using var limit = new CancellationTokenSource((timeLimits ?? TimeLimits.Standard).Scale(TimeSpan.FromSeconds(5)));
             var provider = await options.ConfigurationManager!.GetConfigurationAsync(limit.Token);
             kept = last.Clone();
             kept.Properties.SetString(Unanswered, "true");

@@ -1,3 +1,4 @@
+using Approvals.Application;
 using Approvals.Application.Journal;
 using Approvals.Application.Keys;
 using Approvals.Host.Auth.Sessions;
@@ -10,7 +11,8 @@ namespace Approvals.Host.Auth.SignIn;
 /// Lets one node at a time ask the provider about a session, and gives its answer to the others. Many providers take the second use of a refresh token for
 /// theft and end the session, but a browser sends the same cookie to several nodes until it has a newer one.
 /// </summary>
-public sealed class SessionRenewals(ISessionRenewalStore store, IDataProtectionProvider protection, TimeProvider time, ILogger<SessionRenewals> log)
+public sealed class SessionRenewals(
+    ISessionRenewalStore store, IDataProtectionProvider protection, TimeProvider time, ILogger<SessionRenewals> log, TimeLimits? timeLimits = null)
 {
     /// <summary>Longer than a node asks the provider. When the node dies meanwhile, another one asks after this time.</summary>
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(10);
@@ -28,9 +30,9 @@ public sealed class SessionRenewals(ISessionRenewalStore store, IDataProtectionP
         var (holder, began) = (Guid.NewGuid(), time.GetTimestamp());
         try
         {
-            while (time.GetElapsedTime(began) < LongestWait)
+            while (time.GetElapsedTime(began) < (timeLimits ?? TimeLimits.Standard).Scale(LongestWait))
             {
-                if (await store.TryReserveAsync(session, holder, Lease, keepFor: Session.Lifetime, CancellationToken.None) is { } renewal)
+                if (await store.TryReserveAsync(session, holder, (timeLimits ?? TimeLimits.Standard).Scale(Lease), keepFor: Session.Lifetime, CancellationToken.None) is { } renewal)
                     return new ReservedRenewal(session, holder, tickets.Unprotect(renewal.Answer));
                 await Task.Delay(Pause, time);
             }

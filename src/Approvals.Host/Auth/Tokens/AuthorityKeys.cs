@@ -1,3 +1,4 @@
+using Approvals.Application;
 using Microsoft.IdentityModel.Protocols;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 
@@ -8,7 +9,7 @@ namespace Approvals.Host.Auth.Tokens;
 /// token names an unknown key. Only one fetch runs at a time, and none starts within ten seconds of the last start. So neither an unavailable
 /// authority nor forged key ids can slow down requests or flood the authority.
 /// </summary>
-public sealed class AuthorityKeys(Uri authority, IDocumentRetriever documents, TimeProvider time, ILogger<AuthorityKeys> log)
+public sealed class AuthorityKeys(Uri authority, IDocumentRetriever documents, TimeProvider time, ILogger<AuthorityKeys> log, TimeLimits? timeLimits = null)
 {
     public static readonly TimeSpan MaxAge = TimeSpan.FromHours(12);
     public static readonly TimeSpan Pause = TimeSpan.FromSeconds(10);
@@ -56,7 +57,7 @@ public sealed class AuthorityKeys(Uri authority, IDocumentRetriever documents, T
     {
         try
         {
-            using var limit = new CancellationTokenSource(Timeout);
+            using var limit = new CancellationTokenSource((timeLimits ?? TimeLimits.Standard).Scale(Timeout));
             current = new(await OpenIdConnectConfigurationRetriever.GetAsync(address, documents, limit.Token), time.GetTimestamp());
         }
         catch (Exception fault)

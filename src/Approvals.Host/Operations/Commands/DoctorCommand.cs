@@ -69,21 +69,21 @@ internal static class DoctorCommand
         }
 
         // All at the same time, because each of them may wait for something that does not answer.
-        var checks = DoctorChecks.Of(settings, sendTo).Select(check => RunAsync(check, cancellationToken)).ToList();
+        var checks = DoctorChecks.Of(settings, sendTo).Select(check => RunAsync(check, settings.TimeLimits.Scale(Limit), cancellationToken)).ToList();
         return [.. settings.Notices.Select(notice => Finding.Notice("settings", notice)), .. (await Task.WhenAll(checks)).SelectMany(found => found)];
     }
 
-    private static async Task<IReadOnlyList<Finding>> RunAsync(DoctorCheck check, CancellationToken cancellationToken)
+    private static async Task<IReadOnlyList<Finding>> RunAsync(DoctorCheck check, TimeSpan timeout, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(Limit);
+        limit.CancelAfter(timeout);
         try
         {
             return await check.Run(limit.Token).WaitAsync(limit.Token);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return [Finding.Wrong(check.Part, $"no response within {Limit.TotalSeconds:0} s", check.Remedy)];
+            return [Finding.Wrong(check.Part, $"no response within {timeout.TotalSeconds:0} s", check.Remedy)];
         }
         catch (Exception fault) when (fault is not OperationCanceledException)
         {
