@@ -29,12 +29,12 @@ internal sealed class EntityMeters : IDisposable
         decidedAgain = meter.CreateCounter<long>("approvals.commands.decided_again", description: "Number of commands re-evaluated after a write conflict.");
         decisions = meter.CreateCounter<long>("approvals.decisions", description: "Number of decided requests, by outcome and cause.");
         escalations = meter.CreateCounter<long>("approvals.escalations", description: "Number of escalations, by trigger.");
-        reminders = meter.CreateCounter<long>("approvals.reminders", description: "Number of reminders for approvers who have not voted.");
+        reminders = meter.CreateCounter<long>("approvals.reminders", description: "Number of reminders sent to approvers.");
         timeToDecision = meter.CreateHistogram("approvals.decisions.wait", "s", "Time from the creation of a request to its decision.", null, Waits);
         timerLateness = meter.CreateHistogram("approvals.timers.lateness", "s", "Delay between when a deadline, reminder, or escalation was due and when it was processed.", null, Delays);
-        meter.CreateObservableGauge("approvals.actors.active", () => active.Count, description: "Number of approvals held in memory on this node.");
-        meter.CreateObservableGauge("approvals.actors.recovering", () => reads.Count, description: "Number of approvals being loaded into memory on this node.");
-        meter.CreateObservableGauge("approvals.actors.stand_ins", () => StandIns?.Count ?? 0, description: "Number of temporary actors on this node that handle approvals for an unreachable node.");
+        meter.CreateObservableGauge("approvals.actors.active", () => active.Count, description: "Number of approval requests held in memory on this node.");
+        meter.CreateObservableGauge("approvals.actors.recovering", () => reads.Count, description: "Number of approval requests being loaded into memory on this node.");
+        meter.CreateObservableGauge("approvals.actors.stand_ins", () => StandIns?.Count ?? 0, description: "Number of temporary actors on this node that handle requests while their shard is unreachable.");
     }
 
     /// <summary>The stand-ins on this node; null without a cluster.</summary>

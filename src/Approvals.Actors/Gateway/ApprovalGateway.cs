@@ -127,7 +127,7 @@ internal sealed class CommandMeters : IDisposable
     /// <param name="inFlight">Returns how many commands are not yet answered.</param>
     public CommandMeters(Func<int> inFlight)
     {
-        commands = meter.CreateCounter<long>("approvals.commands", description: "Number of commands sent to approvals, by command and outcome.");
+        commands = meter.CreateCounter<long>("approvals.commands", description: "Number of commands, such as creates and votes, by command and outcome.");
         meter.CreateObservableGauge("approvals.commands.in_flight", inFlight, description: "Number of commands in progress on this node.");
     }
 

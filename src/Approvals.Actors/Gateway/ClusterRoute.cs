@@ -36,8 +36,8 @@ internal sealed class ClusterRoute : IDisposable
     {
         this.services = services;
         standIns = () => services.StandIns;
-        byRegion = meter.CreateCounter<long>("approvals.commands.by_region", description: "Number of commands handled by the node that hosts the approval's shard.");
-        byStandIn = meter.CreateCounter<long>("approvals.commands.by_stand_in", description: "Number of commands handled by a temporary actor on this node instead of the node that hosts the approval's shard.");
+        byRegion = meter.CreateCounter<long>("approvals.commands.by_region", description: "Number of commands handled by the node that hosts the request's shard.");
+        byStandIn = meter.CreateCounter<long>("approvals.commands.by_stand_in", description: "Number of commands handled by a temporary actor on this node instead of by the node that hosts the request's shard.");
     }
 
     /// <returns>The answer of an entity, once no other one can carry the command out any more.</returns>

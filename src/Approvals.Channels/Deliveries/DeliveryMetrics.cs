@@ -27,18 +27,18 @@ public sealed class DeliveryMetrics : IDisposable
 
     public DeliveryMetrics()
     {
-        sent = meter.CreateCounter<long>("approvals.deliveries.sent", description: "Deliveries accepted by the receiver, by channel.");
-        failed = meter.CreateCounter<long>("approvals.deliveries.failed", description: "Deliveries that failed permanently, by channel.");
-        dropped = meter.CreateCounter<long>("approvals.deliveries.dropped", description: "Deliveries dropped because they were no longer needed, by channel.");
-        attempts = meter.CreateCounter<long>("approvals.deliveries.attempts", description: "Delivery attempts, by channel and status.");
+        sent = meter.CreateCounter<long>("approvals.deliveries.sent", description: "Number of deliveries accepted by the receiver, by channel.");
+        failed = meter.CreateCounter<long>("approvals.deliveries.failed", description: "Number of deliveries that failed permanently, by channel.");
+        dropped = meter.CreateCounter<long>("approvals.deliveries.dropped", description: "Number of deliveries dropped because they were no longer needed, by channel.");
+        attempts = meter.CreateCounter<long>("approvals.deliveries.attempts", description: "Number of delivery attempts, by channel and status.");
         latency = meter.CreateHistogram("approvals.deliveries.latency", "ms", "Time from event commit to the first delivery attempt.", null, Buckets);
         duration = meter.CreateHistogram("approvals.deliveries.duration", "ms", "Duration of a delivery attempt.", null, Buckets);
-        crashes = meter.CreateCounter<long>("approvals.channels.crashes", description: "Senders and pools that crashed because of an internal error.");
-        removed = meter.CreateCounter<long>("approvals.retention.removed", description: "Rows deleted by retention, by kind.");
-        meter.CreateObservableGauge("approvals.deliveries.backlog", () => Volatile.Read(ref backlog), description: "Events and deliveries that are due but not yet processed, capped at 100,000 each.");
+        crashes = meter.CreateCounter<long>("approvals.channels.crashes", description: "Number of times a channel's delivery workers crashed because of an internal error.");
+        removed = meter.CreateCounter<long>("approvals.retention.removed", description: "Number of expired rows deleted, by kind.");
+        meter.CreateObservableGauge("approvals.deliveries.backlog", () => Volatile.Read(ref backlog), description: "Number of events and deliveries waiting to be processed. Each count is capped at 100,000.");
         meter.CreateObservableGauge(
             "approvals.channels.failing_destinations", () => Channels.Select(channel => new Measurement<int>(channel.FailingDestinations, KeyValuePair.Create("channel", (object?)channel.Name))),
-            description: "Destinations that are unreachable, reject the server, or are paused after repeated failures.");
+            description: "Number of destinations that are unreachable, deny access, or are paused after repeated failures.");
     }
 
     public IReadOnlyList<ChannelStatus> Channels => [.. channels.Values.OrderBy(channel => channel.Name, StringComparer.Ordinal)];

@@ -91,7 +91,7 @@ public sealed class SmtpTransport : IMailTransport, IAsyncDisposable, IDisposabl
         }
         catch (Exception broken) when (broken is IOException or ProtocolException or ServiceNotConnectedException)
         {
-            throw new MailRefusedException(null, $"The connection to the mail server was lost: {broken.Message}", broken);
+            throw new MailRefusedException(null, $"The connection to the SMTP server was lost: {broken.Message}", broken);
         }
     }
 }

@@ -18,7 +18,7 @@ internal static class GitHubCommands
         var organization = new Option<string>("--org") { Description = "The GitHub organization.", HelpName = "NAME", Required = true };
         var environment = new Option<string>("--environment") { Description = "The environment to protect, such as production.", HelpName = "NAME", Required = true };
         var repositories = new Option<string[]>("--repository") { Description = "Limit the command to this repository. Can be repeated. Default: all repositories that are not archived.", HelpName = "NAME" };
-        var app = new Option<string?>("--app") { Description = "The GitHub App's slug. Default: the app that the service is configured with.", HelpName = "SLUG" };
+        var app = new Option<string?>("--app") { Description = "The GitHub App's slug. Default: the app configured on the server.", HelpName = "SLUG" };
         var check = new Option<bool>("--check") { Description = "Make no changes, and exit with code 1 if a change is needed." };
         var command = new Command("attach", "Require approval for deployments in an organization's repositories. Calls GitHub with GITHUB_TOKEN.") { organization, environment, repositories, app, check };
         command.SetAction(async (parsed, cancellationToken) =>

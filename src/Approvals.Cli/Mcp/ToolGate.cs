@@ -15,7 +15,7 @@ namespace Approvals.Cli.Mcp;
 /// </summary>
 internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimeProvider time)
 {
-    private const string WithdrawalReason = "The agent that asked has ended.";
+    private const string WithdrawalReason = "The agent exited before a decision was made.";
 
     /// <summary>Of a workflow and of a job.</summary>
     private const int LongestName = 200;

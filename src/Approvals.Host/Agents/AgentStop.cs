@@ -44,7 +44,7 @@ public sealed class AgentStop(
             Allowances = await allowances.EndAllOfAsync(agent, stopping, cancellationToken),
             HasConfiguredKey = hasConfiguredKey,
         };
-        log.LogInformation("{Person} stopped {Agent}: revoked {Keys} keys, canceled {Questions} requests, revoked {Allowances} allowances", caller.Name.Text, agent.Text, stopped.Keys, stopped.Questions, stopped.Allowances);
+        log.LogInformation("{Person} stopped {Agent}: revoked {Keys} keys, cancelled {Questions} requests, revoked {Allowances} allowances", caller.Name.Text, agent.Text, stopped.Keys, stopped.Questions, stopped.Allowances);
         return stopped;
     }
 

@@ -69,7 +69,7 @@ internal static class GitHubEndpoints
         }
         catch (Exception failure) when (failure is GitHubException or HttpRequestException or OperationCanceledException)
         {
-            return new Problem(ErrorKind.Unavailable, $"A GitHub API call failed. The service will fetch this event again. {failure.Message}") { RetryAfter = 60 };
+            return new Problem(ErrorKind.Unavailable, $"A GitHub API call failed. The server will fetch this event again. {failure.Message}") { RetryAfter = 60 };
         }
     }
 }
