@@ -15,7 +15,8 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
     /// <summary>The longest time that a timer of the runtime takes is a little more.</summary>
     private static readonly TimeSpan LongestTimer = TimeSpan.FromDays(49);
 
-    private const string WithdrawalReason = "The command exited before a decision was made.";
+    // Released versions store this reason and compare it, so its wording must not change.
+    private const string WithdrawalReason = "The command that waited for the decision has ended.";
 
     /// <summary>CI systems kill a command some seconds after they have asked it to end.</summary>
     public static readonly TimeSpan LongestExit = TimeSpan.FromSeconds(5);

@@ -59,7 +59,7 @@ internal static class PolicyCommands
     private static Command Apply(Session session)
     {
         var paths = new Argument<string[]>("FILE") { Description = "A JSON or YAML policy file, or a directory of policy files. Use - to read JSON from standard input. Can be repeated.", Arity = ArgumentArity.OneOrMore };
-        var check = new Option<bool>("--check") { Description = "Perform a dry run, and exit with 1 if anything would change." };
+        var check = new Option<bool>("--check") { Description = "Perform a dry run, and exit with code 1 if anything would change." };
         var prune = new Option<bool>("--prune") { Description = "Delete policies that are not defined in any of the files." };
         var command = new Command("apply", "Create or update policies from files, and print the changes. Requires the operator role.") { paths, check, prune };
         command.SetAction(async (parsed, cancellationToken) =>

@@ -15,7 +15,8 @@ namespace Approvals.Cli.Mcp;
 /// </summary>
 internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimeProvider time)
 {
-    private const string WithdrawalReason = "The agent exited before a decision was made.";
+    // Released versions store this reason and compare it, so its wording must not change.
+    private const string WithdrawalReason = "The agent that asked has ended.";
 
     /// <summary>Of a workflow and of a job.</summary>
     private const int LongestName = 200;

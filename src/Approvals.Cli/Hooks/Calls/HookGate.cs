@@ -12,8 +12,9 @@ namespace Approvals.Cli.Hooks.Calls;
 /// <param name="agent">One of <see cref="HookFormat.Names"/>; the questions have it as their workflow.</param>
 internal sealed class HookGate(string agent, HookFormat format, IApprovalApi api, HookOptions options, TimeProvider time)
 {
-    private const string HookEnded = "The agent stopped waiting for a decision.";
-    private const string TimeIsOver = "The agent timed out waiting for a decision.";
+    // Released versions store this reason and compare it, so its wording must not change.
+    private const string HookEnded = "The agent no longer waits for an answer.";
+    private const string TimeIsOver = "Nobody decided while the agent waited.";
 
     /// <summary>An agent that ends a hook waits only for some seconds.</summary>
     private static readonly TimeSpan LongestWithdrawal = TimeSpan.FromSeconds(4);
