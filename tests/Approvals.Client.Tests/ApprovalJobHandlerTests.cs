@@ -80,7 +80,7 @@ public sealed class ApprovalJobHandlerTests(ServiceProcess service)
     [InlineData("approve", JobStatus.Succeeded)]
     public async Task Timeout_takes_the_timeout_action(string action, JobStatus expected)
     {
-        var result = await ExecuteAsync($$"""{"title":"Deploy?","approvers":["user:ann"],"timeoutMs":200,"timeoutAction":"{{action}}"}""");
+        var result = await ExecuteAsync($$"""{"title":"Deploy?","approvers":["user:ann"],"timeoutMs":1,"timeoutAction":"{{action}}"}""");
         result.Jobs["approval"].Status.ShouldBe(expected);
         ApprovalOutput.Of(result.Jobs["approval"]).Cause.ShouldBe(DecisionCauses.Timeout);
     }

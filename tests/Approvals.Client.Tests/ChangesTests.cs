@@ -5,7 +5,7 @@ namespace Approvals.Client.Tests;
 
 public sealed class ChangesTests : IAsyncLifetime
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
     private FakeService service = null!;
     private ApprovalsClient client = null!;

@@ -81,12 +81,9 @@ public sealed class ReceiptTests
     }
 
     [Fact]
-    public void Receipt_with_any_random_change_is_refused()
-    {
-        var random = new Random(16);
-        for (var i = 0; i < 1000; i++)
-            Should.Throw<ReceiptException>(() => Receipt.Verify(Changed(Signed.Text, random), Signed.KeySet));
-    }
+    [Trait("Kind", "Property")]
+    public void Receipt_with_any_random_change_is_refused() =>
+        Testing.Rounds.Each(Testing.Rounds.Of(1000), seed => Should.Throw<ReceiptException>(() => Receipt.Verify(Changed(Signed.Text, new Random(seed)), Signed.KeySet)));
 
     [Fact]
     public void Receipt_with_another_algorithm_an_extension_or_another_key_is_refused()

@@ -1,4 +1,5 @@
-using System.Globalization;
+using System.Net;
+using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using Approvals.Client.Contracts;
 using Approvals.Client.Tests.Support;
@@ -69,7 +70,7 @@ public sealed class RepeatingTests : IAsyncLifetime
     {
         service.PlannedMisbehaviours.Enqueue(new Misbehaviour(Before: true, context =>
         {
-            var problem = Some.Problem(400, "invalid-request", "Some fields are not valid.");
+            var problem = Support.Some.Problem(400, "invalid-request", "Some fields are not valid.");
             problem["errors"] = JsonNode.Parse("""{"approvers":["Must be user:NAME."],"title":["Is too long."]}""");
             context.Response.StatusCode = 400;
             context.Response.ContentType = "application/problem+json";
@@ -126,10 +127,13 @@ public sealed class RepeatingTests : IAsyncLifetime
     [Fact]
     public async Task Date_in_Retry_After_is_by_the_clock_of_the_service()
     {
-        service.PlannedMisbehaviours.Enqueue(Misbehaviour.Answer(503, "unavailable", TimeProvider.System.GetUtcNow().AddMinutes(2).ToString("R", CultureInfo.InvariantCulture)));
-        var client = service.Client(new ApprovalsClientOptions { Time = new FakeTimeProvider() });
-        var refused = await Should.ThrowAsync<ApprovalsException>(() => client.GetAsync(Guid.NewGuid()));
-        refused.RetryAfter!.Value.ShouldBeInRange(TimeSpan.FromSeconds(100), TimeSpan.FromSeconds(130));
+        service.PlannedMisbehaviours.Enqueue(new Misbehaviour(Before: true, context =>
+        {
+            context.Response.Headers.Date = "Sat, 31 Jan 2026 09:00:00 GMT";
+            return Misbehaviour.Answer(503, "unavailable", "Sat, 31 Jan 2026 09:02:00 GMT").DoAsync(context);
+        }));
+        var refused = await Should.ThrowAsync<ApprovalsException>(() => service.Client().GetAsync(Guid.NewGuid()));
+        refused.RetryAfter.ShouldBe(TimeSpan.FromMinutes(2));
     }
 
     [Fact]
@@ -178,7 +182,9 @@ public sealed class RepeatingTests : IAsyncLifetime
     [Fact]
     public async Task Unreachable_service_is_reported_as_unavailable()
     {
-        var client = new ApprovalsClient(new HttpClient { BaseAddress = new Uri("http://127.0.0.1:1/") }, new ApprovalsClientOptions { MaxAttempts = 2, BaseDelay = TimeSpan.FromMilliseconds(1) });
+        using var notListening = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        notListening.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        var client = new ApprovalsClient(new HttpClient { BaseAddress = new Uri($"http://{notListening.LocalEndPoint}/") }, new ApprovalsClientOptions { MaxAttempts = 2, BaseDelay = TimeSpan.FromMilliseconds(1) });
         var lost = await Should.ThrowAsync<ApprovalsException>(() => client.GetAsync(Guid.NewGuid()));
         lost.Status.ShouldBeNull();
         lost.Code.ShouldBe("unavailable");

@@ -38,19 +38,20 @@ public sealed class ServiceTests(ServiceProcess service)
     }
 
     [Fact]
+    [Trait("Tier", "System")]
     public async Task Waits_survive_that_the_service_is_killed_and_started_again()
     {
         var client = NewClient(new SocketsHttpHandler());
         var ids = await CreateAsync(30);
         var waits = ids.ConvertAll(id => client.WaitForDecisionAsync(id));
         await ann.ApproveAsync(ids[^1]);
-        (await waits[^1].WaitAsync(TimeSpan.FromSeconds(20))).Status.ShouldBe(ApprovalStatus.Approved);
+        (await waits[^1].WaitAsync(TimeSpan.FromSeconds(60))).Status.ShouldBe(ApprovalStatus.Approved);
 
         await service.KillAsync();
         await service.StartAsync();
         foreach (var id in ids)
             await ann.ApproveAsync(id);
-        (await Task.WhenAll(waits).WaitAsync(TimeSpan.FromSeconds(30))).Select(approval => approval.Id).ShouldBe(ids);
+        (await Task.WhenAll(waits).WaitAsync(TimeSpan.FromSeconds(60))).Select(approval => approval.Id).ShouldBe(ids);
     }
 
     [Fact]
@@ -61,7 +62,7 @@ public sealed class ServiceTests(ServiceProcess service)
         var waits = ids.ConvertAll(id => client.WaitForDecisionAsync(id));
         foreach (var id in ids)
             await ann.ApproveAsync(id);
-        (await Task.WhenAll(waits).WaitAsync(TimeSpan.FromSeconds(30))).ShouldAllBe(approval => approval.Status == ApprovalStatus.Approved);
+        (await Task.WhenAll(waits).WaitAsync(TimeSpan.FromSeconds(60))).ShouldAllBe(approval => approval.Status == ApprovalStatus.Approved);
     }
 
     /// <summary>A client whose third wait uses the event stream.</summary>

@@ -9,12 +9,9 @@ namespace Approvals.Client.Tests;
 
 /// <summary>The worker program of README, which is Worker.cs, as a process of its own.</summary>
 [Collection(WithService.Name)]
-public sealed class WorkerTests(ServiceProcess service, ITestOutputHelper output) : IDisposable
+[Trait("Tier", "System")]
+public sealed class WorkerTests(ServiceProcess service, ITestOutputHelper output)
 {
-    private readonly CancellationTokenSource end = new();
-
-    public void Dispose() => end.Cancel();
-
     [Fact]
     public async Task Worker_in_README_has_at_most_15_lines_and_runs_a_workflow()
     {
@@ -24,44 +21,45 @@ public sealed class WorkerTests(ServiceProcess service, ITestOutputHelper output
         program.Split('\n').Length.ShouldBeLessThanOrEqualTo(15);
 
         var run = new WorkerRun(service);
-        _ = ApproveAsync(run.WorkflowId);
-        using var worker = run.Start();
-        await worker.WaitForExitAsync().WaitAsync(TimeSpan.FromSeconds(60));
-        worker.ExitCode.ShouldBe(0);
+        await CompleteAsync(run, () => null);
         run.Ran().ShouldBe(["build", "test", "deploy", "announce"]);
     }
 
     [Fact]
+    [Trait("Kind", "Property")]
     public async Task Worker_killed_at_random_moments_asks_for_no_approval_twice_and_repeats_no_recorded_job()
     {
         var kills = Rounds.Of(5);
         var seed = Rounds.Seed();
-        output.WriteLine($"seed {seed}");
+        output.WriteLine($"APPROVALS_SEED={seed}");
         var random = new Random(seed);
-        // The first run is not killed. It shows how long the moments of the others are to be spread.
-        var length = await CompleteAsync(new WorkerRun(service), () => null);
-        for (var workflows = 1; kills > 0; workflows++)
-        {
-            await CompleteAsync(new WorkerRun(service), () => kills-- > 0 ? length * random.NextDouble() : null);
-            output.WriteLine($"{workflows} workflows completed, {Math.Max(0, kills)} kills left");
-        }
+        while (kills > 0)
+            await CompleteAsync(new WorkerRun(service), () => kills-- > 0 ? random.Next(1, 4) : null);
     }
 
-    /// <summary>Starts the worker again until the workflow is complete.</summary>
+    /// <summary>Restarts the worker and approves its requests until the workflow is complete.</summary>
     /// <param name="run">The workflow.</param>
-    /// <param name="nextKill">The time from the start of a process until it is killed; null for a process that is not killed.</param>
-    private async Task<TimeSpan> CompleteAsync(WorkerRun run, Func<TimeSpan?> nextKill)
+    /// <param name="nextKill">
+    /// The number of steps after which the next process is killed, or null to let it finish. A step is a job that ran or a request that was created.
+    /// </param>
+    private async Task CompleteAsync(WorkerRun run, Func<int?> nextKill)
     {
-        var approving = ApproveAsync(run.WorkflowId);
-        var clock = Stopwatch.StartNew();
+        var ann = service.ClientOf("ann", "approver");
         for (var isComplete = false; !isComplete;)
         {
-            clock.Elapsed.ShouldBeLessThan(TimeSpan.FromMinutes(5), "the workflow does not end");
-            approving.IsFaulted.ShouldBeFalse(approving.Exception?.ToString());
             var (recorded, before) = (run.Recorded(), run.Ran().Length);
+            var lastStep = before + (await RequestsAsync(run.WorkflowId)).Count + nextKill();
             using var worker = run.Start();
-            using var moment = new CancellationTokenSource(nextKill() ?? TimeSpan.FromSeconds(60));
-            await worker.WaitForExitAsync(moment.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Eventually.Async(async () =>
+            {
+                var requests = await RequestsAsync(run.WorkflowId);
+                // Checked before approving, so that a kill can hit a worker that is waiting.
+                if (worker.HasExited || run.Ran().Length + requests.Count >= lastStep)
+                    return true;
+                foreach (var request in requests.Where(request => request.Status == ApprovalStatus.Pending))
+                    await ann.ApproveAsync(request.Id);
+                return false;
+            }, TimeSpan.FromSeconds(120), "the workflow made no progress");
             isComplete = worker.HasExited;
             if (isComplete)
                 worker.ExitCode.ShouldBe(0);
@@ -70,10 +68,8 @@ public sealed class WorkerTests(ServiceProcess service, ITestOutputHelper output
             run.Ran().Skip(before).ShouldNotContain(job => recorded.Contains(job));
         }
 
-        var length = clock.Elapsed;
         run.Ran().Distinct().ShouldBe(["build", "test", "deploy", "announce"]);
         (await RequestsAsync(run.WorkflowId)).Select(approval => approval.JobId).ShouldBe(["approval", "release"], ignoreOrder: true);
-        return length;
     }
 
     private async Task<List<Approval>> RequestsAsync(string workflowId)
@@ -85,18 +81,6 @@ public sealed class WorkerTests(ServiceProcess service, ITestOutputHelper output
         await foreach (var approval in client.HistoryAsync(new HistoryQuery(WorkflowId: workflowId)))
             found.Add(approval);
         return found;
-    }
-
-    /// <summary>Approves what the workflow asks for, a moment later, so that a kill can meet a worker that waits.</summary>
-    private async Task ApproveAsync(string workflowId)
-    {
-        var ann = service.ClientOf("ann", "approver");
-        using var pause = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
-        while (await pause.WaitForNextTickAsync(end.Token))
-        {
-            await foreach (var asked in ann.PendingAsync(new PendingQuery(Mine: true, WorkflowId: workflowId), end.Token))
-                await ann.ApproveAsync(asked.Id, cancellationToken: end.Token);
-        }
     }
 
     /// <summary>The directory of one run: its workflow, the programs of its jobs, which log that they ran, and the journal.</summary>

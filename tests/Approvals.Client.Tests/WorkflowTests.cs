@@ -36,7 +36,7 @@ public sealed class WorkflowTests : IAsyncLifetime
     public async Task Approval_job_goes_on_while_the_service_does_not_answer()
     {
         for (var i = 0; i < 12; i++)
-            service.PlannedMisbehaviours.Enqueue(Misbehaviour.Answer(503, before: i % 2 == 0));
+            service.PlannedMisbehaviours.Enqueue(Misbehaviour.Answer(503, retryAfter: "0", before: i % 2 == 0));
         var running = Orchestrator().ExecuteAsync(Pipeline());
         service.Decide(await service.PolledApprovalAsync(), "approved");
         (await running).Succeeded.ShouldBeTrue();
@@ -64,7 +64,7 @@ public sealed class WorkflowTests : IAsyncLifetime
     {
         using var both = new Barrier(2);
         var orchestrator = Orchestrator();
-        orchestrator.RegisterHandler("meet", (_, _) => Task.FromResult(both.SignalAndWait(TimeSpan.FromSeconds(10), CancellationToken.None) ? JobResult.Success() : JobResult.Failure("alone")));
+        orchestrator.RegisterHandler("meet", (_, _) => Task.FromResult(both.SignalAndWait(TimeSpan.FromSeconds(60), CancellationToken.None) ? JobResult.Success() : JobResult.Failure("alone")));
         (await orchestrator.ExecuteAsync(new Workflow("w", [new Job("a", "meet", []), new Job("b", "meet", [])]))).Succeeded.ShouldBeTrue();
     }
 

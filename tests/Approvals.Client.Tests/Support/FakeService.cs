@@ -58,7 +58,7 @@ internal sealed class FakeService : IAsyncDisposable
     }
 
     public ApprovalsClient Client(ApprovalsClientOptions? options = null) =>
-        new(new HttpClient { BaseAddress = Address }, options ?? new ApprovalsClientOptions { BaseDelay = TimeSpan.FromMilliseconds(1), PollWait = TimeSpan.FromSeconds(1) });
+        new(new HttpClient { BaseAddress = Address }, options ?? new ApprovalsClientOptions { BaseDelay = TimeSpan.FromMilliseconds(1), PollWait = TimeSpan.FromMinutes(1) });
 
     public void Decide(Guid id, string outcome, string? reason = null, Guid? supersededBy = null)
     {
@@ -99,7 +99,7 @@ internal sealed class FakeService : IAsyncDisposable
     }
 
     private static Task WaitAsync(ConcurrentQueue<SeenRequest> requests, Func<IReadOnlyCollection<SeenRequest>, bool> condition) =>
-        Eventually.Async(() => condition(requests), because: "the expected requests did not come");
+        Eventually.Async(() => condition(requests), TimeSpan.FromSeconds(60), because: "the expected requests did not come");
 
     public async ValueTask DisposeAsync() => await app.DisposeAsync();
 

@@ -46,6 +46,7 @@ public sealed class ServiceProcess : IAsyncLifetime
         start.Environment["Database__ConnectionString"] = "Data Source=approvals.db";
         start.Environment["Auth__Jwt__SigningKey"] = Tokens.SigningKey;
         start.Environment["RateLimits__PermitsPerMinute"] = "0";
+        start.Environment["Testing__TimeLimitFactor"] = $"{TestTimeLimits.Factor}";
         process = Process.Start(start)!;
         using var http = new HttpClient { BaseAddress = Address };
         await Eventually.Async(() => IsReadyAsync(http), TimeSpan.FromSeconds(90), "the service did not become ready");
