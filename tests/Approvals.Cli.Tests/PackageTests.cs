@@ -2,6 +2,7 @@ using Approvals.Cli.Tests.Support;
 
 namespace Approvals.Cli.Tests;
 
+[Trait("Tier", "System")]
 public sealed class PackageTests
 {
     [Fact]

@@ -193,8 +193,11 @@ public sealed class ReadTests
     [Fact]
     public async Task A_service_that_does_not_answer_is_named()
     {
-        var run = await Run.Async(new FakeService(), "show", FakeService.Id, "--url", "http://elsewhere:1234");
-        run.ShouldBe(new Run(1, "", "Cannot reach http://elsewhere:1234/: Connection refused (elsewhere:1234). Check --url or APPROVALS_URL, and make sure the server is running.\n"));
+        using var http = new HttpClient(new FakeService()) { BaseAddress = new Uri("http://elsewhere:1234/") };
+        var client = new Client.ApprovalsClient(http, new Client.ApprovalsClientOptions { MaxAttempts = 1 });
+        var failure = await Should.ThrowAsync<Client.ApprovalsException>(() => client.GetAsync(Guid.Empty));
+        Output.ErrorText.Of(failure, http.BaseAddress)
+            .ShouldBe("Cannot reach http://elsewhere:1234/: Connection refused (elsewhere:1234). Check --url or APPROVALS_URL, and make sure the server is running.");
     }
 
     [Theory]

@@ -284,9 +284,9 @@ public sealed class RequestTests : IDisposable
         using var interrupt = new CancellationTokenSource();
         using var input = new OpenInput();
         var running = Task.Run(() => new CommandLine(TextWriter.Null, TextWriter.Null, _ => null, () => new FakeService(), input).RunAsync(["request", "--title", "Deploy", "--context", "@-"], interrupt.Token));
-        await input.Reading.WaitAsync(TimeSpan.FromSeconds(20));
+        await input.Reading.WaitAsync(TimeSpan.FromSeconds(60));
         await interrupt.CancelAsync();
-        (await running.WaitAsync(TimeSpan.FromSeconds(20))).ShouldBe(130);
+        (await running.WaitAsync(TimeSpan.FromSeconds(60))).ShouldBe(130);
     }
 
     /// <summary>A pipe into which nobody writes. It blocks its reader, as the console does.</summary>

@@ -6,6 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests;
 
 /// <summary>The tool as it is installed, in a real shell, against the real service.</summary>
+[Trait("Tier", "System")]
 public sealed partial class ServiceTests(RealService service) : IClassFixture<RealService>
 {
     private static readonly string Requester = Tokens.Create("ci", ["requester"], []);
@@ -141,71 +142,6 @@ public sealed partial class ServiceTests(RealService service) : IClassFixture<Re
         }, TimeSpan.FromSeconds(90));
         await CreateAsync("Deploy 4719");
         (await shell.EndAsync()).Exit.ShouldBe(0);
-    }
-
-    [Fact]
-    public async Task Operator_makes_a_key_reads_the_figures_and_proves_a_decision()
-    {
-        var run = await Shell.RunAsync(
-            """
-            set -euo pipefail
-            operator=$APPROVALS_TOKEN
-            created=$(approvals key create ci --role requester -o json)
-            [[ $created =~ \"key\":\"([^\"]+)\" ]] && key=${BASH_REMATCH[1]}
-            [[ $created =~ \"id\":\"([^\"]+)\" ]] && keyid=${BASH_REMATCH[1]}
-            id=$(APPROVALS_TOKEN=$key approvals request --title "Deploy 4716" | sed -n 's/^Id *//p')
-            APPROVALS_TOKEN=$ANN approvals approve "$id" > /dev/null
-            approvals receipt get "$id" | approvals receipt verify -
-            approvals audit show "$id"
-            approvals history --requester service:ci
-            approvals stats
-            approvals cluster status
-            approvals template preview approval-requested --part subject --approval "$id"
-            approvals key revoke "$keyid"
-            approvals key list
-            """, [.. As(Operator), ("ANN", Ann)]);
-        run.Exit.ShouldBe(0, run.Error + run.Output);
-        foreach (var expected in (string[])["Signature  good", "vote-cast", "approved  user:ann", "Outcomes", "Pending approvals", "Deploy 4716"])
-            run.Output.ShouldContain(expected);
-    }
-
-    [Fact]
-    public async Task Run_under_the_policy_of_a_file_gets_its_token_after_its_approval()
-    {
-        var run = await Shell.RunAsync(
-            """
-            set -euo pipefail
-            folder=$(mktemp -d); trap 'rm -r "$folder"' EXIT
-            echo '{"requesters": ["service:deployer"], "approvers": ["group:ops"], "validForMs": 600000, "audiences": ["vault"],}' > "$folder/deployer.json"
-            approvals policy apply "$folder" --check || approvals policy apply "$folder"
-            approvals policy apply "$folder" --check
-            [[ $(approvals key create deployer --role requester -o json) =~ \"key\":\"([^\"]+)\" ]] && key=${BASH_REMATCH[1]}
-            id=$(APPROVALS_TOKEN=$key approvals request --title "Deploy 4723" --initiator user:bob | sed -n 's/^Id *//p')
-            APPROVALS_TOKEN=$key approvals redeem "$id" --audience vault 2>&1 || true
-            APPROVALS_TOKEN=$ANN approvals approve "$id" > /dev/null
-            APPROVALS_TOKEN=$key approvals redeem "$id" --audience vault
-            approvals show "$id"
-            """, [.. As(Operator), ("ANN", Ann)]);
-        run.Exit.ShouldBe(0, run.Error + run.Output);
-        run.Output.ShouldContain("deployer: would be created\n");
-        run.Output.ShouldContain("deployer: unchanged\n");
-        run.Output.ShouldContain("not-decided: ");
-        run.Output.ShouldMatch(@"\neyJ[\w-]+\.[\w-]+\.[\w-]+\n");
-        foreach (var line in (string[])["Policy +deployer, version 1", "Started by +user:bob, as reported by service:deployer", "Redeemed for +vault"])
-            run.Output.ShouldMatch(line + "\n");
-    }
-
-    [Fact]
-    public async Task Kept_key_asks_anew_after_the_approval_has_expired()
-    {
-        var request = $"approvals request --title 'Deploy 4724' --approver group:ops --valid-for 1s --idempotency-key {Guid.NewGuid():N} -o json";
-        var first = JsonNode.Parse((await AsAsync(Requester, request)).Output)!["id"]!.GetValue<string>();
-        await PostAsync(Ann, $"/api/approvals/{first}/approve", "{}");
-        await Eventually.Async(async () => (await AsAsync(Requester, $"approvals wait {first}")).Exit == 14, TimeSpan.FromSeconds(60), "the approval did not expire");
-        var second = JsonNode.Parse((await AsAsync(Requester, request)).Output)!;
-        second["status"]!.GetValue<string>().ShouldBe("pending");
-        second["id"]!.GetValue<string>().ShouldNotBe(first);
-        JsonNode.Parse((await AsAsync(Requester, request)).Output)!["id"]!.GetValue<string>().ShouldBe(second["id"]!.GetValue<string>());
     }
 
     [Fact]

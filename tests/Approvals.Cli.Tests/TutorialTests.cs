@@ -7,6 +7,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests;
 
 /// <summary>Follows docs/tutorial.md from its beginning to its end: pastes its commands into a shell, and decides where it has a person decide.</summary>
+[Trait("Tier", "System")]
 public sealed partial class TutorialTests(RealService service) : IClassFixture<RealService>
 {
     private static readonly string Page = File.ReadAllText(Path.Combine(Built.Root, "docs/tutorial.md"));

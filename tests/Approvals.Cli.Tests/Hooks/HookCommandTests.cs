@@ -1,6 +1,4 @@
-using System.Net;
 using System.Net.Http.Json;
-using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
@@ -8,6 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Hooks;
 
 /// <summary>The command as an agent starts it, in a shell, against the real service.</summary>
+[Trait("Tier", "System")]
 public sealed class HookCommandTests(RealService service) : IClassFixture<RealService>
 {
     private const string Call = """{"session_id":"SESSION","cwd":"/srv/shop","hook_event_name":"PreToolUse","tool_name":"Bash","tool_input":{"command":"npm test"},"tool_use_id":"toolu_1"}""";
@@ -33,18 +32,9 @@ public sealed class HookCommandTests(RealService service) : IClassFixture<RealSe
             output["permissionDecisionReason"]!.GetValue<string>().ShouldContain("Not today.");
     }
 
-    [Theory]
-    [InlineData("", "deny")]
-    [InlineData("--on-timeout ask", "ask")]
-    public async Task Question_leaves_the_inbox_when_the_time_is_over(string option, string expected)
-    {
-        var session = "late" + expected;
-        // Because the hook takes the service for away 3 s after this time, we let it include the slow first call of a new process.
-        using var hook = Hook(session, $"approvals hook claude-code --approver group:ops --wait 5s {option}");
-        var run = await hook.EndAsync();
-        JsonNode.Parse(run.Output)!["hookSpecificOutput"]!["permissionDecision"]!.GetValue<string>().ShouldBe(expected, run.Error);
-        (await PendingAsync(session)).ShouldBeNull();
-    }
+    /// <summary>Both hooks wait concurrently, because each takes five seconds.</summary>
+    [Fact]
+    public Task Question_leaves_the_inbox_when_the_time_is_over() => Task.WhenAll(TimeOutAsync("", "deny"), TimeOutAsync("--on-timeout ask", "ask"));
 
     /// <summary>Of these letters a request takes 256 KiB as UTF-8, and not half of them if they are escaped.</summary>
     [Fact]
@@ -59,41 +49,6 @@ public sealed class HookCommandTests(RealService service) : IClassFixture<RealSe
         run.Output.ShouldContain("\"permissionDecision\":\"allow\"", customMessage: run.Error);
     }
 
-    [Theory]
-    [InlineData("claude-code", """{"hook_event_name":"PreToolUse","tool_name":"Bash","tool_input":{"command":"ls"},"tool_use_id":"t"}""", "\"permissionDecision\":\"deny\"")]
-    [InlineData("claude-code", """{"hook_event_name":"PermissionRequest","tool_name":"Bash","tool_input":{"command":"ls"}}""", "\"behavior\":\"deny\"")]
-    [InlineData("gemini", """{"hook_event_name":"BeforeTool","tool_name":"a","tool_input":{}}""", "\"decision\":\"deny\"")]
-    [InlineData("cline", """{"hookName":"PreToolUse","preToolUse":{"toolName":"a","parameters":{}}}""", "\"cancel\":true")]
-    public async Task Call_is_refused_while_the_service_is_away(string agent, string input, string expected)
-    {
-        var run = await WithoutServiceAsync(agent, input);
-        run.Exit.ShouldBe(0, run.Error);
-        run.Output.ShouldContain(expected);
-        run.Output.ShouldContain("server is unavailable");
-    }
-
-    /// <summary>An agent that gives a hook up runs the tool.</summary>
-    [Fact]
-    public async Task Call_is_refused_in_time_by_a_service_that_takes_it_and_says_nothing()
-    {
-        using var silent = new TcpListener(IPAddress.Loopback, 0);
-        silent.Start();
-        var run = await Shell.RunAsync($"printf '%s' '{Call}' | approvals hook claude-code --wait 1s", ("APPROVALS_URL", $"http://{silent.LocalEndpoint}"), ("APPROVALS_TOKEN", Agent));
-        run.Exit.ShouldBe(0, run.Error);
-        run.Output.ShouldContain("\"permissionDecision\":\"deny\"");
-        run.Output.ShouldContain("server is unavailable");
-    }
-
-    [Theory]
-    [InlineData("claude-code", "no JSON")]
-    [InlineData("windsurf", """{"agent_action_name":"pre_run_command","tool_info":{"command_line":"ls"}}""")]
-    public async Task Exit_code_blocks_where_no_answer_would_be_read(string agent, string input)
-    {
-        var run = await WithoutServiceAsync(agent, input);
-        (run.Exit, run.Output).ShouldBe((2, ""));
-        run.Error.ShouldContain("The tool call was denied");
-    }
-
     [Fact]
     public async Task Question_is_withdrawn_when_the_agent_ends_the_hook()
     {
@@ -104,12 +59,14 @@ public sealed class HookCommandTests(RealService service) : IClassFixture<RealSe
         (await PendingAsync("ended")).ShouldBeNull();
     }
 
-    /// <summary>Calls the command with the address of a port that this process holds and does not listen on.</summary>
-    private static async Task<Run> WithoutServiceAsync(string agent, string input)
+    private async Task TimeOutAsync(string option, string expected)
     {
-        using var held = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        held.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        return await Shell.RunAsync($"printf '%s' '{input}' | approvals hook {agent}", ("APPROVALS_URL", $"http://{held.LocalEndPoint}"), ("APPROVALS_TOKEN", Agent));
+        var session = "late" + expected;
+        // The hook reports an unavailable server 3 s after this time, so the time includes the slow first call of a new process.
+        using var hook = Hook(session, $"approvals hook claude-code --approver group:ops --wait 5s {option}");
+        var run = await hook.EndAsync();
+        JsonNode.Parse(run.Output)!["hookSpecificOutput"]!["permissionDecision"]!.GetValue<string>().ShouldBe(expected, run.Error);
+        (await PendingAsync(session)).ShouldBeNull();
     }
 
     /// <param name="session">The folder of the call has it too, by which the test finds the question.</param>

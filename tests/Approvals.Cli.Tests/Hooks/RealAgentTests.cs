@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Hooks;
 
 /// <summary>The real coding agents with the generated settings, the real service and a scripted model, in a network namespace that has only loopback.</summary>
-[Trait("Run", "ByHand")]
+[Trait("Tier", "System")]
 public sealed class RealAgentTests
 {
     private static readonly string[] Approved = ["approval", "edit-approval"];
@@ -24,7 +24,7 @@ public sealed class RealAgentTests
     public async Task Only_an_approval_creates_the_marker_file(string agent, params string[] commentedSituations)
     {
         var folder = Path.Combine(Built.Root, "tests/coding-agents");
-        Directory.Exists(Path.Combine(folder, "node_modules")).ShouldBeTrue("run 'npm ci' in tests/coding-agents first; ./test --all does");
+        Directory.Exists(Path.Combine(folder, "node_modules")).ShouldBeTrue("run 'npm ci' in tests/coding-agents first; ./test --system does");
         string[] situations =
             [.. Approved, "rejection", "edit-rejection", "timeout", "revoked-key", .. agent.EndsWith("-http", StringComparison.Ordinal) ? OverHttp : OverCommand, "service-sigterm", "service-down"];
         using var shell = new Shell(

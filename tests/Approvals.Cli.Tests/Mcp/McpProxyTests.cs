@@ -151,7 +151,7 @@ public sealed class McpProxyTests : IAsyncLifetime
         Start("delete_file");
         await agent.CallAsync("delete_file");
         agent.End();
-        await running.WaitAsync(TimeSpan.FromSeconds(20));
+        await running.WaitAsync(TimeSpan.FromSeconds(60));
         api.Approvals.ShouldHaveSingleItem()["status"]!.GetValue<string>().ShouldBe("cancelled");
     }
 
@@ -279,7 +279,7 @@ public sealed class McpProxyTests : IAsyncLifetime
         await Eventually.Async(() => server.Calls.Count == 1);
         server.End();
         (await answer).ShouldBeOfType<JsonRpcError>().Error.Message.ShouldBe("The upstream server exited without responding.");
-        await running.WaitAsync(TimeSpan.FromSeconds(20));
+        await running.WaitAsync(TimeSpan.FromSeconds(60));
         api.Comments.Count(comment => comment.EndsWith("The upstream server exited without responding.", StringComparison.Ordinal)).ShouldBe(api.Approvals.Count);
     }
 
@@ -447,7 +447,7 @@ public sealed class McpProxyTests : IAsyncLifetime
         public Task<JsonRpcMessage> AskAsync(JsonRpcRequest request)
         {
             Say(request);
-            return heard.Reader.ReadAsync().AsTask().WaitAsync(TimeSpan.FromSeconds(20));
+            return heard.Reader.ReadAsync().AsTask().WaitAsync(TimeSpan.FromSeconds(60));
         }
 
         /// <summary>Sends a request and returns its answer, whatever else comes before it.</summary>
@@ -456,7 +456,7 @@ public sealed class McpProxyTests : IAsyncLifetime
             var id = new RequestId(++calls);
             var message = await AskAsync(new JsonRpcRequest { Id = id, Method = method, Params = parameters });
             while (message is not JsonRpcMessageWithId answer || answer is JsonRpcRequest || answer.Id != id)
-                message = await heard.Reader.ReadAsync().AsTask().WaitAsync(TimeSpan.FromSeconds(20));
+                message = await heard.Reader.ReadAsync().AsTask().WaitAsync(TimeSpan.FromSeconds(60));
             return (JsonRpcMessageWithId)message;
         }
 

@@ -13,6 +13,9 @@ internal sealed class FakeService : HttpMessageHandler
 
     public List<Call> Calls { get; } = [];
 
+    /// <summary>The Retry-After header of every answer. The client does not retry if the delay is longer than a minute.</summary>
+    public TimeSpan? RetryAfter { get; init; }
+
     /// <summary>Runs before a call is answered.</summary>
     public Func<string, Task> Before { get; set; } = _ => Task.CompletedTask;
 
@@ -57,6 +60,7 @@ internal sealed class FakeService : HttpMessageHandler
         var answer = new HttpResponseMessage(status) { Content = status == HttpStatusCode.NoContent ? null : new StringContent(body, Encoding.UTF8, type) };
         if ((int)status is >= 300 and < 400)
             answer.Headers.Location = new Uri(body);
+        answer.Headers.RetryAfter = RetryAfter is { } delay ? new(delay) : null;
         return answer;
     }
 }

@@ -24,6 +24,7 @@ public sealed class RealService : IAsyncLifetime
         ["Cluster__DrainDelay"] = "0",
         ["PublicUrl"] = Url,
         ["RateLimits__PermitsPerMinute"] = "0",
+        ["Testing__TimeLimitFactor"] = $"{TestTimeLimits.Factor}",
     };
 
     public async Task InitializeAsync()

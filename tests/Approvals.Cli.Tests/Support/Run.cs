@@ -8,11 +8,17 @@ internal sealed record Run(int Exit, string Output, string Error)
     /// <summary>Calls the tool in this process.</summary>
     public static Task<Run> Async(FakeService service, params string[] args) => Async(service, "", CancellationToken.None, args);
 
-    public static async Task<Run> Async(FakeService service, string input, CancellationToken cancellationToken, params string[] args)
+    public static Task<Run> Async(FakeService service, string input, CancellationToken cancellationToken, params string[] args) => Async(() => service, input, args, cancellationToken);
+
+    /// <summary>Calls the tool in this process, against the real server.</summary>
+    public static Task<Run> Async(RealService service, string token, string[] args, string input = "") =>
+        Async(() => new SocketsHttpHandler(), input, [.. args, "--url", service.Url, "--token", token], CancellationToken.None);
+
+    private static async Task<Run> Async(Func<HttpMessageHandler> handler, string input, string[] args, CancellationToken cancellationToken)
     {
         using var output = new StringWriter();
         using var error = new StringWriter();
-        var exit = await new CommandLine(output, error, Settings.GetValueOrDefault, () => service, new StringReader(input)).RunAsync(args, cancellationToken);
+        var exit = await new CommandLine(output, error, Settings.GetValueOrDefault, handler, new StringReader(input)).RunAsync(args, cancellationToken);
         return new Run(exit, output.ToString(), error.ToString());
     }
 }

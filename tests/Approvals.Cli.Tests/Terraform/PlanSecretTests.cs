@@ -88,19 +88,22 @@ public sealed class PlanSecretTests
     }
 
     [Fact]
+    [Trait("Kind", "Property")]
     public async Task Random_changes_never_leak_a_marked_value_and_never_become_equal()
     {
-        var random = new Random(43);
+        var seed = Testing.Rounds.Seed();
+        var random = new Random(seed);
         var serial = 0;
-        for (var round = 0; round < 300; round++)
+        for (var round = 0; round < Testing.Rounds.Of(300); round++)
         {
             var (before, after) = (Generate(3, false), Generate(3, false));
             var change = new JsonObject { ["actions"] = new JsonArray("update") };
             foreach (var (name, node) in new[] { ("before", before.Value), ("after", after.Value), ("before_sensitive", before.Marks), ("after_sensitive", after.Marks) })
                 change[name] = new JsonObject { ["x"] = node };
             var masked = (await Plans.ReduceAsync($"{{'resource_changes':[{{'change':{change.ToJsonString()}}}]}}")).FirstChange();
-            masked.ToJsonString().ShouldNotContain("secret", customMessage: change.ToJsonString());
-            JsonNode.DeepEquals(masked["before"], masked["after"]).ShouldBe(JsonNode.DeepEquals(before.Value, after.Value), change.ToJsonString());
+            var input = $"APPROVALS_SEED={seed}: {change.ToJsonString()}";
+            masked.ToJsonString().ShouldNotContain("secret", customMessage: input);
+            JsonNode.DeepEquals(masked["before"], masked["after"]).ShouldBe(JsonNode.DeepEquals(before.Value, after.Value), input);
         }
 
         (JsonNode? Value, JsonNode? Marks) Generate(int depth, bool isSecret)
