@@ -4,6 +4,7 @@ namespace Approvals.Samples.Tests;
 
 /// <summary>The commands and the first program of <c>docs/client.md</c>, as somebody follows them who has never built the client.</summary>
 [Collection(LiveServiceCollection.Name)]
+[Trait("Tier", "System")]
 public sealed class ClientInstallationTests(LiveService service)
 {
     [Fact]

@@ -7,6 +7,7 @@ namespace Approvals.Samples.Tests;
 
 /// <summary>The samples that ask, wait and go on by themselves, each run as it is against the real service.</summary>
 [Collection(LiveServiceCollection.Name)]
+[Trait("Tier", "System")]
 public sealed class ClientSampleTests(LiveService service)
 {
     [Fact]

@@ -9,6 +9,7 @@ namespace Approvals.Samples.Tests;
 
 /// <summary>The samples that connect the service with a workflow engine, against a fake of the engine's endpoint.</summary>
 [Collection(LiveServiceCollection.Name)]
+[Trait("Tier", "System")]
 public sealed class EngineSampleTests(LiveService service) : IDisposable
 {
     private readonly HttpClient http = new();

@@ -3,7 +3,7 @@ using Approvals.Testing;
 
 namespace Approvals.Samples.Tests;
 
-/// <summary>The package in <c>clients/python</c>: its own tests, its types and style, and its page as somebody follows it who has never seen it.</summary>
+/// <summary>The package in <c>clients/python</c>: its own tests, and its page as somebody follows it who has never seen it.</summary>
 [Collection(LiveServiceCollection.Name)]
 public sealed class PythonClientTests(LiveService service)
 {
@@ -13,21 +13,15 @@ public sealed class PythonClientTests(LiveService service)
     public async Task Tests_of_the_package_pass()
     {
         await service.PutClientAllowancePolicyAsync();
-        await using var tests = StartInClient(Sample.Python, "-m", "unittest", "discover", "--top-level-directory", ".", "--start-directory", "tests");
+        await using var tests = Sample.StartIn(
+            Client, service, "python3", ["-m", "unittest", "discover", "--top-level-directory", ".", "--start-directory", "tests"],
+            ("PYTHONPATH", "src"), ("APPROVER_TOKEN", Tokens.Create("ann@example.com", ["approver"], ["ops"])));
         (await tests.ExitAsync(within: TimeSpan.FromMinutes(5))).ShouldBe(0, tests.Output);
         tests.Output.ShouldMatch(@"Ran \d\d+ tests in [\d.]+s\n\nOK\n", "some were skipped");
     }
 
     [Fact]
-    public async Task Package_and_the_programs_that_use_it_are_fully_typed()
-    {
-        await using var types = StartInClient("mypy", "--strict", "--cache-dir", "/dev/null", "src/approvals", "tests", "../../samples/python/refund.py");
-        (await types.ExitAsync(within: TimeSpan.FromMinutes(5))).ShouldBe(0, types.Output);
-        await using var style = StartInClient("flake8");
-        (await style.ExitAsync()).ShouldBe(0, style.Output);
-    }
-
-    [Fact]
+    [Trait("Tier", "System")]
     public async Task Package_can_be_installed_and_used_as_its_page_says()
     {
         var page = await File.ReadAllTextAsync(Path.Combine(Client, "README.md"));
@@ -58,7 +52,4 @@ public sealed class PythonClientTests(LiveService service)
             Directory.Delete(folder, recursive: true);
         }
     }
-
-    private Sample StartInClient(string program, params string[] arguments) => Sample.StartIn(
-        Client, service, program, arguments, ("PYTHONPATH", "src"), ("MYPYPATH", "src"), ("APPROVER_TOKEN", Tokens.Create("ann@example.com", ["approver"], ["ops"])));
 }

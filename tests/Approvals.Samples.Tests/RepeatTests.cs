@@ -5,6 +5,7 @@ namespace Approvals.Samples.Tests;
 
 /// <summary>What is asked when a step runs again, beside another one, or not to its end.</summary>
 [Collection(LiveServiceCollection.Name)]
+[Trait("Tier", "System")]
 public sealed class RepeatTests(LiveService service, JenkinsWorkspace workspace) : IClassFixture<JenkinsWorkspace>
 {
     private readonly string run = Guid.NewGuid().ToString("N");

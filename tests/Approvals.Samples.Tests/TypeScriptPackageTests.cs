@@ -7,20 +7,19 @@ namespace Approvals.Samples.Tests;
 [Collection(LiveServiceCollection.Name)]
 public sealed class TypeScriptPackageTests(LiveService service)
 {
-    [Fact]
-    public async Task Package_passes_its_own_tests()
-    {
-        await TypeScriptPackage.BuiltAsync();
-        await service.PutClientAllowancePolicyAsync();
-        await using var tests = Sample.StartIn(
-            TypeScriptPackage.Folder, service, "npm", ["test"], ("APPROVER_TOKEN", Tokens.Create("ann@example.com", ["approver"], ["ops"])));
-        (await tests.ExitAsync(within: TimeSpan.FromMinutes(5))).ShouldBe(0, tests.Output);
-    }
+    /// <summary>The test file that kills and restarts a program for each agent framework.</summary>
+    private const string AgentRestarts = "agents.test.js";
 
     [Fact]
-    public Task Package_follows_the_rules_of_its_linter() => TypeScriptPackage.RunAsync("npm", "run", "lint");
+    public Task Package_passes_its_own_tests() =>
+        RunTestsAsync(Directory.GetFiles(Path.Combine(TypeScriptPackage.Folder, "tests"), "*.test.js").Where(file => Path.GetFileName(file) != AgentRestarts));
 
     [Fact]
+    [Trait("Tier", "System")]
+    public Task Agents_resume_after_they_were_killed() => RunTestsAsync(["tests/" + AgentRestarts]);
+
+    [Fact]
+    [Trait("Tier", "System")]
     public async Task Package_installs_and_its_example_compiles_with_the_defaults_of_the_compiler()
     {
         await TypeScriptPackage.BuiltAsync();
@@ -43,5 +42,14 @@ public sealed class TypeScriptPackageTests(LiveService service)
         {
             Directory.Delete(folder, recursive: true);
         }
+    }
+
+    private async Task RunTestsAsync(IEnumerable<string> files)
+    {
+        await TypeScriptPackage.BuiltAsync();
+        await service.PutClientAllowancePolicyAsync();
+        await using var tests = Sample.StartIn(
+            TypeScriptPackage.Folder, service, "node", ["--test", "--test-concurrency=2", .. files], ("APPROVER_TOKEN", Tokens.Create("ann@example.com", ["approver"], ["ops"])));
+        (await tests.ExitAsync(within: TimeSpan.FromMinutes(5))).ShouldBe(0, tests.Output);
     }
 }

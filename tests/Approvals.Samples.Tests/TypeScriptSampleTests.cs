@@ -10,6 +10,7 @@ namespace Approvals.Samples.Tests;
 /// looks for packages in the folders above a file.
 /// </summary>
 [Collection(LiveServiceCollection.Name)]
+[Trait("Tier", "System")]
 public sealed class TypeScriptSampleTests(LiveService service)
 {
     private static readonly string Packages = TypeScriptPackage.Folder;
@@ -142,7 +143,6 @@ public sealed class TypeScriptSampleTests(LiveService service)
 
     /// <summary>The tests of the package kill a program like this one too.</summary>
     [Fact]
-    [Trait("Run", "ByHand")]
     public async Task Graph_that_was_killed_asks_once_and_resumes_each_interrupt_with_its_own_decision()
     {
         await Compiled.Value;
@@ -172,7 +172,6 @@ public sealed class TypeScriptSampleTests(LiveService service)
 
     /// <summary>The tests of the package kill a program like this one too.</summary>
     [Fact]
-    [Trait("Run", "ByHand")]
     public async Task Agent_that_was_killed_asks_once_for_each_call_and_gets_the_decision_about_it()
     {
         await Compiled.Value;

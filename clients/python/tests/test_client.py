@@ -28,6 +28,9 @@ from .fake_service import (
 
 DEPLOY = CreateApproval("Deploy")
 
+# Only keeps a broken test from hanging.
+SECONDS = 120.0
+
 
 def in_turn(*replies: Optional[Reply]) -> "Answers":
     return Answers(replies)
@@ -186,12 +189,13 @@ class CutAnswers(unittest.TestCase):
                 before = set(threading.enumerate())
                 client = AsyncApprovalsClient(ApprovalsClient(service.url))
                 try:
-                    decided = asyncio.run(client.wait_for_decision("4711", 10))
+                    waiting = client.wait_for_decision("4711", SECONDS)
+                    decided = asyncio.run(waiting)
                 finally:
                     is_over.set()
                     for thread in set(threading.enumerate()) - before:
                         if thread.name == "approvals":
-                            thread.join(10)
+                            thread.join(SECONDS)
         self.assertEqual(decided.status, "approved")
 
     def test_cut_in_a_body_without_length_is_a_lost_connection(self) -> None:
@@ -360,9 +364,10 @@ class Questions(unittest.TestCase):
                 return Reply(200, approval())
             return Reply(200, "<html>Sign in first.</html>")
 
+        without_pauses(self, "_waits")
         with FakeService(answer) as service:
             decision = ApprovalsClient(service.url).decision("4711")
-            self.assertEqual(decision.result(10).status, "approved")
+            self.assertEqual(decision.result(SECONDS).status, "approved")
 
     def test_wait_ends_in_time(self) -> None:
         with FakeService(in_turn(Reply(204))) as service:
@@ -387,5 +392,5 @@ class ThreadsTest(unittest.TestCase):
             waits = [client.decision(str(n)) for n in range(20)]
             for wait in waits:
                 with self.assertRaises(ApprovalsException):
-                    wait.result(10)
+                    wait.result(SECONDS)
         self.assertLess(threading.active_count(), 40)

@@ -32,7 +32,7 @@ from approvals import (
 from approvals._json import hash_of
 
 OPS = ["group:ops"]
-SECONDS = 60.0
+SECONDS = 120.0
 
 # Asks, and says when it has begun and how it ended.
 PROGRAM = """
@@ -51,12 +51,16 @@ def people() -> ApprovalsClient:
 def asked(title: str, count: int = 1) -> List[Approval]:
     """The pending questions with this title, as soon as there are so many."""
     until = time.monotonic() + SECONDS
-    while time.monotonic() < until:
+    for change in ApprovalsClient().changes():
+        # Each batch of changes ends with one that has only a position.
+        if change.id is not None:
+            continue
         all_pending = people().pending(q=title.split()[-1])
         found = [one for one in all_pending if one.title == title]
         if len(found) >= count:
             return found
-        time.sleep(0.05)
+        if time.monotonic() > until:
+            break
     raise AssertionError(f"Nobody asked {title!r} {count} times.")
 
 

@@ -1,23 +1,39 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ApprovalsClient, Gate } from "approvals-client";
+import { Backoff } from "../dist/timing.js";
 import { serve } from "./service.js";
 
 const approved = { id: "4711", status: "approved", title: "Deploy", decision: { outcome: "approved", cause: "votes", reason: null } };
 
 const expired = (status) => ({ status, json: { status, code: "expired", detail: "The approval has expired." } });
 
+/** Ends each of the client's pauses between attempts immediately, and returns the list that records them. Other timers run as usual. */
+function skipPauses(t) {
+  const pauses = [];
+  const backoff = t.mock.method(Backoff.prototype, "next");
+  const { setTimeout } = globalThis;
+  t.mock.method(globalThis, "setTimeout", (callback, delay, ...rest) => {
+    const isPause = backoff.mock.calls.some(({ result }) => result === delay);
+    if (isPause) pauses.push(delay);
+    return setTimeout(callback, isPause ? 0 : delay, ...rest);
+  });
+  return pauses;
+}
+
 test("A call is repeated with its key and text after 503, 429 and a lost answer", async (t) => {
+  const pauses = skipPauses(t);
   const seen = [];
-  const answers = [{ status: 503 }, null, { status: 429, headers: { "Retry-After": "1" }, json: { code: "rate-limited" } }, { status: 201, json: approved }];
+  const answers = [{ status: 503 }, null, { status: 429, headers: { "Retry-After": "30" }, json: { code: "rate-limited" } }, { status: 201, json: approved }];
   const url = await serve(t, ({ headers, body }) => {
-    seen.push({ at: performance.now(), key: headers["idempotency-key"], body });
+    seen.push({ key: headers["idempotency-key"], body });
     return answers[seen.length - 1];
   });
   assert.equal((await new ApprovalsClient({ url, token: "t" }).create({ title: "Deploy" })).id, "4711");
   assert.equal(seen.length, 4);
   assert.equal(new Set(seen.map(({ key, body }) => key + body)).size, 1);
-  assert(seen[3].at - seen[2].at >= 1_000, "it did not wait for as long as the service asked");
+  assert.equal(pauses.length, 3);
+  assert(pauses[2] >= 30_000, "it did not wait for as long as the service asked");
 });
 
 test("A body without a length is a lost answer when it is cut, and an answer when it is whole", async (t) => {
@@ -71,13 +87,16 @@ test("A balancer that leads elsewhere for good is named, and a page of a proxy i
 });
 
 test("A wait goes on after anything but a refusal", async (t) => {
+  const pauses = skipPauses(t);
   const answers = [{ status: 204 }, { status: 302, headers: { Location: "/maintenance" } }, null, { text: "<html></html>" }, { status: 500 }, { json: approved }];
   const url = await serve(t, () => answers.shift());
   assert.equal((await new ApprovalsClient({ url, token: "t" }).waitForDecision("4711")).status, "approved");
   assert.equal(answers.length, 0);
+  assert.equal(pauses.length, 5);
 });
 
 test("An approval that has expired is asked for anew, whenever that is found", async (t) => {
+  skipPauses(t);
   const keys = [];
   const url = await serve(t, ({ method, path, headers }) => {
     if (method === "GET") return path.startsWith("/api/approvals/6/") ? expired(410) : { json: approved };
@@ -95,7 +114,8 @@ test("A token that expired on its way is replaced", async (t) => {
   assert.equal((await new ApprovalsClient({ url, token: () => tokens.shift() }).get("4711")).id, "4711");
 });
 
-test("A service that is not there is named", async () => {
-  await assert.rejects(new ApprovalsClient({ url: "http://127.0.0.1:1", maxAttempts: 1 }).get("4711"), { code: "unavailable", message: /^No response from http:\/\/127\.0\.0\.1:1 \(.+\); the outcome is unknown\.$/ });
+test("A service that does not respond is named", async (t) => {
+  const url = await serve(t, () => null);
+  await assert.rejects(new ApprovalsClient({ url, maxAttempts: 1 }).get("4711"), { code: "unavailable", message: new RegExp(`^No response from ${url} \\(.+\\); the outcome is unknown\\.$`) });
   assert.throws(() => new ApprovalsClient({ url: "approvals.example.com" }), TypeError);
 });

@@ -9,6 +9,7 @@ namespace Approvals.Samples.Tests.Agents;
 
 /// <summary>An agent with the official MCP client, over both transports, and the real service.</summary>
 [Collection(LiveServiceCollection.Name)]
+[Trait("Tier", "System")]
 public sealed class AgentTests(LiveService service, SharedAgents agents) : IClassFixture<SharedAgents>
 {
     private static readonly Dictionary<string, object?> Transfer = new(StringComparer.Ordinal)
@@ -237,7 +238,7 @@ public sealed class AgentTests(LiveService service, SharedAgents agents) : IClas
     {
         private readonly TaskCompletionSource<ProgressNotificationValue> first = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        public Task<ProgressNotificationValue> First => first.Task.WaitAsync(TimeSpan.FromSeconds(20));
+        public Task<ProgressNotificationValue> First => first.Task.WaitAsync(TimeSpan.FromSeconds(60));
 
         public void Report(ProgressNotificationValue value) => first.TrySetResult(value);
     }

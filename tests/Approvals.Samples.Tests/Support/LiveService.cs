@@ -41,6 +41,7 @@ public sealed class LiveService : IAsyncLifetime
         {
             ["ASPNETCORE_ENVIRONMENT"] = "Development",
             ["RateLimits__PermitsPerMinute"] = "0",
+            ["Testing__TimeLimitFactor"] = $"{TestTimeLimits.Factor}",
             ["Auth__Jwt__SigningKey"] = Tokens.SigningKey,
             ["Auth__ApiKeys__0__Key"] = ApiKey,
             ["Auth__ApiKeys__0__Name"] = "ci",

@@ -27,6 +27,7 @@ internal static class TypeScriptPackage
     private static async Task BuildAsync()
     {
         Directory.Exists(Path.Combine(Folder, "node_modules")).ShouldBeTrue("run 'npm ci' in clients/typescript first; ./test does");
-        await RunAsync("npm", "run", "build");
+        // ./lint checks the types.
+        await RunAsync("npm", "run", "build", "--", "--noCheck");
     }
 }
