@@ -132,7 +132,8 @@ class Operator(unittest.TestCase):
         self.wait_for_executor(run)
         log = self.log(run)
         self.assertEqual(task["state"], state, log)
-        self.assertEqual(log.count("deploying approved request"), deployments, log)
+        deployed = log.count("deploying approved request")
+        self.assertEqual(deployed, deployments, log)
         return task
 
     def test_approval_deploys_once_and_clear_asks_again(self):
