@@ -9,7 +9,7 @@ namespace Approvals.Cluster.Tests;
 /// Faults of real nodes raise the delivered alerts, which end after the faults. It runs alone, because an alert begins anew when Prometheus reads no metrics
 /// for a moment, and here it reads them more often than in operation.
 /// </summary>
-[Trait("Run", "ByHand")]
+[Collection("Under load")]
 public sealed class AlertTests(ITestOutputHelper output) : IAsyncLifetime
 {
     private static readonly Person Ci = Person.Of("ci@example.com", "requester");

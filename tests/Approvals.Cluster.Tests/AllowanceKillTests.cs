@@ -23,7 +23,7 @@ public sealed class AllowanceKillTests(MortalNodes nodes)
     public async Task Ten_requests_use_an_allowance_of_ten_although_a_node_dies()
     {
         await PutPolicyAsync(nodes.Database);
-        for (var round = 1; round <= Rounds.Of(1); round++)
+        for (var round = 1; round <= Rounds.Of(2); round++)
         {
             var (victim, survivor) = await nodes.NextAsync();
             var folder = $"/srv/{round}";
@@ -31,8 +31,8 @@ public sealed class AllowanceKillTests(MortalNodes nodes)
             (await Ann.PostAsync(survivor.Client, path + "/approve", new { allowance = new { uses = Uses, forMs = 600_000 } })).Status.ShouldBe(200);
 
             var calls = Enumerable.Range(0, Uses).Select(i => AskAsync(i % 2 == 0 ? [victim, survivor] : [survivor, victim], BodyOf(folder, $"text {i}"))).ToList();
-            // Sometimes the first callers have their answers before the node dies.
-            if (Random.Shared.Next(2) == 0)
+            // In every second round, the first callers have their answers before the node dies.
+            if (round % 2 == 0)
                 await Task.WhenAny(calls);
             await victim.KillAsync();
             var answers = await Task.WhenAll(calls);

@@ -1,10 +1,10 @@
-using System.Globalization;
 using Approvals.Cluster.Tests.Support;
 
 namespace Approvals.Cluster.Tests;
 
 /// <summary>A node that was paused or killed while the other node continued.</summary>
 [Collection("Two nodes")]
+[Trait("Gate", "CI")]
 public sealed class PauseTests(TwoNodes shared) : IAsyncLifetime
 {
     private static readonly Person Ci = Person.Of("ci@example.com", "requester");
@@ -40,12 +40,21 @@ public sealed class PauseTests(TwoNodes shared) : IAsyncLifetime
     [Fact]
     public async Task Timeout_during_a_pause_of_its_node_fires_only_once()
     {
-        var (paused, other) = (cluster.Nodes[0].Host, cluster.Nodes[1].Host.Client);
-        var path = await CreateAsync(paused.Client, timeoutMs: 1000);
+        var owner = await OwnerAsync();
+        var (paused, other) = (owner.Host, cluster.Nodes.Single(node => node != owner).Host.Client);
+        var created = await Deployments.CreateAsync(paused.Client, timeoutMs: 1000);
+        var path = Deployments.PathOf(created);
         paused.Pause();
-        var elsewhere = await Ci.GetAsync(other, path + "/decision?wait=20");
-        paused.Resume();
-        elsewhere.Text("status").ShouldBe("rejected");
+        try
+        {
+            await StoredDeadlines.LatenessAsync(cluster.Database, [created]);
+        }
+        finally
+        {
+            paused.Resume();
+        }
+
+        (await Ci.GetAsync(other, path)).Text("status").ShouldBe("rejected");
         // The other node has removed this node from the cluster, so it may end before it can answer.
         if (await AnsweredAsync(Ann.PostAsync(paused.Client, path + "/approve")) is { Status: not 503 } answer)
             answer.Text("code").ShouldBe("already-decided");
@@ -54,21 +63,21 @@ public sealed class PauseTests(TwoNodes shared) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Timeouts_of_a_killed_node_fire_on_another_node_within_ten_seconds()
+    public async Task Timeouts_of_a_killed_node_fire_on_another_node_without_any_request()
     {
-        const int Approvals = 40;
-        var created = new List<string>();
-        for (var i = 0; i < Approvals; i++)
-            created.Add(await CreateAsync(cluster.Nodes[0].Host.Client, timeoutMs: 3000 + 50 * i));
-        await cluster.Nodes[0].Host.KillAsync();
-        var other = cluster.Nodes[1].Host.Client;
-        foreach (var path in created)
-        {
-            var decided = await Ci.GetAsync(other, path + "/decision?wait=30");
-            var due = TimeOf(decided.Body!.Value.GetProperty("createdAt").GetString()!).AddMilliseconds(decided.Body.Value.GetProperty("timeoutMs").GetInt64());
-            var late = TimeOf(decided.Body.Value.GetProperty("decision").GetProperty("at").GetString()!) - due;
-            late.ShouldBeInRange(TimeSpan.Zero, TimeSpan.FromSeconds(10));
-        }
+        var owner = await OwnerAsync();
+        var created = await Deployments.CreateManyAsync(owner.Host.Client, 40, timeoutMs: 3000);
+        await owner.Host.KillAsync();
+        await StoredDeadlines.LatenessAsync(cluster.Database, created);
+    }
+
+    /// <summary>A node that hosts shards, and therefore hosts the approvals that are created at it.</summary>
+    private async Task<TestNode> OwnerAsync()
+    {
+        var watch = new ClusterWatch(cluster);
+        var oldest = await watch.CoordinatorAsync();
+        await watch.HostsShardsAsync(oldest);
+        return oldest;
     }
 
     /// <summary>The response, or null if the node ended first.</summary>
@@ -83,8 +92,6 @@ public sealed class PauseTests(TwoNodes shared) : IAsyncLifetime
             return null;
         }
     }
-
-    private static DateTimeOffset TimeOf(string text) => DateTimeOffset.Parse(text, CultureInfo.InvariantCulture);
 
     private static async Task<string> CreateAsync(HttpClient node, long timeoutMs)
     {

@@ -11,6 +11,7 @@ namespace Approvals.Cluster.Tests;
 
 /// <summary>Many callers redeem one approval on two nodes, and one of these dies meanwhile (kill -9).</summary>
 [Collection("Mortal nodes")]
+[Trait("Gate", "CI")]
 public sealed class RedeemKillTests(MortalNodes nodes)
 {
     private static readonly Person Ann = Person.Of("ann@company.com", "approver");
@@ -21,15 +22,15 @@ public sealed class RedeemKillTests(MortalNodes nodes)
     public async Task Twenty_redemptions_at_once_give_one_token_for_each_audience_although_a_node_dies()
     {
         await PutPolicyAsync(nodes.Database);
-        for (var round = 1; round <= Rounds.Of(1); round++)
+        for (var round = 1; round <= Rounds.Of(2); round++)
         {
             var (victim, survivor) = await nodes.NextAsync();
             var path = "/api/approvals/" + (await MortalNodes.Service.PostAsync(survivor.Client, "/api/approvals", new { title = "Deploy", policy = "deploy" })).Text("id");
             (await Ann.PostAsync(survivor.Client, path + "/approve")).Status.ShouldBe(200);
 
             var calls = Enumerable.Range(0, 20).Select(i => RedeemAsync(i % 2 == 0 ? [victim, survivor] : [survivor, victim], path, Audiences[i / 10])).ToList();
-            // Sometimes the first callers have their answers before the node dies.
-            if (Random.Shared.Next(2) == 0)
+            // In every second round, the first callers have their answers before the node dies.
+            if (round % 2 == 0)
                 await Task.WhenAny(calls);
             await victim.KillAsync();
             var tokens = await Task.WhenAll(calls);

@@ -1,9 +1,11 @@
 using System.Diagnostics;
 using System.Globalization;
 using Approvals.Cluster.Tests.History;
+using Approvals.Cluster.Tests.History.Checks;
 using Approvals.Cluster.Tests.Load;
 using Approvals.Cluster.Tests.Nemeses;
 using Approvals.Cluster.Tests.Support;
+using Approvals.Testing;
 using Xunit.Abstractions;
 
 namespace Approvals.Cluster.Tests;
@@ -13,12 +15,15 @@ namespace Approvals.Cluster.Tests;
 /// form by default. <c>scripts/storm.sh --minutes N</c> runs the long form.
 /// </summary>
 [Collection("Under load")]
-[Trait("Run", "ByHand")]
+[Trait("Tier", "Soak")]
 public sealed class StormTests(ITestOutputHelper output)
 {
     private const int Nodes = 3;
 
-    private static readonly int Seed = Setting("APPROVALS_STORM_SEED") ?? Random.Shared.Next(1_000_000);
+    /// <summary>The maximum time from the last fault until every waiter has the outcome: the recovery of the service, and one poll.</summary>
+    private static readonly TimeSpan WaiterLimit = DeadlineBounds.Promised.Recovery + TimeSpan.FromSeconds(10);
+
+    private static readonly int Seed = Rounds.Seed();
     private static readonly int? Minutes = Setting("APPROVALS_STORM_MINUTES");
     private static readonly int Clients = Setting("APPROVALS_STORM_CLIENTS") ?? 8;
 
@@ -37,11 +42,12 @@ public sealed class StormTests(ITestOutputHelper output)
         var counts = new CommandCounts(cluster);
         using var over = new CancellationTokenSource();
         var counting = Task.Run(() => counts.CollectAsync(over.Token));
-        var clients = new LoadClients(recorder, cluster.ChooseEndpoint, Clients, Seed);
+        var placing = Task.Run(() => HeartbeatReader.RecordAsync(cluster, recorder, over.Token));
+        var clients = new LoadClients(recorder, cluster.ChooseEndpoint, Clients, Seed, deadlineClients: 3);
         // The content is checked even if the service did not recover, because it may show the reason.
-        List<string> breaches = [.. await FailureOfAsync(BreakAsync(cluster, recorder, tally)), .. await FailureOfAsync(clients.StopAsync().WaitAsync(TimeSpan.FromMinutes(2)))];
+        List<string> breaches = [.. await FailureOfAsync(BreakAsync(cluster, recorder, tally)), .. await FailureOfAsync(clients.StopAsync(WaiterLimit).WaitAsync(TimeSpan.FromMinutes(2)))];
         await over.CancelAsync();
-        await counting;
+        await Task.WhenAll(counting, placing);
         recorder.Dispose();
         var history = RecordedHistory.Read(cluster.HistoryFile);
         var content = await cluster.ReadContentAsync();
@@ -53,7 +59,11 @@ public sealed class StormTests(ITestOutputHelper output)
         Report($"the longest time in which nobody got on with work although the database was there: {gap}");
         if (gap.Length > DeadlineBounds.Promised.Recovery)
             breaches.Add($"nobody got on with work for {gap}");
-        breaches.AddRange(Checker.Check(history, content));
+        var run = new CheckedRun(history, content, DeadlineBounds.Promised);
+        var lateness = new LatenessReport(DeadlineCheck.Timers(run), DeadlineBounds.Promised);
+        foreach (var line in lateness.Lines())
+            Report(line);
+        breaches.AddRange(lateness.Breaches().Concat(Checker.Check(run)));
         Report($"{breaches.Count} breaches");
         KeepFailedRun(cluster, breaches);
         breaches.ShouldBeEmpty();

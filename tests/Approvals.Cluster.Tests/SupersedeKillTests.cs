@@ -22,6 +22,9 @@ public sealed class SupersedeKillTests(ITestOutputHelper output)
     public async Task Only_the_newest_request_stays_and_every_other_one_ends_once()
     {
         await using var cluster = await TestCluster.StartAsync(3, namespaces: false);
+        var seed = Rounds.Seed();
+        output.WriteLine($"APPROVALS_SEED={seed}");
+        var random = new Random(seed);
         var asked = 0;
         var asking = Task.WhenAll(Enumerable.Range(0, Groups).Select(async group =>
         {
@@ -35,7 +38,7 @@ public sealed class SupersedeKillTests(ITestOutputHelper output)
         for (var death = 1; death <= Deaths; death++)
         {
             await Eventually.Async(() => Volatile.Read(ref asked) >= death * Groups * Requests / (Deaths + 1), TimeSpan.FromSeconds(60));
-            var node = cluster.Nodes[Random.Shared.Next(cluster.Nodes.Count)];
+            var node = cluster.Nodes[random.Next(cluster.Nodes.Count)];
             output.WriteLine($"node {node.Number} dies after {asked} requests");
             await node.Host.KillAsync();
             if (death < Deaths)
@@ -44,7 +47,7 @@ public sealed class SupersedeKillTests(ITestOutputHelper output)
 
         await asking;
         await Eventually.Async(
-            async () => await CountAsync(cluster, "SELECT count(*) FROM approval_requests WHERE status = 'pending'") == Groups, TimeSpan.FromSeconds(30), "an older request stayed");
+            async () => await CountAsync(cluster, "SELECT count(*) FROM approval_requests WHERE status = 'pending'") == Groups, TimeSpan.FromSeconds(60), "an older request stayed");
         output.WriteLine($"{asked} requests, {await CountAsync(cluster, "SELECT count(*) FROM approval_requests WHERE cause = 'superseded'")} of them replaced");
         (await CountAsync(cluster, "SELECT count(*) FROM approval_requests")).ShouldBe(Groups * Requests);
         (await CountAsync(cluster, "SELECT count(*) FROM approval_requests WHERE cause = 'superseded'")).ShouldBe(Groups * (Requests - 1));

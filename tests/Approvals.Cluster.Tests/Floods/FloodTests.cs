@@ -9,11 +9,10 @@ namespace Approvals.Cluster.Tests.Floods;
 
 /// <summary>People vote on a node while somebody attacks it.</summary>
 [Collection("Under load")]
-[Trait("Run", "ByHand")]
+[Trait("Tier", "Soak")]
 public sealed class FloodTests(FloodTests.AttackedNode node, ITestOutputHelper output) : IClassFixture<FloodTests.AttackedNode>
 {
-    private const int Rounds = 3;
-    private const int Attempts = 3;
+    private const int Rounds = 7;
 
     /// <summary>Below this a vote is not slow, and the difference between two rounds is chance.</summary>
     private static readonly TimeSpan Noise = TimeSpan.FromMilliseconds(10);
@@ -24,22 +23,14 @@ public sealed class FloodTests(FloodTests.AttackedNode node, ITestOutputHelper o
     [MemberData(nameof(Floods))]
     public async Task Votes_wait_less_than_twice_as_long_as_usual_beside(string kind)
     {
-        // Another process may disturb one attempt. An attack that succeeds disturbs them all.
-        for (var attempt = 1; ; attempt++)
-        {
-            await node.Votes.PrepareAsync(2 * Rounds);
-            var usual = await MedianAsync();
-            await using var flood = Flood.Kinds[kind](node.Port);
-            await flood.StartAsync();
-            var attacked = await MedianAsync();
-            output.WriteLine($"99 percent of the votes within {usual.TotalMilliseconds:0.0} ms, beside {kind} within {attacked.TotalMilliseconds:0.0} ms");
-            flood.ShouldHaveHappened();
-            var limit = 2 * (usual > Noise ? usual : Noise);
-            if (attacked < limit)
-                return;
-            if (attempt == Attempts)
-                attacked.ShouldBeLessThan(limit);
-        }
+        await node.Votes.PrepareAsync(2 * Rounds);
+        var usual = await MedianAsync();
+        await using var flood = Flood.Kinds[kind](node.Port);
+        await flood.StartAsync();
+        var attacked = await MedianAsync();
+        output.WriteLine($"99 percent of the votes within {usual.TotalMilliseconds:0.0} ms, beside {kind} within {attacked.TotalMilliseconds:0.0} ms");
+        flood.ShouldHaveHappened();
+        attacked.ShouldBeLessThan(2 * (usual > Noise ? usual : Noise));
     }
 
     [Theory]

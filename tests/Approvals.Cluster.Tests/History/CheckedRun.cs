@@ -9,7 +9,7 @@ internal sealed class CheckedRun
     {
         History = history;
         Content = content;
-        Bounds = bounds;
+        Lateness = new LatenessRules(history, bounds);
         byApproval = history.Operations.Where(operation => operation.Approval is not null).ToLookup(operation => operation.Approval!.Value);
         Creates = history.Operations.Where(operation => operation.Verb == Verb.Create).ToLookup(operation => operation.Argument!);
         var actors = history.Actors.ToDictionary(actor => actor.Name, StringComparer.Ordinal);
@@ -23,7 +23,7 @@ internal sealed class CheckedRun
 
     public Content Content { get; }
 
-    public DeadlineBounds Bounds { get; }
+    public LatenessRules Lateness { get; }
 
     public IReadOnlyDictionary<Guid, ApprovalReplay> Replays { get; }
 

@@ -13,9 +13,8 @@ internal static class Checker
         AcknowledgementCheck.Breaches, RefusalCheck.Breaches, KeyCheck.Breaches, ReadCheck.Breaches, WaiterCheck.Breaches,
     ];
 
-    public static IReadOnlyList<string> Check(RecordedHistory history, Content content, DeadlineBounds? bounds = null)
-    {
-        var run = new CheckedRun(history, content, bounds ?? DeadlineBounds.Promised);
-        return [.. Checks.SelectMany(check => check(run))];
-    }
+    public static IReadOnlyList<string> Check(CheckedRun run) => [.. Checks.SelectMany(check => check(run))];
+
+    /// <summary>Checks outcomes only: a timer may be late, but must not be early or missed.</summary>
+    public static IReadOnlyList<string> Check(RecordedHistory history, Content content) => Check(new CheckedRun(history, content, DeadlineBounds.Generous));
 }

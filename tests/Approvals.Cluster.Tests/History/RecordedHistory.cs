@@ -6,12 +6,15 @@ namespace Approvals.Cluster.Tests.History;
 /// <param name="Operations">In the order of their invocation. Operations that never ended have the end <see cref="End.Unknown"/>.</param>
 internal sealed record RecordedHistory(IReadOnlyList<Operation> Operations, IReadOnlyList<Actor> Actors, IReadOnlyList<Fault> Faults, IReadOnlyList<SettledPeriod> SettledPeriods)
 {
+    public IReadOnlyList<ShardStay> ShardStays { get; init; } = [];
+
     public static RecordedHistory Read(string path)
     {
         var operations = new Dictionary<long, Operation>();
         var actors = new List<Actor>();
         var faults = new List<Fault>();
         var settledPeriods = new List<SettledPeriod>();
+        var stays = new List<ShardStay>();
         foreach (var line in File.ReadLines(path))
         {
             using var document = JsonDocument.Parse(line);
@@ -28,12 +31,15 @@ internal sealed record RecordedHistory(IReadOnlyList<Operation> Operations, IRea
                 case "calm":
                     settledPeriods.Add(entry.Value.Deserialize<SettledPeriod>(Recorder.Json)!);
                     break;
+                case "stay":
+                    stays.Add(entry.Value.Deserialize<ShardStay>(Recorder.Json)!);
+                    break;
                 default:
                     faults.Add(entry.Value.Deserialize<Fault>(Recorder.Json)!);
                     break;
             }
         }
 
-        return new RecordedHistory([.. operations.Values.OrderBy(operation => operation.Invoked)], actors, faults, settledPeriods);
+        return new RecordedHistory([.. operations.Values.OrderBy(operation => operation.Invoked)], actors, faults, settledPeriods) { ShardStays = stays };
     }
 }

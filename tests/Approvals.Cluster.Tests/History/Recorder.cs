@@ -67,6 +67,8 @@ internal sealed class Recorder : IDisposable
 
     public void Note(SettledPeriod period) => Write("calm", period);
 
+    public void Note(ShardStay stay) => Write("stay", stay);
+
     /// <summary>The number of acknowledged writes, including repetitions.</summary>
     public int Written => Volatile.Read(ref written);
 

@@ -15,6 +15,9 @@ internal sealed class Client(int number, LoadUsers users, SharedApprovals shared
     /// </summary>
     private const int ThinkMs = 12;
 
+    /// <summary>The average pause between two unattended approvals in milliseconds.</summary>
+    private const int UnattendedMs = 100;
+
     private int created;
 
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -26,11 +29,21 @@ internal sealed class Client(int number, LoadUsers users, SharedApprovals shared
         }
     }
 
+    /// <summary>Creates approvals that no client reads or votes on, so that only their timers can decide them.</summary>
+    public async Task CreateUnattendedAsync(CancellationToken cancellationToken)
+    {
+        while (!cancellationToken.IsCancellationRequested)
+        {
+            await CreateAsync(RequestKind.Unattended(users, random), cancellationToken);
+            await client.PauseAsync(2 * UnattendedMs, cancellationToken);
+        }
+    }
+
     private Task StepAsync(CancellationToken cancellationToken)
     {
         var roll = random.Next(100);
         if (roll < 18 || sharedApprovals.Pick(random) is not { } known)
-            return CreateAsync(cancellationToken);
+            return CreateAsync(RequestKind.Pick(users, random), cancellationToken);
         var voter = known.Voters[random.Next(known.Voters.Count)];
         var path = $"/api/approvals/{known.Id:D}";
         RecordedRequest On(Verb verb, Person by, HttpMethod method, string rest, object? body = null, string? argument = null) =>
@@ -50,9 +63,8 @@ internal sealed class Client(int number, LoadUsers users, SharedApprovals shared
         };
     }
 
-    private async Task CreateAsync(CancellationToken cancellationToken)
+    private async Task CreateAsync(RequestKind kind, CancellationToken cancellationToken)
     {
-        var kind = RequestKind.Pick(users, random);
         var label = $"{kind.Kind}-{number}-{created++}";
         var by = users.Requesters[random.Next(users.Requesters.Count)];
         var operation = await InsistAsync(new RecordedRequest(Verb.Create, by, HttpMethod.Post, "/api/approvals")
@@ -61,7 +73,7 @@ internal sealed class Client(int number, LoadUsers users, SharedApprovals shared
             Argument = label,
             Body = Bodies.Create(label, kind),
         }, cancellationToken);
-        if (operation is not { End: End.Ok, Approval: { } id })
+        if (kind.Voters.Count == 0 || operation is not { End: End.Ok, Approval: { } id })
             return;
         var known = new KnownApproval(id, by, kind.Voters);
         if (operation.Seen == "pending")

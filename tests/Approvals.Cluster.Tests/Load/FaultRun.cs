@@ -21,7 +21,7 @@ internal sealed class FaultRun(string historyFile, Func<Endpoint> chooseEndpoint
     private readonly string company = name.Replace('_', '-').ToLowerInvariant() + ".example";
 
     /// <param name="causeFault">Causes the fault, and returns when it has begun.</param>
-    /// <param name="endFault">Ends the fault, and returns when its cause is removed. From then on, the service has 15 s to recover.</param>
+    /// <param name="endFault">Ends the fault, and returns when its cause is removed.</param>
     /// <param name="read">Reads the content of the database after the run.</param>
     /// <returns>One sentence for each breach.</returns>
     public async Task<IReadOnlyList<string>> RunAsync(Func<Task> causeFault, Func<Task> endFault, Func<Task<Content>> read)
@@ -36,7 +36,7 @@ internal sealed class FaultRun(string historyFile, Func<Endpoint> chooseEndpoint
         recorder.Note(new Fault("trouble", from, recorder.Now, Halts: true));
         var faultEnded = Stopwatch.GetTimestamp();
         var written = recorder.Written;
-        await Eventually.Async(() => recorder.Written >= written + RecoveryWrites, DeadlineBounds.Promised.Recovery, "the service does not recover");
+        await Eventually.Async(() => recorder.Written >= written + RecoveryWrites, Patience, "the service does not recover");
         var recovery = Stopwatch.GetElapsedTime(faultEnded);
         await clients.StopAsync();
         recorder.Dispose();

@@ -12,26 +12,29 @@ internal sealed class LoadClients
     /// <param name="approvals">The number of approvals on which the clients work at the same time.</param>
     /// <param name="areHasty">True to send some requests with a key twice at the same time.</param>
     /// <param name="company">The company of the users. Each group of clients on the same database needs its own company.</param>
-    public LoadClients(Recorder recorder, Func<Endpoint> chooseEndpoint, int clients, int seed, int approvals = 48, bool areHasty = false, string company = "example.com")
+    /// <param name="deadlineClients">The number of additional clients that only create approvals and leave them to time out.</param>
+    public LoadClients(
+        Recorder recorder, Func<Endpoint> chooseEndpoint, int clients, int seed, int approvals = 48, bool areHasty = false, string company = "example.com", int deadlineClients = 0)
     {
         Waiters = new Waiters(recorder, chooseEndpoint);
         var users = new LoadUsers(recorder, company);
         var sharedApprovals = new SharedApprovals(approvals);
-        this.clients = [.. Enumerable.Range(0, clients).Select(number =>
+        this.clients = [.. Enumerable.Range(0, clients + deadlineClients).Select(number =>
         {
             var random = new Random(seed + number);
-            var client = new RecordingClient(recorder, chooseEndpoint, Random.Shared);
-            return Task.Run(() => new Client(number, users, sharedApprovals, Waiters, client, random, areHasty).RunAsync(stop.Token));
+            var client = new Client(number, users, sharedApprovals, Waiters, new RecordingClient(recorder, chooseEndpoint, Random.Shared), random, areHasty);
+            return Task.Run(() => number < clients ? client.RunAsync(stop.Token) : client.CreateUnattendedAsync(stop.Token));
         })];
     }
 
     public Waiters Waiters { get; }
 
     /// <summary>Stops the clients, and waits until every waiter of a decided approval has received the outcome.</summary>
-    public async Task StopAsync()
+    /// <param name="waiterLimit">The maximum time until every waiter has the outcome; null for a generous limit.</param>
+    public async Task StopAsync(TimeSpan? waiterLimit = null)
     {
         await stop.CancelAsync();
         await Task.WhenAll(clients);
-        await Waiters.FinishAsync();
+        await Waiters.FinishAsync(waiterLimit ?? DeadlineBounds.Generous.Recovery);
     }
 }

@@ -35,6 +35,10 @@ internal sealed record RequestKind(string Kind, object Policy, IReadOnlyList<Per
         };
     }
 
+    /// <summary>A request on which no client acts, so that it times out.</summary>
+    public static RequestKind Unattended(LoadUsers users, Random random) =>
+        new("unattended", new { approvers = new[] { users.GroupOf(0) }, timeoutMs = random.Next(1500, 9000), timeoutAction = "reject" }, []);
+
     private static string Name(Person person) => "user:" + person.Name;
 
     private static object Stage(string name, string from, int min) => new { name, rules = new[] { new { from = new[] { from }, min } } };

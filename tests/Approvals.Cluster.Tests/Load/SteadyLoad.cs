@@ -4,6 +4,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
 using Approvals.Cluster.Tests.Support;
+using Approvals.Testing;
 
 namespace Approvals.Cluster.Tests.Load;
 
@@ -31,17 +32,8 @@ internal sealed class SteadyLoad(Func<HttpClient> client, int perSecond, int rep
     private readonly ConcurrentBag<string> failures = [];
     private readonly ConcurrentBag<(long Began, long At)> successes = [];
     private int sent;
-    private int repeated;
-
-    public int Sent => Volatile.Read(ref sent);
 
     public int Succeeded => successes.Count;
-
-    /// <summary>The number of requests without an answer so far.</summary>
-    public int OpenRequests => Sent - Succeeded - failures.Count;
-
-    /// <summary>The number of repeated attempts.</summary>
-    public int Repeated => Volatile.Read(ref repeated);
 
     public IReadOnlyCollection<string> Failures => failures;
 
@@ -70,19 +62,10 @@ internal sealed class SteadyLoad(Func<HttpClient> client, int perSecond, int rep
 
     public void Stop() => stop.Cancel();
 
-    /// <summary>
-    /// The time within which this share of the successful requests ended (0.99 for the 99th percentile), including their repetitions.
-    /// </summary>
-    public TimeSpan Wait(double share) => Wait(share, [(long.MinValue, long.MaxValue)]);
-
-    /// <summary>The same for some periods. <see cref="TimeSpan.MaxValue"/> if no request succeeded.</summary>
-    /// <param name="periods">Only requests that began in one of these periods count. The times are from <see cref="Stopwatch.GetTimestamp"/>.</param>
-    public TimeSpan Wait(double share, IReadOnlyCollection<(long From, long To)> periods)
-    {
-        var waits = successes.Where(success => periods.Any(period => success.Began >= period.From && success.Began < period.To))
-            .Select(success => Stopwatch.GetElapsedTime(success.Began, success.At)).Order().ToList();
-        return waits.Count == 0 ? TimeSpan.MaxValue : waits[(int)(share * (waits.Count - 1))];
-    }
+    /// <summary>The durations of the successful requests, including their retries.</summary>
+    /// <param name="timestamp">Requests that began before this value of <see cref="Stopwatch.GetTimestamp"/> are excluded.</param>
+    public Latencies LatenciesSince(long timestamp) =>
+        new(successes.Where(success => success.Began >= timestamp).Select(success => Stopwatch.GetElapsedTime(success.Began, success.At)));
 
     /// <summary>The longest time between two successful requests.</summary>
     public TimeSpan LongestGap()
@@ -120,7 +103,6 @@ internal sealed class SteadyLoad(Func<HttpClient> client, int perSecond, int rep
                 return;
             }
 
-            Interlocked.Increment(ref repeated);
             // Clients wait before a repetition, and so does the client library of this project.
             await Task.Delay(TimeSpan.FromMilliseconds(100));
         }

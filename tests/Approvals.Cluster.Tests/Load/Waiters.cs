@@ -9,11 +9,6 @@ internal sealed class Waiters(Recorder recorder, Func<Endpoint> chooseEndpoint)
 {
     private const int MostAtOnce = 40;
 
-    /// <summary>
-    /// The maximum time from the last fault until every waiter has the outcome: 15 s for the recovery of the service, and one poll.
-    /// </summary>
-    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(25);
-
     private readonly ConcurrentDictionary<Guid, (KnownApproval Known, Task<bool> Told)> waiting = new();
     private readonly CancellationTokenSource over = new();
     private int told;
@@ -27,7 +22,7 @@ internal sealed class Waiters(Recorder recorder, Func<Endpoint> chooseEndpoint)
     }
 
     /// <summary>Ends the run: waits until every waiter of a decided approval has the outcome, and then stops the others.</summary>
-    public async Task FinishAsync()
+    public async Task FinishAsync(TimeSpan limit)
     {
         var reader = new RecordingClient(recorder, chooseEndpoint, Random.Shared);
         var open = waiting.Values.Where(waiter => !waiter.Told.IsCompleted).ToList();
@@ -39,7 +34,7 @@ internal sealed class Waiters(Recorder recorder, Func<Endpoint> chooseEndpoint)
                 decided.Add(task);
         }
 
-        await Eventually.Async(() => decided.TrueForAll(task => task.IsCompleted), MaxWait, "somebody still waits for an outcome that is there");
+        await Eventually.Async(() => decided.TrueForAll(task => task.IsCompleted), limit, "somebody still waits for an outcome that is there");
         await over.CancelAsync();
         await Task.WhenAll(waiting.Values.Select(waiter => waiter.Told));
     }

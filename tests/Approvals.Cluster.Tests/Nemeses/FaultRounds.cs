@@ -82,7 +82,11 @@ internal sealed class FaultRounds(TestCluster cluster, Recorder recorder, FaultT
             halt = strike;
         await strike;
         var ended = recorder.Now;
-        recorder.Note(new Fault(nemesis.Name, from, ended, nemesis.Halts));
+        recorder.Note(new Fault(nemesis.Name, from, ended, nemesis.Halts)
+        {
+            CutOffNode = nemesis.CutsOff ? target.Node.Number : null,
+            PausedNode = nemesis.Pauses ? target.Node.Number : null,
+        });
         if (nemesis.IsOrderly)
             recorder.Note(new SettledPeriod(from, ended, IsMoving: true));
         tally.Struck(nemesis.Name, isFirst, await RecoverAsync(nemesis.Name));

@@ -8,6 +8,12 @@ internal sealed record Nemesis(string Name, Func<FaultTarget, Task> Strike)
     /// <summary>True for a fault of the database, because it stops every node.</summary>
     public bool Halts { get; init; }
 
+    /// <summary>True if the target node cannot reach the database during the fault.</summary>
+    public bool CutsOff { get; init; }
+
+    /// <summary>True if the process of the target node is paused during the fault.</summary>
+    public bool Pauses { get; init; }
+
     /// <summary>True for a planned restart, which breaks nothing but stops every node in turn. No other fault may run at the same time.</summary>
     public bool IsOrderly { get; init; }
 }

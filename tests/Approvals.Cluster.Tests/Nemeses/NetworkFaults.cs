@@ -33,7 +33,8 @@ internal static class NetworkFaults
         cut(target.Node.Network);
         await FaultTarget.HoldAsync(1 + 6 * target.Random.NextDouble());
         target.Node.Network.Heal();
-    });
+    })
+    { CutsOff = true };
 
     /// <summary>Lasts 1 to 12 s. The shorter faults end before a node is removed from the cluster, which takes about 5 s.</summary>
     private static Nemesis BetweenNodes(string name, Func<FaultTarget, IEnumerable<TestNode>> from, bool isHeard, bool hears) => new(name, async target =>

@@ -40,5 +40,6 @@ internal static class NodeFaults
         await FaultTarget.HoldAsync(seconds);
         target.Node.Host.Resume();
         await target.Node.Host.ReadyAsync();
-    });
+    })
+    { Pauses = true };
 }

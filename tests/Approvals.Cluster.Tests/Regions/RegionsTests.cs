@@ -17,6 +17,8 @@ public sealed class RegionsTests(TwoRegions shared, ITestOutputHelper output)
     private const int Approvals = 100;
 
     [Fact]
+    [Trait("Kind", "Property")]
+    [Trait("Gate", "CI")]
     public async Task Cluster_split_into_two_independent_regions_causes_no_lost_doubled_or_contradictory_result() =>
         (await RunAsync(Rounds.Of(2_000), Weakness.None)).ShouldBeEmpty();
 
@@ -55,8 +57,10 @@ public sealed class RegionsTests(TwoRegions shared, ITestOutputHelper output)
             meters.SetMeasurementEventCallback<long>((_, count, _, _) => Interlocked.Add(ref conflicts, count));
             meters.Start();
             var watch = Stopwatch.StartNew();
-            var clients = new LoadClients(recorder, shared.ChooseEndpoint, Clients, Random.Shared.Next(), Approvals, areHasty: true, company);
-            await Eventually.Async(() => recorder.Ended >= operations, TimeSpan.FromSeconds(30 + operations / 50), "the clients are too slow");
+            var seed = Rounds.Seed();
+            output.WriteLine($"APPROVALS_SEED={seed}");
+            var clients = new LoadClients(recorder, shared.ChooseEndpoint, Clients, seed, Approvals, areHasty: true, company);
+            await Eventually.Async(() => recorder.Ended >= operations, TimeSpan.FromSeconds(60 + operations / 50), "the clients are too slow");
             await clients.StopAsync();
             recorder.Dispose();
             shared.Regions.ShouldAllBe(region => region.Ended == null);

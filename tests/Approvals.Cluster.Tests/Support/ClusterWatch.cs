@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text.Json;
 using Approvals.Application.Cluster;
 using Approvals.Cluster.Tests.History;
+using Approvals.Testing;
 
 namespace Approvals.Cluster.Tests.Support;
 
@@ -65,6 +66,21 @@ internal sealed class ClusterWatch(TestCluster cluster)
             recorder.Note(new SettledPeriod(placedSince, until, IsMoving: false));
         return settledSince;
     }
+
+    /// <summary>
+    /// The node that runs the shard coordinator, which is the oldest member. The result is valid only for a whole cluster whose nodes were started one at
+    /// a time, because only then do nodes join in the order of their starts.
+    /// </summary>
+    public async Task<TestNode> CoordinatorAsync() => NodeOf((await MembersAsync()).MinBy(member => member.GetProperty("startedAt").GetDateTimeOffset()));
+
+    /// <summary>Waits until the node hosts shards. A node that has just joined gets them only when the cluster rebalances.</summary>
+    public Task HostsShardsAsync(TestNode node) => Eventually.Async(
+        async () => (await MembersAsync()).Any(member => NodeOf(member) == node && member.GetProperty("shards").GetArrayLength() > 0), Healing, $"node {node.Number} hosts no shards");
+
+    private async Task<IEnumerable<JsonElement>> MembersAsync() =>
+        (await Operator.GetAsync(cluster.Nodes[0].Host.Client, "/api/cluster")).Body!.Value.GetProperty("nodes").EnumerateArray().Where(IsWhole);
+
+    private TestNode NodeOf(JsonElement member) => cluster.NodeAt(member.GetProperty("address").GetString()!);
 
     private static void ThrowIfBroken(TimeSpan elapsed, string disturbance)
     {

@@ -26,6 +26,9 @@ internal sealed class Receiver : IAsyncDisposable
     /// <summary>The bodies of the received messages that are not CloudEvents, such as chat messages.</summary>
     public ConcurrentQueue<string> ChatMessages { get; } = new();
 
+    /// <summary>Decides whether the response to a message is 204 or 503.</summary>
+    public Func<JsonElement, bool> Accepts { get; set; } = _ => true;
+
     /// <summary>Runs before the response is sent. Its argument is the number of the message, beginning with 1.</summary>
     public Func<int, Task> BeforeAnswer { get; set; } = _ => Task.CompletedTask;
 
@@ -56,7 +59,7 @@ internal sealed class Receiver : IAsyncDisposable
         else
             ChatMessages.Enqueue(body.RootElement.GetRawText());
         await BeforeAnswer(number);
-        context.Response.StatusCode = StatusCodes.Status204NoContent;
+        context.Response.StatusCode = Accepts(body.RootElement) ? StatusCodes.Status204NoContent : StatusCodes.Status503ServiceUnavailable;
         await context.Response.CompleteAsync();
         await AfterAnswer(number);
     }

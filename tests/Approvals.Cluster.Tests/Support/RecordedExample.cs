@@ -29,6 +29,8 @@ internal sealed class RecordedExample
 
     public List<SettledPeriod> SettledPeriods { get; } = [];
 
+    public List<ShardStay> ShardStays { get; } = [];
+
     /// <summary>Changes to the stored approval.</summary>
     public List<Func<StoredApproval, StoredApproval>> Tampering { get; } = [];
 
@@ -126,9 +128,12 @@ internal sealed class RecordedExample
     /// <summary>Replaces the last operation of this kind.</summary>
     public void Change(Verb verb, Func<Operation, Operation> change) => Operations[Operations.FindLastIndex(operation => operation.Verb == verb)] = change(Last(verb));
 
-    public IReadOnlyList<string> Check() => Checker.Check(
-        new RecordedHistory([.. Operations.OrderBy(operation => operation.Invoked)], [new Actor(Cleo, ["group:security"]), new Actor(Ann, []), new Actor(Bob, [])], Faults, SettledPeriods),
-        new Content([Stored(), .. Copies.Select(copy => copy(Stored()))], ReadAt));
+    public IReadOnlyList<string> Check() => Checker.Check(Run());
+
+    public CheckedRun Run() => new(
+        new RecordedHistory([.. Operations.OrderBy(operation => operation.Invoked)], [new Actor(Cleo, ["group:security"]), new Actor(Ann, []), new Actor(Bob, [])], Faults, SettledPeriods) { ShardStays = ShardStays },
+        new Content([Stored(), .. Copies.Select(copy => copy(Stored()))], ReadAt),
+        DeadlineBounds.Promised);
 
     private string StatusNow() => events.FindLast(entry => entry.Type == "decided") is { Event: { } decided }
         ? JsonSerializer.SerializeToElement(decided).GetProperty("outcome").GetString()!

@@ -82,6 +82,9 @@ internal sealed class TestCluster : IAsyncDisposable
         await new ClusterWatch(this).WholeAsync();
     }
 
+    /// <summary>The node that reports this URL as its address.</summary>
+    public TestNode NodeAt(string address) => nodes.Single(node => node.Host.Port == new Uri(address).Port);
+
     public Task<Content> ReadContentAsync() => DatabaseContent.ReadPostgresAsync(Database);
 
     public async ValueTask DisposeAsync()

@@ -1,12 +1,34 @@
+using Approvals.Application.Cluster;
+
 namespace Approvals.Cluster.Tests.History.Checks;
 
-/// <summary>
-/// No timer fires early, and none is later than the bound plus the time in which a fault stopped all nodes. In settled periods, the bound is smaller.
-/// </summary>
+/// <summary>No timer fires early, is missed, or is later than <see cref="LatenessRules"/> allows.</summary>
 internal static class DeadlineCheck
 {
     public static IEnumerable<string> Breaches(CheckedRun run) =>
-        run.Replays.SelectMany(entry => Of(entry.Key, entry.Value, run).Concat(Seen(entry.Key, entry.Value, run)));
+        run.Replays.SelectMany(entry => Of(entry.Key, entry.Value, run).Concat(Seen(entry.Key, entry.Value, run))).Concat(Timers(run).SelectMany(timer => Of(timer, run)));
+
+    /// <summary>Every timer that fired during the run.</summary>
+    public static IEnumerable<JudgedTimer> Timers(CheckedRun run)
+    {
+        foreach (var (id, replay) in run.Replays)
+        {
+            for (var i = 1; i < replay.Events.Count; i++)
+            {
+                if (Due(replay, replay.States[i - 1], replay.Events[i]) is { } due)
+                    yield return new JudgedTimer(id, replay.Events[i], due, run.Lateness.BoundOf(id, due), IsDeadline: due == replay.States[i - 1].Deadline);
+            }
+        }
+    }
+
+    private static IEnumerable<string> Of(JudgedTimer timer, CheckedRun run)
+    {
+        var name = $"{timer.Approval}: {timer.Event.Type} at version {timer.Event.Version}";
+        if (timer.Lateness < TimeSpan.Zero)
+            yield return $"{name} came {-timer.Lateness.TotalMilliseconds:0} ms early";
+        if (run.Lateness.IsLate(timer.Due, timer.Event.At, timer.Bound))
+            yield return $"{name} came {timer.Lateness.TotalSeconds:0.0} s late (due {timer.Due:HH:mm:ss.fff}, shard {Shard.Of(timer.Approval)}, bound {timer.Bound.TotalSeconds:0} s)";
+    }
 
     private static IEnumerable<string> Of(Guid id, ApprovalReplay replay, CheckedRun run)
     {
@@ -15,19 +37,12 @@ internal static class DeadlineCheck
             yield return $"{id}: the deadline {first.Deadline:O} is not what was asked for";
         for (var i = 1; i < replay.Events.Count; i++)
         {
-            var (before, replayedEvent) = (replay.States[i - 1], replay.Events[i]);
-            if (replayedEvent.At < replay.States[i - 1].At)
-                yield return $"{id}: version {replayedEvent.Version} happened before the version before it";
-            if (Due(replay, before, replayedEvent) is not { } due)
-                continue;
-            if (replayedEvent.At < due)
-                yield return $"{id}: {replayedEvent.Type} at version {replayedEvent.Version} came {(due - replayedEvent.At).TotalMilliseconds:0} ms early";
-            if (IsLate(due, replayedEvent.At, run))
-                yield return $"{id}: {replayedEvent.Type} at version {replayedEvent.Version} came {(replayedEvent.At - due).TotalSeconds:0.0} s late";
+            if (replay.Events[i].At < replay.States[i - 1].At)
+                yield return $"{id}: version {replay.Events[i].Version} happened before the version before it";
         }
 
         var last = replay.States[^1];
-        if (last.Status == "pending" && last.Deadline is { } ahead && IsLate(ahead, run.Content.ReadAt, run))
+        if (last.Status == "pending" && last.Deadline is { } ahead && run.Lateness.IsLate(ahead, run.Content.ReadAt, run.Lateness.BoundOf(id, ahead)))
             yield return $"{id}: still pending {(run.Content.ReadAt - ahead).TotalSeconds:0.0} s after its deadline";
     }
 
@@ -38,8 +53,8 @@ internal static class DeadlineCheck
             yield break;
         foreach (var operation in run.On(id))
         {
-            if (operation is { Seen: not (null or "pending"), Completed: { } at } && at < Microseconds(deadline))
-                yield return $"{id}: {operation} saw the timeout {(Microseconds(deadline) - at) / 1000} ms before the deadline";
+            if (operation is { Seen: not (null or "pending"), Completed: { } at } && at < LatenessRules.Microseconds(deadline))
+                yield return $"{id}: {operation} saw the timeout {(LatenessRules.Microseconds(deadline) - at) / 1000} ms before the deadline";
         }
     }
 
@@ -51,37 +66,4 @@ internal static class DeadlineCheck
             replay.States[0].At.AddMilliseconds(replay.Escalation[replayedEvent.Event.GetProperty("level").GetInt32() - 1].GetProperty("afterMs").GetInt64()),
         _ => null,
     };
-
-    private static bool IsLate(DateTimeOffset due, DateTimeOffset at, CheckedRun run)
-    {
-        var late = at - due;
-        if (run.History.SettledPeriods.Any(period => IsLateIn(period, due, late, run.Bounds)) && !IsReconnecting(due, run))
-            return true;
-        if (late <= run.Bounds.Late)
-            return false;
-        foreach (var fault in run.History.Faults.Where(fault => fault.Halts))
-        {
-            var from = Math.Max(fault.From, Microseconds(due));
-            var to = Math.Min(fault.To + (long)run.Bounds.Recovery.TotalMicroseconds, Microseconds(at));
-            if (to > from)
-                late -= TimeSpan.FromMicroseconds(to - from);
-        }
-
-        return late > run.Bounds.Late;
-    }
-
-    /// <summary>
-    /// True if the delay is above the bound for settled periods, and the period lasted from the due time until at least the end of this bound.
-    /// </summary>
-    private static bool IsLateIn(SettledPeriod period, DateTimeOffset due, TimeSpan late, DeadlineBounds bounds)
-    {
-        var most = period.IsMoving ? bounds.LateWhileMoving : bounds.LateWhileSettled;
-        return late > most && Microseconds(due) >= period.From && Microseconds(due + most) <= period.To;
-    }
-
-    /// <summary>True if a node may still wait on connections to the database that a partition has cut. The members look settled before that has ended.</summary>
-    private static bool IsReconnecting(DateTimeOffset due, CheckedRun run) => run.History.Faults.Any(fault =>
-        fault.Name.StartsWith("partition from the database", StringComparison.Ordinal) && fault.From <= Microseconds(due) && Microseconds(due - run.Bounds.Reconnection) < fault.To);
-
-    private static long Microseconds(DateTimeOffset time) => (time - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
 }
