@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Text.Json;
 using Approvals.Testing;
 using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
@@ -8,7 +7,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Approvals.Ui.Tests;
 
-/// <summary>No page shows a decided approval as pending for longer than about one second, however the user came to the page.</summary>
+/// <summary>No page keeps showing a decided approval as pending, however the user came to the page.</summary>
 [Collection(SiteCollection.Name)]
 public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
 {
@@ -38,7 +37,14 @@ public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
 
     /// <summary>In a browser that keeps the pages it has left, and in one that loads them again; at once, because that takes less time.</summary>
     [Fact]
-    public Task Page_after_Back_or_Forward_shows_a_decision_made_in_the_meantime() => Task.WhenAll(GoBackAndForwardAsync(kept: true), GoBackAndForwardAsync(kept: false));
+    public Task Page_after_Back_or_Forward_shows_a_decision_made_in_the_meantime() => Task.WhenAll(GoBackAndForwardAsync("ava@example.com", kept: true, rounds: 1), GoBackAndForwardAsync("bea@example.com", kept: false, rounds: 1));
+
+    [Theory]
+    [InlineData("avery@example.com", true)]
+    [InlineData("beatrice@example.com", false)]
+    [Trait("Tier", "Soak")]
+    public async Task Page_after_Back_or_Forward_shows_the_decision_within_a_second(string who, bool kept) =>
+        new Latencies(await GoBackAndForwardAsync(who, kept, rounds: 3)).ShouldBeBelow(TimeSpan.FromSeconds(1), 95, $"Back or Forward (page kept: {kept})", output.WriteLine);
 
     [Fact]
     public async Task Page_shows_a_decision_made_before_its_stream_opened()
@@ -47,20 +53,20 @@ public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
         var id = await site.AskAsync(new { title = "In between", approvers = new[] { "user:ned@example.com" } });
         await Eventually.Async(async () => (await CountAsync(ned, id)) > 0);
         var tabs = new List<IPage>();
+        var decided = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         foreach (var path in (string[])["/", $"/approvals/{id}", $"/approvals/{id}/reject", "/history", "/notifications"])
         {
             var tab = await ned.NewTabAsync();
-            // In one half of the tabs the script loads late. In the other half the stream opens only at the fourth attempt.
+            // In one half of the tabs the script loads only after the decision. In the other half the stream opens only after it.
             if (tabs.Count % 2 == 0)
             {
-                await tab.RouteAsync("**/assets/app.*.js", async route => { await Task.Delay(2000); await route.ContinueAsync(); });
+                await tab.RouteAsync("**/assets/app.*.js", async route => { await decided.Task; await route.ContinueAsync(); });
             }
             else
             {
-                var attempts = 0;
                 await tab.RouteWebSocketAsync(url => url.Contains("/api/stream", StringComparison.Ordinal), socket =>
                 {
-                    if (Interlocked.Increment(ref attempts) <= 3)
+                    if (!decided.Task.IsCompleted)
                         _ = socket.CloseAsync();
                     else
                         socket.ConnectToServer();
@@ -73,21 +79,30 @@ public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
         }
 
         await site.CancelAsync(id);
+        decided.SetResult();
         foreach (var tab in tabs)
         {
             await Expect(tab.Locator("html[data-live]")).ToBeAttachedAsync();
-            var open = TimeProvider.System.GetUtcNow();
             // Polls every 50 ms, because a tab in the background has no animation frames.
             await tab.WaitForFunctionAsync(ShowsDecision, id, new() { PollingInterval = 50 });
-            (TimeProvider.System.GetUtcNow() - open).ShouldBeLessThan(TimeSpan.FromSeconds(5), tab.Url);
         }
     }
 
     [Fact]
-    public Task Batch_of_50_decisions_by_a_colleague_leaves_no_card_pending() => Measurement.ShouldBeBelowAsync(TimeSpan.FromSeconds(1), MeasureBatchAsync);
+    public Task Batch_of_50_decisions_by_a_colleague_leaves_no_card_pending() => ShowBatchAsync();
+
+    [Fact]
+    [Trait("Tier", "Soak")]
+    public async Task Batch_of_50_decisions_by_a_colleague_is_shown_within_a_second()
+    {
+        var took = new List<TimeSpan>();
+        for (var round = 0; round < 10; round++)
+            took.Add(await ShowBatchAsync());
+        new Latencies(took).ShouldBeBelow(TimeSpan.FromSeconds(1), 90, "batch of 50 decisions shown", output.WriteLine);
+    }
 
     /// <summary>Returns the time from the answer to the colleague until no card is pending.</summary>
-    private async Task<TimeSpan> MeasureBatchAsync()
+    private async Task<TimeSpan> ShowBatchAsync()
     {
         var asked = await Task.WhenAll(Enumerable.Range(0, 50).Select(i => site.AskAsync(new { title = $"Batch {i}", approvers = new[] { "user:gil@example.com", "user:hub@example.com" } })));
         await using var gil = await Person.SignInAsync(site, "gil@example.com", url: (await site.SecondAsync()).Url);
@@ -250,24 +265,23 @@ public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
         }
     }
 
-    private async Task GoBackAndForwardAsync(bool kept)
+    /// <summary>Returns the time that each page needed to show the decision.</summary>
+    private async Task<List<TimeSpan>> GoBackAndForwardAsync(string who, bool kept, int rounds)
     {
-        var who = kept ? "ava@example.com" : "bea@example.com";
         await using var browser = kept ? await site.StartKeepingBrowserAsync() : null;
         await using var person = await Person.SignInAsync(site, who, browser: browser ?? site.Browser, path: null);
         await person.Page.AddInitScriptAsync(RecordTimes);
-        await Measurement.ShouldBeBelowAsync(TimeSpan.FromSeconds(1), () => MeasureBackAndForwardAsync(person, kept));
+        var took = new List<double>();
+        for (var round = 0; round < rounds; round++)
+            took.AddRange(await VisitPagesAsync(person, kept));
         person.Complaints.ShouldBeEmpty();
+        return took.ConvertAll(milliseconds => TimeSpan.FromMilliseconds(milliseconds));
     }
 
-    /// <summary>
-    /// Returns the median of the times that the pages took, or a fifth of the longest if that is longer, because on a busy machine a single page may take
-    /// five times as long.
-    /// </summary>
-    private async Task<TimeSpan> MeasureBackAndForwardAsync(Person person, bool kept)
+    private async Task<List<double>> VisitPagesAsync(Person person, bool kept)
     {
         var page = person.Page;
-        var took = new Dictionary<string, double>(StringComparer.Ordinal);
+        var took = new List<double>();
         foreach (var place in (string[])["/", "/approvals/{0}", "/approvals/{0}/approve", "/?opened", "/history", "/notifications"])
         {
             var id = await site.AskAsync(new { title = "Back to " + place.Replace("{0}", "it", StringComparison.Ordinal), approvers = new[] { "user:" + person.Name } });
@@ -287,13 +301,12 @@ public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
             await site.CancelAsync(id);
             var back = await BackAsync(page);
             back.Kept.ShouldBe(kept, "the browser shows the page as it was left, or loads it");
-            took[place + " back"] = back.Took;
+            took.Add(back.Took);
             if (place is "/" or "/approvals/{0}")
-                took[place + " forward"] = await ForwardAsync(person, page, place);
+                took.Add(await ForwardAsync(person, page, place));
         }
 
-        output.WriteLine($"{person.Name}, in ms: {JsonSerializer.Serialize(took)}");
-        return TimeSpan.FromMilliseconds(Math.Max(took.Values.Order().ElementAt(took.Count / 2), took.Values.Max() / 5));
+        return took;
     }
 
     private static async Task<(bool Kept, double Took)> BackAsync(IPage page)

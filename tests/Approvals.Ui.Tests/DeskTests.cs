@@ -12,6 +12,7 @@ public sealed class DeskTests(BrowserTestSite site)
     private const int Requests = 10;
 
     [Fact]
+    [Trait("Gate", "CI")]
     public async Task Ten_requests_are_decided_with_two_keys_each()
     {
         // The inputs of a routine request have defaults.

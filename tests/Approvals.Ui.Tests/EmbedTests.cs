@@ -104,7 +104,7 @@ public sealed class EmbedTests(BrowserTestSite site)
         await card.GetByLabel("amount").FillAsync("12,5");
         await card.GetByRole(AriaRole.Button, new() { Name = "Approve", Exact = true }).ClickAsync();
         await card.GetByRole(AriaRole.Button, new() { Name = "Confirm" }).ClickAsync();
-        await Expect(card.GetByRole(AriaRole.Alert)).ToContainTextAsync("Expected a number such as 12.5.");
+        await Expect(card.GetByRole(AriaRole.Alert)).ToContainTextAsync("Must be a number, such as 12.5.");
         await card.GetByLabel("amount").FillAsync("12.5");
         await card.GetByRole(AriaRole.Button, new() { Name = "Confirm" }).ClickAsync();
         await Expect(page.Locator("#last")).ToHaveTextAsync($"approve: {id} approved");

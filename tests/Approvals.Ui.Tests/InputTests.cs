@@ -38,7 +38,7 @@ public sealed class InputTests(BrowserTestSite site)
         await ticket.FillAsync("4711");
         await person.ApproveAsync();
 
-        await Expect(page.Locator(".field-error")).ToContainTextAsync("Expected to match");
+        await Expect(page.Locator(".field-error")).ToContainTextAsync("Must match the pattern");
         await Expect(page.Locator("[name='input.ticket']")).ToHaveCountAsync(1);
         await Expect(page.Locator("[data-kept]")).ToHaveCountAsync(0);
         await Expect(ticket).ToBeFocusedAsync();

@@ -8,6 +8,7 @@ namespace Approvals.Ui.Tests;
 public sealed class ListTests(BrowserTestSite site)
 {
     [Fact]
+    [Trait("Gate", "CI")]
     public async Task Inbox_filters_and_sorts_and_keeps_both_in_its_address()
     {
         const string Zoe = "user:zoe@example.com";
@@ -180,6 +181,7 @@ public sealed class ListTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Gate", "CI")]
     public async Task SignIn_returns_to_the_requested_page()
     {
         var options = new BrowserNewContextOptions();

@@ -9,6 +9,7 @@ namespace Approvals.Ui.Tests;
 public sealed class LiveTests(BrowserTestSite site)
 {
     [Fact]
+    [Trait("Gate", "CI")]
     public async Task Vote_succeeds_although_its_node_dies_while_the_reason_is_typed()
     {
         var id = await site.AskAsync(new { title = "Doomed node", approvers = new[] { "user:dan@example.com" } });

@@ -11,6 +11,7 @@ public sealed class LookTests(SqliteTestSite site)
     private static readonly int[] Widths = [320, 390, 768, 1024, 1280, 1680];
 
     [Fact]
+    [Trait("Gate", "CI")]
     public async Task Pages_do_not_scroll_sideways_and_have_no_accessibility_errors()
     {
         var id = await SeedAsync();
@@ -31,6 +32,7 @@ public sealed class LookTests(SqliteTestSite site)
 
     /// <summary>Proves that the test above also checks the dark theme.</summary>
     [Fact]
+    [Trait("Gate", "CI")]
     public async Task Accessibility_check_finds_a_low_contrast_in_the_dark_theme()
     {
         await using var ann = await Person.SignInAsync(site, "ada@example.com");

@@ -45,7 +45,7 @@ public sealed class PersonalPageTests(SqliteTestSite site)
         (await site.ReadAsync(decided)).GetProperty("title").GetString().ShouldBe("Ask Zoe");
 
         await EraseAsync(olf, "zoe@example.com has left");
-        await Expect(olf.Page.GetByText("Must not name the person")).ToBeVisibleAsync();
+        await Expect(olf.Page.GetByText("Must not mention the person")).ToBeVisibleAsync();
         await EraseAsync(olf, "Has left");
         await Expect(olf.Page.GetByText("The person was removed from 1 request.")).ToBeVisibleAsync();
         await Expect(olf.Page.GetByRole(AriaRole.Link, new() { Name = pending })).ToBeVisibleAsync();
@@ -60,7 +60,7 @@ public sealed class PersonalPageTests(SqliteTestSite site)
         await uma.Page.GetByLabel("Until").FillAsync("07:00");
         await uma.Page.GetByLabel("Your time zone").FillAsync("Europe/Nowhere");
         await uma.Page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAsync();
-        await Expect(uma.Page.GetByText("Must be a time zone such as Europe/Berlin.")).ToBeVisibleAsync();
+        await Expect(uma.Page.GetByText("Must be a time zone, such as Europe/Berlin.")).ToBeVisibleAsync();
         await Expect(uma.Page.GetByLabel("Until")).ToHaveValueAsync("07:00");
         await uma.Page.GetByLabel("Your time zone").FillAsync("Europe/Berlin");
         await uma.Page.GetByLabel("Away from").FillAsync("2030-07-01T08:00");

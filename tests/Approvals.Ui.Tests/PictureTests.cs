@@ -8,11 +8,11 @@ using static Microsoft.Playwright.Assertions;
 namespace Approvals.Ui.Tests;
 
 /// <summary>
-/// Takes the screenshots for the documentation, for <c>scripts/pictures.sh</c>, of the requests of <c>./run --demo</c>. It is no part of <c>./test</c>, because
+/// Takes the screenshots for the documentation, for <c>scripts/pictures.sh</c>, of the requests of <c>./run --demo</c>. It is in the soak tier, because
 /// <see cref="LookTests"/> opens the same pages.
 /// </summary>
 [Collection(SiteCollection.Name)]
-[Trait("Run", "ByHand")]
+[Trait("Tier", "Soak")]
 public sealed class PictureTests(BrowserTestSite site)
 {
     /// <summary>By name and address, for an approver.</summary>
@@ -21,7 +21,7 @@ public sealed class PictureTests(BrowserTestSite site)
 
     private static readonly (string Name, string Path)[] PagesOfOperators = [("history", "/history"), ("statistics", "/statistics?days=7"), ("policies", "/policies"), ("cluster", "/cluster")];
 
-    private static string Folder => Environment.GetEnvironmentVariable("APPROVALS_PICTURES") ?? throw new InvalidOperationException("APPROVALS_PICTURES names no directory.");
+    private static string Folder => Environment.GetEnvironmentVariable("APPROVALS_PICTURES") ?? Path.Combine(AppContext.BaseDirectory, "pictures");
 
     [Fact]
     public async Task Screenshots_of_every_page_in_both_themes_on_a_desktop_and_a_phone()

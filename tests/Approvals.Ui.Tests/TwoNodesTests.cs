@@ -1,12 +1,13 @@
 using Approvals.Testing;
 using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
+using Xunit.Abstractions;
 using static Microsoft.Playwright.Assertions;
 
 namespace Approvals.Ui.Tests;
 
 [Collection(SiteCollection.Name)]
-public sealed class TwoNodesTests(BrowserTestSite site)
+public sealed class TwoNodesTests(BrowserTestSite site, ITestOutputHelper output)
 {
     /// <summary>A script that records when a card first shows one of two votes.</summary>
     private const string RecordTimes = """
@@ -21,34 +22,37 @@ public sealed class TwoNodesTests(BrowserTestSite site)
         """;
 
     [Fact]
-    public Task Vote_on_one_node_is_shown_on_a_page_of_another_node_within_300_ms() => Measurement.ShouldBeBelowAsync(TimeSpan.FromMilliseconds(300), MeasureVotesAsync);
+    [Trait("Gate", "CI")]
+    public Task Vote_on_one_node_is_shown_on_a_page_of_another_node() => ShowVotesAsync("gus@example.com", votes: 3);
 
-    /// <summary>
-    /// Returns the median of several votes. Each is cast as soon as the one before is shown. So if the other node learned of votes only by reading the journal
-    /// once a second, they would take nearly a second each, however often this is measured.
-    /// </summary>
-    private async Task<TimeSpan> MeasureVotesAsync()
+    [Fact]
+    [Trait("Tier", "Soak")]
+    public async Task Vote_on_one_node_is_shown_on_a_page_of_another_node_within_300_ms() =>
+        new Latencies(await ShowVotesAsync("gustav@example.com", votes: 40)).ShouldBeBelow(TimeSpan.FromMilliseconds(300), 90, "vote shown on another node", output.WriteLine);
+
+    /// <summary>Casts each vote as soon as the page shows the previous one. Returns the time until each vote was shown.</summary>
+    private async Task<List<TimeSpan>> ShowVotesAsync(string viewer, int votes)
     {
-        const int Rounds = 7;
         var ids = new List<string>();
-        for (var i = 0; i < Rounds; i++)
-            ids.Add(await site.AskAsync(new { title = $"Seen elsewhere {i}", approvers = new[] { "user:gus@example.com", "user:lea@example.com" }, requireMinApprovers = 2 }));
-        await using var gus = await Person.SignInAsync(site, "gus@example.com", url: (await site.SecondAsync()).Url);
+        for (var i = 0; i < votes; i++)
+            ids.Add(await site.AskAsync(new { title = $"Seen elsewhere {i}", approvers = new[] { "user:" + viewer, "user:lea@example.com" }, requireMinApprovers = 2 }));
+        await using var gus = await Person.SignInAsync(site, viewer, url: (await site.SecondAsync()).Url);
         await gus.WaitForStreamAsync();
         await gus.Page.EvaluateAsync(RecordTimes);
-        var took = new List<double>();
+        var took = new List<TimeSpan>();
         foreach (var id in ids)
         {
             await site.ApproveAsync(id, "lea@example.com");
             var acknowledged = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds();
             await gus.Page.WaitForFunctionAsync("id => window.seen[id]", id);
-            took.Add(await gus.Page.EvaluateAsync<double>("id => window.seen[id]", id) - acknowledged);
+            took.Add(TimeSpan.FromMilliseconds(await gus.Page.EvaluateAsync<double>("id => window.seen[id]", id) - acknowledged));
         }
 
-        return TimeSpan.FromMilliseconds(took.Order().ElementAt(Rounds / 2));
+        return took;
     }
 
     [Fact]
+    [Trait("Gate", "CI")]
     public async Task Vote_on_the_desk_decides_the_approval_and_notifies_the_requester()
     {
         await using var asks = await Person.SignInAsync(site, "asks@example.com", url: (await site.SecondAsync()).Url);
@@ -85,6 +89,7 @@ public sealed class TwoNodesTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Gate", "CI")]
     public async Task New_approval_appears_by_itself_in_an_empty_inbox_and_is_read_out()
     {
         await using var hanna = await Person.SignInAsync(site, "hanna@example.com");

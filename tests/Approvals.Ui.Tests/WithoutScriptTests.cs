@@ -11,6 +11,7 @@ public sealed class WithoutScriptTests(BrowserTestSite site)
     private static readonly BrowserNewContextOptions Bare = new() { JavaScriptEnabled = false };
 
     [Fact]
+    [Trait("Gate", "CI")]
     public async Task Approve_needs_the_form_and_one_confirmation()
     {
         var id = await site.AskAsync(new { title = "Plain approve", approvers = new[] { "user:noa@example.com" } });
@@ -26,6 +27,7 @@ public sealed class WithoutScriptTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Gate", "CI")]
     public async Task Reject_uses_the_typed_comment_as_its_reason()
     {
         var id = await site.AskAsync(new { title = "Plain reject", approvers = new[] { "user:noa@example.com" } });

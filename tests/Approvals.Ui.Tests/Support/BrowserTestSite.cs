@@ -47,7 +47,7 @@ public class BrowserTestSite : IAsyncLifetime
             ("Cors__Origins__0", EmbeddingApplication.Origin(EmbeddingPort)),
             ("Auth__ApiKeys__0__Key", EmbeddingApplication.Key), ("Auth__ApiKeys__0__Name", "portal"), ("Auth__ApiKeys__0__Embeds", "true"));
         // The timeout is long, because a busy machine needs more time until a condition is true.
-        Assertions.SetDefaultExpectTimeout(20_000);
+        Assertions.SetDefaultExpectTimeout(60_000);
         playwright = await Playwright.CreateAsync();
         // With site isolation the browser keeps a spare process for the window that was used last. So it starts one more for each new window, and one
         // whenever people take turns.

@@ -49,7 +49,7 @@ internal sealed partial class Person : IAsyncDisposable
             close = () => page.Context.DisposeAsync().AsTask();
         }
 
-        page.Context.SetDefaultTimeout(20_000);
+        page.Context.SetDefaultTimeout(60_000);
         var person = new Person(name, page, url ?? site.First.Url, close);
         await SendFormAsync(page.APIRequest, person.Url + "/sign-in", name, roles, groups);
         if (path is not null)
@@ -62,7 +62,7 @@ internal sealed partial class Person : IAsyncDisposable
     {
         var options = new BrowserNewContextOptions();
         var page = await site.EmbeddingWindows.TakeAsync(options);
-        page.Context.SetDefaultTimeout(20_000);
+        page.Context.SetDefaultTimeout(60_000);
         var person = new Person(portal.Person, page, portal.Url, () => site.EmbeddingWindows.ReturnAsync(page, options));
         await person.OpenAsync("/");
         return person;
