@@ -11,7 +11,7 @@ namespace Approvals.Ui.Tests;
 /// Takes the screenshots for the documentation, for <c>scripts/pictures.sh</c>, of the requests of <c>./run --demo</c>. It is in the soak tier, because
 /// <see cref="LookTests"/> opens the same pages.
 /// </summary>
-[Collection(SiteCollection.Name)]
+[Collection(EmptySiteCollection.Name)]
 [Trait("Tier", "Soak")]
 public sealed class PictureTests(BrowserTestSite site)
 {

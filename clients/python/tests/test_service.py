@@ -44,6 +44,12 @@ print("approved")
 """
 
 
+def setUpModule() -> None:
+    # The client's default URL could be a developer's own server.
+    if "APPROVALS_URL" not in os.environ:
+        raise RuntimeError("Set APPROVALS_URL, or run ./test.")
+
+
 def people() -> ApprovalsClient:
     return ApprovalsClient(token=os.environ["APPROVER_TOKEN"])
 
