@@ -1,10 +1,10 @@
 using System.Globalization;
+using System.Security.Cryptography;
 
 namespace Approvals.Testing;
 
 /// <summary>
-/// How many cases a randomized test tries, and which. Each run tries few, but others than the run before, so that many runs together find what is rare.
-/// <c>./test --all</c> tries ten times as many.
+/// The seed and the number of cases of a randomized test. <c>./test</c> sets a fixed seed. The soak tier uses fresh seeds and ten times the cases.
 /// </summary>
 public static class Rounds
 {
@@ -14,7 +14,7 @@ public static class Rounds
     public static int Of(int usual) => usual * Times;
 
     /// <summary>A new seed, or the one in the environment variable <c>APPROVALS_SEED</c>, to repeat a failure.</summary>
-    public static int Seed() => Setting("APPROVALS_SEED") ?? Random.Shared.Next(1_000_000_000);
+    public static int Seed() => Setting("APPROVALS_SEED") ?? RandomNumberGenerator.GetInt32(1_000_000_000);
 
     /// <summary>Runs so many rounds, each with a seed of its own.</summary>
     public static void Each(int count, Action<int> round)
@@ -33,9 +33,26 @@ public static class Rounds
         }
         catch (Exception fault)
         {
-            throw new InvalidOperationException($"APPROVALS_SEED={seed.ToString(CultureInfo.InvariantCulture)}: {fault.Message}", fault);
+            throw WithSeed(seed, fault);
         }
     }
+
+    /// <summary>Runs a test that draws all its cases from one seed. If it fails, the message has the seed.</summary>
+    public static async Task RunAsync(Func<int, Task> test)
+    {
+        var seed = Seed();
+        try
+        {
+            await test(seed);
+        }
+        catch (Exception fault)
+        {
+            throw WithSeed(seed, fault);
+        }
+    }
+
+    private static InvalidOperationException WithSeed(int seed, Exception fault) =>
+        new($"APPROVALS_SEED={seed.ToString(CultureInfo.InvariantCulture)}: {fault.Message}", fault);
 
     private static int? Setting(string name) =>
         int.TryParse(Environment.GetEnvironmentVariable(name), NumberStyles.None, CultureInfo.InvariantCulture, out var given) ? given : null;

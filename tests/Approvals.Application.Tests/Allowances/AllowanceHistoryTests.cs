@@ -15,6 +15,7 @@ namespace Approvals.Application.Tests.Allowances;
 /// Two nodes carry out random grants, requests, ends and policy changes at once, while time passes and nodes die. The oracle checks every commit. Afterwards, while nothing else
 /// happens, it also says for each request who or what decides.
 /// </summary>
+[Trait("Kind", "Property")]
 public sealed class AllowanceHistoryTests
 {
     private static readonly int Histories = Rounds.Of(500);
@@ -31,10 +32,13 @@ public sealed class AllowanceHistoryTests
         // On threads of the pool, because elsewhere the runner would choose where a call goes on.
         await Task.Run(() => Parallel.For(first, first + Histories, each => Rounds.Run(each, seed => new History(seed).Run(totals))));
         // The histories must reach what they are about.
-        totals.Covered.ShouldBeGreaterThan(Histories / 2);
-        totals.Exhausted.ShouldBeGreaterThan(Histories / 100);
-        totals.TakenBack.ShouldBeGreaterThan(Histories / 100);
-        totals.Orphans.ShouldBeGreaterThan(Histories / 1000);
+        Rounds.Run(first, _ =>
+        {
+            totals.Covered.ShouldBeGreaterThan(Histories / 2);
+            totals.Exhausted.ShouldBeGreaterThan(Histories / 100);
+            totals.TakenBack.ShouldBeGreaterThan(Histories / 100);
+            totals.Orphans.ShouldBeGreaterThan(Histories / 1000);
+        });
     }
 
     private static Caller Person(string name) => new(Principal.User(name), [], Roles.Approver);

@@ -8,10 +8,12 @@ using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Voting;
+using Approvals.Testing;
 
 namespace Approvals.Application.Tests.Allowances;
 
 /// <summary>A grant approves the matching requests that are already waiting. The tests use the thread pool, because <see cref="Turns"/> resumes calls inline.</summary>
+[Trait("Kind", "Property")]
 public sealed class WaitingRequestTests
 {
     private static readonly Caller Agent = new(Principal.Service("agent"), [], Roles.Requester);
@@ -42,23 +44,20 @@ public sealed class WaitingRequestTests
     });
 
     [Fact]
-    public Task Uses_equal_approvals_when_two_nodes_create_cancel_and_reject_concurrently() => Task.Run(() =>
+    public Task Uses_equal_approvals_when_two_nodes_create_cancel_and_reject_concurrently() => Task.Run(() => Rounds.Each(Rounds.Of(300), seed =>
     {
-        for (var seed = 0; seed < 300; seed++)
-        {
-            var world = new World(seed);
-            var ids = Enumerable.Range(0, 6).Select(_ => world.Create(Draft)).ToList();
-            var grant = world.Grant(ids[0], 3);
-            world.Advance(seed % 8);
-            var other = world.StartNode(MinimumPolicy.None);
-            var reject = other.SendAsync(ids[2], new ApprovalCommand.CastVote(Bob, Verdict.Reject) { Reason = "No" });
-            Task<CommandResult>[] calls = [grant, reject, other.SendAsync(ids[1], new ApprovalCommand.Cancel(Agent, null)), other.CreateAsync(Agent, Draft, null), world.Node.CreateAsync(Agent, Draft, null)];
-            Array.ForEach(calls, call => world.Finish(call));
-            var approved = world.ApprovedBy(ids[0]);
-            approved.Count.ShouldBe(3, $"seed {seed}");
-            approved.Contains(ids[2]).ShouldBe(reject.Result.Refusal is not null, $"seed {seed}");
-        }
-    });
+        var world = new World(seed);
+        var ids = Enumerable.Range(0, 6).Select(_ => world.Create(Draft)).ToList();
+        var grant = world.Grant(ids[0], 3);
+        world.Advance(seed % 8);
+        var other = world.StartNode(MinimumPolicy.None);
+        var reject = other.SendAsync(ids[2], new ApprovalCommand.CastVote(Bob, Verdict.Reject) { Reason = "No" });
+        Task<CommandResult>[] calls = [grant, reject, other.SendAsync(ids[1], new ApprovalCommand.Cancel(Agent, null)), other.CreateAsync(Agent, Draft, null), world.Node.CreateAsync(Agent, Draft, null)];
+        Array.ForEach(calls, call => world.Finish(call));
+        var approved = world.ApprovedBy(ids[0]);
+        approved.Count.ShouldBe(3);
+        approved.Contains(ids[2]).ShouldBe(reject.Result.Refusal is not null);
+    }));
 
     [Fact]
     public Task Policy_change_at_any_step_before_the_commit_prevents_the_approval() => Task.Run(() =>

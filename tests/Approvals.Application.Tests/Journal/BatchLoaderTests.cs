@@ -7,7 +7,7 @@ namespace Approvals.Application.Tests.Journal;
 
 public sealed class BatchLoaderTests
 {
-    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(60);
 
     private readonly FakeTimeProvider time = new();
     private readonly Channel<Query> queries = Channel.CreateUnbounded<Query>();

@@ -4,6 +4,7 @@ using Approvals.Domain.People;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Tests.Support;
 using Approvals.Domain.Voting;
 using Approvals.Testing;
 using FsCheck;
@@ -15,6 +16,7 @@ namespace Approvals.Application.Tests.People;
 /// Random people whose names, addresses and groups change, and who act through every door, on one approval. Nobody counts twice, approves their own request or
 /// inherits a vote, and nobody else is kept from voting: <see cref="NaiveIdentities"/> says who is who.
 /// </summary>
+[Trait("Kind", "Property")]
 public sealed class OnePersonTests
 {
     private static readonly int Histories = Rounds.Of(1_000);
@@ -45,10 +47,12 @@ public sealed class OnePersonTests
             if (history.FindFault() is { } fault)
                 wrong.Add(fault);
             clear += history.ClearVotes;
-        }).Check(Config.QuickThrowOnFailure.WithMaxTest(Histories));
-        // The shortest is the easiest to understand.
-        wrong.MinBy(fault => fault.Length).ShouldBeNull($"{wrong.Count} histories went wrong");
-        clear.ShouldBeGreaterThan(Histories / 10, "votes that had to count, because nobody else ever had a name of the voter");
+        }).CheckSeeded(Histories, () =>
+        {
+            // The shortest is the easiest to understand.
+            wrong.MinBy(fault => fault.Length).ShouldBeNull($"{wrong.Count} histories went wrong");
+            clear.ShouldBeGreaterThan(Histories / 10, "votes that had to count, because nobody else ever had a name of the voter");
+        });
     }
 
     internal sealed record Move(int Kind, int Who, int What, int Door);

@@ -1,9 +1,11 @@
 using System.Security.Cryptography;
 using System.Text;
 using Approvals.Domain.Audit;
+using Approvals.Testing;
 
 namespace Approvals.Domain.Tests.Audit;
 
+[Trait("Kind", "Property")]
 public sealed class MerkleRootsTests
 {
     /// <summary>The leaves and roots with which implementations of Certificate Transparency are tested.</summary>
@@ -24,32 +26,29 @@ public sealed class MerkleRootsTests
     }
 
     [Fact]
-    public void Root_at_each_position_is_that_of_the_texts_which_the_leaves_had_there()
+    public void Root_at_each_position_is_that_of_the_texts_which_the_leaves_had_there() => Rounds.Each(Rounds.Of(300), seed =>
     {
-        var random = new Random(4711);
-        for (var round = 0; round < 300; round++)
+        var random = new Random(seed);
+        var (leaves, last) = (new List<List<(long Position, string Text)>>(), random.Next(100));
+        for (var position = 1; position <= last; position++)
         {
-            var (leaves, last) = (new List<List<(long Position, string Text)>>(), random.Next(100));
-            for (var position = 1; position <= last; position++)
-            {
-                var isNew = leaves.Count == 0 || random.Next(2) == 0;
-                if (isNew)
-                    leaves.Add([]);
-                leaves[isNew ? leaves.Count - 1 : random.Next(leaves.Count)].Add((position, $"{position}"));
-            }
-
-            long[] positions = [.. Enumerable.Range(0, random.Next(10)).Select(_ => (long)random.Next(last + 5))];
-            var roots = new MerkleRoots(positions);
-            foreach (var leaf in leaves)
-                roots.Add(leaf);
-            var complete = roots.Complete();
-            foreach (var position in positions)
-            {
-                var texts = leaves.Where(leaf => leaf[0].Position <= position).Select(leaf => leaf.FindLast(text => text.Position <= position).Text).ToList();
-                complete[position].ShouldBe((texts.Count, texts.Count == 0 ? HashChain.Sha256("") : Convert.ToHexStringLower(RootOf(texts))));
-            }
+            var isNew = leaves.Count == 0 || random.Next(2) == 0;
+            if (isNew)
+                leaves.Add([]);
+            leaves[isNew ? leaves.Count - 1 : random.Next(leaves.Count)].Add((position, $"{position}"));
         }
-    }
+
+        long[] positions = [.. Enumerable.Range(0, random.Next(10)).Select(_ => (long)random.Next(last + 5))];
+        var roots = new MerkleRoots(positions);
+        foreach (var leaf in leaves)
+            roots.Add(leaf);
+        var complete = roots.Complete();
+        foreach (var position in positions)
+        {
+            var texts = leaves.Where(leaf => leaf[0].Position <= position).Select(leaf => leaf.FindLast(text => text.Position <= position).Text).ToList();
+            complete[position].ShouldBe((texts.Count, texts.Count == 0 ? HashChain.Sha256("") : Convert.ToHexStringLower(RootOf(texts))));
+        }
+    });
 
     /// <summary>The definition in RFC 9162, section 2.1.1, word by word.</summary>
     private static byte[] RootOf(List<string> leaves)

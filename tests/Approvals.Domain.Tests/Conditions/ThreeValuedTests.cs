@@ -9,6 +9,7 @@ using FsCheck.Fluent;
 namespace Approvals.Domain.Tests.Conditions;
 
 /// <summary>Compares the evaluator with a naive judge, on random expressions and contexts of which many cannot be judged.</summary>
+[Trait("Kind", "Property")]
 public sealed class ThreeValuedTests
 {
     /// <summary>In this order the least of several parts is the answer of "all", and the greatest that of "any".</summary>
@@ -41,8 +42,7 @@ public sealed class ThreeValuedTests
             (evaluation.Held, evaluation.Unknown).ShouldBe((expected == Answer.Yes, expected == Answer.Unknown), one.ToString());
             evaluation.Findings.Select(found => (found.Held, found.Unknown))
                 .ShouldBe(Leaves(one.Condition).Select(leaf => Judge(leaf, one.Context)).Select(answer => (answer == Answer.Yes, answer == Answer.Unknown)), one.ToString());
-        }).Check(Config.QuickThrowOnFailure.WithMaxTest(Expressions));
-        tried.Values.ShouldAllBe(count => count > Expressions / 10);
+        }).CheckSeeded(Expressions, () => tried.Values.ShouldAllBe(count => count > Expressions / 10));
     }
 
     private sealed record Case(Condition Condition, JsonObject Context)

@@ -8,6 +8,7 @@ using FsCheck.Fluent;
 namespace Approvals.Domain.Tests.Context;
 
 /// <summary>Compares random pairs of contexts. Most pairs are nearly equal.</summary>
+[Trait("Kind", "Property")]
 public sealed class UnchangedExactlyTests
 {
     private static readonly int Pairs = Rounds.Of(1_000);
@@ -36,9 +37,11 @@ public sealed class UnchangedExactlyTests
             _ = isSame ? equal++ : different++;
             ShouldReport(ContextFacts.Of(now, before), isSame, pair);
             ShouldReport(ContextFacts.Of(before, now), isSame, pair);
-        }).Check(Config.QuickThrowOnFailure.WithMaxTest(Pairs));
-        equal.ShouldBeGreaterThan(Pairs / 10, "both kinds must have been tried");
-        different.ShouldBeGreaterThan(Pairs / 10);
+        }).CheckSeeded(Pairs, () =>
+        {
+            equal.ShouldBeGreaterThan(Pairs / 10, "both kinds must have been tried");
+            different.ShouldBeGreaterThan(Pairs / 10);
+        });
     }
 
     private static void ShouldReport(ContextFacts facts, bool isSame, (string Now, string Before) pair)

@@ -13,11 +13,12 @@ namespace Approvals.Domain.Tests.Model;
 /// journal.
 /// </summary>
 /// <remarks>ShouldAllBe is not used here, because it compiles an expression at every call, which took most of the time.</remarks>
+[Trait("Kind", "Property")]
 public sealed class ModelTests
 {
     [Fact]
     public void Random_command_sequences_have_the_results_of_the_reference_model() =>
-        Prop.ForAll(RandomScenarios.Any(), Run).Check(Config.QuickThrowOnFailure.WithMaxTest(Rounds.Of(1_000)));
+        Prop.ForAll(RandomScenarios.Any(), Run).CheckSeeded(Rounds.Of(1_000));
 
     private static void Run(RandomScenario scenario)
     {

@@ -13,6 +13,7 @@ namespace Approvals.Domain.Tests.NamedPolicies;
 /// Whatever a bound requester sends, it gets no approval that its policy would not have given. The judge reads the policy as it was written, and what happened, and
 /// of the request only who asked and who started it. It uses none of the product's rules.
 /// </summary>
+[Trait("Kind", "Property")]
 public sealed class BoundRequesterProperties
 {
     private static readonly int Histories = Rounds.Of(10_000);

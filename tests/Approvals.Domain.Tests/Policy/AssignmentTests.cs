@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Voting;
@@ -8,6 +7,7 @@ using FsCheck.Fluent;
 
 namespace Approvals.Domain.Tests.Policy;
 
+[Trait("Kind", "Property")]
 public sealed class AssignmentTests
 {
     /// <param name="People">For each person, the indexes of the rules that this person can vote for.</param>
@@ -26,11 +26,11 @@ public sealed class AssignmentTests
 
     [Fact]
     public void Assignment_is_the_best_of_all_possible_ones_and_fills_earlier_rules_first() =>
-        Prop.ForAll(Cases(), one => Assignment.Fill(one.People, one.Places).ShouldBe(BestOf(one), one.ToString())).Check(Config.QuickThrowOnFailure.WithMaxTest(Rounds.Of(1_000)));
+        Prop.ForAll(Cases(), one => Assignment.Fill(one.People, one.Places).ShouldBe(BestOf(one), one.ToString())).CheckSeeded(Rounds.Of(1_000));
 
     [Fact]
     public void Assignment_fills_as_many_places_as_the_algorithm_that_assigns_one_by_one() =>
-        Prop.ForAll(Cases(), one => Assignment.Fill(one.People, one.Places).Sum().ShouldBe(AssignedOneByOne(one).Sum(), one.ToString())).Check(Config.QuickThrowOnFailure.WithMaxTest(Rounds.Of(1_000)));
+        Prop.ForAll(Cases(), one => Assignment.Fill(one.People, one.Places).Sum().ShouldBe(AssignedOneByOne(one).Sum(), one.ToString())).CheckSeeded(Rounds.Of(1_000));
 
     public static TheoryData<string, int[][], int[], int[]> Known => new()
     {
@@ -57,29 +57,22 @@ public sealed class AssignmentTests
     [InlineData("everybody everywhere")]
     [InlineData("a chain")]
     [InlineData("at random")]
-    public void Largest_allowed_policy_is_evaluated_in_milliseconds(string shape)
+    public void Largest_allowed_policy_is_evaluated_with_bounded_work(string shape) => Rounds.Run(Rounds.Seed(), seed =>
     {
-        var request = Request(stages: StagesOf(shape), rejections: 500);
-        // The fastest of several rounds counts, because the first ones include the time of the JIT compiler.
-        var best = TimeSpan.MaxValue;
-        for (var round = 0; round < 5; round++)
-        {
-            var watch = Stopwatch.StartNew();
-            Reachability.IsReachable(request);
-            var approval = Decider.Decide(Id, null, Create(request), Start).After!;
-            var voter = new Caller(request.Stages[0].Rules[0].From[0], [], Roles.Approver);
-            Decider.Decide(Id, approval, Approve(voter), Start).Changed.ShouldBeTrue();
-            AvailableActions.Of(approval, voter, Start).Approve.IsOpen.ShouldBeTrue();
-            best = watch.Elapsed < best ? watch.Elapsed : best;
-        }
+        var request = Request(stages: StagesOf(shape, seed), rejections: 500);
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        Reachability.IsReachable(request);
+        var approval = Decider.Decide(Id, null, Create(request), Start).After!;
+        var voter = new Caller(request.Stages[0].Rules[0].From[0], [], Roles.Approver);
+        Decider.Decide(Id, approval, Approve(voter), Start).Changed.ShouldBeTrue();
+        AvailableActions.Of(approval, voter, Start).Approve.IsOpen.ShouldBeTrue();
+        // Allocated bytes measure the work, because every search for an assignment allocates. The largest shape needs about 1 MB.
+        (GC.GetAllocatedBytesForCurrentThread() - before).ShouldBeLessThan(3_000_000, shape);
+    });
 
-        // The limit is twenty times the usual time on a slow machine without other load. The algorithm before this one took seconds.
-        best.ShouldBeLessThan(TimeSpan.FromMilliseconds(200), shape);
-    }
-
-    private static IReadOnlyList<Stage> StagesOf(string shape)
+    private static IReadOnlyList<Stage> StagesOf(string shape, int seed)
     {
-        var random = new Random(4711);
+        var random = new Random(seed);
         return shape switch
         {
             "disjoint" => Stages(20, 5, (stage, rule) => [.. Enumerable.Range(0, 5).Select(i => $"u{stage}-{rule}-{i}")]),

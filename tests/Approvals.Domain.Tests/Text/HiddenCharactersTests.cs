@@ -1,8 +1,10 @@
 using System.Text;
 using Approvals.Domain.Text;
+using Approvals.Testing;
 
 namespace Approvals.Domain.Tests.Text;
 
+[Trait("Kind", "Property")]
 public sealed class HiddenCharactersTests
 {
     [Theory]
@@ -167,11 +169,11 @@ public sealed class HiddenCharactersTests
     public void Text_without_a_letter_digit_or_symbol_has_no_visible_characters(string? text) => HiddenCharacters.HasVisible(text).ShouldBeFalse();
 
     [Fact]
-    public void Marked_random_text_has_no_hidden_characters()
+    public void Marked_random_text_has_no_hidden_characters() => Rounds.Run(Rounds.Seed(), seed =>
     {
-        var random = new Random(12);
+        var random = new Random(seed);
         int[] alphabet = ['a', ' ', '\n', '\r', '1', 0x200C, 0x200D, 0x202E, 0xFE0F, 0x20E3, 0x0645, 0x0915, 0x094D, 0x1F469, 0x1F3FD, 0x1F3F4, 0xE0067, 0xE007F, 0x2800, 0x2801, 0x2764];
-        for (var round = 0; round < 20_000; round++)
+        for (var round = 0; round < Rounds.Of(20_000); round++)
         {
             var text = string.Concat(Enumerable.Range(0, random.Next(12)).Select(_ => char.ConvertFromUtf32(alphabet[random.Next(alphabet.Length)])));
             var marked = HiddenCharacters.Mark(text);
@@ -182,7 +184,7 @@ public sealed class HiddenCharactersTests
             string.Concat(runs.Where(run => !run.IsHidden).Select(run => run.Text)).EnumerateRunes().Count()
                 .ShouldBeLessThanOrEqualTo(text.EnumerateRunes().Count());
         }
-    }
+    });
 
     [Fact]
     public void Long_text_of_tag_characters_is_read_in_linear_time()
