@@ -1,4 +1,5 @@
 using Approvals.Actors.Tests.Support;
+using Approvals.Testing;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Approvals.Actors.Tests;
@@ -57,7 +58,7 @@ public sealed class BackgroundLoopTests
         using var stop = new CancellationTokenSource();
         var running = loop.RunAsync(
             "work",
-            cancellationToken => ++runs == 1 ? throw new TaskCanceledException("a request took too long") : Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken),
+            cancellationToken => ++runs == 1 ? throw new TaskCanceledException("a request took too long") : Never.Async(cancellationToken),
             stop.Token);
         await time.PassUntil(Step, () => runs == 2, "it starts again");
         await stop.CancelAsync();

@@ -72,7 +72,7 @@ public sealed class ChangeFeedTests
             using var staying = feed.Subscribe(id);
             await leave;
             feed.Publish(new Change(id, 1, null));
-            (await staying.NextAsync(CancellationToken.None).WaitAsync(TimeSpan.FromSeconds(10))).Version.ShouldBe(1);
+            (await staying.NextAsync(CancellationToken.None).WaitAsync(Patience.Deadline)).Version.ShouldBe(1);
         }
     }
 

@@ -38,7 +38,7 @@ public sealed class ChangeReconcilerTests : IAsyncLifetime
         using var subscription = feed.Subscribe(id);
         var next = subscription.NextAsync(CancellationToken.None);
         await other.Ask(id, Some.Approve(Some.Ann));
-        await time.Settle();
+        await TestDispatcher.DrainAsync();
         next.IsCompleted.ShouldBeFalse("no signal came");
 
         var votedAt = time.GetUtcNow();

@@ -210,7 +210,6 @@ public sealed class EventStreamReaderTests : IAsyncLifetime
         subscriber.Position.ShouldBe(4);
     }
 
-    // The steps are long, because after each one virtual time waits until the whole process is idle.
     private Task Until(Func<bool> condition) => time.PassUntil(TimeSpan.FromMilliseconds(50), condition, "the tail was followed");
 
     private Task Pass(TimeSpan span)

@@ -1,3 +1,4 @@
+using Approvals.Application;
 using Approvals.Application.Journal;
 using Approvals.Storage;
 using Approvals.Testing;
@@ -28,7 +29,8 @@ internal sealed class ClusterDatabase
         return new ClusterDatabase(settings.ConnectionString);
     }
 
-    public static DatabaseOptions Options(string connectionString) => new() { Provider = DatabaseOptions.Postgres, ConnectionString = connectionString };
+    public static DatabaseOptions Options(string connectionString, TimeLimits? limits = null) =>
+        new() { Provider = DatabaseOptions.Postgres, ConnectionString = connectionString, TimeLimits = limits ?? TimeLimits.Standard };
 
     public Task ExecuteAsync(string sql) => PostgresServer.ExecuteAsync(ConnectionString, sql);
 
@@ -36,7 +38,7 @@ internal sealed class ClusterDatabase
     private static async Task<string> PrepareTemplateAsync()
     {
         var template = await SharedPostgres.CreateDatabaseAsync();
-        await using var services = new ServiceCollection().AddStorage(Options(template)).BuildServiceProvider();
+        await using var services = new ServiceCollection().AddStorage(Options(template, TestTimeLimits.High)).BuildServiceProvider();
         await services.GetRequiredService<ISchema>().PrepareAsync(CancellationToken.None);
         return template;
     }
@@ -52,6 +54,9 @@ internal sealed class ClusterDatabase
         await command.ExecuteNonQueryAsync();
         return new OpenTransaction(connection);
     }
+
+    /// <summary>No node can down another node until the result is disposed.</summary>
+    public Task<IAsyncDisposable> PreventDowningAsync() => HoldAsync("SELECT pg_advisory_xact_lock(18419501744748129)");
 
     public async Task<T> ReadAsync<T>(string sql)
     {

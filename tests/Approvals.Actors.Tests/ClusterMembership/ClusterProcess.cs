@@ -4,6 +4,7 @@ using Akka.Cluster;
 using Akka.Hosting;
 using Approvals.Actors.Cluster;
 using Approvals.Actors.Gateway;
+using Approvals.Actors.Tests.Support;
 using Approvals.Application.Changes;
 using Approvals.Application.Journal;
 using Approvals.Storage;
@@ -13,6 +14,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using AkkaCluster = Akka.Cluster.Cluster;
 using Member = Akka.Cluster.Member;
+using Node = Approvals.Actors.Cluster.Node;
 
 namespace Approvals.Actors.Tests.ClusterMembership;
 
@@ -87,7 +89,7 @@ internal sealed class ClusterProcess : IAsyncDisposable
         builder.Services.AddSingleton<INodeExit, RecordingExit>();
         if (shutdown is not null)
             builder.Services.AddSingleton(shutdown);
-        builder.Services.AddApprovals(new ActorOptions(), new Node { Id = id, Version = "1.0", UpLimit = upLimit ?? ClusterDiscovery.UpLimit }, settings);
+        builder.Services.AddApprovals(Patience.Apply(), new Node { Id = id, Version = "1.0", UpLimit = upLimit ?? ClusterDiscovery.UpLimit }, settings);
         var process = builder.Build();
         await process.StartAsync();
         return new ClusterProcess(process, newLink, id);
@@ -114,7 +116,7 @@ internal sealed class ClusterProcess : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await System.Terminate().WaitAsync(TimeSpan.FromSeconds(20));
+        await System.Terminate().WaitAsync(Patience.Deadline);
         if (link is not null)
             await link.DisposeAsync();
         host.Dispose();

@@ -12,11 +12,11 @@ public sealed class DeathTests : ClusterTest
     public async Task Cluster_of_two_nodes_goes_on_when_one_dies(int victim)
     {
         var first = await StartAsync("a");
-        await WaitForOneClusterAsync(SetUpLimit, first);
+        await WaitForOneClusterAsync(first);
         ClusterProcess[] nodes = [first, await StartAsync("b")];
-        await WaitForOneClusterAsync(SetUpLimit, nodes);
+        await WaitForOneClusterAsync(nodes);
         await nodes[victim].KillAsync();
-        await WaitForOneClusterAsync(ClusterFormationLimit, nodes[1 - victim]);
+        await WaitForOneClusterAsync(nodes[1 - victim]);
         nodes[1 - victim].Exit.IsEnded.ShouldBeFalse();
     }
 
@@ -24,10 +24,10 @@ public sealed class DeathTests : ClusterTest
     public async Task Cluster_of_three_nodes_goes_on_when_two_die_at_once()
     {
         var nodes = await StartAtOnceAsync("a", "b", "c");
-        await WaitForOneClusterAsync(SetUpLimit, nodes);
+        await WaitForOneClusterAsync(nodes);
         var lowest = nodes.MinBy(node => node.Cluster.SelfAddress)!;
         await Task.WhenAll(nodes.Where(node => node != lowest).Select(node => node.KillAsync()));
-        await WaitForOneClusterAsync(ClusterFormationLimit, lowest);
+        await WaitForOneClusterAsync(lowest);
         lowest.Exit.IsEnded.ShouldBeFalse();
     }
 }

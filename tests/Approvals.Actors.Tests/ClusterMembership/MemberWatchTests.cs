@@ -10,6 +10,7 @@ using AkkaCluster = Akka.Cluster.Cluster;
 namespace Approvals.Actors.Tests.ClusterMembership;
 
 /// <summary>Runs <see cref="MemberWatch"/> in a cluster of one real node.</summary>
+[Trait("Tier", "System")]
 public sealed class MemberWatchTests : TestKit
 {
     private const string Clustered = """
@@ -22,7 +23,7 @@ public sealed class MemberWatchTests : TestKit
     private readonly AkkaCluster cluster;
 
     public MemberWatchTests()
-        : base(PatientTestKit.Settings + Clustered)
+        : base(Patience.Settings + Clustered)
     {
         members = new ClusterMembers(time);
         cluster = AkkaCluster.Get(Sys);

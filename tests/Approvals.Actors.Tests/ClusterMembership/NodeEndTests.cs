@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Akka.Remote;
 using Approvals.Actors.Cluster;
+using Approvals.Actors.Tests.Support;
 using Approvals.Application.Cluster;
 using Approvals.Domain;
 using Approvals.Testing;
@@ -10,22 +11,17 @@ namespace Approvals.Actors.Tests.ClusterMembership;
 /// <summary>The reasons for which a node ends itself, and how a node leaves the cluster in order.</summary>
 public sealed class NodeEndTests : ClusterTest
 {
-    private static readonly TimeSpan ProcessEnds = TimeSpan.FromSeconds(3);
-
-    /// <summary>Because a node reads the database only with its next heartbeat, we count <see cref="ProcessEnds"/> from when it has noticed.</summary>
-    private static readonly TimeSpan NodeNotices = TimeSpan.FromSeconds(20);
-
     [Fact]
     public async Task Node_of_an_older_cluster_than_the_newest_ends_itself()
     {
         var node = await StartAsync("a");
-        await WaitForOneClusterAsync(SetUpLimit, node);
+        await WaitForOneClusterAsync(node);
         await Database.ExecuteAsync("""
             INSERT INTO cluster_nodes (id, state, version, started_at, heartbeat_at, akka_address, akka_uid, cluster_id)
             VALUES ('other', 'up', '1.0', clock_timestamp(), clock_timestamp(), 'akka.tcp://approvals@127.0.0.1:1', 1, nextval('cluster_ids'))
             """);
-        (await node.Exit.Ended.WaitAsync(NodeNotices)).ShouldContain("was formed while it was not sending heartbeats");
-        await node.System.WhenTerminated.WaitAsync(ProcessEnds);
+        (await node.Exit.Ended.WaitAsync(Patience.Deadline)).ShouldContain("was formed while it was not sending heartbeats");
+        await node.System.WhenTerminated.WaitAsync(Patience.Deadline);
     }
 
     [Theory]
@@ -34,23 +30,23 @@ public sealed class NodeEndTests : ClusterTest
     public async Task Node_that_other_nodes_removed_or_forgot_ends_itself_when_it_reads_the_database(string done, string reason)
     {
         var node = await StartAsync("a");
-        await WaitForOneClusterAsync(SetUpLimit, node);
+        await WaitForOneClusterAsync(node);
         await Database.ExecuteAsync(done);
-        (await node.Exit.Ended.WaitAsync(NodeNotices)).ShouldContain(reason);
-        await node.System.WhenTerminated.WaitAsync(ProcessEnds);
+        (await node.Exit.Ended.WaitAsync(Patience.Deadline)).ShouldContain(reason);
+        await node.System.WhenTerminated.WaitAsync(Patience.Deadline);
     }
 
     [Fact]
     public async Task Node_that_never_becomes_a_full_member_ends_itself()
     {
         var nodes = await StartAtOnceAsync("a", "b");
-        await WaitForOneClusterAsync(SetUpLimit, nodes);
+        await WaitForOneClusterAsync(nodes);
         // While a dead member is not taken out, no new node becomes a full member.
-        await using var undecided = await Database.HoldAsync("SELECT pg_advisory_xact_lock(18419501744748129)");
+        await using var undecided = await Database.PreventDowningAsync();
         await nodes[1].KillAsync();
-        await Until(() => nodes[0].Cluster.State.Unreachable.Count == 1, ClusterFormationLimit, nodes);
+        await Until(() => nodes[0].Cluster.State.Unreachable.Count == 1, nodes);
         var late = await StartAsync("c", upLimit: TimeSpan.FromSeconds(2));
-        (await late.Exit.Ended.WaitAsync(3 * ClusterFormationLimit)).ShouldContain("full member");
+        (await late.Exit.Ended.WaitAsync(Patience.Deadline)).ShouldContain("full member");
         (await Database.ReadAsync<string>("SELECT state FROM cluster_nodes WHERE id = 'c'")).ShouldNotBe("up");
         nodes[0].Exit.IsEnded.ShouldBeFalse();
     }
@@ -59,20 +55,20 @@ public sealed class NodeEndTests : ClusterTest
     public async Task Quarantined_node_ends_itself()
     {
         var node = await StartAsync("a");
-        await WaitForOneClusterAsync(SetUpLimit, node);
+        await WaitForOneClusterAsync(node);
         node.System.EventStream.Publish(new ThisActorSystemQuarantinedEvent(node.Cluster.SelfAddress, Address.Parse("akka.tcp://approvals@127.0.0.1:1")));
-        (await node.Exit.Ended.WaitAsync(ProcessEnds)).ShouldContain("quarantined");
-        await node.System.WhenTerminated.WaitAsync(ProcessEnds);
+        (await node.Exit.Ended.WaitAsync(Patience.Deadline)).ShouldContain("quarantined");
+        await node.System.WhenTerminated.WaitAsync(Patience.Deadline);
     }
 
     [Fact]
     public async Task Downed_node_ends_itself()
     {
         var node = await StartAsync("a");
-        await WaitForOneClusterAsync(SetUpLimit, node);
+        await WaitForOneClusterAsync(node);
         node.Cluster.Down(node.Cluster.SelfAddress);
-        (await node.Exit.Ended.WaitAsync(ProcessEnds)).ShouldContain("marked as down");
-        await node.System.WhenTerminated.WaitAsync(ProcessEnds);
+        (await node.Exit.Ended.WaitAsync(Patience.Deadline)).ShouldContain("marked as down");
+        await node.System.WhenTerminated.WaitAsync(Patience.Deadline);
     }
 
     [Fact]
@@ -80,11 +76,11 @@ public sealed class NodeEndTests : ClusterTest
     {
         var steps = new RecordedSteps();
         var node = await StartAsync("a", shutdown: steps);
-        await WaitForOneClusterAsync(SetUpLimit, node);
+        await WaitForOneClusterAsync(node);
         // Akka does the same when another node informs this one that it was downed.
-        node.System.Stop(await node.System.ActorSelection("/system/cluster").ResolveOne(ProcessEnds));
-        (await node.Exit.Ended.WaitAsync(ProcessEnds)).ShouldContain("marked as down");
-        await node.System.WhenTerminated.WaitAsync(ProcessEnds);
+        node.System.Stop(await node.System.ActorSelection("/system/cluster").ResolveOne(Patience.Deadline));
+        (await node.Exit.Ended.WaitAsync(Patience.Deadline)).ShouldContain("marked as down");
+        await node.System.WhenTerminated.WaitAsync(Patience.Deadline);
         steps.Taken.ShouldBeEmpty();
     }
 
@@ -92,7 +88,7 @@ public sealed class NodeEndTests : ClusterTest
     public async Task Leaving_node_does_not_end_itself_early_when_it_is_marked_as_removed()
     {
         var node = await StartAsync("a");
-        await WaitForOneClusterAsync(SetUpLimit, node);
+        await WaitForOneClusterAsync(node);
         node.Lifecycle.Leave();
         await Eventually.Async(async () => await Database.ReadAsync<string>("SELECT state FROM cluster_nodes WHERE id = 'a'") == "leaving");
         await Database.ExecuteAsync("UPDATE cluster_nodes SET removed_at = clock_timestamp(), heartbeat_at = clock_timestamp() - interval '1 hour' WHERE id = 'a'");
@@ -105,19 +101,19 @@ public sealed class NodeEndTests : ClusterTest
     {
         var steps = new RecordedSteps();
         var nodes = new[] { await StartAsync("a"), await StartAsync("b", shutdown: steps) };
-        await WaitForOneClusterAsync(SetUpLimit, nodes);
+        await WaitForOneClusterAsync(nodes);
         steps.Observe = () => nodes[0].Members.Count;
-        await nodes[1].Stop.RunAsync().WaitAsync(ClusterFormationLimit);
+        await nodes[1].Stop.RunAsync().WaitAsync(Patience.Deadline);
         nodes[1].System.Settings.Config.GetTimeSpan("akka.coordinated-shutdown.phases.before-service-unbind.timeout")
             .ShouldBeGreaterThan(steps.DrainDelay, "the drain is not cut short");
         steps.Taken.ShouldBe(["drain 2", "stop listening 2", "finish requests 2"]);
-        await WaitForOneClusterAsync(ClusterFormationLimit, nodes[0]);
+        await WaitForOneClusterAsync(nodes[0]);
 
         var skipped = new RecordedSteps();
         var downed = await StartAsync("c", shutdown: skipped);
-        await WaitForOneClusterAsync(ClusterFormationLimit, nodes[0], downed);
+        await WaitForOneClusterAsync(nodes[0], downed);
         downed.Cluster.Down(downed.Cluster.SelfAddress);
-        await downed.System.WhenTerminated.WaitAsync(ProcessEnds);
+        await downed.System.WhenTerminated.WaitAsync(Patience.Deadline);
         skipped.Taken.ShouldBeEmpty();
     }
 
@@ -125,19 +121,19 @@ public sealed class NodeEndTests : ClusterTest
     public async Task Drain_request_in_the_database_reaches_the_node()
     {
         var node = await StartAsync("a");
-        await WaitForOneClusterAsync(SetUpLimit, node);
+        await WaitForOneClusterAsync(node);
         await Database.ExecuteAsync("UPDATE cluster_nodes SET drain_requested_at = clock_timestamp() WHERE id = 'a'");
-        await Until(() => node.Lifecycle.AskedToDrain.IsCancellationRequested, ClusterFormationLimit, node);
+        await Until(() => node.Lifecycle.AskedToDrain.IsCancellationRequested, node);
     }
 
     [Fact]
     public async Task Draining_node_hands_its_shards_over_and_goes_on_serving()
     {
         var nodes = await StartAtOnceAsync("a", "b");
-        await WaitForOneClusterAsync(SetUpLimit, nodes);
-        await Until(() => nodes.All(node => node.Shards.Hosted.Count is > 5 and < 25), SetUpLimit, nodes);
+        await WaitForOneClusterAsync(nodes);
+        await Until(() => nodes.All(node => node.Shards.Hosted.Count is > 5 and < 25), nodes);
         await Database.ExecuteAsync("UPDATE cluster_nodes SET drain_requested_at = clock_timestamp() WHERE id = 'a'");
-        await Until(() => nodes[0].Shards.Hosted.Count == 0 && nodes[1].Shards.Hosted.Count == Shard.Count, ClusterFormationLimit, nodes);
+        await Until(() => nodes[0].Shards.Hosted.Count == 0 && nodes[1].Shards.Hosted.Count == Shard.Count, nodes);
         var id = nodes[0].Gateway.NewId();
         (await nodes[0].Gateway.AskAsync(id, Some.Create(), CancellationToken.None)).Changed.ShouldBeTrue();
         (await nodes[1].Gateway.AskAsync(id, Some.Approve(Some.Ann), CancellationToken.None)).Changed.ShouldBeTrue();

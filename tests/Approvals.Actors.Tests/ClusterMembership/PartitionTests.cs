@@ -9,12 +9,12 @@ public sealed class PartitionTests : ClusterTest
     public async Task Network_partition_leaves_exactly_one_node_running(params string[] ids)
     {
         var nodes = await Task.WhenAll(ids.Select(id => StartAsync(id, linked: true)));
-        await WaitForOneClusterAsync(SetUpLimit, nodes);
+        await WaitForOneClusterAsync(nodes);
         foreach (var node in nodes)
             node.Disconnect();
-        await Until(() => nodes.Count(node => node.Exit.IsEnded) == nodes.Length - 1, ClusterFormationLimit, nodes);
+        await Until(() => nodes.Count(node => node.Exit.IsEnded) == nodes.Length - 1, nodes);
         var kept = nodes.Single(node => !node.Exit.IsEnded);
-        await WaitForOneClusterAsync(ClusterFormationLimit, kept);
+        await WaitForOneClusterAsync(kept);
         kept.Exit.IsEnded.ShouldBeFalse();
     }
 }

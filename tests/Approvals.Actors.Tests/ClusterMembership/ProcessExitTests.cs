@@ -4,23 +4,22 @@ using Microsoft.Extensions.Hosting;
 
 namespace Approvals.Actors.Tests.ClusterMembership;
 
+[Trait("Tier", "System")]
 public sealed class ProcessExitTests
 {
     [Fact]
-    public async Task Exit_stops_the_host_at_once_and_kills_the_process_within_3_s_if_the_host_does_not_end()
+    public async Task Exit_stops_the_host_and_then_kills_the_process_if_the_host_does_not_end()
     {
         var lifetime = new Lifetime();
-        var killed = new TaskCompletionSource<TimeSpan>();
+        var killed = new TaskCompletionSource<bool>();
         var log = new CollectingLogger<ProcessExit>();
-        var started = TimeProvider.System.GetTimestamp();
-        var exit = new ProcessExit(lifetime, log, () => killed.SetResult(TimeProvider.System.GetElapsedTime(started)));
+        var exit = new ProcessExit(lifetime, log, () => killed.SetResult(lifetime.Stopped.Task.IsCompleted));
         exit.IsEnding.ShouldBeFalse();
         exit.End("it was downed");
         exit.End("another reason");
         exit.IsEnding.ShouldBeTrue("so that it is started again");
-        await lifetime.Stopped.Task.WaitAsync(TimeSpan.FromSeconds(2));
-        (await killed.Task.WaitAsync(TimeSpan.FromSeconds(10))).ShouldBeGreaterThan(TimeSpan.FromSeconds(2), "the host has this time to answer its waiters");
-        ProcessExit.Limit.ShouldBeLessThan(TimeSpan.FromSeconds(3));
+        (await killed.Task.WaitAsync(Patience.Deadline)).ShouldBeTrue("the host is stopped first");
+        ProcessExit.Limit.TotalSeconds.ShouldBeInRange(2, 2.9, "the host needs time to answer its waiters, and a removed node must exit within 3 s");
         log.Warnings.ShouldHaveSingleItem().ShouldContain("it was downed");
     }
 

@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Akka.Actor.Dsl;
 using Akka.Remote;
+using Approvals.Actors.Tests.Support;
 using Approvals.Testing;
 
 namespace Approvals.Actors.Tests.ClusterMembership;
@@ -15,7 +16,7 @@ public sealed class ReconnectionTests : ClusterTest
         await using var link = new TcpLink(port);
         await using var other = await ClusterProcess.StartAsync((await ClusterDatabase.NewAsync()).ConnectionString, "b");
         await using var dead = await StartBehindAsync(link, port, "a");
-        await Eventually.Async(() => ReachesAsync(other, dead), SetUpLimit);
+        await Eventually.Async(() => ReachesAsync(other, dead), Patience.Deadline);
         link.Close();
         await Eventually.Async(() => link.Count == 0);
         await dead.KillAsync();
@@ -41,7 +42,7 @@ public sealed class ReconnectionTests : ClusterTest
             _ = ReachesAsync(from, to);
             return condition();
         },
-        ClusterFormationLimit, from, to);
+        from, to);
 
     private static async Task<bool> ReachesAsync(ClusterProcess from, ClusterProcess to)
     {

@@ -10,11 +10,11 @@ public sealed class SecondDeathTests : ClusterTest
     public async Task Cluster_of_three_nodes_goes_on_when_a_second_one_dies_soon_after_the_first()
     {
         var nodes = await StartAtOnceAsync("a", "b", "c");
-        await WaitForOneClusterAsync(SetUpLimit, nodes);
+        await WaitForOneClusterAsync(nodes);
         await nodes[0].KillAsync();
-        await WaitForOneClusterAsync(ClusterFormationLimit, nodes[1], nodes[2]);
+        await WaitForOneClusterAsync(nodes[1], nodes[2]);
         await nodes[1].KillAsync();
-        await WaitForOneClusterAsync(ClusterFormationLimit, nodes[2]);
+        await WaitForOneClusterAsync(nodes[2]);
         nodes[2].Exit.IsEnded.ShouldBeFalse();
     }
 
@@ -22,13 +22,13 @@ public sealed class SecondDeathTests : ClusterTest
     public async Task Cluster_survives_a_second_death_when_its_lowest_node_joined_after_the_first()
     {
         var nodes = await StartAtOnceAsync("a", "b", "c");
-        await WaitForOneClusterAsync(SetUpLimit, nodes);
+        await WaitForOneClusterAsync(nodes);
         await nodes[0].KillAsync();
-        await WaitForOneClusterAsync(ClusterFormationLimit, nodes[1], nodes[2]);
+        await WaitForOneClusterAsync(nodes[1], nodes[2]);
         var lowest = await StartAsync("d", configure: settings => settings with { Remoting = settings.Remoting with { Port = PortBelow(nodes) } });
-        await WaitForOneClusterAsync(ClusterFormationLimit, nodes[1], nodes[2], lowest);
+        await WaitForOneClusterAsync(nodes[1], nodes[2], lowest);
         await nodes[1].KillAsync();
-        await WaitForOneClusterAsync(ClusterFormationLimit, nodes[2], lowest);
+        await WaitForOneClusterAsync(nodes[2], lowest);
         (nodes[2].Exit.IsEnded, lowest.Exit.IsEnded).ShouldBe((false, false));
     }
 

@@ -1,7 +1,7 @@
-using System.Diagnostics;
 using Akka.Actor;
 using Approvals.Actors.Cluster;
 using Approvals.Actors.Messages;
+using Approvals.Actors.Tests.Support;
 using Approvals.Application.Cluster;
 using Approvals.Domain;
 using Approvals.Domain.Json;
@@ -16,20 +16,21 @@ public sealed class ShardHostingTests : ClusterTest
     public async Task Every_shard_has_exactly_one_host_also_after_a_node_died()
     {
         var nodes = await StartAtOnceAsync("a", "b");
-        await WaitForOneClusterAsync(SetUpLimit, nodes);
-        await Until(() => nodes.SelectMany(node => node.Shards.Hosted).Order().SequenceEqual(All), SetUpLimit, nodes);
-        await Until(() => nodes.All(node => node.Shards.Hosted.Count is > 5 and < 25), SetUpLimit, nodes);
+        await WaitForOneClusterAsync(nodes);
+        await Until(() => nodes.SelectMany(node => node.Shards.Hosted).Order().SequenceEqual(All), nodes);
+        await Until(() => nodes.All(node => node.Shards.Hosted.Count is > 5 and < 25), nodes);
         await nodes[0].KillAsync();
-        await Until(() => nodes[1].Shards.Hosted.SequenceEqual(All), ShardHostingLimit, nodes[1]);
+        await Until(() => nodes[1].Shards.Hosted.SequenceEqual(All), nodes[1]);
     }
 
     [Fact]
+    [Trait("Gate", "CI")]
     public async Task Entity_answers_commands_from_any_node_and_starts_on_another_node_when_its_node_died()
     {
         var nodes = await StartAtOnceAsync("a", "b");
-        await WaitForOneClusterAsync(SetUpLimit, nodes);
+        await WaitForOneClusterAsync(nodes);
         // Because a region drops the commands for a shard that it hands over, we wait until no shard moves any more.
-        await Until(() => nodes.All(node => node.Shards.Hosted.Count == Shard.Count / 2), SetUpLimit, nodes);
+        await Until(() => nodes.All(node => node.Shards.Hosted.Count == Shard.Count / 2), nodes);
         var (owner, other) = (nodes[0], nodes[1]);
         var id = IdOf(owner);
         var created = await AskAsync(other, id, Some.Create());
@@ -40,7 +41,7 @@ public sealed class ShardHostingTests : ClusterTest
         voted.Approval.Comments.ShouldHaveSingleItem();
 
         await owner.KillAsync();
-        await Until(() => other.Shards.Hosted.SequenceEqual(All), ShardHostingLimit, other);
+        await Until(() => other.Shards.Hosted.SequenceEqual(All), other);
         var decided = await AskAsync(other, id, Some.Approve(Some.Bob));
         decided.Approval.ShouldBeOfType<Approval.Decided>().Votes.Count.ShouldBe(2);
     }
@@ -49,9 +50,9 @@ public sealed class ShardHostingTests : ClusterTest
     public async Task Answer_about_an_approval_that_is_larger_than_a_frame_arrives_without_the_approval()
     {
         var nodes = await StartAtOnceAsync("a", "b");
-        await WaitForOneClusterAsync(SetUpLimit, nodes);
+        await WaitForOneClusterAsync(nodes);
         // No shard moves any more when each node has half of them. The entity must not move to the node that asks.
-        await Until(() => nodes.All(node => node.Shards.Hosted.Count == Shard.Count / 2), SetUpLimit, nodes);
+        await Until(() => nodes.All(node => node.Shards.Hosted.Count == Shard.Count / 2), nodes);
         var (owner, other) = (nodes[0], nodes[1]);
         var id = IdOf(owner);
         var large = Some.Request() with { Context = new RawJson($$"""{"log":"{{new string('x', 17 * 1024 * 1024)}}"}""") };
@@ -60,27 +61,30 @@ public sealed class ShardHostingTests : ClusterTest
         // On a busy machine reading so large an approval may take longer than a command may wait. Then the command is repeated, as clients do.
         object? answer = null;
         await Eventually.Async(
-            async () => (answer = await other.Region.Ask(CommandOf(id, Some.Approve(Some.Ann)), TimeSpan.FromSeconds(10))) is CommandReply, ClusterFormationLimit, "no answer arrived");
+            async () => (answer = await other.Region.Ask(CommandOf(id, Some.Approve(Some.Ann)), Patience.Deadline)) is CommandReply, Patience.Deadline, "no answer arrived");
         (answer.ShouldBeOfType<CommandReply>() with { Changed = true }).ShouldBe(new CommandReply(id, null, null, Changed: true) { IsApprovalOmitted = true });
     }
 
     [Fact]
+    [Trait("Gate", "CI")]
     public async Task Stand_in_answers_while_a_shard_has_no_host_and_no_command_is_lost()
     {
         var (owner, other, id) = await StartSettledAsync(linked: false);
         var shard = Shard.Of(id);
         (await other.Gateway.AskAsync(id, Some.Create(), CancellationToken.None)).Changed.ShouldBeTrue();
-        await owner.KillAsync();
-        var watch = Stopwatch.StartNew();
-        (await other.Gateway.AskAsync(id, Some.Approve(Some.Ann), CancellationToken.None)).Changed.ShouldBeTrue();
-        watch.Elapsed.ShouldBeLessThan(TimeSpan.FromSeconds(3), "the owner is missed only after its heartbeats are, 3 s later");
-        (await other.Gateway.AskAsync(id, Some.Comment(Some.Ann, "by whoever answers now"), CancellationToken.None)).Changed.ShouldBeTrue();
+        await using (await Database.PreventDowningAsync())
+        {
+            await owner.KillAsync();
+            (await other.Gateway.AskAsync(id, Some.Approve(Some.Ann), CancellationToken.None)).Changed.ShouldBeTrue();
+            (await other.Gateway.AskAsync(id, Some.Comment(Some.Ann, "by whoever answers now"), CancellationToken.None)).Changed.ShouldBeTrue();
 
-        await Until(() => other.ClusterMembers.IsOutOfReach(shard), ClusterFormationLimit, other);
-        (await other.Gateway.AskAsync(id, Some.Retract(Some.Ann), CancellationToken.None)).Changed.ShouldBeTrue();
-        (await other.Gateway.AskAsync(id, Some.Approve(Some.Ann), CancellationToken.None)).Changed.ShouldBeTrue();
+            await Until(() => other.ClusterMembers.IsOutOfReach(shard), other);
+            (await other.Gateway.AskAsync(id, Some.Retract(Some.Ann), CancellationToken.None)).Changed.ShouldBeTrue();
+            (await other.Gateway.AskAsync(id, Some.Approve(Some.Ann), CancellationToken.None)).Changed.ShouldBeTrue();
+            other.Shards.Hosted.ShouldNotContain(shard, "only a stand-in can have answered");
+        }
 
-        await Until(() => other.Shards.Hosted.SequenceEqual(All), ShardHostingLimit, other);
+        await Until(() => other.Shards.Hosted.SequenceEqual(All), other);
         var decided = await other.Gateway.AskAsync(id, Some.Approve(Some.Bob), CancellationToken.None);
         (decided.Approval.ShouldBeOfType<Approval.Decided>().Votes.Count, decided.Approval.Comments.Count).ShouldBe((2, 1));
     }
@@ -88,27 +92,26 @@ public sealed class ShardHostingTests : ClusterTest
     [Fact]
     public async Task Stand_in_answers_for_a_node_that_falls_silent_before_its_heartbeats_are_missed()
     {
-        var (owner, other, id) = await StartSettledAsync(linked: true);
+        var (owner, other, id) = await StartSettledAsync(linked: true, hocon: "akka.cluster.failure-detector.acceptable-heartbeat-pause = 10m");
         (await other.Gateway.AskAsync(id, Some.Create(), CancellationToken.None)).Changed.ShouldBeTrue();
         owner.Disconnect();
         other.Disconnect();
-        var watch = Stopwatch.StartNew();
         (await other.Gateway.AskAsync(id, Some.Approve(Some.Ann), CancellationToken.None)).Changed.ShouldBeTrue();
-        watch.Elapsed.ShouldBeLessThan(TimeSpan.FromSeconds(3));
+        other.Cluster.State.Unreachable.ShouldBeEmpty("the stand-in must not wait for the failure detector");
     }
 
     /// <summary>Starts two nodes, and waits until no members are changing. Returns an id in a shard of the first node.</summary>
-    private async Task<(ClusterProcess Owner, ClusterProcess Other, Guid Id)> StartSettledAsync(bool linked)
+    private async Task<(ClusterProcess Owner, ClusterProcess Other, Guid Id)> StartSettledAsync(bool linked, string hocon = "")
     {
-        var nodes = await Task.WhenAll(StartAsync("a", linked), StartAsync("b", linked));
-        await WaitForOneClusterAsync(SetUpLimit, nodes);
-        await Until(() => nodes.All(node => node.Shards.Hosted.Count is > 5 and < 25), SetUpLimit, nodes);
+        var nodes = await Task.WhenAll(new[] { "a", "b" }.Select(id => StartAsync(id, linked, settings => settings with { Hocon = $"{settings.Hocon}\n{hocon}" })));
+        await WaitForOneClusterAsync(nodes);
+        await Until(() => nodes.All(node => node.Shards.Hosted.Count is > 5 and < 25), nodes);
         var (owner, other) = (nodes[0], nodes[1]);
-        await Until(() => nodes.All(node => !node.ClusterMembers.AreChanging), (2 * ClusterFormationLimit) + ClusterMembers.SettleTime, nodes);
+        await Until(() => nodes.All(node => !node.ClusterMembers.AreChanging), nodes);
         // The other node has to know the owner before the owner is gone, because then it cannot be asked. On a busy machine the regions answer late.
         // Shards may still move, so the shard is chosen among those that it knows.
         short[] known = [];
-        await Until(() => (known = [.. owner.Shards.Hosted.Where(each => owner.Cluster.SelfAddress.Equals(other.ClusterMembers.OwnerOf(each)))]).Length > 0, SetUpLimit, nodes);
+        await Until(() => (known = [.. owner.Shards.Hosted.Where(each => owner.Cluster.SelfAddress.Equals(other.ClusterMembers.OwnerOf(each)))]).Length > 0, nodes);
         return (owner, other, IdIn(known));
     }
 
@@ -125,7 +128,7 @@ public sealed class ShardHostingTests : ClusterTest
     }
 
     private static Task<CommandReply> AskAsync(ClusterProcess node, Guid id, ApprovalCommand command) =>
-        node.Region.Ask<CommandReply>(CommandOf(id, command), TimeSpan.FromSeconds(10));
+        node.Region.Ask<CommandReply>(CommandOf(id, command), Patience.Deadline);
 
     private static ExecuteCommand CommandOf(Guid id, ApprovalCommand command) => new(id, command, Guid.CreateVersion7(), DateTimeOffset.MaxValue);
 

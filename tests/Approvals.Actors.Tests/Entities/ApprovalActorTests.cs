@@ -31,12 +31,23 @@ public sealed class ApprovalActorTests
     {
         await using var node = new Node(journal, time);
         var id = await node.Created();
+        await TestDispatcher.DrainAsync();
         journal.Hold();
         var vote = node.Ask(id, Some.Approve(Some.Ann));
-        await Eventually.Async(() => journal.Waiting == 1, because: "the append is not under way");
+        await TestDispatcher.ExpectAsync(() => journal.Waiting == 1, because: "the append is not under way");
         vote.IsCompleted.ShouldBeFalse();
         journal.Release();
         (await vote).Changed.ShouldBeTrue();
+    }
+
+    [Fact]
+    public async Task Notifications_are_committed_with_the_events_that_cause_them()
+    {
+        await using var node = new Node(journal, time);
+        var id = await node.Created(Some.Create(Some.Request(min: 1)));
+        journal.Appended.Last().Notifications.ShouldNotBeEmpty("the approvers must be asked");
+        await node.Ask(id, Some.Approve(Some.Ann));
+        journal.Appended.Last().Notifications.ShouldNotBeEmpty("the decision must be announced");
     }
 
     [Fact]
@@ -46,9 +57,9 @@ public sealed class ApprovalActorTests
         var id = await node.Created(Some.Create(Some.Request(min: 2)));
         journal.Hold();
         var first = node.Ask(id, new ApprovalCommand.AddComment(Some.Requester, "hello"));
-        await Eventually.Async(() => journal.Waiting == 1, because: "the append is not under way");
+        await TestDispatcher.ExpectAsync(() => journal.Waiting == 1, because: "the append is not under way");
         var others = new[] { node.Ask(id, Some.Approve(Some.Ann)), node.Ask(id, Some.Approve(Some.Bob)), node.Ask(id, Some.Approve(Some.Bob)) };
-        await time.Settle();
+        await TestDispatcher.DrainAsync();
         journal.Release();
         await Task.WhenAll(others.Append(first));
         journal.Appended.Count.ShouldBe(3, "create, the comment, and one for all three votes");
@@ -183,7 +194,7 @@ public sealed class ApprovalActorTests
         var id = await node.Created();
         journal.Hold();
         var running = node.Ask(id, Some.Approve(Some.Ann));
-        await Eventually.Async(() => journal.Waiting == 1, because: "the append is not under way");
+        await TestDispatcher.ExpectAsync(() => journal.Waiting == 1, because: "the append is not under way");
         var waiting = new[] { node.Ask(id, Some.Approve(Some.Bob)), node.Ask(id, Some.Approve(Some.Bob)) };
         await Should.ThrowAsync<JournalOverloadedException>(() => node.Ask(id, Some.Approve(Some.Bob)));
         journal.Release();

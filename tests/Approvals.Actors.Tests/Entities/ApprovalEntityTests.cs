@@ -21,13 +21,13 @@ public sealed class ApprovalEntityTests() : EntityTestKit(new ActorOptions { Max
         Journal.Hold();
         var (first, second) = (CreateTestProbe(), CreateTestProbe());
         Ask(id, Some.Approve(Some.Ann), first);
-        await Eventually.Async(() => Journal.Waiting == 1, because: "the write is not under way");
+        await TestDispatcher.ExpectAsync(() => Journal.Waiting == 1, because: "the write is not under way");
         Ask(id, Some.Approve(Some.Bob), second);
         Journal.Release();
         first.ExpectMsg<CommandReply>().Changed.ShouldBeTrue();
         second.ExpectMsg<CommandReply>().Changed.ShouldBeTrue();
-        await first.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(50));
-        await second.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(50));
+        await first.ShouldHaveNoMessageAsync();
+        await second.ShouldHaveNoMessageAsync();
         Journal.Stored(id).ShouldBeOfType<Approval.Decided>().Comments.Count.ShouldBe(1);
     }
 
@@ -69,9 +69,9 @@ public sealed class ApprovalEntityTests() : EntityTestKit(new ActorOptions { Max
         Journal.Hold();
         var (first, second) = (CreateTestProbe(), CreateTestProbe());
         Ask(id, Some.Approve(Some.Ann), first);
-        await Eventually.Async(() => Journal.Waiting == 1, because: "the write is not under way");
+        await TestDispatcher.ExpectAsync(() => Journal.Waiting == 1, because: "the write is not under way");
         Ask(id, Some.Approve(Some.Bob), second);
-        await Time.Settle();
+        await TestDispatcher.DrainAsync();
         Journal.LoseNextAnswer = true;
         Journal.Release();
         first.ExpectMsg<CommandFailed>().Failure.ShouldBe(CommandFailure.OutcomeUnknown);
@@ -174,9 +174,9 @@ public sealed class ApprovalEntityTests() : EntityTestKit(new ActorOptions { Max
         Journal.Hold();
         var voter = CreateTestProbe();
         Ask(id, Some.Approve(Some.Ann), voter);
-        await Eventually.Async(() => Journal.Waiting == 1, because: "the check is not under way");
+        await TestDispatcher.ExpectAsync(() => Journal.Waiting == 1, because: "the check is not under way");
         Time.Advance(TimeSpan.FromSeconds(61));
-        await Time.Settle();
+        await TestDispatcher.DrainAsync();
         Journal.BeforeNextAppend = () => throw new JournalUnavailableException("down");
         Journal.Release();
         voter.ExpectMsg<CommandFailed>().Failure.ShouldBe(CommandFailure.NotDone);
@@ -187,7 +187,7 @@ public sealed class ApprovalEntityTests() : EntityTestKit(new ActorOptions { Max
     public async Task Stop_waits_for_the_write_that_is_under_way()
     {
         var (_, voter, entity) = await StopDuringWriteAsync();
-        await ExpectNoMsgAsync(TimeSpan.FromMilliseconds(50));
+        await this.ShouldHaveNoMessageAsync();
         Journal.Release();
         voter.ExpectMsg<CommandReply>().Changed.ShouldBeTrue();
         ExpectTerminated(entity);
@@ -200,14 +200,14 @@ public sealed class ApprovalEntityTests() : EntityTestKit(new ActorOptions { Max
         var voter = CreateTestProbe();
         Sys.DeadLetters.Tell(new Akka.Event.Dropped(execute, "the shard moves", voter, ActorRefs.Nobody));
         (await voter.ExpectMsgAsync<CommandFailed>()).Failure.ShouldBe(CommandFailure.NotTaken);
-        await voter.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(50));
+        await voter.ShouldHaveNoMessageAsync();
     }
 
     [Fact]
     public async Task Stop_waits_also_for_a_rejected_write_to_be_decided_again()
     {
         var (id, voter, entity) = await StopDuringWriteAsync();
-        await Eventually.Async(() => Active.Count == 0, because: "it still takes commands directly");
+        await TestDispatcher.ExpectAsync(() => Active.Count == 0, because: "it still takes commands directly");
         CommitElsewhere(id, Some.Comment(Some.Requester, "from another node"));
         Journal.Release();
         voter.ExpectMsg<CommandReply>().Changed.ShouldBeTrue();
@@ -232,8 +232,8 @@ public sealed class ApprovalEntityTests() : EntityTestKit(new ActorOptions { Max
         Journal.Hold();
         var voter = CreateTestProbe();
         Ask(id, Some.Approve(Some.Ann), voter);
-        await Eventually.Async(() => Journal.Waiting == 1, because: "the write is not under way");
-        var entity = await Sys.ActorSelection(Entities.Path / id.ToString("D")).ResolveOne(TimeSpan.FromSeconds(5));
+        await TestDispatcher.ExpectAsync(() => Journal.Waiting == 1, because: "the write is not under way");
+        var entity = await Sys.ActorSelection(Entities.Path / id.ToString("D")).ResolveOne(Patience.Deadline);
         Watch(entity);
         entity.Tell(StopEntity.Instance);
         return (id, voter, entity);

@@ -11,6 +11,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Approvals.Actors.Tests.Entities;
 
+[Collection(InVirtualTime.Name)]
 public sealed class EntityParentTests : TestKit
 {
     private readonly Guid id = Guid.CreateVersion7();
@@ -19,7 +20,7 @@ public sealed class EntityParentTests : TestKit
     private readonly IActorRef parent;
 
     public EntityParentTests()
-        : base(PatientTestKit.Settings)
+        : base(TestDispatcher.Settings + Patience.Settings)
     {
         entityProbe = CreateTestProbe();
         parent = Sys.ActorOf(Props.Create<EntityParent>((Guid _) => Props.Create<Child>(entityProbe), NullLogger.Instance, int.MaxValue));
@@ -35,7 +36,7 @@ public sealed class EntityParentTests : TestKit
     }
 
     [Fact]
-    public void Messages_for_a_passivating_entity_wait_for_its_successor_in_order_with_their_senders()
+    public async Task Messages_for_a_passivating_entity_wait_for_its_successor_in_order_with_their_senders()
     {
         parent.Tell(Message(1), TestActor);
         var child = entityProbe.ExpectMsgFrom(Message(1));
@@ -43,7 +44,7 @@ public sealed class EntityParentTests : TestKit
         parent.Tell(Message(2), TestActor);
         parent.Tell(Message(3), TestActor);
         entityProbe.ExpectMsgFrom(StopEntity.Instance).ShouldBe(child);
-        entityProbe.ExpectNoMsg(TimeSpan.FromMilliseconds(50));
+        await entityProbe.ShouldHaveNoMessageAsync();
         child.Tell(PoisonPill.Instance);
         var successor = entityProbe.ExpectMsgFrom(Message(2));
         successor.ShouldNotBe(child);
@@ -63,10 +64,10 @@ public sealed class EntityParentTests : TestKit
     }
 
     [Fact]
-    public void Signal_of_a_newer_version_creates_no_entity()
+    public async Task Signal_of_a_newer_version_creates_no_entity()
     {
         parent.Tell(new ApprovalChanged(id, 3, IsPending: true), TestActor);
-        entityProbe.ExpectNoMsg(TimeSpan.FromMilliseconds(50));
+        await entityProbe.ShouldHaveNoMessageAsync();
     }
 
     private ExecuteCommand Message(int number) => new(id, vote, new Guid(number, 0, 0, new byte[8]), DateTimeOffset.MaxValue);

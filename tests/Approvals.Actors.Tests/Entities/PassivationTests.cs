@@ -18,7 +18,7 @@ public sealed class PassivationTests
     {
         await using var node = new Node(journal, time);
         var id = await node.Created();
-        await time.Settle();
+        await TestDispatcher.DrainAsync();
         // One long step is enough, because an entity that is passivated in it is missing right after it, which is too early.
         time.Advance(TimeSpan.FromSeconds(118));
         await time.PassUntil(TimeSpan.FromSeconds(1), () => node.Active.Count == 0, "it is idle");
@@ -33,7 +33,7 @@ public sealed class PassivationTests
         var id = await node.Created(Some.Create(Some.Request(min: 1)));
         node.Active.Count.ShouldBe(1);
         await node.Ask(id, Some.Approve(Some.Ann));
-        await Eventually.Async(() => node.Active.Count == 0, because: "it stays after the decision");
+        await TestDispatcher.ExpectAsync(() => node.Active.Count == 0, because: "it stays after the decision");
     }
 
     [Fact]
@@ -88,7 +88,7 @@ public sealed class PassivationTests
         var id = await node.Created();
         journal.Hold();
         var vote = node.Ask(id, Some.Approve(Some.Ann));
-        await Eventually.Async(() => journal.Waiting == 1, because: "the append is not under way");
+        await TestDispatcher.ExpectAsync(() => journal.Waiting == 1, because: "the append is not under way");
         var later = time.GetUtcNow().AddMinutes(5);
         await time.PassUntil(TimeSpan.FromSeconds(10), () => time.GetUtcNow() >= later, "it would be idle");
         node.Active.Count.ShouldBe(1);

@@ -76,10 +76,10 @@ public sealed class RepeatedCommandTests : EntityTestKit
         var id = await CreateAsync();
         Journal.Hold();
         var other = AskAsync(id, Some.Approve(Some.Bob));
-        await Eventually.Async(() => Journal.Waiting == 1, because: "the write is not under way");
+        await TestDispatcher.ExpectAsync(() => Journal.Waiting == 1, because: "the write is not under way");
         var comment = Within(TimeSpan.FromSeconds(5), id, Some.Comment(Some.Ann, "once"));
         var attempts = new[] { AskAsync(comment), AskAsync(comment) };
-        await Time.Settle();
+        await TestDispatcher.DrainAsync();
         Journal.Release();
         await other;
         (await Task.WhenAll(attempts)).Select(reply => reply.ShouldBeOfType<CommandReply>().Changed).ShouldBe([true, false], ignoreOrder: true);
@@ -122,10 +122,10 @@ public sealed class RepeatedCommandTests : EntityTestKit
         var id = await CreateAsync();
         Journal.Hold();
         var first = AskAsync(Within(TimeSpan.FromSeconds(20), id, Some.Comment(Some.Requester, "holds up the others")));
-        await Eventually.Async(() => Journal.Waiting == 1, because: "the write is not under way");
+        await TestDispatcher.ExpectAsync(() => Journal.Waiting == 1, because: "the write is not under way");
         var inTime = AskAsync(Within(TimeSpan.FromSeconds(5), id, Some.Approve(Some.Ann)));
         var late = AskAsync(Within(TimeSpan.FromSeconds(2), id, Some.Approve(Some.Bob)));
-        await Time.Settle();
+        await TestDispatcher.DrainAsync();
         // Time passes right before the second write, so that the database finds the late vote, and not this node.
         Journal.BeforeNextAppend = () => Journal.BeforeNextAppend = () => Time.Advance(TimeSpan.FromSeconds(3));
         Journal.Release();
@@ -161,6 +161,6 @@ public sealed class RepeatedCommandTests : EntityTestKit
     private async Task EndEntityAsync(Guid id)
     {
         Entities.Tell(new ApprovalChanged(id, int.MaxValue, IsPending: true), TestActor);
-        await Eventually.Async(() => Active.Count == 0, because: "the entity has not left");
+        await TestDispatcher.ExpectAsync(() => Active.Count == 0, because: "the entity has not left");
     }
 }

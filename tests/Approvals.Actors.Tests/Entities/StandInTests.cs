@@ -31,7 +31,7 @@ public sealed class StandInTests : EntityTestKit
     {
         var id = await CreateAsync();
         await StandInAsync(id, Some.Approve(Some.Ann));
-        await Time.Settle();
+        await TestDispatcher.DrainAsync();
         Time.Advance(TimeSpan.FromSeconds(1.5));
         await StandInAsync(id, Some.Comment(Some.Ann, "still here"));
         var ended = await WatchStandInAsync(id);
@@ -50,7 +50,7 @@ public sealed class StandInTests : EntityTestKit
         await AskAsync(id, Some.Approve(Some.Ann));
         // No vote, because every entity leaves with a decision.
         (await StandInAsync(id, Some.Comment(Some.Bob, "behind the vote"))).Approval.ShouldBeOfType<Approval.Pending>().Votes.Count.ShouldBe(1);
-        await Eventually.Async(() => ended.IsCompleted, because: "it has not left");
+        await TestDispatcher.ExpectAsync(() => ended.IsCompleted, because: "it has not left");
     }
 
     [Fact]
@@ -89,8 +89,6 @@ public sealed class StandInTests : EntityTestKit
         (await StandInAsync(ids[1], Some.Comment(Some.Ann, "Still here"))).Changed.ShouldBeTrue("it is there already");
         var ended = await WatchStandInAsync(ids[0]);
         await Time.PassUntil(TimeSpan.FromMilliseconds(100), () => ended.IsCompleted, "it has left");
-        // Because the parent may learn of the end later than this test, we wait until it has freed the place.
-        await Time.Settle();
         (await StandInAsync(ids[2], Some.Approve(Some.Ann))).Changed.ShouldBeTrue();
     }
 
@@ -101,7 +99,7 @@ public sealed class StandInTests : EntityTestKit
         (await StandInAsync(id, Some.Create(Some.Request(timeoutMs: 1_000)))).Changed.ShouldBeTrue();
         var ended = await WatchStandInAsync(id);
         Time.Advance(TimeSpan.FromSeconds(1.5));
-        await Time.Settle();
+        await TestDispatcher.DrainAsync();
         ended.IsCompleted.ShouldBeFalse();
         Journal.Stored(id).ShouldBeOfType<Approval.Pending>("the timer is the shard's");
         (await StandInAsync(id, Some.Approve(Some.Ann))).Refusal!.Code.ShouldBe(RefusalCode.AlreadyDecided, "but nobody votes past the deadline");
@@ -114,12 +112,12 @@ public sealed class StandInTests : EntityTestKit
         await StandInAsync(id, Some.Approve(Some.Ann));
         var ended = await WatchStandInAsync(id);
         standIns.Tell(new ApprovalChanged(id, 7, IsPending: true), TestActor);
-        await Eventually.Async(() => ended.IsCompleted, because: "it has not left");
+        await TestDispatcher.ExpectAsync(() => ended.IsCompleted, because: "it has not left");
     }
 
     private async Task<CommandReply> StandInAsync(Guid id, ApprovalCommand command) => (await AskAsync(standIns, Execute(id, command))).ShouldBeOfType<CommandReply>();
 
     /// <summary>Returns a task that completes when the present stand-in has ended.</summary>
     private async Task<Task> WatchStandInAsync(Guid id) =>
-        (await Sys.ActorSelection(standIns.Path / id.ToString("D")).ResolveOne(TimeSpan.FromSeconds(5))).WatchAsync();
+        (await Sys.ActorSelection(standIns.Path / id.ToString("D")).ResolveOne(Patience.Deadline)).WatchAsync();
 }

@@ -11,6 +11,7 @@ using Approvals.Testing;
 
 namespace Approvals.Actors.Tests.Gateway;
 
+[Collection(InVirtualTime.Name)]
 public sealed class ApprovalGatewayTests : TestKit
 {
     private readonly Guid id = Guid.CreateVersion7();
@@ -18,10 +19,10 @@ public sealed class ApprovalGatewayTests : TestKit
     private readonly ApprovalGateway gateway;
 
     public ApprovalGatewayTests()
-        : base(PatientTestKit.Settings)
+        : base(TestDispatcher.Settings + Patience.Settings)
     {
         entities = CreateTestProbe();
-        gateway = new ApprovalGateway(new NewApprovalIds(), new AllShards(), new ActorOptions(), TimeProvider.System);
+        gateway = new ApprovalGateway(new NewApprovalIds(), new AllShards(), Patience.Apply(), TimeProvider.System);
         gateway.Attach(entities);
     }
 
@@ -47,7 +48,7 @@ public sealed class ApprovalGatewayTests : TestKit
         }
 
         (await Should.ThrowAsync<JournalUnavailableException>(() => answer)).Message.ShouldBe("ending");
-        await entities.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(100));
+        await entities.ShouldHaveNoMessageAsync();
     }
 
     [Fact]
@@ -57,7 +58,7 @@ public sealed class ApprovalGatewayTests : TestKit
         await entities.ExpectMsgAsync<ExecuteCommand>();
         entities.Reply(new CommandFailed(id, CommandFailure.OutcomeUnknown, "no answer"));
         await Should.ThrowAsync<JournalUnavailableException>(() => answer);
-        await entities.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(100));
+        await entities.ShouldHaveNoMessageAsync();
     }
 
     [Theory]

@@ -49,7 +49,7 @@ public sealed class ClusterRouteTests : RouteTestKit
         execute.CommandId.ShouldNotBe(Guid.Empty);
         for (var i = 0; i < 20; i++)
             await PassStandInDelayAsync();
-        await standIns.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(50));
+        await standIns.ShouldHaveNoMessageAsync();
         sender.Tell(NotAllowed);
         (await answer).ShouldBe(NotAllowed);
     }
@@ -88,9 +88,9 @@ public sealed class ClusterRouteTests : RouteTestKit
         LoseOther();
         var answer = AskAsync(route, id);
         var (execute, _) = await ReceiveInRegionAsync();
-        await Time.Settle();
+        await TestDispatcher.DrainAsync();
         Time.Advance(TimeSpan.FromMilliseconds(499));
-        await standIns.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(50));
+        await standIns.ShouldHaveNoMessageAsync();
         Time.Advance(TimeSpan.FromMilliseconds(1));
         var asked = await standIns.ExpectMsgAsync<ExecuteCommand>();
         (asked.CommandId, asked.Command).ShouldBe((execute.CommandId, execute.Command));
@@ -106,7 +106,7 @@ public sealed class ClusterRouteTests : RouteTestKit
         var answer = AskAsync(route, id);
         var (execute, _) = await ReceiveInRegionAsync();
         await PassStandInDelayAsync();
-        await standIns.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(50));
+        await standIns.ShouldHaveNoMessageAsync();
         Members.Owner(ShardOfId, Self.Address);
         await PassStandInDelayAsync();
         (await standIns.ExpectMsgAsync<ExecuteCommand>()).CommandId.ShouldBe(execute.CommandId);
@@ -122,7 +122,7 @@ public sealed class ClusterRouteTests : RouteTestKit
         (await ReceiveInRegionAsync()).Sender.Tell(Unchanged);
         (await answer).ShouldBe(Unchanged);
         await PassStandInDelayAsync();
-        await standIns.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(50));
+        await standIns.ShouldHaveNoMessageAsync();
     }
 
     [Fact]
@@ -134,7 +134,7 @@ public sealed class ClusterRouteTests : RouteTestKit
         await standIns.ExpectMsgAsync<ExecuteCommand>();
         standIns.Reply(NotAllowed);
         (await answer).ShouldBe(NotAllowed, "no other attempt is under way");
-        await Region.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(50));
+        await Region.ShouldHaveNoMessageAsync();
     }
 
     [Fact]
@@ -145,7 +145,7 @@ public sealed class ClusterRouteTests : RouteTestKit
         var answer = AskAsync(route, id);
         await ReplyNotTakenAsync(standIns);
         (await answer).ShouldBeOfType<CommandFailed>().Failure.ShouldBe(CommandFailure.NotTaken);
-        await Region.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(50));
+        await Region.ShouldHaveNoMessageAsync();
     }
 
     [Fact]
@@ -183,7 +183,7 @@ public sealed class ClusterRouteTests : RouteTestKit
     {
         var (answer, _) = await RefusedByStandInAsync(NotAllowed);
         Time.Advance(TimeSpan.FromSeconds(0.4));
-        await standIns.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(50));
+        await standIns.ShouldHaveNoMessageAsync();
         Time.Advance(TimeSpan.FromSeconds(0.2));
         await standIns.ExpectMsgAsync<ExecuteCommand>();
         standIns.Reply(NotAllowed);
@@ -198,10 +198,10 @@ public sealed class ClusterRouteTests : RouteTestKit
         for (var i = 0; i < 4; i++)
         {
             Time.Advance(TimeSpan.FromSeconds(0.6));
-            await Time.Settle();
+            await TestDispatcher.DrainAsync();
         }
 
-        await standIns.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(50));
+        await standIns.ShouldHaveNoMessageAsync();
         Journal.Release();
         await standIns.ExpectMsgAsync<ExecuteCommand>();
         standIns.Reply(Unchanged);
@@ -217,9 +217,9 @@ public sealed class ClusterRouteTests : RouteTestKit
         await PassStandInDelayAsync();
         await standIns.ExpectMsgAsync<ExecuteCommand>();
         standIns.Reply(NotAllowed);
-        await Time.Settle();
+        await TestDispatcher.DrainAsync();
         Time.Advance(TimeSpan.FromSeconds(4.4));
-        await standIns.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(50));
+        await standIns.ShouldHaveNoMessageAsync();
         Time.Advance(TimeSpan.FromSeconds(0.2));
         await standIns.ExpectMsgAsync<ExecuteCommand>();
         standIns.Reply(NotAllowed);
@@ -242,7 +242,7 @@ public sealed class ClusterRouteTests : RouteTestKit
     {
         var (answer, region) = await RefusedByStandInAsync(NotAllowed);
         region.Tell(new CommandFailed(id, CommandFailure.OutcomeUnknown, "connection lost"));
-        await standIns.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(50));
+        await standIns.ShouldHaveNoMessageAsync();
         await PassTimeLimitAsync();
         await standIns.ExpectMsgAsync<ExecuteCommand>();
         standIns.Reply(NotAllowed);
@@ -304,7 +304,7 @@ public sealed class ClusterRouteTests : RouteTestKit
         });
         Journal.Down = true;
         (await AskAsync(early, id)).ShouldBeOfType<CommandFailed>().Failure.ShouldBe(CommandFailure.NotDone);
-        await Region.ExpectNoMsgAsync(TimeSpan.FromMilliseconds(50));
+        await Region.ShouldHaveNoMessageAsync();
         Journal.Down = false;
         var answer = AskAsync(early, id);
         var (execute, sender) = await ReceiveInRegionAsync();
@@ -358,7 +358,7 @@ public sealed class ClusterRouteTests : RouteTestKit
         await PassStandInDelayAsync();
         await standIns.ExpectMsgAsync<ExecuteCommand>();
         standIns.Reply(reply);
-        await Time.Settle();
+        await TestDispatcher.DrainAsync();
         return (answer, sender);
     }
 }

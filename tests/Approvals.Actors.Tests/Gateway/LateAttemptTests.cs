@@ -48,7 +48,7 @@ public sealed class LateAttemptTests : RouteTestKit
         var version = Journal.Stored(id)!.Version;
         Time.Advance(TimeSpan.FromSeconds(2.5));
         Entities.Tell(execute, region);
-        await Time.Settle();
+        await TestDispatcher.DrainAsync();
         Journal.Stored(id)!.Version.ShouldBe(version);
 
         // After ten more seconds the approval has forgotten the id of the command, which is then refused because its time limit has passed.
@@ -66,7 +66,7 @@ public sealed class LateAttemptTests : RouteTestKit
         (await answer).ShouldBeOfType<CommandReply>().Refusal!.Code.ShouldBe(RefusalCode.AlreadyVoted);
         await AskAsync(id, Some.Retract(Some.Ann));
         Entities.Tell(execute, region);
-        await Time.Settle();
+        await TestDispatcher.DrainAsync();
         Journal.Stored(id)!.Votes.ShouldBeEmpty();
     }
 
@@ -113,7 +113,7 @@ public sealed class LateAttemptTests : RouteTestKit
         var (answer, execute, region) = await DelayAsync(id, Some.Create(key: "once"));
         (await answer).ShouldBeOfType<CommandReply>().Changed.ShouldBeTrue();
         Entities.Tell(execute, region);
-        await Time.Settle();
+        await TestDispatcher.DrainAsync();
         (await AskAsync(execute)).ShouldBeOfType<CommandReply>().Approval!.Version.ShouldBe(1);
         Journal.Rows(id).ShouldHaveSingleItem();
     }

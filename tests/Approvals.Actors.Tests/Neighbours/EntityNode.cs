@@ -2,6 +2,7 @@ using Akka.Actor;
 using Approvals.Actors.Entities;
 using Approvals.Actors.Gateway;
 using Approvals.Actors.Tests.ClusterMembership;
+using Approvals.Application;
 using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Storage;
@@ -26,15 +27,16 @@ internal sealed class EntityNode : IAsyncDisposable
 
     public EntityServices Services => host.Services.GetRequiredService<EntityServices>();
 
-    public static async Task<EntityNode> StartAsync(ClusterDatabase database, string id)
+    public static async Task<EntityNode> StartAsync(ClusterDatabase database, string id, TimeLimits? limits = null)
     {
+        limits ??= TimeLimits.Standard;
         var builder = Host.CreateApplicationBuilder();
         builder.Logging.ClearProviders();
         // One batch has room for all entities of a test.
-        builder.Services.AddStorage(new DatabaseOptions { Provider = DatabaseOptions.Postgres, ConnectionString = database.ConnectionString, BatchSize = 1_000 });
+        builder.Services.AddStorage(new DatabaseOptions { Provider = DatabaseOptions.Postgres, ConnectionString = database.ConnectionString, BatchSize = 1_000, TimeLimits = limits });
         builder.Services.Decorate<IJournal>(journal => new CountingJournal(journal));
         // Entities have to stay active, because an entity that was passivated and recovered is not stale any more.
-        var options = new ActorOptions { IdleAfter = TimeSpan.FromHours(1), TerminalIdleAfter = TimeSpan.FromHours(1) };
+        var options = new ActorOptions(limits) { IdleAfter = TimeSpan.FromHours(1), TerminalIdleAfter = TimeSpan.FromHours(1) };
         builder.Services.AddApprovals(options, new ClusterNode { Id = id, Version = "1.0" }, cluster: null);
         var process = builder.Build();
         await process.StartAsync();

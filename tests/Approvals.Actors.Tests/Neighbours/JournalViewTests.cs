@@ -7,6 +7,7 @@ using Akka.Persistence.Sql.Query;
 using Akka.Serialization;
 using Akka.Streams;
 using Approvals.Actors.Tests.ClusterMembership;
+using Approvals.Actors.Tests.Support;
 using Approvals.Application.Audit;
 using Approvals.Application.Journal;
 using Approvals.Storage;
@@ -16,6 +17,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Actors.Tests.Neighbours;
 
 /// <summary>Other programs read the journal through the view <c>akka_journal</c>, with the read journal of Akka.Persistence.Sql.</summary>
+[Trait("Needs", "PostgreSQL")]
 public sealed class JournalViewTests : IDisposable
 {
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-view-").FullName;
@@ -28,9 +30,12 @@ public sealed class JournalViewTests : IDisposable
     public async Task Read_journal_of_Akka_finds_the_exported_rows_in_the_view(string provider)
     {
         var file = Path.Combine(directory, "approvals.db");
-        var database = provider == DatabaseOptions.Sqlite
-            ? new DatabaseOptions { Provider = provider, ConnectionString = file }
-            : ClusterDatabase.Options((await ClusterDatabase.NewAsync()).ConnectionString);
+        var database = new DatabaseOptions
+        {
+            Provider = provider,
+            ConnectionString = provider == DatabaseOptions.Sqlite ? file : (await ClusterDatabase.NewAsync()).ConnectionString,
+            TimeLimits = TestTimeLimits.High,
+        };
         await using var services = new ServiceCollection().AddStorage(database).BuildServiceProvider();
         await services.GetRequiredService<ISchema>().PrepareAsync(default);
         var journal = services.GetRequiredService<IJournal>();
@@ -91,7 +96,7 @@ public sealed class JournalViewTests : IDisposable
                 }
               }
             }
-            """).WithFallback(SqlPersistence.DefaultConfiguration);
+            """).WithFallback(Patience.Settings).WithFallback(SqlPersistence.DefaultConfiguration);
     }
 
     /// <summary>Has the number that the view names.</summary>

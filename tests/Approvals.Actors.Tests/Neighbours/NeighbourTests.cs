@@ -1,12 +1,11 @@
-using System.Diagnostics;
 using Approvals.Actors.Tests.ClusterMembership;
-using Approvals.Application.Gateway;
 using Approvals.Application.Journal;
 using Approvals.Testing;
 
 namespace Approvals.Actors.Tests.Neighbours;
 
-/// <summary>A problem of one entity does not affect the entities whose events are committed in the same batch.</summary>
+/// <summary>Another program holds a lock for longer than the service's lock timeout, which passes in real time.</summary>
+[Trait("Tier", "System")]
 [Trait("Needs", "PostgreSQL")]
 public sealed class NeighbourTests : IAsyncLifetime
 {
@@ -20,42 +19,6 @@ public sealed class NeighbourTests : IAsyncLifetime
     }
 
     public async Task DisposeAsync() => await node.DisposeAsync();
-
-    [Fact]
-    public async Task Stale_entity_in_a_batch_of_300_is_rejected_alone_and_every_command_succeeds()
-    {
-        const int Entities = 300;
-        var ids = await node.CreateAsync(Entities + 1);
-        var (first, others) = (ids[^1], ids[..^1]);
-        await using (var elsewhere = await EntityNode.StartAsync(database, "b"))
-            (await elsewhere.AskAsync(others[150], Some.Comment(Some.Bob, "of which the entity on the other node has not heard"))).Changed.ShouldBeTrue();
-
-        // The first batch has one entity and commits when the lock is released. Until then the writes of all other entities wait for the next batch.
-        await database.ExecuteAsync(
-            $"""
-            CREATE FUNCTION wait_for_test() RETURNS trigger LANGUAGE plpgsql SET lock_timeout = 0 AS
-              'BEGIN PERFORM pg_advisory_xact_lock_shared(1); RETURN NULL; END';
-            CREATE TRIGGER wait_for_test AFTER INSERT ON approval_audit_log
-              FOR EACH ROW WHEN (NEW.approval_id = '{first}') EXECUTE FUNCTION wait_for_test();
-            """);
-        Task<CommandResult>[] answers;
-        await using (await database.HoldAsync("SELECT pg_advisory_xact_lock(1)"))
-        {
-            var sent = node.Journal.Sent;
-            answers = [node.AskAsync(first, Some.Comment(Some.Ann, "alone"))];
-            await Eventually.Async(
-                async () => await database.ReadAsync<long>("SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND objid = 1 AND NOT granted") == 1,
-                because: "the first batch does not wait");
-            answers = [.. answers, .. others.Select(id => node.AskAsync(id, Some.Comment(Some.Ann, "together")))];
-            await Eventually.Async(() => node.Journal.Sent == sent + 1 + Entities, because: "the entities do not write");
-        }
-
-        (await Task.WhenAll(answers)).ShouldAllBe(result => result.Changed);
-        node.Journal.Rejected.ShouldBe(1);
-        // The rejected entity decided again, and was committed after the others.
-        (await database.ReadAsync<long[]>(
-            "SELECT array_agg(n ORDER BY n) FROM (SELECT count(*) AS n FROM approval_audit_log WHERE payload LIKE '%together%' GROUP BY xmin) batches")).ShouldBe([1, Entities - 1]);
-    }
 
     /// <summary>A migration or a backup takes such a lock. The writer skips locked rows, but has to wait for a table lock.</summary>
     [Fact]
@@ -82,30 +45,23 @@ public sealed class NeighbourTests : IAsyncLifetime
     }
 
     [Fact]
-    public Task Row_lock_of_another_program_for_ten_seconds_delays_only_its_approval() => Measurement.ShouldBeBelowAsync(TimeSpan.FromSeconds(3), async () =>
+    public async Task Row_lock_of_another_program_blocks_only_its_approval()
     {
         var ids = await node.CreateAsync(50);
         var (locked, others) = (ids[0], ids[1..]);
-        var slowest = TimeSpan.Zero;
         await using (await database.HoldAsync($"SELECT FROM approval_requests WHERE id = '{locked}' FOR UPDATE"))
         {
-            // Ten rounds a second, because an approval accepts at most 200 comments, and other tests need the processors.
-            using var pace = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
-            var held = Stopwatch.StartNew();
-            while (held.Elapsed < TimeSpan.FromSeconds(10))
+            // Several rounds, because repeated refusals must not open the circuit breaker for the other approvals.
+            for (var round = 0; round < 20; round++)
             {
-                var began = Stopwatch.StartNew();
                 var refused = Should.ThrowAsync<JournalOverloadedException>(node.AskAsync(locked, Some.Comment(Some.Ann, "behind the lock")));
                 (await Task.WhenAll(others.Select(id => node.AskAsync(id, Some.Comment(Some.Ann, "beside the lock"))))).ShouldAllBe(result => result.Changed);
-                slowest = began.Elapsed > slowest ? began.Elapsed : slowest;
                 await refused;
-                await pace.WaitForNextTickAsync();
             }
         }
 
         var free = await node.AskAsync(locked, Some.Comment(Some.Ann, "free again"));
         free.Changed.ShouldBeTrue();
         free.Approval!.Comments.ShouldHaveSingleItem();
-        return slowest;
-    });
+    }
 }

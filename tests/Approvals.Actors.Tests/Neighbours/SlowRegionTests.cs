@@ -5,12 +5,14 @@ using Approvals.Actors.Entities;
 using Approvals.Actors.Gateway;
 using Approvals.Actors.Messages;
 using Approvals.Actors.Tests.ClusterMembership;
+using Approvals.Actors.Tests.Support;
 using Approvals.Domain;
 using Approvals.Testing;
 
 namespace Approvals.Actors.Tests.Neighbours;
 
 /// <summary>A command that reaches the shard some seconds late, while a stand-in executes it. Both are real entities over a real database.</summary>
+[Trait("Tier", "System")]
 [Trait("Needs", "PostgreSQL")]
 public sealed class SlowRegionTests : IAsyncLifetime
 {
@@ -48,7 +50,7 @@ public sealed class SlowRegionTests : IAsyncLifetime
     }
 
     /// <summary>Lets the held command reach its entity.</summary>
-    private Task<object> DeliverAsync() => region.Ask<object>(SlowRegion.Deliver.Instance, TimeSpan.FromSeconds(30));
+    private Task<object> DeliverAsync() => region.Ask<object>(SlowRegion.Deliver.Instance, Patience.Deadline);
 
     private async Task<Approval> StoredAsync(Guid id) => (await node.Journal.LoadAsync([id], CancellationToken.None)).Approvals[id];
 

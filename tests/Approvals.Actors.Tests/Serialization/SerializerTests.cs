@@ -7,6 +7,7 @@ using Akka.Serialization;
 using Approvals.Actors.Cluster;
 using Approvals.Actors.Messages;
 using Approvals.Actors.Serialization;
+using Approvals.Actors.Tests.Support;
 using Approvals.Domain;
 using Approvals.Domain.Json;
 using Approvals.Domain.Highlights;
@@ -91,7 +92,7 @@ public sealed class SerializerTests : IAsyncLifetime
         var builder = Host.CreateApplicationBuilder();
         builder.Services.AddAkka("serializing", (akka, _) => akka
             .ConfigureLoggers(loggers => loggers.ClearLoggers())
-            .AddHocon("akka.stdout-loglevel = OFF", HoconAddMode.Prepend)
+            .AddHocon(Patience.Settings + "akka.stdout-loglevel = OFF", HoconAddMode.Prepend)
             .AddApprovalsSerializers());
         host = builder.Build();
     }

@@ -1,6 +1,5 @@
 using Akka.Actor;
 using Akka.Actor.Setup;
-using Akka.Configuration;
 using Akka.TestKit.Xunit2;
 using Approvals.Actors.Changes;
 using Approvals.Actors.Entities;
@@ -22,7 +21,7 @@ public abstract class EntityTestKit : TestKit
     private readonly EntityMeters meters;
 
     private protected EntityTestKit(ActorOptions? options = null)
-        : this(new TestServices(options ?? new ActorOptions()))
+        : this(new TestServices(Patience.Apply(options)))
     {
     }
 
@@ -78,11 +77,11 @@ public abstract class EntityTestKit : TestKit
     private protected Task<object> AskAsync(Guid id, ApprovalCommand command) => AskAsync(Execute(id, command));
 
     /// <summary>Sends the command again if it reached an entity that was ending, as the gateway does.</summary>
-    private protected Task<object> AskSuccessorAsync(Guid id, ApprovalCommand command) => CommandAttempt.AskAsync(() => Entities, Execute(id, command), TimeSpan.FromSeconds(20));
+    private protected Task<object> AskSuccessorAsync(Guid id, ApprovalCommand command) => CommandAttempt.AskAsync(() => Entities, Execute(id, command), Patience.Deadline);
 
     private protected async Task<object> AskAsync(ExecuteCommand execute) => await AskAsync(Entities, execute);
 
-    private protected static async Task<object> AskAsync(IActorRef entities, ExecuteCommand execute) => await entities.Ask<object>(execute, TimeSpan.FromSeconds(20));
+    private protected static async Task<object> AskAsync(IActorRef entities, ExecuteCommand execute) => await entities.Ask<object>(execute, Patience.Deadline);
 
     private protected async Task<Guid> CreateAsync(ApprovalCommand? create = null)
     {
@@ -100,8 +99,7 @@ public abstract class EntityTestKit : TestKit
             Clock = new DatabaseClock(Time);
             Active = new ActiveEntities(Time);
             Reads = new StateReads(Journal, Clock, Time);
-            var config = VirtualScheduler.On(Time).WithFallback(ConfigurationFactory.ParseString(PatientTestKit.Settings))
-                .WithFallback(AkkaSettings.System).WithFallback(AkkaSettings.Journal);
+            var config = VirtualScheduler.On(Time).WithFallback(AkkaSettings.System).WithFallback(AkkaSettings.Journal);
             Setup = BootstrapSetup.Create().WithConfig(config).And(new JournalSetup(Journal, Reads, GeneratedIds, Clock, options));
         }
 

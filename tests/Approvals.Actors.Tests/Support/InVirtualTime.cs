@@ -1,10 +1,9 @@
 namespace Approvals.Actors.Tests.Support;
 
-/// <summary>
-/// These tests run one at a time, after all others. Virtual time waits until the process is idle, and the work of another test would keep it busy.
-/// </summary>
+/// <summary>These tests run one at a time, after all others, because <see cref="TestDispatcher"/> drains the thread pool of the whole process.</summary>
 [CollectionDefinition(Name, DisableParallelization = true)]
-public sealed class InVirtualTime
+[ContinueOnThreadPool]
+public sealed class InVirtualTime : ICollectionFixture<TestDispatcher>
 {
     public const string Name = "virtual time";
 }

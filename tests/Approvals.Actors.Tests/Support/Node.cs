@@ -28,7 +28,7 @@ internal sealed class Node : IAsyncDisposable
         Feed = feed ?? new ChangeFeed();
         Journal = journal;
         Time = time;
-        Options = options ?? new ActorOptions();
+        Options = Patience.Apply(options);
         Clock = new DatabaseClock(time);
         Loop = new BackgroundLoop(time, NullLogger<BackgroundLoop>.Instance);
         Active = new ActiveEntities(time);

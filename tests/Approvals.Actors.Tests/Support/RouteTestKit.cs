@@ -65,20 +65,10 @@ public abstract class RouteTestKit : EntityTestKit
     private protected void LoseOther() => SetMembers(isOtherReachable: false);
 
     /// <summary>Advances the time by the delay after which a stand-in is asked.</summary>
-    private protected async Task PassStandInDelayAsync()
-    {
-        await Time.Settle();
-        Time.Advance(Services.Options.StandInAfter);
-        await Time.Settle();
-    }
+    private protected Task PassStandInDelayAsync() => Time.Pass(Services.Options.StandInAfter);
 
     /// <summary>Advances the time beyond the longest time limit of any command.</summary>
-    private protected async Task PassTimeLimitAsync()
-    {
-        await Time.Settle();
-        Time.Advance(ClusterRoute.ShardLimit + TimeSpan.FromSeconds(1));
-        await Time.Settle();
-    }
+    private protected Task PassTimeLimitAsync() => Time.Pass(ClusterRoute.ShardLimit + TimeSpan.FromSeconds(1));
 
     /// <summary>Receives the next command in the region, and returns it with the actor that waits for the answer.</summary>
     private protected async Task<(ExecuteCommand Execute, IActorRef Sender)> ReceiveInRegionAsync() => (await Region.ExpectMsgAsync<ExecuteCommand>(), Region.LastSender);

@@ -29,7 +29,7 @@ public sealed class VirtualScheduler(Config config, ILoggingAdapter log) : Sched
               implementation = "{{typeof(VirtualScheduler).AssemblyQualifiedName}}"
               clock = "{{name}}"
             }
-            """);
+            """).WithFallback(TestDispatcher.Settings + Patience.Settings);
     }
 
     protected override void InternalScheduleTellOnce(TimeSpan delay, ICanTell receiver, object message, IActorRef sender, ICancelable cancelable) =>

@@ -25,10 +25,13 @@ public sealed class DeadlineTests
         await using var node = new Node(journal, time);
         await node.StartTimers(scan: false);
         var id = await node.Created(Some.Create(Some.Request(timeoutMs: 5_000, action: TimeoutAction.Approve)));
-        await time.PassUntil(TimeSpan.FromMilliseconds(100), () => IsDecided(id), "the timer fires");
+        await time.Pass(TimeSpan.FromMilliseconds(4_999));
+        IsDecided(id).ShouldBeFalse("the deadline is one millisecond away");
+        await time.Pass(TimeSpan.FromMilliseconds(10));
+        IsDecided(id).ShouldBeTrue("the deadline has passed");
         var decided = (Approval.Decided)journal.Stored(id)!;
         decided.Decision.Outcome.ShouldBe(Outcome.Approved);
-        (decided.Decision.At - decided.CreatedAt).ShouldBeGreaterThanOrEqualTo(TimeSpan.FromSeconds(5));
+        (decided.Decision.At - decided.CreatedAt).TotalMilliseconds.ShouldBeInRange(5_000, 5_010);
     }
 
     [Fact]
@@ -57,10 +60,9 @@ public sealed class DeadlineTests
         await node.StartTimers(scan: false);
         node.DueTimers.Enqueue(timer);
         await time.PassUntil(TimeSpan.FromMilliseconds(10), () => IsDecided(id), "it is in the queue");
-        await time.Settle();
         var asked = (journal.Loads.Count, journal.Appended.Count);
         node.DueTimers.Enqueue(timer);
-        await time.Settle();
+        await TestDispatcher.DrainAsync();
         (journal.Loads.Count, journal.Appended.Count).ShouldBe(asked, "each command reads or checks the state, also one that changes nothing");
     }
 
@@ -74,7 +76,6 @@ public sealed class DeadlineTests
         await using var node = new Node(journal, time);
         await node.StartTimers();
         await time.PassUntil(TimeSpan.FromMilliseconds(100), () => IsDecided(id), "the scan finds it");
-        await time.Settle();
         journal.Store(pending);
         await time.PassUntil(TimeSpan.FromSeconds(1), () => IsDecided(id), "a scan finds it again, although no other timer runs meanwhile");
     }
@@ -88,10 +89,8 @@ public sealed class DeadlineTests
         time.Advance(TimeSpan.FromSeconds(1.5));
         var shards = new ChangeableShards();
         await using var node = new Node(journal, time) { Shards = shards };
-        // This command compiles the code of commands, which would take longer than the virtual time that is measured.
-        await node.Created();
         await node.StartTimers();
-        await time.Settle();
+        await TestDispatcher.DrainAsync();
         IsDecided(id).ShouldBeFalse("nothing is hosted here yet");
         shards.Hosted = new AllShards().Hosted;
         var hosted = time.GetUtcNow();
@@ -144,10 +143,9 @@ public sealed class DeadlineTests
         journal.Hold();
         await node.StartTimers();
         await time.PassUntil(TimeSpan.FromMilliseconds(10), () => journal.Waiting == Places, "as many deadlines as may run have reached the journal");
-        await time.Settle();
         journal.Waiting.ShouldBe(Places);
         var vote = node.Ask(open, Some.Approve(Some.Ann));
-        await Eventually.Async(() => journal.Waiting == Places + 1, because: "the vote waits behind the deadlines");
+        await TestDispatcher.ExpectAsync(() => journal.Waiting == Places + 1, because: "the vote waits behind the deadlines");
         journal.Release();
         (await vote).Changed.ShouldBeTrue();
         await time.PassUntil(TimeSpan.FromMilliseconds(50), () => ids.TrueForAll(IsDecided), "all are taken");
@@ -159,11 +157,11 @@ public sealed class DeadlineTests
         await using var node = new Node(journal, time);
         await node.StartTimers(scan: false);
         var id = await node.Created(Some.Create(Some.Request(timeoutMs: 5_000)));
-        await time.Settle();
+        await TestDispatcher.DrainAsync();
         // The clock of the database is set back by two seconds. The estimate of the node is ahead of it until the answer to a statement corrects it.
         journal.ClockOffset = TimeSpan.FromSeconds(-2);
         time.Advance(TimeSpan.FromMilliseconds(5_500));
-        await Eventually.Async(() => journal.Appended.Count > 1 && node.DueTimers.Count == 0, because: "the early attempt was not refused");
+        await TestDispatcher.ExpectAsync(() => journal.Appended.Count > 1 && node.DueTimers.Count == 0, because: "the early attempt was not refused");
         IsDecided(id).ShouldBeFalse();
         await time.PassUntil(TimeSpan.FromMilliseconds(100), () => IsDecided(id), "the second attempt is in time");
     }
@@ -231,7 +229,7 @@ public sealed class DeadlineTests
             await node.StartTimers();
         }
 
-        await time.Settle();
+        await TestDispatcher.DrainAsync();
         journal.Down = true;
         var end = time.GetUtcNow().AddMinutes(10);
         await time.PassUntil(TimeSpan.FromMinutes(1), () => time.GetUtcNow() > end, "the outage lasts");

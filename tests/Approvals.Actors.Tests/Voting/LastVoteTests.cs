@@ -11,6 +11,7 @@ using Xunit.Abstractions;
 namespace Approvals.Actors.Tests.Voting;
 
 /// <summary>The deciding vote and the timeout arrive on two nodes while the clocks of both nodes and of the database pass the deadline.</summary>
+[Trait("Kind", "Property")]
 public sealed class LastVoteTests(ITestOutputHelper output)
 {
     private const int GroupSize = 200;
@@ -18,10 +19,9 @@ public sealed class LastVoteTests(ITestOutputHelper output)
     private static readonly TimeSpan Step = TimeSpan.FromMicroseconds(250);
 
     [Fact]
-    public async Task Race_of_the_last_vote_and_the_timeout_has_one_decision_that_every_caller_receives()
+    public Task Race_of_the_last_vote_and_the_timeout_has_one_decision_that_every_caller_receives() => Rounds.RunAsync(async seed =>
     {
         var rounds = Rounds.Of(600);
-        var seed = Rounds.Seed();
         output.WriteLine($"seed {seed}, {rounds} rounds");
         var random = new Random(seed);
         int byVote = 0, byTimeout = 0, rejected = 0;
@@ -46,7 +46,7 @@ public sealed class LastVoteTests(ITestOutputHelper output)
         byVote.ShouldBeGreaterThan(rounds / 20, "a race that one side always wins proves nothing");
         byTimeout.ShouldBeGreaterThan(rounds / 20, "a race that one side always wins proves nothing");
         rejected.ShouldBeGreaterThan(0);
-    }
+    });
 
     /// <summary>Two nodes with one journal. Each node and the database have their own clock.</summary>
     private sealed class Race : IAsyncDisposable

@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Akka.TestKit;
 
-namespace Approvals.Actors.Tests.Entities;
+namespace Approvals.Actors.Tests.Support;
 
 internal static class ProbeExtensions
 {
@@ -11,4 +11,7 @@ internal static class ProbeExtensions
         probe.ExpectMsg(message);
         return probe.LastSender;
     }
+
+    /// <summary>Drains the dispatcher, and then asserts that no message has arrived.</summary>
+    public static Task ShouldHaveNoMessageAsync(this TestKitBase probe) => TestDispatcher.ExpectAsync(() => !probe.HasMessages, "an unexpected message has arrived");
 }
