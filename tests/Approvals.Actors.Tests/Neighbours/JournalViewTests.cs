@@ -17,6 +17,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Actors.Tests.Neighbours;
 
 /// <summary>Other programs read the journal through the view <c>akka_journal</c>, with the read journal of Akka.Persistence.Sql.</summary>
+/// <remarks>That library has a 5 s real-time timeout, which a paused machine exceeds.</remarks>
+[Trait("Tier", "System")]
 [Trait("Needs", "PostgreSQL")]
 public sealed class JournalViewTests : IDisposable
 {
