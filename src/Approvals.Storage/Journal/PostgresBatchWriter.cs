@@ -86,7 +86,7 @@ internal sealed class PostgresBatchWriter(PostgresDatabase database, TimeSpan? r
         try
         {
             var answer = await CallAsync(call);
-            answeredAt = Stopwatch.GetTimestamp();
+            answeredAt = database.Time.GetTimestamp();
             return standby!.Confirm(answer);
         }
         catch (Exception fault)
@@ -135,7 +135,7 @@ internal sealed class PostgresBatchWriter(PostgresDatabase database, TimeSpan? r
     /// <summary>Asks the server after a pause, so that no batch is sent into a session that has ended: its outcome would be unknown.</summary>
     private async Task<bool> IsAliveAsync(NpgsqlConnection connection)
     {
-        if (Stopwatch.GetElapsedTime(answeredAt) < LongestTrust)
+        if (database.Time.GetElapsedTime(answeredAt) < LongestTrust)
             return true;
         try
         {

@@ -57,7 +57,7 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
         : base(SqlDialect.Postgres)
     {
         log ??= NullLogger.Instance;
-        TimeLimits = timeLimits ?? TimeLimits.Standard;
+        (Time, TimeLimits) = (time, timeLimits ?? TimeLimits.Standard);
         var factor = TimeLimits.Factor;
         var limits = ServerLimits(factor);
         (writes, checks, reads) = (new DatabaseBreaker("writes", time, log), new DatabaseBreaker("checks", time, log), new DatabaseBreaker("reads", time, log));
@@ -90,6 +90,8 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
             unlimited.TargetSessionAttributes ??= "read-write";
         UnlimitedConnectionString = unlimited.ConnectionString;
     }
+
+    public TimeProvider Time { get; }
 
     public TimeLimits TimeLimits { get; }
 

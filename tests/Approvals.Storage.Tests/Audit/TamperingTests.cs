@@ -12,6 +12,7 @@ namespace Approvals.Storage.Tests.Audit;
 /// Changes a journal at random in every way in which somebody could who may write to the database: with the triggers off, and also with all hashes
 /// computed anew and the approvals adapted to them.
 /// </summary>
+[Trait("Kind", "Property")]
 public sealed class TamperingTests
 {
     private const int Approvals = 25;

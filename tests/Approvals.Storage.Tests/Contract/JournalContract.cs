@@ -38,7 +38,7 @@ public abstract class JournalContract : IAsyncLifetime
 
     protected async Task<bool> AppendAsync(JournalEntry entry) => (await Journal.AppendAsync(entry, default)).Accepted;
 
-    /// <summary>At most 100 at a time, because the journal refuses an entry that waits for five seconds.</summary>
+    /// <summary>At most 100 at a time, so that the queue of the journal is never full.</summary>
     protected Task AppendAllAsync(IEnumerable<JournalEntry> entries) =>
         Parallel.ForEachAsync(entries, new ParallelOptions { MaxDegreeOfParallelism = 100 }, async (entry, _) => (await AppendAsync(entry)).ShouldBeTrue());
 

@@ -65,15 +65,7 @@ public sealed class PostgresPersonalDataTests : PersonalDataContract
         await Eventually.Async(async () => other.IsCompleted || await CountWaitingAsync() == 2);
         await holder.CloseAsync();
         await one;
-        try
-        {
-            await other;
-        }
-        catch (JournalOverloadedException)
-        {
-            // The row was locked for too long, and nothing was done.
-            await second();
-        }
+        await other;
 
         // Other tests use the same database. After a failure this does them no harm, because nobody holds the lock 2 any more.
         await Database.QueryAsync("DROP FUNCTION wait_once CASCADE");

@@ -90,6 +90,7 @@ public abstract class RetentionContract : JournalContract
     }
 
     [Fact]
+    [Trait("Kind", "Property")]
     public async Task Retention_keeps_people_who_are_seen_while_it_runs()
     {
         for (var round = 1; round <= Rounds.Of(20); round++)

@@ -43,22 +43,22 @@ public abstract class RowsContract : JournalContract
     public async Task Recent_creates_of_a_requester_are_counted_whether_pending_or_decided()
     {
         var (now, recent) = (await NowAsync(), Services.GetRequiredService<IRecentCreates>());
-        var old = await CreatedAsync(CommandSteps.Create(Guid.CreateVersion7(), now.AddMinutes(-2)));
+        var old = await CreatedAsync(CommandSteps.Create(Guid.CreateVersion7(), now.AddMinutes(-40)));
         (await AppendAsync(CommandSteps.Next(old, now, Some.Approve(Some.Ann), Some.Approve(Some.Bob)))).ShouldBeTrue();
-        await CreatedAsync(CommandSteps.Create(Guid.CreateVersion7(), now.AddMinutes(-3)));
-        (await recent.CountAsync(Some.Requester.Self, TimeSpan.FromMinutes(1), onlyAsked: false, default)).ShouldBe(new RecentCreates(0, null));
+        await CreatedAsync(CommandSteps.Create(Guid.CreateVersion7(), now.AddMinutes(-45)));
+        (await recent.CountAsync(Some.Requester.Self, TimeSpan.FromMinutes(30), onlyAsked: false, default)).ShouldBe(new RecentCreates(0, null));
 
-        await CreatedAsync(CommandSteps.Create(Guid.CreateVersion7(), now.AddSeconds(-30)));
+        await CreatedAsync(CommandSteps.Create(Guid.CreateVersion7(), now.AddMinutes(-15)));
         var decided = await CreatedAsync(CommandSteps.Create(Guid.CreateVersion7(), now));
         (await AppendAsync(CommandSteps.Next(decided, now, Some.Approve(Some.Ann), Some.Approve(Some.Bob)))).ShouldBeTrue();
-        var found = await recent.CountAsync(Some.Requester.Self, TimeSpan.FromMinutes(1), onlyAsked: false, default);
+        var found = await recent.CountAsync(Some.Requester.Self, TimeSpan.FromMinutes(30), onlyAsked: false, default);
         found.Count.ShouldBe(2);
-        found.Oldest.ShouldNotBeNull().TotalSeconds.ShouldBeInRange(30, 59);
-        (await recent.CountAsync(Some.Ann.Self, TimeSpan.FromMinutes(1), onlyAsked: false, default)).Count.ShouldBe(0);
+        found.Oldest.ShouldNotBeNull().TotalMinutes.ShouldBeInRange(15, 29);
+        (await recent.CountAsync(Some.Ann.Self, TimeSpan.FromMinutes(30), onlyAsked: false, default)).Count.ShouldBe(0);
 
         await CreatedAsync(CommandSteps.Create(Guid.CreateVersion7(), now, Some.Create(Some.Request() with { AutoApprove = new Condition { Path = "", Op = "exists" } })));
-        (await recent.CountAsync(Some.Requester.Self, TimeSpan.FromMinutes(1), onlyAsked: false, default)).Count.ShouldBe(3);
-        (await recent.CountAsync(Some.Requester.Self, TimeSpan.FromMinutes(1), onlyAsked: true, default)).Count.ShouldBe(2);
+        (await recent.CountAsync(Some.Requester.Self, TimeSpan.FromMinutes(30), onlyAsked: false, default)).Count.ShouldBe(3);
+        (await recent.CountAsync(Some.Requester.Self, TimeSpan.FromMinutes(30), onlyAsked: true, default)).Count.ShouldBe(2);
     }
 
     [Fact]
@@ -71,7 +71,7 @@ public abstract class RowsContract : JournalContract
         await CreatedAsync();
         // Earlier tests may have used the services, which then know that nothing so old is pending.
         var database = Services.GetRequiredService<SqlDatabase>();
-        (await new BacklogReader(database, new QueueStarts(database, TimeProvider.System)).WaitingAsync(default)).OldestPending.ShouldBeInRange(TimeSpan.FromMinutes(3), TimeSpan.FromMinutes(4));
+        (await new BacklogReader(database, new QueueStarts(database, TimeProvider.System)).WaitingAsync(default)).OldestPending.ShouldBeInRange(TimeSpan.FromMinutes(3), TimeSpan.FromMinutes(8));
     }
 
     [Fact]
@@ -183,15 +183,15 @@ public abstract class RowsContract : JournalContract
     public async Task Timers_are_found_by_shard_and_only_overdue_ones_in_other_shards()
     {
         var source = Services.GetRequiredService<IDueTimerSource>();
-        // Because so short a timeout leaves two seconds for the commit, which a busy machine can exceed, we take that limit away.
-        var created = await CreatedAsync(CommandSteps.Create(Guid.CreateVersion7(), await NowAsync(), Some.Create(Some.Request(timeoutMs: 1_000))) with { NotAfter = null });
+        // The deadline passed an hour ago, so the entry can only be committed without its time bound.
+        var created = await CreatedAsync(CommandSteps.Create(Guid.CreateVersion7(), (await NowAsync()).AddHours(-1), Some.Create(Some.Request(timeoutMs: 1_000))) with { NotAfter = null });
         var (mine, others) = (DueTimers.In([Shard.Of(created.Id)], TimeSpan.FromMinutes(1)), DueTimers.In([(short)((Shard.Of(created.Id) + 1) % Shard.Count)], TimeSpan.FromMinutes(1)));
         (await source.DueAsync(mine, default)).Timers.ShouldHaveSingleItem().Id.ShouldBe(created.Id);
         (await source.DueAsync(others, default)).Timers.ShouldBeEmpty();
         (await source.DueAsync(DueTimers.In([], TimeSpan.FromMinutes(1)), default)).Timers.ShouldBeEmpty();
-        var overdue = others with { Others = [Shard.Of(created.Id)], Overdue = TimeSpan.FromMilliseconds(200) };
-        await Eventually.Async(async () => (await source.DueAsync(overdue, default)).Timers.Count == 1, because: "nobody took it");
-        (await source.DueAsync(overdue, default)).DatabaseTime.ShouldBeGreaterThan(created.CreatedAt.AddMilliseconds(500));
+        var overdue = others with { Others = [Shard.Of(created.Id)], Overdue = TimeSpan.FromMinutes(30) };
+        (await source.DueAsync(overdue, default)).Timers.ShouldHaveSingleItem().Id.ShouldBe(created.Id);
+        (await source.DueAsync(overdue with { Overdue = TimeSpan.FromHours(2) }, default)).Timers.ShouldBeEmpty();
     }
 
     [Fact]

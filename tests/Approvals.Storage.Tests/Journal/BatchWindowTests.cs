@@ -1,4 +1,5 @@
 using Approvals.Storage.Journal;
+using Approvals.Testing;
 
 namespace Approvals.Storage.Tests.Journal;
 
@@ -25,7 +26,7 @@ public sealed class BatchWindowTests
         filled.IsCompleted.ShouldBeFalse();
         waiting = 20;
         window.Arrived(waiting);
-        await filled.WaitAsync(TimeSpan.FromSeconds(10));
+        await filled.WaitAsync(Eventually.DefaultDeadline);
     }
 
     [Fact]
@@ -35,7 +36,7 @@ public sealed class BatchWindowTests
         var filled = window.WaitAsync(() => waiting);
         filled.IsCompleted.ShouldBeFalse();
         window.Finished();
-        await filled.WaitAsync(TimeSpan.FromSeconds(10));
+        await filled.WaitAsync(Eventually.DefaultDeadline);
     }
 
     [Fact]
@@ -45,7 +46,7 @@ public sealed class BatchWindowTests
         two.Started(0, 30);
         two.Started(1, 10);
         waiting = 20;
-        await two.WaitAsync(() => waiting).WaitAsync(TimeSpan.FromSeconds(10));
+        await two.WaitAsync(() => waiting).WaitAsync(Eventually.DefaultDeadline);
         waiting = 19;
         two.WaitAsync(() => waiting).IsCompleted.ShouldBeFalse();
     }

@@ -69,7 +69,7 @@ public sealed class GroupCommitterTests
     public async Task Disposal_commits_the_queued_entries_and_disposes_the_writers()
     {
         var writers = new[] { new PausedWriter(begun), new PausedWriter(begun) };
-        var committer = new GroupCommitter(writers, capacity: 100, batchSize: 2);
+        var committer = new GroupCommitter(writers, capacity: 100, batchSize: 2, TestTimeLimits.High);
         var appends = Enumerable.Range(0, 10).Select(_ => AppendAsync(committer, Create())).ToList();
         var disposal = committer.DisposeAsync().AsTask();
         await ReleaseUntilAsync(() => disposal.IsCompleted);
@@ -78,7 +78,7 @@ public sealed class GroupCommitterTests
     }
 
     private GroupCommitter Committer(int writers) =>
-        new([.. Enumerable.Range(0, writers).Select(_ => new PausedWriter(begun))], capacity: 100, batchSize: 256);
+        new([.. Enumerable.Range(0, writers).Select(_ => new PausedWriter(begun))], capacity: 100, batchSize: 256, TestTimeLimits.High);
 
     private static Task<AppendResult> AppendAsync(GroupCommitter committer, JournalEntry entry) => committer.AppendAsync(entry, default);
 

@@ -7,6 +7,7 @@ using Approvals.Storage.Tests.Reading;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Approvals.Storage.Tests.Maintenance;
 
@@ -103,7 +104,11 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
     public async Task Copy_refuses_a_target_with_rows_and_a_source_in_use()
     {
         await using (await source.OpenAsync())
-            (await RefusalAsync()).ShouldContain("is in use by another process");
+        {
+            var time = new FakeTimeProvider();
+            (await Should.ThrowAsync<SchemaException>(time.AdvanceUntilAsync(CopyAsync(source, target, time)))).Message.ShouldContain("is in use by another process");
+        }
+
         await CopyAsync(source, target);
         (await RefusalAsync()).ShouldContain("The target database is not empty");
     }
@@ -119,9 +124,9 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
         await CopyAsync(source, target);
     }
 
-    private static async Task<IReadOnlyDictionary<string, long>> CopyAsync(Database from, Database to)
+    private static async Task<IReadOnlyDictionary<string, long>> CopyAsync(Database from, Database to, TimeProvider? timeOfSource = null)
     {
-        await using var origin = from.Compose();
+        await using var origin = from.Compose(timeOfSource);
         await using var destination = to.Compose();
         return await DatabaseCopy.RunAsync(origin, destination, default);
     }

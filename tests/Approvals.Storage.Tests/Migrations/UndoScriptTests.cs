@@ -33,6 +33,6 @@ public sealed partial class UndoScriptTests
     private static IEnumerable<(int Version, string Data, string Effect)> LossesOf(SqlDialect dialect) =>
         Migration.Of(dialect, "Undo").SelectMany(undo => DeclaredLoss.Of(undo).Select(loss => (undo.Version, loss.Data, loss.Effect)));
 
-    [GeneratedRegex(@"(DROP TABLE|DROP COLUMN|DELETE FROM|TRUNCATE) (?<name>\w+)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex(@"(DROP TABLE|DROP COLUMN|DELETE FROM|TRUNCATE) (?<name>\w+)", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Dropped();
 }

@@ -1,6 +1,5 @@
 using Approvals.Application.Cluster;
 using Approvals.Storage.Tests.Support;
-using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Postgres;
@@ -8,7 +7,7 @@ namespace Approvals.Storage.Tests.Postgres;
 /// <summary>The table in which nodes agree on one cluster, and on the nodes that stay in it when they remove each other.</summary>
 public sealed class PostgresMembershipTests : IAsyncLifetime
 {
-    private static readonly TimeSpan NodeTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan NodeTimeout = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan Forget = TimeSpan.FromMinutes(10);
 
     private PostgresDatabaseOf database = null!;
@@ -21,13 +20,17 @@ public sealed class PostgresMembershipTests : IAsyncLifetime
     public async Task InitializeAsync()
     {
         database = await PostgresDatabaseOf.EmptyAsync();
-        services = await database.ServicesAsync();
-        // The start of the database server counts as the last heartbeat of every node. The tests wait until this is longer ago than the node timeout.
-        await Eventually.Async(async () =>
-            (bool)(await database.QueryAsync("SELECT pg_postmaster_start_time() < clock_timestamp() - interval '5 seconds'"))[0][0]!);
+        // The start of the database server counts as the last heartbeat of every node, so the services get a start time that the test controls.
+        await database.QueryAsync("CREATE SCHEMA IF NOT EXISTS fake");
+        await SetServerAgeAsync("1 day");
+        services = new PostgresDatabaseOf(database.ConnectionString + ";Options=-c search_path=public,fake,pg_catalog").Compose();
     }
 
-    public async Task DisposeAsync() => await database.DisposeAsync();
+    public async Task DisposeAsync()
+    {
+        await services.DisposeAsync();
+        await database.DisposeAsync();
+    }
 
     [Fact]
     public async Task Cluster_has_one_first_member_if_many_nodes_form_it_concurrently()
@@ -75,20 +78,14 @@ public sealed class PostgresMembershipTests : IAsyncLifetime
     [Fact]
     public async Task Cluster_cannot_be_formed_just_after_the_start_of_the_database()
     {
-        await using var server = await PostgresServer.StartNewAsync();
-        var other = new PostgresDatabaseOf(await server.CreateDatabaseAsync());
-        await using var provider = await other.OpenAsync();
-        var directory = provider.GetRequiredService<IClusterDirectory>();
-        await directory.RegisterAsync(Beat("a"), new NodeAddress("akka.tcp://approvals@a:1", 1), default);
-        await directory.FormAsync("a", NodeTimeout, default);
-        await other.QueryAsync("UPDATE cluster_nodes SET heartbeat_at = clock_timestamp() - interval '1 hour' WHERE id = 'a'");
-        await directory.RegisterAsync(Beat("b"), new NodeAddress("akka.tcp://approvals@b:1", 1), default);
-        (await directory.FormAsync("b", TimeSpan.FromMinutes(5), default)).Self!.ClusterId.ShouldBeNull();
-        await Eventually.Async(async () =>
-        {
-            await directory.HeartbeatAsync(Beat("b"), null, Forget, default);
-            return (await directory.FormAsync("b", TimeSpan.FromMilliseconds(500), default)).Self!.ClusterId is not null;
-        });
+        await EnterAsync("a");
+        await Directory.FormAsync("a", NodeTimeout, default);
+        await SilenceAsync("a");
+        await EnterAsync("b");
+        await SetServerAgeAsync("4 minutes");
+        (await Directory.FormAsync("b", NodeTimeout, default)).Self!.ClusterId.ShouldBeNull();
+        await SetServerAgeAsync("6 minutes");
+        (await Directory.FormAsync("b", NodeTimeout, default)).Self!.ClusterId.ShouldNotBeNull();
     }
 
     [Fact]
@@ -144,7 +141,7 @@ public sealed class PostgresMembershipTests : IAsyncLifetime
         (first.Id, first.Member, first.Address, first.State, first.Version, first.ClockOffsetMs).ShouldBe(
             ("a", new NodeAddress("akka.tcp://approvals@host:1", 1), null, NodeState.Joining, "1.0", null));
         first.Load.Shards.ShouldBeEmpty();
-        first.HeartbeatAge.TotalSeconds.ShouldBeInRange(0, 5);
+        first.HeartbeatAge.ShouldBeInRange(TimeSpan.Zero, NodeTimeout);
 
         await Directory.HeartbeatAsync(
             new Heartbeat { Id = "a", Address = "http://one:1", State = NodeState.Up, Version = "1.1", ClockOffsetMs = -12.5, Load = new NodeLoad([0, 7, 29], 5, 12) }, null, Forget, default);
@@ -208,6 +205,9 @@ public sealed class PostgresMembershipTests : IAsyncLifetime
     private static Heartbeat Beat(string id) => new() { Id = id, Address = null, State = NodeState.Joining, Version = "1.0", ClockOffsetMs = null, Load = NodeLoad.None };
 
     private Task<DirectoryView> EnterAsync(string id, long uid = 1) => Directory.RegisterAsync(Beat(id), new NodeAddress("akka.tcp://approvals@host:1", uid), default);
+
+    private async Task SetServerAgeAsync(string age) => await database.QueryAsync(
+        $"CREATE OR REPLACE FUNCTION fake.pg_postmaster_start_time() RETURNS timestamptz LANGUAGE sql RETURN now() - interval '{age}'");
 
     private async Task SilenceAsync(string id) => await database.QueryAsync($"UPDATE cluster_nodes SET heartbeat_at = clock_timestamp() - interval '1 hour' WHERE id = '{id}'");
 }

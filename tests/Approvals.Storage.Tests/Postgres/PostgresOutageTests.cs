@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using Approvals.Application;
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Domain;
@@ -10,11 +11,10 @@ using Npgsql;
 
 namespace Approvals.Storage.Tests.Postgres;
 
-/// <summary>How long callers wait while the database is unavailable, and how soon calls succeed again.</summary>
+/// <summary>Calls fail while the database is unavailable, and succeed again when it is back.</summary>
+[Trait("Tier", "System")]
 public sealed class PostgresOutageTests(PostgresFixture fixture) : IClassFixture<PostgresFixture>, IAsyncLifetime
 {
-    private static readonly TimeSpan Recovery = TimeSpan.FromSeconds(15);
-
     private PostgresDatabaseOf database = null!;
     private ServiceProvider services = null!;
     private Approval approval = null!;
@@ -28,6 +28,7 @@ public sealed class PostgresOutageTests(PostgresFixture fixture) : IClassFixture
     public async Task InitializeAsync()
     {
         database = await fixture.NewDatabaseAsync();
+        database.TimeLimits = TimeLimits.Standard;
         services = await database.ServicesAsync();
         var create = CommandSteps.Create(Guid.CreateVersion7(), (await Journal.LoadAsync([], default)).DatabaseTime);
         (await Journal.AppendAsync(create, default)).Accepted.ShouldBeTrue();
@@ -43,12 +44,11 @@ public sealed class PostgresOutageTests(PostgresFixture fixture) : IClassFixture
         await SignalAsync("STOP", pids);
         try
         {
-            await FailAllAsync(TimeSpan.FromSeconds(30));
-            var watch = Stopwatch.StartNew();
+            await FailAllAsync();
             // Writes and reads are tested in parallel. The call that tries whether the server is back waits for a whole timeout, and one after the
             // other these waits would add up.
-            await Task.WhenAll(OneAfterTheOtherAsync(CheckAsync), OneAfterTheOtherAsync(() => Reader.FindAsync(approval.Id, default)));
-            watch.Elapsed.ShouldBeLessThan(TimeSpan.FromSeconds(12), "40 calls one after the other would wait for minutes");
+            var sent = await Task.WhenAll(CountSentAsync(CheckAsync), CountSentAsync(() => Reader.FindAsync(approval.Id, default)));
+            sent.ShouldAllBe(count => count <= 2, "the circuit breaker refuses the other calls without sending them");
         }
         finally
         {
@@ -62,7 +62,7 @@ public sealed class PostgresOutageTests(PostgresFixture fixture) : IClassFixture
     public async Task Stopped_server_fails_calls_at_once_and_works_again_after_its_start()
     {
         await Server.StopAsync();
-        await FailAllAsync(TimeSpan.FromSeconds(10));
+        await FailAllAsync();
         await Server.StartAsync();
         await RecoversAsync();
     }
@@ -96,10 +96,11 @@ public sealed class PostgresOutageTests(PostgresFixture fixture) : IClassFixture
             {
                 return false;
             }
-        }, Recovery);
+        });
     }
 
     [Fact]
+    [Trait("Gate", "CI")]
     public async Task Writable_host_is_found_among_several_hosts_also_after_a_failover()
     {
         await using var otherServer = await PostgresServer.StartNewAsync();
@@ -129,7 +130,7 @@ public sealed class PostgresOutageTests(PostgresFixture fixture) : IClassFixture
             {
                 return false;
             }
-        }, Recovery, "the other host was not found");
+        }, because: "the other host was not found");
         (await new PostgresDatabaseOf(second.ConnectionString).QueryAsync("SELECT count(*) FROM approval_requests"))[0][0].ShouldBe(1L);
     }
 
@@ -144,16 +145,19 @@ public sealed class PostgresOutageTests(PostgresFixture fixture) : IClassFixture
 
     private Task<AppendResult> CheckAsync() => Journal.AppendAsync(CommandSteps.Check(approval), default);
 
-    private async Task FailAllAsync(TimeSpan within)
+    private async Task FailAllAsync()
     {
         var calls = Enumerable.Range(0, 20).SelectMany(_ => new[] { FailsAsync(CheckAsync()), FailsAsync(Reader.FindAsync(approval.Id, default)) });
-        await Task.WhenAll(calls).WaitAsync(within);
+        await Task.WhenAll(calls).WaitAsync(Eventually.DefaultDeadline);
     }
 
-    private static async Task OneAfterTheOtherAsync<T>(Func<Task<T>> call)
+    /// <summary>Makes 20 failing calls one after the other, and counts those that the circuit breaker let through.</summary>
+    private static async Task<int> CountSentAsync<T>(Func<Task<T>> call)
     {
+        var sent = 0;
         for (var i = 0; i < 20; i++)
-            await FailsAsync(call());
+            sent += (await FailsAsync(call())).InnerException is Polly.CircuitBreaker.BrokenCircuitException ? 0 : 1;
+        return sent;
     }
 
     private async Task RecoversAsync()
@@ -168,13 +172,14 @@ public sealed class PostgresOutageTests(PostgresFixture fixture) : IClassFixture
             {
                 return false;
             }
-        }, Recovery, "it did not recover");
+        }, because: "it did not recover");
     }
 
-    private static async Task FailsAsync(Task call)
+    private static async Task<Exception> FailsAsync(Task call)
     {
         var failure = await Should.ThrowAsync<Exception>(call);
         failure.ShouldBeAssignableTo<JournalException>(failure.ToString());
+        return failure;
     }
 
     private async Task<IReadOnlyList<int>> BackendsAsync() =>

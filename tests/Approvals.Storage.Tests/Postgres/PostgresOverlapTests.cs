@@ -6,6 +6,7 @@ using Xunit.Abstractions;
 
 namespace Approvals.Storage.Tests.Postgres;
 
+[Trait("Kind", "Property")]
 public sealed class PostgresOverlapTests(ITestOutputHelper output)
 {
     private const int RoundsPerApproval = 20;
@@ -14,7 +15,7 @@ public sealed class PostgresOverlapTests(ITestOutputHelper output)
     public async Task Two_nodes_with_overlapping_batches_never_deadlock()
     {
         await using var database = await PostgresDatabaseOf.NewAsync();
-        // Because a writer gives up on a lock after half a second, the server has to look for deadlocks sooner than it usually does.
+        // So that the server finds a deadlock quickly.
         await database.QueryAsync("DO $$ BEGIN EXECUTE format('ALTER DATABASE %I SET deadlock_timeout = 100', current_database()); END $$");
         await using var first = await database.OpenAsync();
         await using var second = await database.OpenAsync();
@@ -49,18 +50,7 @@ public sealed class PostgresOverlapTests(ITestOutputHelper output)
         (await database.QueryAsync("SELECT deadlocks FROM pg_stat_database WHERE datname = current_database()"))[0][0].ShouldBe(0L);
     }
 
-    /// <summary>Repeats once, as a client would, because the commit of the other node may hold its locks for half a second on a busy machine.</summary>
-    private static async Task<bool> IsAcceptedAsync(IJournal node, JournalEntry entry)
-    {
-        try
-        {
-            return (await node.AppendAsync(entry, default)).Accepted;
-        }
-        catch (JournalOverloadedException overloaded) when (overloaded.IsLocked)
-        {
-            return (await node.AppendAsync(entry, default)).Accepted;
-        }
-    }
+    private static async Task<bool> IsAcceptedAsync(IJournal node, JournalEntry entry) => (await node.AppendAsync(entry, default)).Accepted;
 
     private static async Task<List<Guid>> CreateAsync(IJournal node)
     {

@@ -3,6 +3,7 @@ using Approvals.Application.Journal;
 using Approvals.Storage.Postgres;
 using Approvals.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Approvals.Storage.Tests.Postgres;
 
@@ -12,6 +13,7 @@ namespace Approvals.Storage.Tests.Postgres;
 public sealed class PostgresOverloadTests
 {
     [Fact]
+    [Trait("Tier", "System")]
     public async Task Read_without_a_free_connection_is_overload_and_leaves_the_breaker_closed()
     {
         var connectionString = await SharedPostgres.CreateDatabaseAsync();
@@ -39,8 +41,8 @@ public sealed class PostgresOverloadTests
     [Fact]
     public async Task Read_from_a_missing_server_is_an_outage_and_opens_the_breaker()
     {
-        using var breaker = new DatabaseBreaker("reads", TimeProvider.System, NullLogger.Instance);
-        await using var pool = PostgresDatabase.OpenLists("Host=127.0.0.1;Port=1;Username=x;Database=x", breaker);
+        using var breaker = new DatabaseBreaker("reads", new FakeTimeProvider(), NullLogger.Instance);
+        await using var pool = PostgresDatabase.OpenLists($"Host=127.0.0.1;Port={Ports.Free()};Username=x;Database=x", breaker);
         for (var i = 0; i < 2; i++)
             await Should.ThrowAsync<JournalUnavailableException>(pool.ReadAsync(OneAsync, default));
         breaker.IsOpen.ShouldBeTrue();

@@ -49,7 +49,7 @@ public sealed class PostgresSafetyTests(PostgresFixture fixture) : IClassFixture
     [Fact]
     public async Task Server_limits_the_time_of_statements_locks_and_idle_transactions_in_every_pool_but_the_unlimited_one()
     {
-        await using var database = new PostgresDatabase(await SharedPostgres.CreateDatabaseAsync(), TimeProvider.System);
+        await using var database = new PostgresDatabase(await SharedPostgres.CreateDatabaseAsync(), TimeProvider.System, timeLimits: TestTimeLimits.High);
         // Found by their type, so that the test covers every pool that is added.
         foreach (var pool in typeof(SqlDatabase).GetProperties().Where(property => property.PropertyType == typeof(ISqlPool)))
         {

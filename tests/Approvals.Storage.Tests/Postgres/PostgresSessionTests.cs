@@ -5,6 +5,7 @@ using Approvals.Storage.Postgres;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Time.Testing;
 using Npgsql;
 
 namespace Approvals.Storage.Tests.Postgres;
@@ -12,6 +13,7 @@ namespace Approvals.Storage.Tests.Postgres;
 /// <summary>Something ends the sessions of the service while it does nothing. The next call of every pool, and the next commit, must succeed.</summary>
 public sealed class PostgresSessionTests(PostgresFixture fixture) : IClassFixture<PostgresFixture>, IAsyncLifetime
 {
+    private readonly FakeTimeProvider time = new(TimeProvider.System.GetUtcNow());
     private PostgresDatabaseOf database = null!;
 
     private PostgresServer Server => fixture.Server;
@@ -24,6 +26,7 @@ public sealed class PostgresSessionTests(PostgresFixture fixture) : IClassFixtur
     public Task Administrator_who_ends_all_sessions_is_not_noticed() => IsNotNoticedAsync(() => PostgresServer.EndSessionsAsync(database.ConnectionString));
 
     [Fact]
+    [Trait("Tier", "System")]
     public async Task Time_limit_for_idle_sessions_is_not_noticed()
     {
         await (await database.OpenAsync()).DisposeAsync();
@@ -36,6 +39,7 @@ public sealed class PostgresSessionTests(PostgresFixture fixture) : IClassFixtur
     }
 
     [Fact]
+    [Trait("Tier", "System")]
     public Task Restart_of_the_server_is_not_noticed() => IsNotNoticedAsync(async () =>
     {
         await Server.StopAsync();
@@ -43,11 +47,12 @@ public sealed class PostgresSessionTests(PostgresFixture fixture) : IClassFixtur
     });
 
     [Fact]
+    [Trait("Tier", "System")]
     public Task Crash_of_the_server_is_not_noticed_after_a_second() => IsNotNoticedAsync(
         async () =>
         {
             await Server.CrashAndRestartAsync();
-            await AfterASecondAsync();
+            time.Advance(TimeSpan.FromSeconds(1));
         });
 
     [Fact]
@@ -56,10 +61,11 @@ public sealed class PostgresSessionTests(PostgresFixture fixture) : IClassFixtur
         await using var link = TcpLink.ToDatabase(database.ConnectionString);
         await using var behind = new PostgresDatabaseOf(link.Over(database.ConnectionString));
         await IsNotNoticedAsync(
-            async () =>
+            () =>
             {
                 link.Cut();
-                await AfterASecondAsync();
+                time.Advance(TimeSpan.FromSeconds(1));
+                return Task.CompletedTask;
             },
             behind);
     }
@@ -76,7 +82,7 @@ public sealed class PostgresSessionTests(PostgresFixture fixture) : IClassFixtur
     [Fact]
     public async Task Server_that_refuses_new_sessions_is_asked_once()
     {
-        await using var own = new PostgresDatabase(database.ConnectionString, TimeProvider.System);
+        await using var own = new PostgresDatabase(database.ConnectionString, time, timeLimits: TestTimeLimits.High);
         var name = new NpgsqlConnectionStringBuilder(database.ConnectionString).Database!;
         await PostgresServer.ExecuteAsync(Server.ConnectionString("postgres"), $"ALTER DATABASE {name} ALLOW_CONNECTIONS false");
         var attempts = 0;
@@ -88,7 +94,7 @@ public sealed class PostgresSessionTests(PostgresFixture fixture) : IClassFixtur
     /// <param name="of">The database of the service, if it is not reached directly.</param>
     private async Task IsNotNoticedAsync(Func<Task> end, PostgresDatabaseOf? of = null)
     {
-        await using var services = await (of ?? database).OpenAsync();
+        await using var services = await (of ?? database).OpenAsync(time);
         var (journal, pools) = (services.GetRequiredService<IJournal>(), services.GetRequiredService<PostgresDatabase>());
         var create = CommandSteps.Create(Guid.CreateVersion7(), (await journal.LoadAsync([], default)).DatabaseTime, Some.Create(Some.Request(min: 2)));
         (await journal.AppendAsync(create, default)).Accepted.ShouldBeTrue();
@@ -121,11 +127,5 @@ public sealed class PostgresSessionTests(PostgresFixture fixture) : IClassFixtur
                 return await connection.QueryAsync("SELECT 1", null, row => row.GetInt32(0), default);
             },
             default)));
-    }
-
-    private static Task AfterASecondAsync()
-    {
-        var since = System.Diagnostics.Stopwatch.StartNew();
-        return Eventually.Async(() => since.Elapsed > TimeSpan.FromSeconds(1), because: "time does not pass");
     }
 }

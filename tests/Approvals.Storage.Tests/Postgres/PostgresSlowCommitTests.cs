@@ -8,6 +8,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Postgres;
 
+[Trait("Tier", "System")]
+[Trait("Gate", "CI")]
 public sealed class PostgresSlowCommitTests
 {
     private const string Delivery = """

@@ -78,6 +78,7 @@ public sealed class PostgresStandbyTests(PostgresFixture fixture) : IClassFixtur
     }
 
     [Fact]
+    [Trait("Tier", "System")]
     public async Task Decision_can_be_read_while_the_server_takes_no_writes()
     {
         await using var standby = await fixture.Server.StartStandbyAsync("standby");

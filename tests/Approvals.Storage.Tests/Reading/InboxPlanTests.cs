@@ -48,7 +48,7 @@ public sealed class InboxPlanTests : IAsyncLifetime
             plan.ShouldContain($"using {index} on");
             plan.ShouldNotContain("Seq Scan", Case.Insensitive, plan);
             // The plan gives the average over the principals. Without a fitting index it would be thousands.
-            Regex.Matches(plan, "(actual rows=|Removed by Filter: )(?<rows>[0-9]+)", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1))
+            Regex.Matches(plan, "(actual rows=|Removed by Filter: )(?<rows>[0-9]+)", RegexOptions.ExplicitCapture, Timeout.InfiniteTimeSpan)
                 .Max(step => int.Parse(step.Groups["rows"].Value, CultureInfo.InvariantCulture)).ShouldBeLessThan(500, plan);
         }
     }

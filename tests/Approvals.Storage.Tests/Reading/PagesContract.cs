@@ -2,21 +2,23 @@ using Approvals.Application.Reading;
 using Approvals.Application.Statistics;
 using Approvals.Domain;
 using Approvals.Domain.Policy;
+using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
+using Xunit.Abstractions;
 
 namespace Approvals.Storage.Tests.Reading;
 
 /// <summary>The queries of the web pages that are not lists: what was approved before, and decisions per day.</summary>
-public abstract class PagesContract(SeededDatabase seeded)
+public abstract class PagesContract(SeededDatabase seeded, ITestOutputHelper output)
 {
-    private readonly RandomApprovals random = new(11);
-
     [Fact]
+    [Trait("Kind", "Property")]
     public async Task Earlier_approval_is_the_newest_approved_one_of_the_workflow_and_job_that_the_caller_may_read()
     {
         var earlier = seeded.Services.GetRequiredService<IEarlierApprovals>();
         var found = 0;
-        for (var i = 0; i < 60; i++)
+        var random = RandomApprovals.WithReportedSeed(output);
+        for (var i = 0; i < Rounds.Of(60); i++)
         {
             var caller = random.AnyCaller();
             foreach (var approval in seeded.Approvals.Take(80))

@@ -1,4 +1,6 @@
+using Xunit.Abstractions;
+
 namespace Approvals.Storage.Tests.Reading;
 
 [Collection(SeededPostgres.Name)]
-public sealed class PostgresPagesTests(SeededPostgres seeded) : PagesContract(seeded);
+public sealed class PostgresPagesTests(SeededPostgres seeded, ITestOutputHelper output) : PagesContract(seeded, output);

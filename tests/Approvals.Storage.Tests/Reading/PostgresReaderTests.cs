@@ -1,4 +1,6 @@
+using Xunit.Abstractions;
+
 namespace Approvals.Storage.Tests.Reading;
 
 [Collection(SeededPostgres.Name)]
-public sealed class PostgresReaderTests(SeededPostgres seeded) : ReaderContract(seeded);
+public sealed class PostgresReaderTests(SeededPostgres seeded, ITestOutputHelper output) : ReaderContract(seeded, output);

@@ -3,6 +3,8 @@ using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Voting;
+using Approvals.Testing;
+using Xunit.Abstractions;
 
 namespace Approvals.Storage.Tests.Reading;
 
@@ -16,6 +18,14 @@ internal sealed class RandomApprovals(int seed)
     private static readonly string?[] Jobs = ["approval", null];
 
     private readonly Random random = new(seed);
+
+    /// <summary>Takes the seed of this run and writes it to the test's output, which is shown when the test fails.</summary>
+    public static RandomApprovals WithReportedSeed(ITestOutputHelper output)
+    {
+        var chosen = Rounds.Seed();
+        output.WriteLine($"APPROVALS_SEED={chosen}");
+        return new RandomApprovals(chosen);
+    }
 
     public Principal Person() => Principal.User($"p{random.Next(8)}@example.com");
 

@@ -2,23 +2,25 @@ using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
+using Xunit.Abstractions;
 
 namespace Approvals.Storage.Tests.Reading;
 
 /// <summary>The tests for every <see cref="IApprovalReader"/>. Its lists must be the ones that the rules of the domain give.</summary>
-public abstract class ReaderContract(SeededDatabase seeded)
+public abstract class ReaderContract(SeededDatabase seeded, ITestOutputHelper output)
 {
-    private readonly RandomApprovals random = new(7);
-
     private IApprovalReader Reader => seeded.Services.GetRequiredService<IApprovalReader>();
 
     private IEnumerable<Approval> All => seeded.Approvals;
 
     [Fact]
+    [Trait("Kind", "Property")]
     public async Task Lists_have_exactly_the_approvals_that_a_caller_may_read_or_vote_on()
     {
-        for (var i = 0; i < 120; i++)
+        var random = RandomApprovals.WithReportedSeed(output);
+        for (var i = 0; i < Rounds.Of(120); i++)
         {
             var caller = random.AnyCaller();
             // Short pages for every fifth caller, because a list of 30 pages takes ten times as long.

@@ -1,4 +1,6 @@
+using Xunit.Abstractions;
+
 namespace Approvals.Storage.Tests.Reading;
 
 [Collection(SeededSqlite.Name)]
-public sealed class SqlitePagesTests(SeededSqlite seeded) : PagesContract(seeded);
+public sealed class SqlitePagesTests(SeededSqlite seeded, ITestOutputHelper output) : PagesContract(seeded, output);

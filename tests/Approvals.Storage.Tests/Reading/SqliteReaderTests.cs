@@ -1,4 +1,6 @@
+using Xunit.Abstractions;
+
 namespace Approvals.Storage.Tests.Reading;
 
 [Collection(SeededSqlite.Name)]
-public sealed class SqliteReaderTests(SeededSqlite seeded) : ReaderContract(seeded);
+public sealed class SqliteReaderTests(SeededSqlite seeded, ITestOutputHelper output) : ReaderContract(seeded, output);

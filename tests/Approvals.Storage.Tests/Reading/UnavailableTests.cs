@@ -1,6 +1,7 @@
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Storage.Tests.Support;
+using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Reading;
@@ -11,7 +12,7 @@ public sealed class UnavailableTests
     public async Task Reader_is_unavailable_if_no_server_listens()
     {
         // No server listens on port 1 of loopback.
-        await using var database = new PostgresDatabaseOf("Host=127.0.0.1;Port=1;Username=postgres;Database=none");
+        await using var database = new PostgresDatabaseOf($"Host=127.0.0.1;Port={Ports.Free()};Username=postgres;Database=none");
         await ShouldBeUnavailable(database);
     }
 

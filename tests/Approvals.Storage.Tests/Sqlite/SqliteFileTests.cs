@@ -18,8 +18,9 @@ public sealed class SqliteFileTests
         await using var file = new SqliteFile();
         await using (await file.OpenAsync())
         {
-            await using var second = file.Compose();
-            var refused = await Should.ThrowAsync<SchemaException>(async () => await second.GetRequiredService<ISchema>().PrepareAsync(default));
+            var time = new FakeTimeProvider();
+            await using var second = file.Compose(time);
+            var refused = await Should.ThrowAsync<SchemaException>(time.AdvanceUntilAsync(second.GetRequiredService<ISchema>().PrepareAsync(default)));
             refused.Message.ShouldContain("only one server");
             refused.Message.ShouldNotContain("\n");
         }
@@ -85,9 +86,9 @@ public sealed class SqliteFileTests
         var lists = Enumerable.Range(0, 20).Select(_ => services.GetRequiredService<Storage.Sqlite.SqliteDatabase>().Lists.ReadAsync(_ => slow.Task, default)).ToList();
         try
         {
-            (await journal.AppendAsync(create, default).WaitAsync(TimeSpan.FromSeconds(20))).Accepted.ShouldBeTrue();
-            (await journal.LoadAsync([create.Id], default).WaitAsync(TimeSpan.FromSeconds(20))).Approvals.Keys.ShouldContain(create.Id);
-            await services.GetRequiredService<IApprovalReader>().PingAsync(default).WaitAsync(TimeSpan.FromSeconds(20));
+            (await journal.AppendAsync(create, default).WaitAsync(Eventually.DefaultDeadline)).Accepted.ShouldBeTrue();
+            (await journal.LoadAsync([create.Id], default).WaitAsync(Eventually.DefaultDeadline)).Approvals.Keys.ShouldContain(create.Id);
+            await services.GetRequiredService<IApprovalReader>().PingAsync(default).WaitAsync(Eventually.DefaultDeadline);
         }
         finally
         {

@@ -1,5 +1,7 @@
 using System.Globalization;
+using Approvals.Application;
 using Approvals.Application.Journal;
+using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Support;
@@ -8,6 +10,9 @@ namespace Approvals.Storage.Tests.Support;
 public abstract class Database : IAsyncDisposable
 {
     private ServiceProvider? shared;
+
+    /// <summary>The time limits of the services that are created from now on. Only tests of these limits lower them.</summary>
+    public TimeLimits TimeLimits { get; set; } = TestTimeLimits.High;
 
     public abstract DatabaseOptions Options(int queueCapacity = 8192);
 

@@ -71,7 +71,7 @@ public sealed class PostgresDatabaseOf : Database
     }
 
     public override DatabaseOptions Options(int queueCapacity = 8192) =>
-        new() { Provider = DatabaseOptions.Postgres, ConnectionString = ConnectionString, QueueCapacity = queueCapacity };
+        new() { Provider = DatabaseOptions.Postgres, ConnectionString = ConnectionString, QueueCapacity = queueCapacity, TimeLimits = TimeLimits };
 
     protected override string TablesSql => "SELECT tablename::text FROM pg_tables WHERE schemaname = 'public'";
 

@@ -9,7 +9,7 @@ public sealed class SqliteFile : Database
     public string Path => System.IO.Path.Combine(directory, "data", "approvals.db");
 
     public override DatabaseOptions Options(int queueCapacity = 8192) =>
-        new() { Provider = DatabaseOptions.Sqlite, ConnectionString = Path, QueueCapacity = queueCapacity };
+        new() { Provider = DatabaseOptions.Sqlite, ConnectionString = Path, QueueCapacity = queueCapacity, TimeLimits = TimeLimits };
 
     protected override string TablesSql => "SELECT name FROM sqlite_master WHERE type = 'table'";
 
