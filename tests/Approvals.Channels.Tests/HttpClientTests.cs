@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
+using Approvals.Application;
 using Approvals.Channels.Discord;
 using Approvals.Channels.Slack;
 using Approvals.Channels.Teams;
@@ -21,6 +22,7 @@ public sealed class HttpClientTests
         using var log = new CollectingLog();
         await using var services = new ServiceCollection()
             .AddLogging(logging => logging.SetMinimumLevel(LogLevel.Trace).AddProvider(log))
+            .AddSingleton(TestTimeLimits.High)
             .AddChannelHttpClient()
             .AddWebhooks(new WebhookOptions { AllowPrivateNetworks = true })
             .AddHttpClient()
@@ -40,14 +42,15 @@ public sealed class HttpClientTests
     }
 
     [Fact]
+    [Trait("Tier", "System")]
     public async Task Receiver_that_answers_no_connection_is_an_outage()
     {
         using var silent = await SilentHost.StartAsync(new IPEndPoint(IPAddress.Loopback, 0));
         var url = new Uri($"http://{silent.EndPoint}/");
-        var limit = TimeSpan.FromSeconds(20);
+        var limit = Eventually.DefaultDeadline;
         var options = new WebhookOptions { Url = url, AllowPrivateNetworks = true, Timeout = limit };
-        var webhook = HttpClients.WebhookSender(options).SendAsync(options.Find(WebhookOptions.Default)!, Guid.NewGuid(), [], CancellationToken.None);
-        var other = HttpClients.Factory().CreateChannelClient().GetAsync(url).WaitAsync(limit);
+        var webhook = HttpClients.WebhookSender(options, limits: TimeLimits.Standard).SendAsync(options.Find(WebhookOptions.Default)!, Guid.NewGuid(), [], CancellationToken.None);
+        var other = HttpClients.Factory(TimeLimits.Standard).CreateChannelClient().GetAsync(url).WaitAsync(limit);
         HttpRetry.IsOutage(await Should.ThrowAsync<HttpRequestException>(other)).ShouldBeTrue();
         (await webhook).ShouldBeOfType<SendResult.TryLater>().IsOutage.ShouldBeTrue();
     }
@@ -57,6 +60,7 @@ public sealed class HttpClientTests
     {
         await using var services = new ServiceCollection()
             .ConfigureHttpClientDefaults(client => client.UseSocketsHttpHandler((handler, _) => handler.ConnectCallback = ResetConnection.OpenAsync))
+            .AddSingleton(TestTimeLimits.High)
             .AddChannelHttpClient()
             .BuildServiceProvider();
         var call = services.GetRequiredService<IHttpClientFactory>().CreateChannelClient().GetAsync(new Uri("http://127.0.0.1:1/"));

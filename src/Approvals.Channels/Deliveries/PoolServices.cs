@@ -1,4 +1,5 @@
 using Akka.Event;
+using Approvals.Application;
 using Approvals.Application.Cluster;
 using Approvals.Application.Deliveries;
 using Approvals.Application.Preferences;
@@ -31,6 +32,8 @@ internal sealed record PoolServices
 
     public required TimeProvider Time { get; init; }
 
+    public TimeLimits TimeLimits { get; init; } = TimeLimits.Standard;
+
     public required DeliveryMetrics Metrics { get; init; }
 
     public required IPreferenceStore Preferences { get; init; }
@@ -59,5 +62,6 @@ internal sealed record PoolServices
         Time = provider.GetRequiredService<TimeProvider>(),
         Metrics = provider.GetRequiredService<DeliveryMetrics>(),
         Preferences = provider.GetRequiredService<IPreferenceStore>(),
+        TimeLimits = TimeLimits.From(provider),
     };
 }

@@ -15,6 +15,7 @@ internal sealed class SuspectAttempt(PoolServices services, LeaseTerms terms, At
     /// </summary>
     public static readonly TimeSpan BriefLimit = TimeSpan.FromSeconds(2);
 
+    private readonly TimeSpan briefLimit = services.TimeLimits.Scale(BriefLimit);
     private readonly bool isBrief = deliveries.Max(services.Crashes.IsolationOf) == Isolation.Brief;
 
     /// <summary>The deliveries of the message, with their renewed leases.</summary>
@@ -26,7 +27,7 @@ internal sealed class SuspectAttempt(PoolServices services, LeaseTerms terms, At
     {
         if (Deliveries.Any(delivery => delivery.Evidence.IsAloneElsewhere || services.Crashes.MustFail(delivery)) || !pass.TryTakeTurn())
             return null;
-        var isAlone = await pass.TryRunAloneAsync(isBrief ? BriefLimit : terms.Lease);
+        var isAlone = await pass.TryRunAloneAsync(isBrief ? briefLimit : terms.Lease);
         if (services.Gate.Stopping.IsCompleted || !isAlone && !isBrief)
             return null;
         var crashes = Deliveries.Max(services.Crashes.CrashesOf);
@@ -42,7 +43,7 @@ internal sealed class SuspectAttempt(PoolServices services, LeaseTerms terms, At
     /// <param name="longest">The longest duration of an attempt.</param>
     public async Task<T> RunAsync<T>(Func<Task<T>> attempt, bool isAlone, TimeSpan longest)
     {
-        using var limit = new CancellationTokenSource(isBrief && BriefLimit < longest ? BriefLimit : longest, services.Time);
+        using var limit = new CancellationTokenSource(isBrief && briefLimit < longest ? briefLimit : longest, services.Time);
         // The attempt gets its own thread, because the limit must also apply to a renderer that never returns.
         var running = Task.Run(attempt, CancellationToken.None);
         Task waiting = Task.WhenAny(running, services.Gate.Stopping).WaitAsync(limit.Token);

@@ -15,7 +15,7 @@ public sealed class AdaptiveDelayTests
     {
         var database = await Databases.NewAsync(DatabaseOptions.Sqlite);
         var webhook = new FakeChannel("webhook") { IsForPeople = false };
-        var options = new ChannelsOptions { Delivery = new DeliveryOptions { PollInterval = TimeSpan.FromMilliseconds(50), BatchSize = 4 } };
+        var options = new ChannelsOptions { Delivery = DeliveryNode.Patient with { BatchSize = 4 } };
         await using (var node = await DeliveryNode.StartAsync(database, options, [webhook], change: WithoutDueProcessor))
         {
             var due = node.Services.GetRequiredService<DueQueue>();

@@ -376,7 +376,7 @@ public sealed class ChannelPoolTests : TestKit
         Post(email, 1);
         ended.IsCompleted.ShouldBeFalse();
         answer.SetResult(new SendResult.Delivered());
-        await ended.WaitAsync(TimeSpan.FromSeconds(10));
+        await ended.WaitAsync(Eventually.DefaultDeadline);
         (email.Messages.Count, queue.Outcomes.Count).ShouldBe((1, 1));
     }
 
@@ -398,7 +398,7 @@ public sealed class ChannelPoolTests : TestKit
     /// <summary>Makes a sender crash, and checks that its channel pauses for so many seconds.</summary>
     private async Task CrashAsync(double pause)
     {
-        await EventFilter.Warning(contains: $"pausing the channel for {pause} s").ExpectOneAsync(TimeSpan.FromSeconds(20), () =>
+        await EventFilter.Warning(contains: $"pausing the channel for {pause} s").ExpectOneAsync(Eventually.DefaultDeadline, () =>
         {
             Post(email, 1, isHeld: true);
             return Task.CompletedTask;
@@ -406,7 +406,7 @@ public sealed class ChannelPoolTests : TestKit
         var polls = await CountPollsAsync();
         SignalDue(email);
         var sent = queue.Outcomes.Count;
-        var slackPool = await Sys.ActorSelection("/user/channels/slack/pool").ResolveOne(TimeSpan.FromSeconds(20));
+        var slackPool = await Sys.ActorSelection("/user/channels/slack/pool").ResolveOne(Eventually.DefaultDeadline);
         Post(slack, 1);
         await Eventually.Async(() => queue.Outcomes.Count > sent);
         // Its sender has to end before time passes, because the longest pause is also the end of its lease.
@@ -420,7 +420,7 @@ public sealed class ChannelPoolTests : TestKit
     /// <summary>How often the channel has queried for due deliveries, counted after it has handled all earlier messages.</summary>
     private async Task<int> CountPollsAsync()
     {
-        await Sys.ActorSelection("/user/channels/email/pool").Ask<ActorIdentity>(new Identify(null), TimeSpan.FromSeconds(20));
+        await Sys.ActorSelection("/user/channels/email/pool").Ask<ActorIdentity>(new Identify(null), Eventually.DefaultDeadline);
         return queue.CountPolls("email");
     }
 

@@ -19,7 +19,7 @@ public abstract class CrashTests(string provider) : IAsyncLifetime
     private readonly FakeChannel webhook = new("webhook") { IsForPeople = false };
     private ChannelsOptions options = new()
     {
-        Delivery = new DeliveryOptions { PollInterval = TimeSpan.FromMilliseconds(50), Lease = TimeSpan.FromSeconds(2) },
+        Delivery = DeliveryNode.Patient,
         Digest = new DigestOptions { After = 0 },
     };
 
@@ -104,12 +104,13 @@ public abstract class CrashTests(string provider) : IAsyncLifetime
     [Fact]
     public async Task Digest_that_crashes_the_node_becomes_minimal_and_its_requests_are_not_blamed()
     {
-        // The three requests must be handled within the window, so it is long enough for a busy machine.
-        options = new ChannelsOptions { Delivery = options.Delivery, Digest = new DigestOptions { After = 1, Window = TimeSpan.FromSeconds(5) } };
+        options = new ChannelsOptions { Delivery = options.Delivery, Digest = new DigestOptions { After = 1, Window = TimeSpan.FromMinutes(10) } };
         await node.DisposeAsync();
         await StartAsync();
         isFatal = message => message.Digest.Count > 0 && !message.IsMinimal;
-        var ids = await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => node.CreateAsync(SomeRequests.OfAnn("email"))));
+        var ids = await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => node.CreateAsync(SomeRequests.OfAnn("email") with { TimeoutMs = null })));
+        await Eventually.Async(async () => await Databases.CountHeldAsync(database) == 2);
+        await Databases.EndWaitsAsync(database);
         foreach (var id in ids)
             await LogAsync(id, all => all is [{ Status: DeliveryStatus.Sent }]);
 
@@ -118,7 +119,12 @@ public abstract class CrashTests(string provider) : IAsyncLifetime
         (digest.IsMinimal, digest.Digest.Count).ShouldBe((true, 2));
         email.Messages.Where(message => message.Digest.Count > 0).Select(message => message.Id).Distinct().ShouldHaveSingleItem();
         await node.AskAsync(digest.ApprovalId, Some.Comment(SomeRequests.Ci, "Any news?"));
-        await Eventually.Async(() => email.Messages.Last().Event == NotificationKind.Commented);
+        await Eventually.Async(async () =>
+        {
+            // The comment may be held for the next digest.
+            await Databases.EndWaitsAsync(database);
+            return email.Messages.Last().Event == NotificationKind.Commented;
+        });
         email.Messages.Last().IsMinimal.ShouldBeFalse();
     }
 
@@ -151,12 +157,12 @@ public abstract class CrashTests(string provider) : IAsyncLifetime
                 {
                     crashes++;
                     await node.DisposeAsync();
+                    await Databases.ExpireLeasesAsync(database);
                     await StartAsync();
                 }
 
                 return expected(log = await node.LogAsync(id));
-            },
-            TimeSpan.FromSeconds(60));
+            });
         return log;
     }
 }

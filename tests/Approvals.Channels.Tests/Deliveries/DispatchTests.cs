@@ -26,8 +26,7 @@ public abstract class DispatchTests(string provider) : IAsyncLifetime
     protected static ChannelsOptions Options { get; } = new()
     {
         Retry = new RetryOptions { Schedule = [TimeSpan.FromMilliseconds(20), TimeSpan.FromMilliseconds(20)] },
-        // Because a message is sent again when one of these limits passes, we keep them above what a busy machine needs.
-        Delivery = new DeliveryOptions { PollInterval = TimeSpan.FromMilliseconds(50), SendTimeout = TimeSpan.FromSeconds(12), Lease = TimeSpan.FromSeconds(15) },
+        Delivery = Patient,
         Groups = new Dictionary<Principal, GroupOptions>
         {
             [Principal.Group("security")] = new() { Emails = ["security@example.com", "soc@example.com"] },
@@ -146,10 +145,11 @@ public abstract class DispatchTests(string provider) : IAsyncLifetime
     {
         var calls = 0;
         var room = new FakeChannel("teams") { IsShared = true, Answer = (_, _) => Interlocked.Increment(ref calls) == 1 ? FakeChannel.Later() : FakeChannel.Delivered };
-        await RestartAsync(new ChannelsOptions { Delivery = Options.Delivery, Retry = new RetryOptions { Schedule = [TimeSpan.FromSeconds(1)] } }, room);
+        await RestartAsync(new ChannelsOptions { Delivery = Options.Delivery, Retry = new RetryOptions { Schedule = [TimeSpan.FromHours(1)] } }, room);
         var id = await node.CreateAsync(SomeRequests.Of([SomeRequests.Ann.Self, SomeRequests.Bob.Self], "teams") with { Stages = [new("review", [new([SomeRequests.Ann.Self, SomeRequests.Bob.Self], 2)])] });
         await node.LogAsync(id, all => all is [{ Attempts: > 0 }]);
         await node.AskAsync(id, Some.Approve(SomeRequests.Ann));
+        await Databases.EndWaitsAsync(database);
         await node.LogAsync(id, all => all.Any(delivery => delivery is { Event: "requested", Status: DeliveryStatus.Sent }));
     }
 
@@ -242,41 +242,37 @@ public abstract class DispatchTests(string provider) : IAsyncLifetime
     [InlineData("webhook")]
     [InlineData("email")]
     [InlineData("slack")]
-    public async Task Decision_is_delivered_within_a_second_to_a_receiver_that_refuses_every_request(string name)
+    public async Task Decision_waits_for_neither_a_retry_nor_the_breaker_of_a_receiver_that_refuses_every_request(string name)
     {
         var receiver = new[] { webhook, email, slack }.Single(channel => channel.Name == name);
         receiver.Answer = (message, _) => message.Event == NotificationKind.Requested ? FakeChannel.Later("refused") : FakeChannel.Delivered;
-        await Measurement.ShouldBeBelowAsync(TimeSpan.FromSeconds(1), async () =>
-        {
-            // The first failure opens the breaker, and the next retry is far in the future.
-            await RestartAsync(new ChannelsOptions { Delivery = Options.Delivery, Breaker = new BreakerOptions { Failures = 1 } }, email, slack, webhook);
-            var refused = await node.CreateAsync(SomeRequests.OfAnn(name));
-            await node.LogAsync(refused, all => all is [{ Attempts: 1 }]);
-            var afterRefusal = await DecideAsync(refused);
-            // The refusal has opened the breaker, so the next request may never be sent.
-            var withoutTry = await DecideAsync(await node.CreateAsync(SomeRequests.OfAnn(name)));
-            return afterRefusal > withoutTry ? afterRefusal : withoutTry;
-        });
+        // The first failure opens the breaker. Its pause and the next retry end long after this test.
+        var hour = TimeSpan.FromHours(1);
+        var breaker = new BreakerOptions { Failures = 1, Pause = hour, LongestPause = hour };
+        await RestartAsync(new ChannelsOptions { Delivery = Options.Delivery, Breaker = breaker, Retry = new RetryOptions { Schedule = [hour] } }, email, slack, webhook);
+        var refused = await node.CreateAsync(SomeRequests.OfAnn(name));
+        await node.LogAsync(refused, all => all is [{ Attempts: 1 }]);
+        await DecideAsync(refused);
+        // The refusal has opened the breaker, so the next request may never be sent.
+        await DecideAsync(await node.CreateAsync(SomeRequests.OfAnn(name)));
 
-        async Task<TimeSpan> DecideAsync(Guid id)
+        async Task DecideAsync(Guid id)
         {
             await node.AskAsync(id, Some.Cancel());
-            var log = await node.LogAsync(id, all => all.Any(delivery => delivery.Event == "decided" && delivery.Channel == name && delivery.Status == DeliveryStatus.Sent));
-            var decided = log.Single(delivery => delivery.Event == "decided" && delivery.Channel == name);
-            return (decided.SentAt - decided.CreatedAt)!.Value;
+            await node.LogAsync(id, all => all.Any(delivery => delivery.Event == "decided" && delivery.Channel == name && delivery.Status == DeliveryStatus.Sent));
         }
     }
 
     [Fact]
     public async Task Event_that_its_receiver_refused_until_the_decision_is_dropped()
     {
-        // Because the event fails for good after its last retry, we give it more than it can use before the decision.
-        var retry = new RetryOptions { Schedule = [.. Enumerable.Repeat(TimeSpan.FromSeconds(1), 30)] };
+        var retry = new RetryOptions { Schedule = [TimeSpan.FromHours(1)] };
         await RestartAsync(new ChannelsOptions { Delivery = Options.Delivery, Retry = retry }, email, slack, webhook);
         webhook.Answer = (message, _) => message.Event == NotificationKind.Requested ? FakeChannel.Later("refused") : FakeChannel.Delivered;
         var id = await node.CreateAsync(SomeRequests.OfAnn("webhook"));
         await node.LogAsync(id, all => all is [{ Attempts: > 0 }]);
         await node.AskAsync(id, Some.Cancel());
+        await Databases.EndWaitsAsync(database);
         var log = await node.LogAsync(id, all => all.Count == 2 && all.All(delivery => delivery.Status != DeliveryStatus.Pending));
         log.Single(delivery => delivery.Event == "requested").Status.ShouldBe(DeliveryStatus.Dropped);
         log.Single(delivery => delivery.Event == "decided").Status.ShouldBe(DeliveryStatus.Sent);
@@ -288,11 +284,10 @@ public abstract class DispatchTests(string provider) : IAsyncLifetime
         webhook.Answer = async (message, cancellationToken) =>
         {
             if (message.Event == NotificationKind.Requested)
-                await Task.Delay(Timeout.Infinite, cancellationToken);
+                await Never.Async(cancellationToken);
             return new SendResult.Delivered();
         };
         // The call for the earlier event ends only after this test.
-        await RestartAsync(new ChannelsOptions { Delivery = Options.Delivery with { SendTimeout = TimeSpan.FromMinutes(5), Lease = TimeSpan.FromMinutes(6) } }, webhook);
         var id = await node.CreateAsync(SomeRequests.OfAnn("webhook"));
         await Eventually.Async(() => webhook.Messages.Count == 1);
         await node.AskAsync(id, Some.Cancel());

@@ -17,13 +17,6 @@ public abstract class RobustnessTests(string provider) : IAsyncLifetime
     private readonly List<DeliveryNode> nodes = [];
     private DatabaseOptions database = null!;
 
-    /// <summary>Because a message is sent again when its lease ends, we keep the limits above what a busy machine needs.</summary>
-    protected static DeliveryOptions Quick { get; } =
-        new() { PollInterval = TimeSpan.FromMilliseconds(50), SendTimeout = TimeSpan.FromSeconds(12), Lease = TimeSpan.FromSeconds(15) };
-
-    /// <summary>A call that is not answered lasts longer than any test.</summary>
-    private static DeliveryOptions Endless { get; } = Quick with { SendTimeout = TimeSpan.FromMinutes(5), Lease = TimeSpan.FromMinutes(6) };
-
     private static RetryOptions Soon { get; } = new() { Schedule = [.. Enumerable.Repeat(TimeSpan.FromMilliseconds(20), 12)] };
 
     public async Task InitializeAsync() => database = await Databases.NewAsync(provider);
@@ -40,7 +33,7 @@ public abstract class RobustnessTests(string provider) : IAsyncLifetime
     {
         var calls = 0;
         webhook.Answer = (_, _) => Interlocked.Increment(ref calls) % 10 is 0 or 3 or 6 ? FakeChannel.Later() : FakeChannel.Delivered;
-        var node = await StartAsync(new ChannelsOptions { Delivery = Quick, Retry = Soon });
+        var node = await StartAsync(new ChannelsOptions { Delivery = DeliveryNode.Patient, Retry = Soon });
         var ids = await CreateAsync(node, 100, SomeRequests.OfAnn("webhook"));
         foreach (var id in ids)
             (await node.LogAsync(id, all => all is [{ Status: DeliveryStatus.Sent }])).ShouldHaveSingleItem();
@@ -51,7 +44,7 @@ public abstract class RobustnessTests(string provider) : IAsyncLifetime
     public async Task Receiver_whose_answer_no_database_can_store_repeats_no_message_of_others()
     {
         webhook.Answer = (message, _) => message.Destination == "binary" ? FakeChannel.Later("invalid status line: '\u0015\u0003\0'" + new string('x', 70_000)) : FakeChannel.Delivered;
-        var node = await StartAsync(new ChannelsOptions { Delivery = Quick, Retry = new RetryOptions { Schedule = [TimeSpan.FromMilliseconds(20)] } });
+        var node = await StartAsync(new ChannelsOptions { Delivery = DeliveryNode.Patient, Retry = new RetryOptions { Schedule = [TimeSpan.FromMilliseconds(20)] } });
         var bad = await CreateAsync(node, 1, SomeRequests.OfAnn() with { Callback = "binary" });
         var good = await CreateAsync(node, 20, SomeRequests.OfAnn("webhook"));
         var failed = (await node.LogAsync(bad[0], all => all.Any(delivery => delivery.Status == DeliveryStatus.Failed))).Single(delivery => delivery.Channel == "webhook");
@@ -69,17 +62,17 @@ public abstract class RobustnessTests(string provider) : IAsyncLifetime
         webhook.Answer = async (message, cancellationToken) =>
         {
             if (message.Destination == "slow")
-                await Task.Delay(Timeout.Infinite, cancellationToken);
+                await Never.Async(cancellationToken);
             return new SendResult.Delivered();
         };
         // The calls that hang end only after this test, so the other messages arrive only if they wait for none of them.
-        var node = await StartAsync(new ChannelsOptions { Delivery = Endless, Retry = Soon });
+        var node = await StartAsync(new ChannelsOptions { Delivery = DeliveryNode.Patient, Retry = Soon });
         await CreateAsync(node, 100, SomeRequests.OfAnn() with { Callback = "slow" });
         // A destination gets no further message while more than half of its places are taken.
-        await Eventually.Async(() => webhook.Messages.Count(message => message.Destination == "slow") > Endless.PerDestination / 2);
+        await Eventually.Async(() => webhook.Messages.Count(message => message.Destination == "slow") > DeliveryNode.Patient.PerDestination / 2);
         foreach (var id in await CreateAsync(node, 50, SomeRequests.OfAnn("webhook")))
             await node.LogAsync(id, all => all is [{ Status: DeliveryStatus.Sent }]);
-        webhook.Messages.Count(message => message.Destination == "slow").ShouldBeLessThanOrEqualTo(Endless.PerDestination, "none of their calls has ended");
+        webhook.Messages.Count(message => message.Destination == "slow").ShouldBeLessThanOrEqualTo(DeliveryNode.Patient.PerDestination, "none of their calls has ended");
     }
 
     [Fact]
@@ -87,16 +80,16 @@ public abstract class RobustnessTests(string provider) : IAsyncLifetime
     {
         // The channel never returns, so the node writes no outcome for the delivery that it leased, as if it had been killed while sending.
         var dead = new FakeChannel("email") { Answer = (_, _) => new TaskCompletionSource<SendResult>().Task };
-        var options = new ChannelsOptions { Delivery = Quick with { SendTimeout = TimeSpan.FromMinutes(1), Lease = TimeSpan.FromSeconds(1) } };
+        var options = new ChannelsOptions { Delivery = DeliveryNode.Patient };
         var first = await StartAsync(options, dead);
         var id = await first.CreateAsync(SomeRequests.OfAnn("email"));
         await Eventually.Async(() => !dead.Messages.IsEmpty);
         nodes.Remove(first);
         await first.DisposeAsync();
-        var second = await StartAsync(new ChannelsOptions { Delivery = Quick }, email);
+        await Databases.ExpireLeasesAsync(database);
+        var second = await StartAsync(new ChannelsOptions { Delivery = DeliveryNode.Patient }, email);
         (await second.LogAsync(id, all => all is [{ Status: DeliveryStatus.Sent }])).ShouldHaveSingleItem();
-        // The first node leases the delivery again itself when it takes longer to stop than its lease lasts.
-        email.Messages.ShouldHaveSingleItem().Id.ShouldBe(dead.Messages.Select(message => message.Id).Distinct().Single());
+        email.Messages.ShouldHaveSingleItem().Id.ShouldBe(dead.Messages.ShouldHaveSingleItem().Id);
     }
 
     [Fact]
@@ -108,7 +101,7 @@ public abstract class RobustnessTests(string provider) : IAsyncLifetime
             await answers.WaitAsync(cancellationToken);
             return new SendResult.Delivered();
         };
-        var node = await StartAsync(new ChannelsOptions { Delivery = Endless with { Concurrency = 4, PerDestination = 4 } });
+        var node = await StartAsync(new ChannelsOptions { Delivery = DeliveryNode.Patient with { Concurrency = 4, PerDestination = 4 } });
         await CreateAsync(node, 300, SomeRequests.OfAnn("webhook") with { Priority = Priority.Low });
         // One of the four places is reserved for urgent messages.
         await Eventually.Async(() => webhook.Messages.Count == 3);
@@ -126,31 +119,34 @@ public abstract class RobustnessTests(string provider) : IAsyncLifetime
     [Fact]
     public async Task Digest_joins_many_messages_to_one_person_and_critical_messages_do_not_wait()
     {
-        // Because all eight requests have to be made and handled within the window, we make it long enough for a busy machine.
-        var options = new ChannelsOptions { Delivery = Quick, Digest = new DigestOptions { After = 2, Window = TimeSpan.FromSeconds(8) } };
+        var options = new ChannelsOptions { Delivery = DeliveryNode.Patient, Digest = new DigestOptions { After = 2, Window = TimeSpan.FromMinutes(10) } };
         var node = await StartAsync(options, email);
-        var request = SomeRequests.OfAnn("email");
+        var request = SomeRequests.OfAnn("email") with { TimeoutMs = null };
         await CreateAsync(node, 2, request);
         await Eventually.Async(() => email.Messages.Count == 2);
         var joined = await CreateAsync(node, 5, request);
         var critical = await node.CreateAsync(request with { Priority = Priority.Critical });
         await node.LogAsync(critical, all => all is [{ Status: DeliveryStatus.Sent }]);
+        await Eventually.Async(async () => await Databases.CountHeldAsync(database) == joined.Length);
         email.Messages.ShouldAllBe(message => message.Digest.Count == 0);
+        await Databases.EndWaitsAsync(database);
         foreach (var id in joined)
             await node.LogAsync(id, all => all is [{ Status: DeliveryStatus.Sent }]);
         var digests = email.Messages.Where(message => message.Digest.Count > 0).ToList();
         digests.SelectMany(message => message.Digest).Select(part => part.ApprovalId).Order().ShouldBe(joined.Order());
         digests.ShouldAllBe(message => message.Template == "approval-digest");
-        digests.Count.ShouldBeLessThan(3);
+        digests.Count.ShouldBe(1);
     }
 
     [Fact]
+    [Trait("Tier", "System")]
+    [Trait("Gate", "CI")]
     public async Task Deliveries_all_arrive_and_free_their_places_when_each_step_of_sending_throws()
     {
         FaultyQueue? queue = null;
         var options = new ChannelsOptions
         {
-            Delivery = Quick with { PerDestination = 2, Concurrency = 4, SendTimeout = TimeSpan.FromSeconds(0.5), Lease = TimeSpan.FromSeconds(1) },
+            Delivery = DeliveryNode.Patient with { PerDestination = 2, Concurrency = 4, SendTimeout = TimeSpan.FromSeconds(0.5), Lease = TimeSpan.FromSeconds(1) },
             Retry = Soon,
             Digest = new DigestOptions { After = 3, Window = TimeSpan.FromMilliseconds(300) },
             Breaker = new BreakerOptions { Failures = 1, Pause = TimeSpan.FromMilliseconds(50), LongestPause = TimeSpan.FromMilliseconds(50) },
@@ -177,24 +173,26 @@ public abstract class RobustnessTests(string provider) : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Kind", "Property")]
     public async Task Messages_to_one_destination_about_one_approval_keep_their_order()
     {
-        var random = new Random(4711);
-        var options = new ChannelsOptions { Delivery = Quick, Retry = Soon };
+        var seed = Rounds.Seed();
+        var random = new Random(seed);
+        var options = new ChannelsOptions { Delivery = DeliveryNode.Patient, Retry = Soon };
         webhook.Answer = (_, _) =>
         {
             lock (random)
                 return random.Next(3) == 0 ? FakeChannel.Later() : FakeChannel.Delivered;
         };
         var node = await StartAsync(options);
-        foreach (var id in await CreateAsync(node, 20, SomeRequests.OfAnn("webhook")))
+        foreach (var id in await CreateAsync(node, Rounds.Of(20), SomeRequests.OfAnn("webhook")))
         {
             await node.AskAsync(id, Some.Comment(SomeRequests.Ann, "one"));
             await node.AskAsync(id, Some.Approve(SomeRequests.Ann));
             await node.LogAsync(id, all => all.Count >= 2 && all.All(delivery => delivery.Status != DeliveryStatus.Pending));
             // Only a decision may be sent before an earlier message that has failed.
             var tried = webhook.Messages.Where(message => message.ApprovalId == id && message.Event != NotificationKind.Decided).Select(message => message.Version).ToList();
-            tried.ShouldBe(tried.Order());
+            tried.ShouldBe(tried.Order(), ignoreOrder: false, $"APPROVALS_SEED={seed}");
         }
     }
 
@@ -206,6 +204,9 @@ public abstract class RobustnessTests(string provider) : IAsyncLifetime
         nodes.Add(node);
         return node;
     }
+
+    private protected async Task StartAsync(ChannelsOptions options, TimeProvider time, Action<IServiceCollection> change) =>
+        nodes.Add(await DeliveryNode.StartAsync(database, options, [email, webhook], time, change));
 
     private protected static Task<Guid[]> CreateAsync(DeliveryNode node, int count, ApprovalRequest request) =>
         Task.WhenAll(Enumerable.Range(0, count).Select(_ => node.CreateAsync(request)));

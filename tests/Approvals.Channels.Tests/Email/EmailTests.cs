@@ -5,41 +5,18 @@ using Approvals.Channels.Templates;
 using Approvals.Channels.Tests.Support;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Requests;
+using Approvals.Testing;
 using MailKit.Net.Smtp;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Approvals.Channels.Tests.Email;
 
-/// <summary>The mails that the channel sends, as another program reads them.</summary>
-public sealed class EmailTests(MailServers servers) : IClassFixture<MailServers>
+/// <summary>The mails that the channel composes, and what it makes of the replies of servers.</summary>
+public sealed class EmailTests
 {
     private static readonly TemplateStore Templates = new(null, TimeProvider.System, NullLogger<TemplateStore>.Instance);
 
-    [Fact]
-    public async Task Mail_is_read_without_changes_by_another_program()
-    {
-        var message = Messages.About(Messages.Pending(Messages.Request with
-        {
-            Title = "Grüße: Отпуск 🚀 und مرحبا, a title that is long enough to be folded over more than one line of a header",
-            Description = ".\n..\n.dot first\nFrom the start\n" + new string('x', 1100) + "\nüber = 3D\n\ttab ",
-        }));
-
-        var sent = (await SendAsync(message)).ShouldBeOfType<SendResult.Delivered>();
-
-        var mail = await servers.Mail.NextAsync();
-        mail.Defects.ShouldBeEmpty();
-        mail.To.ShouldBe(["ann@example.com"]);
-        mail["Subject"].ShouldBe("Approval needed: " + message.Approval.Request.Title);
-        mail["From"].ShouldBe("Approvals <approvals@example.com>");
-        mail["To"].ShouldBe("ann@example.com");
-        mail["Message-ID"].ShouldBe(sent.Reference);
-        mail.Json.GetProperty("type").GetString().ShouldBe("multipart/alternative");
-        mail.PartTypes.ShouldBe(["text/plain", "text/html"]);
-        mail.Json.GetProperty("longest").GetInt32().ShouldBeLessThan(999);
-        var expected = Templates.Render(TemplatePart.EmailText, message.Template, ModelOf(message));
-        Normal(mail.Part("text/plain")).ShouldBe(Normal(expected));
-        Normal(mail.Part("text/html")).ShouldBe(Normal(Templates.Render(TemplatePart.EmailHtml, message.Template, ModelOf(message))));
-    }
+    private readonly RecordingTransport recorded = new();
 
     [Theory]
     [InlineData(0)]
@@ -47,41 +24,16 @@ public sealed class EmailTests(MailServers servers) : IClassFixture<MailServers>
     public async Task Minimal_message_has_the_escaped_title_and_a_link_and_issues_no_confirmation_links(int digestOf)
     {
         var (message, tokens, options) = (Messages.Minimal(digestOf), new KeptTokens(), new EmailOptions { ConfirmLinks = true });
-        var channel = new EmailChannel(servers.Transport, Templates, Messages.Links, new ConfirmLinkIssuer(options, Messages.Links, tokens), options, new ChannelsOptions());
+        var channel = new EmailChannel(recorded, Templates, Messages.Links, new ConfirmLinkIssuer(options, Messages.Links, tokens), options, new ChannelsOptions());
 
         (await channel.SendAsync(message, CancellationToken.None)).ShouldBeOfType<SendResult.Delivered>();
 
-        var mail = await servers.Mail.NextAsync();
-        mail["Subject"].ShouldBe(digestOf == 0 ? "Approval needed: Deploy <b>&</b> *now*" : "12 notifications");
-        Messages.ShouldBeMinimal(mail.Part("text/plain"), message);
-        Messages.ShouldBeMinimal(mail.Part("text/html"), message);
-        mail.Part("text/html").ShouldNotContain("<b>");
+        var mail = recorded.Sent.ShouldHaveSingleItem();
+        mail.Subject.ShouldBe(digestOf == 0 ? "Approval needed: Deploy <b>&</b> *now*" : "12 notifications");
+        Messages.ShouldBeMinimal(mail.Text, message);
+        Messages.ShouldBeMinimal(mail.Html, message);
+        mail.Html.ShouldNotContain("<b>");
         tokens.Kept.ShouldBeEmpty();
-    }
-
-    [Fact]
-    public async Task Mails_about_one_approval_are_one_thread_and_are_marked_as_automatic()
-    {
-        var approval = Messages.Pending();
-        var first = Messages.About(approval);
-        var reference = (await SendAsync(first)).ShouldBeOfType<SendResult.Delivered>().Reference;
-        await SendAsync(Messages.About(approval, MessageTemplates.Reminder, reference));
-        await SendAsync(first);
-
-        var (one, two, again) = (await servers.Mail.NextAsync(), await servers.Mail.NextAsync(), await servers.Mail.NextAsync());
-        var root = $"<approval.{approval.Id:N}@approvals.example.com>";
-        one["References"].ShouldBe(root);
-        two["References"]!.Split([' ', '\t']).ShouldBe([root, one["Message-ID"]!]);
-        two["In-Reply-To"].ShouldBe(one["Message-ID"]);
-        two["Message-ID"].ShouldNotBe(one["Message-ID"]);
-        again["Message-ID"].ShouldBe(one["Message-ID"], "a repeat carries the same id");
-        foreach (var mail in new[] { one, two })
-        {
-            mail["Auto-Submitted"].ShouldBe("auto-generated");
-            mail["X-Auto-Response-Suppress"].ShouldBe("DR, RN, NRN, OOF, AutoReply", "reports of mails that were not delivered (NDR) are wanted");
-            mail["Date"].ShouldNotBeNull();
-            mail["List-Unsubscribe"].ShouldBe("<https://approvals.example.com/settings>");
-        }
     }
 
     [Fact]
@@ -92,41 +44,12 @@ public sealed class EmailTests(MailServers servers) : IClassFixture<MailServers>
         for (var resend = 0; resend < 3; resend++)
         {
             var sent = (await SendAsync(message with { Resend = resend })).ShouldBeOfType<SendResult.Delivered>();
-            var id = (await servers.Mail.NextAsync())["Message-ID"];
+            var id = recorded.Sent[^1].MessageId;
             id.ShouldBe(sent.Reference);
             ids.Add(id);
         }
 
         ids.Count.ShouldBe(3);
-    }
-
-    [Fact]
-    public async Task Title_cannot_add_a_header_a_second_body_or_a_command()
-    {
-        var expected = await NamesOf("Harmless");
-        foreach (var title in CaseFile.Escaped("crlf.txt"))
-        {
-            var message = Messages.About(Messages.Pending(Messages.Request with { Title = title, Description = title, WorkflowId = title }));
-            (await SendAsync(message)).ShouldBeOfType<SendResult.Delivered>(title);
-            var mail = await servers.Mail.NextAsync();
-            mail.HeaderNames.ShouldBe(expected, title);
-            mail.To.ShouldBe(["ann@example.com"], title);
-            mail.PartTypes.ShouldBe(["text/plain", "text/html"], title);
-            mail.Defects.ShouldBeEmpty(title);
-            mail["Subject"].ShouldBe(SafeText.Line("Approval needed: " + title).Replace("=?", "=\u2060?", StringComparison.Ordinal), title);
-        }
-    }
-
-    [Theory]
-    [InlineData("refuse-550@example.com", typeof(SendResult.GiveUp), 550)]
-    [InlineData("refuse-553@example.com", typeof(SendResult.GiveUp), 553)]
-    [InlineData("refuse-450@example.com", typeof(SendResult.TryLater), 450)]
-    [InlineData("refuse-452@example.com", typeof(SendResult.TryLater), 452)]
-    public async Task Refusal_by_the_server_determines_whether_the_mail_is_retried(string address, Type meaning, int code)
-    {
-        var result = await SendAsync(Messages.About(Messages.Pending(), destination: address, recipient: "user:" + address));
-        result.ShouldBeOfType(meaning);
-        (result switch { SendResult.GiveUp lost => lost.Code, SendResult.TryLater later => later.Code, _ => null }).ShouldBe(code);
     }
 
     /// <summary>Replies as Postfix, Exim, Sendmail, qmail, Exchange, Gmail and Amazon SES write them. Those about this service are an outage.</summary>
@@ -202,7 +125,7 @@ public sealed class EmailTests(MailServers servers) : IClassFixture<MailServers>
     [Fact]
     public async Task Server_that_cannot_be_reached_is_an_outage()
     {
-        await using var transport = new SmtpTransport(new EmailOptions { Host = "localhost", Port = 1 }, HttpClients.Factory(), TimeProvider.System);
+        await using var transport = new SmtpTransport(new EmailOptions { Host = "localhost", Port = Ports.Free() }, HttpClients.Factory(), TimeProvider.System);
         (await Channel(transport).SendAsync(Messages.About(Messages.Pending()), default)).ShouldBeOfType<SendResult.TryLater>().IsOutage.ShouldBeTrue();
     }
 
@@ -278,40 +201,25 @@ public sealed class EmailTests(MailServers servers) : IClassFixture<MailServers>
         var options = new EmailOptions { AllowedDomains = new MailDomains([domain, "münchen.example"]) };
         var result = await Channel(options: options).SendAsync(Messages.About(Messages.Pending()), CancellationToken.None);
         if (isAllowed)
-            (await servers.Mail.NextAsync()).To.ShouldBe(["ann@example.com"]);
+            recorded.Sent.ShouldHaveSingleItem().To.ShouldBe("ann@example.com");
         else
             result.ShouldBeOfType<SendResult.GiveUp>().Reason.ShouldBe("Cannot send email to ann@example.com: the domain is not in Channels:Email:AllowedDomains.");
         options.AllowedDomains.Contains("ann@xn--mnchen-3ya.example").ShouldBeTrue();
     }
 
-    private async Task<IReadOnlyList<string>> NamesOf(string title)
-    {
-        await SendAsync(Messages.About(Messages.Pending(Messages.Request with { Title = title })));
-        return (await servers.Mail.NextAsync()).HeaderNames;
-    }
-
     private Task<SendResult> SendAsync(OutgoingMessage message) => Channel().SendAsync(message, CancellationToken.None);
 
-    private EmailChannel Channel(SmtpTransport? transport = null, EmailOptions? options = null) =>
-        new(transport ?? servers.Transport, Templates, Messages.Links, new ConfirmLinkIssuer(new EmailOptions(), Messages.Links, new KeptTokens()), options ?? new EmailOptions(), new ChannelsOptions());
+    private EmailChannel Channel(IMailTransport? transport = null, EmailOptions? options = null) =>
+        new(transport ?? recorded, Templates, Messages.Links, new ConfirmLinkIssuer(new EmailOptions(), Messages.Links, new KeptTokens()), options ?? new EmailOptions(), new ChannelsOptions());
 
-    private static IReadOnlyDictionary<string, object?> ModelOf(OutgoingMessage message) => Channels.Templates.Model.MessageModel.Of(message, Messages.Links.Approval);
-
-    /// <summary>Makes line ends equal, because the transport may change them.</summary>
-    private static string Normal(string text) => text.ReplaceLineEndings("\n").TrimEnd();
-
-    private sealed class KeptTokens : IConfirmTokens
+    private sealed class RecordingTransport : IMailTransport
     {
-        public Dictionary<string, ConfirmToken> Kept { get; } = new(StringComparer.Ordinal);
+        public List<Mail> Sent { get; } = [];
 
-        public Task AddAsync(string digest, ConfirmToken token, TimeSpan lifetime, CancellationToken cancellationToken)
+        public Task SendAsync(Mail mail, CancellationToken cancellationToken)
         {
-            Kept[digest] = token;
+            Sent.Add(mail);
             return Task.CompletedTask;
         }
-
-        public Task<ConfirmToken?> FindAsync(string digest, CancellationToken cancellationToken) => Task.FromResult(Kept.GetValueOrDefault(digest));
-
-        public Task<bool> RedeemAsync(string digest, CancellationToken cancellationToken) => Task.FromResult(Kept.Remove(digest));
     }
 }

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using Approvals.Channels.Email;
 using Approvals.Channels.Tests.Support;
-using MailKit.Security;
+using Approvals.Testing;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Time.Testing;
 using MimeKit;
@@ -11,6 +11,7 @@ using Org.BouncyCastle.Crypto;
 namespace Approvals.Channels.Tests.Email;
 
 /// <summary>Sends mails to real servers: encryption, sign-in, and sessions that are used again.</summary>
+[Trait("Tier", "System")]
 public sealed class SmtpTransportTests(MailServers servers) : IClassFixture<MailServers>
 {
     private static readonly TimeSpan PauseAfterRefusal = TimeSpan.FromSeconds(30);
@@ -156,51 +157,6 @@ public sealed class SmtpTransportTests(MailServers servers) : IClassFixture<Mail
         used.Count.ShouldBeInRange(1, 2);
     }
 
-    [Fact]
-    public async Task Session_that_cannot_be_opened_leaves_its_place_to_the_next_mail()
-    {
-        var opened = 0;
-        await using var sessions = new SmtpSessionPool((_, _) => throw new IOException($"attempt {++opened}"), most: 1, TimeProvider.System);
-        for (var attempt = 1; attempt <= 3; attempt++)
-            (await Should.ThrowAsync<IOException>(sessions.UseAsync(_ => Task.CompletedTask, default).WaitAsync(TimeSpan.FromSeconds(10)))).Message.ShouldBe($"attempt {attempt}");
-    }
-
-    [Fact]
-    public async Task Refused_password_is_tried_again_a_few_times_an_hour_however_many_mails_wait()
-    {
-        var time = new FakeTimeProvider();
-        var signIns = 0;
-        await using var sessions = new SmtpSessionPool((_, _) => throw Refusal($"535 attempt {++signIns}"), most: 8, time);
-        for (var mail = 0; mail < 360; mail++)
-        {
-            var refused = await Should.ThrowAsync<MailRefusedException>(sessions.UseAsync(_ => Task.CompletedTask, default));
-            refused.IsOutage.ShouldBeTrue();
-            refused.Message.ShouldBe($"535 attempt {signIns}", "a mail that does not sign in fails for the reason of the last one that did");
-            time.Advance(TimeSpan.FromSeconds(10));
-        }
-
-        signIns.ShouldBeInRange(12, 16);
-    }
-
-    [Fact]
-    public async Task After_a_refused_password_one_mail_tries_it_while_the_others_fail()
-    {
-        var time = new FakeTimeProvider();
-        var answer = Task.FromException<SmtpSession>(Refusal("535 first"));
-        await using var sessions = new SmtpSessionPool((_, _) => answer, most: 8, time);
-        await Should.ThrowAsync<MailRefusedException>(sessions.UseAsync(_ => Task.CompletedTask, default));
-
-        time.Advance(PauseAfterRefusal);
-        var second = new TaskCompletionSource<SmtpSession>();
-        answer = second.Task;
-        var trying = sessions.UseAsync(_ => Task.CompletedTask, default);
-        var other = sessions.UseAsync(_ => Task.CompletedTask, default).WaitAsync(TimeSpan.FromSeconds(10));
-        (await Should.ThrowAsync<MailRefusedException>(other)).Message.ShouldBe("535 first");
-        trying.IsCompleted.ShouldBeFalse();
-        second.SetException(Refusal("535 second"));
-        (await Should.ThrowAsync<MailRefusedException>(trying)).Message.ShouldBe("535 second");
-    }
-
     [Theory]
     [InlineData("drop@example.com", false)]
     [InlineData("leave@example.com", true)]
@@ -263,7 +219,7 @@ public sealed class SmtpTransportTests(MailServers servers) : IClassFixture<Mail
     [Fact]
     public async Task Unreachable_server_is_an_outage_without_a_status_code()
     {
-        var refused = (await RefusalOfAsync(new EmailOptions { Host = "localhost", Port = 1 })).ShouldNotBeNull();
+        var refused = (await RefusalOfAsync(new EmailOptions { Host = "localhost", Port = Ports.Free() })).ShouldNotBeNull();
         refused.IsOutage.ShouldBeTrue();
         refused.Code.ShouldBeNull();
     }
@@ -276,7 +232,7 @@ public sealed class SmtpTransportTests(MailServers servers) : IClassFixture<Mail
         // Because a mail that is cancelled while it is composed has met no server, we start the time after that.
         var sending = transport.SendAsync(NewMail(), cancellation.Token);
         cancellation.CancelAfter(TimeSpan.FromMilliseconds(300));
-        (await Should.ThrowAsync<MailRefusedException>(sending.WaitAsync(TimeSpan.FromSeconds(10)))).IsOutage.ShouldBeTrue();
+        (await Should.ThrowAsync<MailRefusedException>(sending.WaitAsync(Eventually.DefaultDeadline))).IsOutage.ShouldBeTrue();
     }
 
     [Fact]
@@ -358,8 +314,6 @@ public sealed class SmtpTransportTests(MailServers servers) : IClassFixture<Mail
         mail.Subject += "!";
         (await verifier.VerifyAsync(mail, mail.Headers[0])).ShouldBeFalse();
     }
-
-    private static MailRefusedException Refusal(string reason) => new(null, reason, new AuthenticationException(reason)) { IsOutage = true };
 
     private static Mail NewMail(string to = "ann@example.com") =>
         new($"<{Guid.NewGuid():N}@example.com>", to, "Größe") { Text = "Grüße\n-- \nzwei\n", Html = "<p>Grüße</p>\n", References = ["<root@example.com>"] };

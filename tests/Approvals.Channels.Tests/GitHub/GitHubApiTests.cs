@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Approvals.Channels.GitHub;
 using Approvals.Channels.Tests.Support;
+using Approvals.Testing;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Time.Testing;
@@ -110,7 +111,7 @@ public sealed class GitHubApiTests : IAsyncLifetime, IDisposable
         respond = async context =>
         {
             await cancellation.CancelAsync();
-            await Task.Delay(Timeout.InfiniteTimeSpan, context.RequestAborted);
+            await Never.Async(context.RequestAborted);
         };
         await Should.ThrowAsync<OperationCanceledException>(() => api.FindRunAsync("acme/a", 1, cancellation.Token));
     }

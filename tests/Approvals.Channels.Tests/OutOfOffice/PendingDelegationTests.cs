@@ -1,3 +1,4 @@
+using Approvals.Actors.Changes;
 using Approvals.Actors.Gateway;
 using Approvals.Application.Gateway;
 using Approvals.Application.Journal;
@@ -35,7 +36,7 @@ public abstract class PendingDelegationTests(string provider) : IAsyncLifetime
     public async Task InitializeAsync()
     {
         database = await Databases.NewAsync(provider);
-        var options = new ChannelsOptions { Delivery = new DeliveryOptions { PollInterval = TimeSpan.FromMilliseconds(50) } };
+        var options = new ChannelsOptions { Delivery = DeliveryNode.Patient };
         node = await DeliveryNode.StartAsync(database, options, [email], change: services =>
             services.AddSingleton<IApprovalGateway>(provider => gateway = new DelegationFailures(provider.GetRequiredService<ApprovalGateway>())));
     }
@@ -85,7 +86,7 @@ public abstract class PendingDelegationTests(string provider) : IAsyncLifetime
         await node.Preferences.PutAsync(SomeRequests.Ann.Self, OutOfOfficeWithDelegate(SomeRequests.Bob), default);
         gateway.AreOn = true;
         var stuck = await CreateUnawareAsync();
-        await UntilAsync(() => gateway.Count > 1);
+        await Eventually.Async(() => gateway.Count > 1);
         var other = await node.CreateAsync(SomeRequests.Of([SomeRequests.Bob.Self], "email"));
         await node.LogAsync(other, all => all is [{ Channel: "email", Status: DeliveryStatus.Sent }]);
         email.Messages.ShouldHaveSingleItem().ApprovalId.ShouldBe(other);
@@ -180,5 +181,10 @@ public abstract class PendingDelegationTests(string provider) : IAsyncLifetime
         }
     }
 
-    private static Task UntilAsync(Func<bool> condition) => Eventually.Async(() => Task.FromResult(condition()), TimeSpan.FromSeconds(30));
+    /// <summary>Polls the condition, and signals a change as another node would, so that the cache is refreshed without waiting for its interval.</summary>
+    private Task UntilAsync(Func<bool> condition) => Eventually.Async(() =>
+    {
+        node.Services.GetRequiredService<Reconciliation>().Raise(OutOfOfficeCache.Name);
+        return condition();
+    });
 }

@@ -18,7 +18,7 @@ public sealed class SlackInteractionProcessorTests
         slack.Answer = context =>
         {
             context.RequestAborted.Register(() => ended.TrySetResult());
-            return Task.Delay(Timeout.Infinite, context.RequestAborted);
+            return Never.Async(context.RequestAborted);
         };
         var options = new SlackOptions { BotToken = FakeSlack.Token, SigningSecret = FakeSlack.Secret, BaseUrl = slack.Url };
         var api = new SlackApi(options, HttpClients.Factory());
@@ -40,7 +40,7 @@ public sealed class SlackInteractionProcessorTests
         time.Advance(TimeSpan.FromSeconds(29));
         ended.Task.IsCompleted.ShouldBeFalse();
         time.Advance(TimeSpan.FromSeconds(1));
-        await ended.Task.WaitAsync(TimeSpan.FromSeconds(20));
+        await ended.Task.WaitAsync(Eventually.DefaultDeadline);
         await worker.StopAsync(CancellationToken.None);
     }
 }

@@ -544,7 +544,7 @@ public sealed class SlackTests : IAsyncLifetime
         var database = await Databases.NewAsync(DatabaseOptions.Sqlite);
         await WithChannelAsync(Options(), async channel =>
         {
-            var options = new ChannelsOptions { Retry = new RetryOptions { Schedule = [.. Enumerable.Repeat(TimeSpan.FromMilliseconds(200), 100)] } };
+            var options = new ChannelsOptions { Delivery = DeliveryNode.Patient, Retry = new RetryOptions { Schedule = [.. Enumerable.Repeat(TimeSpan.FromMilliseconds(200), 300)] } };
             await using var node = await DeliveryNode.StartAsync(database, options, [channel]);
             await test(node);
             return true;

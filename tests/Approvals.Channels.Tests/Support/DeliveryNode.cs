@@ -22,6 +22,10 @@ internal sealed class DeliveryNode : IAsyncDisposable
 
     private DeliveryNode(IHost host) => this.host = host;
 
+    /// <summary>Polls often, and has limits that no test reaches, because a message is sent again when one of them passes.</summary>
+    public static DeliveryOptions Patient { get; } =
+        new() { PollInterval = TimeSpan.FromMilliseconds(50), SendTimeout = TimeSpan.FromMinutes(5), Lease = TimeSpan.FromMinutes(6) };
+
     public IServiceProvider Services => host.Services;
 
     public INotificationStore Notifications => Services.GetRequiredService<INotificationStore>();
@@ -31,7 +35,8 @@ internal sealed class DeliveryNode : IAsyncDisposable
     public static async Task<DeliveryNode> StartAsync(DatabaseOptions database, ChannelsOptions options, IEnumerable<IChannel> channels, TimeProvider? time = null, Action<IServiceCollection>? change = null)
     {
         var builder = Microsoft.Extensions.Hosting.Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
-        builder.Services.AddSingleton(time ?? TimeProvider.System).AddStorage(database).AddApprovals(new ActorOptions(), new Node { Version = "test" }, cluster: null);
+        builder.Services.AddSingleton(time ?? TimeProvider.System).AddSingleton(TestTimeLimits.High).AddStorage(database)
+            .AddApprovals(new ActorOptions(TestTimeLimits.High), new Node { Version = "test" }, cluster: null);
         // Some tests leave deliveries running that never end, so the shutdown must not wait for them longer.
         builder.Services.Configure<HostOptions>(options => options.ShutdownTimeout = TimeSpan.FromSeconds(2));
         foreach (var channel in channels)
@@ -68,7 +73,7 @@ internal sealed class DeliveryNode : IAsyncDisposable
         IReadOnlyList<DeliveryRecord> log = [];
         try
         {
-            await Eventually.Async(async () => expected(log = await LogAsync(id)), TimeSpan.FromSeconds(30));
+            await Eventually.Async(async () => expected(log = await LogAsync(id)));
         }
         catch (TimeoutException late)
         {

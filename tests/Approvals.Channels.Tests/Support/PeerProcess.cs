@@ -1,12 +1,11 @@
 using System.Diagnostics;
+using Approvals.Testing;
 
 namespace Approvals.Channels.Tests.Support;
 
 /// <summary>Runs a program of other authors in a process of its own, which ends when its standard input is closed.</summary>
 internal sealed class PeerProcess : IDisposable
 {
-    private static readonly TimeSpan LongestAnswer = TimeSpan.FromSeconds(20);
-
     private readonly Process process;
 
     public PeerProcess(string program, string directory, params IEnumerable<string> arguments)
@@ -25,7 +24,7 @@ internal sealed class PeerProcess : IDisposable
 
     public async Task<string> ReadLineAsync()
     {
-        using var limit = new CancellationTokenSource(LongestAnswer);
+        using var limit = new CancellationTokenSource(Eventually.DefaultDeadline);
         return await process.StandardOutput.ReadLineAsync(limit.Token) ?? throw new InvalidOperationException($"{process.StartInfo.FileName} has ended.");
     }
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Approvals.Testing;
 
 namespace Approvals.Channels.Tests.Support;
 
@@ -19,7 +20,7 @@ internal sealed class SilentHost : IDisposable
         host.listener.Listen(1);
         // Nobody accepts these connections, so the queue of the listener is full and the system answers no further one.
         foreach (var socket in host.waiting)
-            await socket.ConnectAsync(host.EndPoint).WaitAsync(TimeSpan.FromSeconds(5));
+            await socket.ConnectAsync(host.EndPoint).WaitAsync(Eventually.DefaultDeadline);
         return host;
     }
 

@@ -153,7 +153,7 @@ public sealed class ContextInMessagesTests
         return part switch
         {
             "email html" => WebUtility.HtmlDecode(rendered).Replace("</td>\n<td class=\"value\"", ": <td class=\"value\"", StringComparison.Ordinal) is var html
-                ? System.Text.RegularExpressions.Regex.Replace(html, "<t[dr][^>]*>", "", System.Text.RegularExpressions.RegexOptions.None, TimeSpan.FromSeconds(1))
+                ? System.Text.RegularExpressions.Regex.Replace(html, "<t[dr][^>]*>", "", System.Text.RegularExpressions.RegexOptions.None, Timeout.InfiniteTimeSpan)
                 : "",
             "email text" => rendered,
             "discord json" => string.Join('\n', FieldsIn(JsonElement.Parse(rendered))),

@@ -60,7 +60,7 @@ public sealed class TemplateRenderingTests
     {
         var message = Messages.About(Messages.Pending());
         var html = Store.Render(TemplatePart.EmailHtml, MessageTemplates.Requested, hasConfirmLinks ? Messages.ModelOf(message) : MessageModel.Of(message, Messages.Links.Approval));
-        Regex.Count(html, """<td [^>]*bgcolor="(?<colour>#\w+)"[^>]*><a class="button [^>]*background-color:\k<colour>;""", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1))
+        Regex.Count(html, """<td [^>]*bgcolor="(?<colour>#\w+)"[^>]*><a class="button [^>]*background-color:\k<colour>;""", RegexOptions.ExplicitCapture, Timeout.InfiniteTimeSpan)
             .ShouldBe(count);
     }
 

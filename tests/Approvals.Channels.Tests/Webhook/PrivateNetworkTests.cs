@@ -1,4 +1,5 @@
 using System.Net;
+using Approvals.Application;
 using Approvals.Channels.Tests.Support;
 using Approvals.Channels.Webhook;
 
@@ -73,6 +74,7 @@ public sealed class PrivateNetworkTests
     }
 
     [Fact]
+    [Trait("Tier", "System")]
     public async Task Webhook_connects_to_another_address_of_the_host_when_others_are_silent()
     {
         await using var receiver = await Receiver.StartAsync();
@@ -81,7 +83,7 @@ public sealed class PrivateNetworkTests
         Task<IPAddress[]> Several(string host, CancellationToken cancellationToken) =>
             Task.FromResult<IPAddress[]>([silent.EndPoint.Address, silent.EndPoint.Address, silent.EndPoint.Address, IPAddress.Loopback]);
         var options = new WebhookOptions { Url = new Uri($"http://several.test:{receiver.Url.Port}/"), AllowPrivateNetworks = true, Timeout = TimeSpan.FromSeconds(20) };
-        var sender = HttpClients.WebhookSender(options, new GuardedConnection(true, Several));
+        var sender = HttpClients.WebhookSender(options, new GuardedConnection(true, Several), TimeLimits.Standard);
         (await sender.SendAsync(options.Find("default")!, Guid.NewGuid(), [], CancellationToken.None)).ShouldBeOfType<SendResult.Delivered>();
     }
 

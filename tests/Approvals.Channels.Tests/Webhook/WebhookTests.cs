@@ -1,10 +1,10 @@
-using System.Diagnostics;
 using System.Text.Json;
 using Approvals.Channels.Tests.Support;
 using Approvals.Channels.Webhook;
 using Approvals.Domain;
 using Approvals.Domain.Json;
 using Approvals.Domain.Notifications;
+using Approvals.Testing;
 
 namespace Approvals.Channels.Tests.Webhook;
 
@@ -107,10 +107,9 @@ public sealed class WebhookTests : IAsyncLifetime
     [Fact]
     public async Task Endpoint_that_hangs_is_cancelled_after_the_timeout_of_webhooks()
     {
-        receiver.Answer = context => Task.Delay(Timeout.Infinite, context.RequestAborted);
-        var watch = Stopwatch.StartNew();
-        (await SendAsync(Messages.About(Messages.Pending(), destination: "build-farm"), TimeSpan.FromMilliseconds(300))).ShouldBeOfType<SendResult.TryLater>();
-        watch.Elapsed.ShouldBeLessThan(TimeSpan.FromSeconds(8));
+        receiver.Answer = context => Never.Async(context.RequestAborted);
+        (await SendAsync(Messages.About(Messages.Pending(), destination: "build-farm"), TimeSpan.FromMilliseconds(1)).WaitAsync(Eventually.DefaultDeadline))
+            .ShouldBeOfType<SendResult.TryLater>();
     }
 
     [Fact]
@@ -122,7 +121,7 @@ public sealed class WebhookTests : IAsyncLifetime
         receiver.Answer = context =>
         {
             limit.Cancel();
-            return Task.Delay(Timeout.Infinite, context.RequestAborted);
+            return Never.Async(context.RequestAborted);
         };
         var sender = HttpClients.WebhookSender(options);
         var sending = new WebhookChannel(options, sender, Messages.Links).SendAsync(Messages.About(Messages.Pending(), destination: "build-farm"), limit.Token);
