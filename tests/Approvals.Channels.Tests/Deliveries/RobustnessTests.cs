@@ -78,10 +78,22 @@ public abstract class RobustnessTests(string provider) : IAsyncLifetime
     [Fact]
     public async Task Delivery_of_a_dead_node_is_sent_again_by_another_node_with_the_same_id()
     {
-        // The channel never returns, so the node writes no outcome for the delivery that it leased, as if it had been killed while sending.
-        var dead = new FakeChannel("email") { Answer = (_, _) => new TaskCompletionSource<SendResult>().Task };
-        var options = new ChannelsOptions { Delivery = DeliveryNode.Patient };
-        var first = await StartAsync(options, dead);
+        // The node crashes while it sends, so it writes no outcome for the delivery that it leased.
+        MortalQueue? queue = null;
+        var dead = new FakeChannel("email");
+        dead.Answer = (_, _) =>
+        {
+            queue!.Crash();
+            return FakeChannel.Delivered;
+        };
+        var first = await StartAsync(
+            new ChannelsOptions { Delivery = DeliveryNode.Patient },
+            services =>
+            {
+                var real = services.Last(service => service.ServiceType == typeof(IDeliveryQueue)).ImplementationType!;
+                services.AddSingleton<IDeliveryQueue>(provider => queue = new MortalQueue((IDeliveryQueue)ActivatorUtilities.CreateInstance(provider, real)));
+            },
+            dead);
         var id = await first.CreateAsync(SomeRequests.OfAnn("email"));
         await Eventually.Async(() => !dead.Messages.IsEmpty);
         nodes.Remove(first);
