@@ -33,8 +33,8 @@ public sealed class HookTests : IDisposable
 
     [Theory]
     [InlineData("not json", "denied")]
-    [InlineData("""{"hook_event_name":"PreToolUse"}""", "refused")]
-    [InlineData("", "refused")]
+    [InlineData("""{"hook_event_name":"PreToolUse"}""", "denied")]
+    [InlineData("", "denied")]
     public async Task Call_that_cannot_be_read_is_refused_with_an_answer_because_an_error_lets_it_through(string body, string reason)
     {
         using var agent = host.As("service:agent", "Requester");

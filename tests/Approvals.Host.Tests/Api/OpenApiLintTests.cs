@@ -5,19 +5,19 @@ using Approvals.Storage;
 namespace Approvals.Host.Tests.Api;
 
 /// <summary>Lints the OpenAPI document with Redocly, because client generators reject a document that breaks the specification.</summary>
+[Trait("Tier", "Lint")]
 public sealed class OpenApiLintTests
 {
     [Fact]
     public async Task OpenApi_document_passes_the_linter()
     {
         var linter = Repository.PathOf("tests/npm/node_modules/@redocly/cli/bin/cli.js");
-        File.Exists(linter).ShouldBeTrue("run 'npm ci' in tests/npm first; ./test does");
+        File.Exists(linter).ShouldBeTrue("run 'npm ci' in tests/npm first; ./lint does");
         await using var service = new Service(DatabaseOptions.Sqlite, null);
+        // With these two settings the linter contacts no host.
         using var command = new Command { Environment = { ["REDOCLY_TELEMETRY"] = "off", ["REDOCLY_SUPPRESS_UPDATE_NOTICE"] = "true" } };
         var document = command.Write("openapi.json", await service.Client.GetStringAsync("/openapi/v1.json"));
 
-        // The linter runs in a network namespace that has only loopback, so it cannot contact any host.
-        string[] isolation = Environment.IsPrivilegedProcess ? ["--net"] : ["--map-root-user", "--net"];
-        await command.SucceedAsync("unshare", [.. isolation, "node", linter, "lint", document, "--config", Repository.PathOf("tests/npm/redocly.yaml"), "--format", "stylish"]);
+        await command.SucceedAsync("node", linter, "lint", document, "--config", Repository.PathOf("tests/npm/redocly.yaml"), "--format", "stylish");
     }
 }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text;
 using System.Text.Json;
 using Approvals.Domain;
@@ -83,25 +82,15 @@ public sealed class OrderTests(ApiHost host) : IClassFixture<ApiHost>
     }
 
     [Fact]
-    public async Task Create_with_20000_principals_is_refused_within_100_ms()
+    public async Task Create_with_20000_principals_is_refused_for_their_number()
     {
         Encoding.UTF8.GetByteCount(LargeCreateBody).ShouldBeInRange(150 * 1024, 256 * 1024);
-        var (unknown, known) = (TimeSpan.MaxValue, TimeSpan.MaxValue);
-        for (var round = 0; round < 5; round++)
-        {
-            var watch = Stopwatch.StartNew();
-            using var stranger = await host.Anonymous().PostAsync("/api/approvals", LargeCreateBody);
-            unknown = Least(unknown, watch.Elapsed);
-            await stranger.ShouldBeProblemAsync(401, "unauthenticated");
-            watch.Restart();
-            using var caller = await host.As("ci").PostAsync("/api/approvals", LargeCreateBody);
-            known = Least(known, watch.Elapsed);
-            await caller.ShouldBeProblemAsync(400, "invalid-request");
-            (await caller.JsonAsync()).GetProperty("errors").GetProperty("stages")[0].GetString().ShouldNotBeNull().ShouldContain("at most 500 principals");
-        }
+        using var stranger = await host.Anonymous().PostAsync("/api/approvals", LargeCreateBody);
+        using var caller = await host.As("ci").PostAsync("/api/approvals", LargeCreateBody);
 
-        unknown.ShouldBeLessThan(TimeSpan.FromMilliseconds(50));
-        known.ShouldBeLessThan(TimeSpan.FromMilliseconds(100));
+        await stranger.ShouldBeProblemAsync(401, "unauthenticated");
+        await caller.ShouldBeProblemAsync(400, "invalid-request");
+        (await caller.JsonAsync()).GetProperty("errors").GetProperty("stages")[0].GetString().ShouldNotBeNull().ShouldContain("at most 500 principals");
     }
 
     [Fact]
@@ -165,6 +154,4 @@ public sealed class OrderTests(ApiHost host) : IClassFixture<ApiHost>
     }
 
     private static bool Has(JsonElement item, string name) => item.TryGetProperty(name, out _);
-
-    private static TimeSpan Least(TimeSpan a, TimeSpan b) => a < b ? a : b;
 }

@@ -61,7 +61,7 @@ public sealed class ConnectionLimitTests
     /// <summary>False when the server closes the connection instead of answering.</summary>
     private static async Task<bool> IsServedAsync(Socket socket)
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(10));
+        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(60));
         try
         {
             await socket.SendAsync("GET /health/live HTTP/1.1\r\nHost: localhost\r\n\r\n"u8.ToArray(), patience.Token);

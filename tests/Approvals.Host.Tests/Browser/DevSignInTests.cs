@@ -95,9 +95,9 @@ public sealed class DevSignInTests(SharedBrowserTestHost shared)
 
     [Theory]
     [InlineData("", "approver", "", "The name is missing")]
-    [InlineData("ann  smith", "approver", "", "one space")]
-    [InlineData("ann", "boss", "", "is not a role")]
-    [InlineData("ann", "approver", "two  words", "is not the name of a group")]
+    [InlineData("ann  smith", "approver", "", "consecutive spaces")]
+    [InlineData("ann", "boss", "", "is not a valid role")]
+    [InlineData("ann", "approver", "two  words", "is not a valid group name")]
     public async Task SignIn_form_shows_invalid_input_again_with_the_error(string name, string roles, string groups, string reason)
     {
         using var ann = site.Visitor();

@@ -184,7 +184,7 @@ public sealed class FilterTests(SharedBrowserTestHost shared)
         {
             var page = (await ann.GetAsync($"/statistics?days={days}")).Text;
             page.ShouldContain("Decisions</p>");
-            System.Text.RegularExpressions.Regex.Count(page, "<ol class=\"y-axis\"[^>]*>(<li>[0-9,]+</li>)+</ol>", System.Text.RegularExpressions.RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1)).ShouldBe(1, page);
+            System.Text.RegularExpressions.Regex.Count(page, "<ol class=\"y-axis\"[^>]*>(<li>[0-9,]+</li>)+</ol>", System.Text.RegularExpressions.RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(60)).ShouldBe(1, page);
             page.ShouldContain("The data is in the table below.");
             page.ShouldContain("Days with no decisions are omitted");
         }
@@ -192,5 +192,5 @@ public sealed class FilterTests(SharedBrowserTestHost shared)
 
     /// <summary>The group <c>found</c> of the first match in the HTML of a page; empty if nothing matches.</summary>
     private static string Find(BrowserResponse page, string pattern) =>
-        WebUtility.HtmlDecode(System.Text.RegularExpressions.Regex.Match(page.Text, pattern, System.Text.RegularExpressions.RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1)).Groups["found"].Value);
+        WebUtility.HtmlDecode(System.Text.RegularExpressions.Regex.Match(page.Text, pattern, System.Text.RegularExpressions.RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(60)).Groups["found"].Value);
 }

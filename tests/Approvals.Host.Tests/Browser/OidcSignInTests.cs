@@ -5,6 +5,7 @@ using Approvals.Domain.Principals;
 using Approvals.Host.Auth.Tokens;
 using Approvals.Host.Configuration;
 using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Host.Tests.Browser;
@@ -13,6 +14,7 @@ namespace Approvals.Host.Tests.Browser;
 /// Sign-in at a real OpenID Connect provider, which the OpenID Foundation has certified. Tests that change its accounts or the clock have a service of their
 /// own, and one that stops the provider has its own of both.
 /// </summary>
+[Trait("Tier", "System")]
 public sealed class OidcSignInTests(OidcSignInTests.SharedSite shared) : IClassFixture<OidcSignInTests.SharedSite>, IDisposable
 {
     private static readonly object Accounts = new { Ann = new { email = "ann@company.com", roles = new[] { "approver", "auditor" }, groups = new[] { "security" } } };
@@ -175,7 +177,7 @@ public sealed class OidcSignInTests(OidcSignInTests.SharedSite shared) : IClassF
     [Fact]
     public async Task Nodes_with_the_same_cookie_use_each_refresh_token_once()
     {
-        var database = await Testing.SharedPostgres.CreateDatabaseAsync();
+        var database = await PreparedDatabase.OnPostgresAsync();
         await using var own = site.StartAnother(new { Ann = new { roles = "approver" }, Bob = new { roles = "approver" } }, provider => BrowserTestHost.StartOn(database, provider.Settings));
         await using var second = BrowserTestHost.StartOn(database, own.Provider.Settings);
         using var annHere = own.Service.Visitor();

@@ -80,6 +80,7 @@ public sealed partial class PathBaseTests(PathBaseTests.Shared shared) : IClassF
     }
 
     [Fact]
+    [Trait("Tier", "System")]
     public async Task SignIn_at_a_provider_returns_below_the_base_path()
     {
         await using var provider = new OidcProvider();
@@ -112,9 +113,9 @@ public sealed partial class PathBaseTests(PathBaseTests.Shared shared) : IClassF
         public async Task DisposeAsync() => await Site.DisposeAsync();
     }
 
-    [GeneratedRegex("\\s(href|src|action)=\"(?<address>[^\"]*)\"", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("\\s(href|src|action)=\"(?<address>[^\"]*)\"", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Addresses();
 
-    [GeneratedRegex("""name="__RequestVerificationToken"[^>]*value="(?<token>[^"]+)""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("""name="__RequestVerificationToken"[^>]*value="(?<token>[^"]+)""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex TokenValue();
 }

@@ -19,6 +19,7 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
     private readonly BrowserTestHost site = shared.Site;
 
     [Fact]
+    [Trait("Kind", "Property")]
     public async Task Preferences_from_the_API_are_returned_unchanged_also_after_the_form_is_saved()
     {
         using var ann = await site.SignedInAsync("ann-rounds@company.com");
@@ -93,25 +94,25 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
     [InlineData("timeZone", "+01:00", "Must be a time zone")]
     [InlineData("timeZone", "../../etc/passwd", "Must be a time zone")]
     [InlineData("quietZone", "Europe/Nowhere", "Must be a time zone")]
-    [InlineData("quietFrom", "", "Must be a time such as 22:00.")]
-    [InlineData("quietTo", "25:00", "Must be a time such as 07:00.")]
-    [InlineData("quietTo", "22:00", "Must differ")]
-    [InlineData("awayFrom", "", "Must be a time.")]
-    [InlineData("awayFrom", "12027-07-01T08:00", "Must be a time.")]
-    [InlineData("awayFrom", "next week", "Must be a time.")]
-    [InlineData("awayFrom", "2027-02-29T08:00", "Must be a time.")]
-    [InlineData("awayTo", "", "Must be a time after")]
-    [InlineData("awayTo", "2027-07-01T08:00", "Must be a time after")]
-    [InlineData("awayTo", "2027-06-30T08:00", "Must be a time after")]
-    [InlineData("awayTo", "1999-01-01T00:00", "Must be a time after")]
+    [InlineData("quietFrom", "", "Must be a time of day, such as 22:00.")]
+    [InlineData("quietTo", "25:00", "Must be a time of day, such as 07:00.")]
+    [InlineData("quietTo", "22:00", "Must be different from")]
+    [InlineData("awayFrom", "", "Must be a timestamp.")]
+    [InlineData("awayFrom", "12027-07-01T08:00", "Must be a timestamp.")]
+    [InlineData("awayFrom", "next week", "Must be a timestamp.")]
+    [InlineData("awayFrom", "2027-02-29T08:00", "Must be a timestamp.")]
+    [InlineData("awayTo", "", "Must be a timestamp later than")]
+    [InlineData("awayTo", "2027-07-01T08:00", "Must be a timestamp later than")]
+    [InlineData("awayTo", "2027-06-30T08:00", "Must be a timestamp later than")]
+    [InlineData("awayTo", "1999-01-01T00:00", "Must be a timestamp later than")]
     [InlineData("standIn", "", "Must be user:NAME.")]
     [InlineData("standIn", "group:ops", "Must be user:NAME.")]
     [InlineData("standIn", "Service:CI", "Must be user:NAME.")]
-    [InlineData("standIn", "zoë@company.com", "nobody stands in for themselves")]
-    [InlineData("standIn", "ZOË@Company.com", "nobody stands in for themselves")]
-    [InlineData("standIn", "zoe\u0308@company.com", "nobody stands in for themselves")]
-    [InlineData("standIn", "user:Zoë@company.com", "nobody stands in for themselves")]
-    [InlineData("standIn", "USER:ZOE\u0308@COMPANY.COM", "nobody stands in for themselves")]
+    [InlineData("standIn", "zoë@company.com", "cannot be your own delegate")]
+    [InlineData("standIn", "ZOË@Company.com", "cannot be your own delegate")]
+    [InlineData("standIn", "zoe\u0308@company.com", "cannot be your own delegate")]
+    [InlineData("standIn", "user:Zoë@company.com", "cannot be your own delegate")]
+    [InlineData("standIn", "USER:ZOE\u0308@COMPANY.COM", "cannot be your own delegate")]
     public async Task Invalid_preference_is_marked_at_its_field_and_nothing_is_saved(string field, string value, string message)
     {
         using var zoe = await site.SignedInAsync("zoë@company.com");

@@ -77,7 +77,7 @@ public sealed class RateLimitTests
             (await attacker.PostFormAsync("/sign-in", guess, ("X-Forwarded-For", "203.0.113.1"))).Status.ShouldBe(403);
         var refused = await attacker.PostFormAsync("/sign-in", guess, ("X-Forwarded-For", "203.0.113.1"));
         refused.Status.ShouldBe(429);
-        refused.Text.ShouldContain("Too many sign-ins");
+        refused.Text.ShouldContain("Too many sign-in attempts");
         int.Parse(refused.Header("Retry-After")!, System.Globalization.CultureInfo.InvariantCulture).ShouldBeInRange(1, 60);
         refused.Header("RateLimit").ShouldNotBeNull().ShouldStartWith("\"minute\";r=0;t=");
         (await attacker.GetAsync("/sign-in/callback?code=x&state=y", ("X-Forwarded-For", "203.0.113.1"))).Status.ShouldBe(429, "the way back from a provider is a sign-in too");

@@ -5,6 +5,7 @@ using Approvals.Domain.Principals;
 using Approvals.Host.Auth;
 using Approvals.Host.Auth.Sessions;
 using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
@@ -20,7 +21,7 @@ public sealed class SessionStoreTests
     [Fact]
     public async Task Session_works_on_every_node_and_after_a_restart()
     {
-        var database = await SharedPostgres.CreateDatabaseAsync();
+        var database = await PreparedDatabase.OnPostgresAsync();
         await using var second = BrowserTestHost.StartOn(database);
         BrowserClient elsewhere;
         await using (var first = BrowserTestHost.StartOn(database))

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Browser;
@@ -58,7 +59,7 @@ public sealed class SessionTests(SharedBrowserTestHost shared)
         var asked = await ci.CallAsync(HttpMethod.Post, "/api/approvals", Question);
         var refused = await ci.CallAsync(HttpMethod.Post, $"/api/approvals/{asked.Json.GetProperty("id")}/redeem", new { audience = "vault" });
         refused.Status.ShouldBe(403, refused.Text);
-        refused.Json.GetProperty("detail").GetString()!.ShouldStartWith("A cookie does not count here");
+        refused.Json.GetProperty("detail").GetString()!.ShouldStartWith("This endpoint does not accept cookies");
     }
 
     [Theory]
@@ -200,7 +201,7 @@ public sealed class SessionTests(SharedBrowserTestHost shared)
     [Fact]
     public async Task Session_is_valid_on_every_node_and_its_copied_cookie_on_none_after_signing_out()
     {
-        var database = await SharedPostgres.CreateDatabaseAsync();
+        var database = await PreparedDatabase.OnPostgresAsync();
         await using var first = BrowserTestHost.StartOn(database);
         await using var second = BrowserTestHost.StartOn(database);
         using var ann = await first.SignedInAsync("ann@company.com");

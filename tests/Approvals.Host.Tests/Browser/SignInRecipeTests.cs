@@ -7,6 +7,7 @@ namespace Approvals.Host.Tests.Browser;
 /// <summary>
 /// The recipes of docs/sign-in.md as they stand there, at a provider that sends the claims of the real ones. Only the address and the client are those of the test.
 /// </summary>
+[Trait("Tier", "System")]
 public sealed class SignInRecipeTests(SignInRecipeTests.SharedProvider shared) : IClassFixture<SignInRecipeTests.SharedProvider>
 {
     private const string Key = "ak_of_the_tests_of_sign_in";
@@ -53,13 +54,13 @@ public sealed class SignInRecipeTests(SignInRecipeTests.SharedProvider shared) :
             refused.SetCookie("approvals").ShouldBeNull();
             var page = (await ann.GetAsync(refused.Header("Location")!)).Text;
             page.ShouldContain("Your identity provider signed you in as");
-            WebUtility.HtmlDecode(page).ShouldContain($"the token has no claim '{claim}'");
+            WebUtility.HtmlDecode(page).ShouldContain($"the token is missing the '{claim}' claim");
             page.ShouldContain("Auth:Jwt:NameClaim");
         }
 
         var line = site.Service.Log.Where(line => line.Contains("could not sign in", StringComparison.Ordinal)).ShouldHaveSingleItem();
-        line.ShouldContain($"the token has no claim '{claim}'");
-        line.ShouldContain("Claims that came: ");
+        line.ShouldContain($"the token is missing the '{claim}' claim");
+        line.ShouldContain("Claims received: ");
         line.ShouldContain("name, ");
         line.ShouldNotContain("Lee", Case.Sensitive, "the log has the names of claims and no values");
         line.ShouldNotContain("ann", Case.Insensitive);
@@ -84,7 +85,7 @@ public sealed class SignInRecipeTests(SignInRecipeTests.SharedProvider shared) :
         }
 
         var line = site.Service.Log.Where(line => line.Contains("without a role", StringComparison.Ordinal)).ShouldHaveSingleItem();
-        line.ShouldContain($"none came in the claim {named}");
+        line.ShouldContain($"the {named} claim contains none");
         line.ShouldContain("groups");
         line.ShouldNotContain("engineering");
         line.ShouldNotContain("ann", Case.Insensitive);
@@ -102,8 +103,8 @@ public sealed class SignInRecipeTests(SignInRecipeTests.SharedProvider shared) :
         await using var site = shared.Site.StartAnother(new { Ann = ShapeOf("Google").Without("email_verified").With("email_verified", value: false) }, RecipeOf("Google"));
         using var ann = site.Service.Visitor();
         var refused = await ann.GetAsync(await site.AtProviderAsync(ann, "Ann"));
-        (await ann.GetAsync(refused.Header("Location")!)).Text.ShouldContain("has not verified the address");
-        site.Service.Log.Where(line => line.Contains("has not verified the address", StringComparison.Ordinal)).ShouldHaveSingleItem();
+        (await ann.GetAsync(refused.Header("Location")!)).Text.ShouldContain("has not verified the email address");
+        site.Service.Log.Where(line => line.Contains("has not verified the email address", StringComparison.Ordinal)).ShouldHaveSingleItem();
     }
 
     [Theory]
@@ -131,7 +132,7 @@ public sealed class SignInRecipeTests(SignInRecipeTests.SharedProvider shared) :
         (await ann.GetAsync("/api/approvals/statistics")).Status.ShouldBe(200, "the group gives the role auditor");
         var voted = await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{await AskAsync(site, "group:engineering")}/approve");
         voted.Status.ShouldBe(200, voted.Text);
-        site.Service.Log.Where(line => line.Contains("leaves out the groups", StringComparison.Ordinal)).ShouldHaveSingleItem();
+        site.Service.Log.Where(line => line.Contains("omits the groups", StringComparison.Ordinal)).ShouldHaveSingleItem();
 
         // Others of the same person's credentials keep their groups too.
         (await before.CallAsync(HttpMethod.Post, $"/api/approvals/{await AskAsync(site, "group:engineering")}/approve")).Status.ShouldBe(200);

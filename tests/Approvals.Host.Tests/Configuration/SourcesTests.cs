@@ -83,7 +83,7 @@ public sealed class SourcesTests : IDisposable
     {
         File.WriteAllText(Path.Combine(directory, file), text, Encoding.Latin1);
         StartupErrors.LinesOf(Should.Throw<Exception>(() => Build())).ShouldHaveSingleItem().ShouldSatisfyAllConditions(
-            line => line.ShouldContain(file), line => line.ShouldContain("is not UTF-8"));
+            line => line.ShouldContain(file), line => line.ShouldContain("is not valid UTF-8"));
         File.WriteAllText(Path.Combine(directory, file), text, Encoding.Unicode);
         Build()["Channels:Email:FromName"].ShouldBe("Müller", "an editor that saves UTF-16 with a byte order mark");
     }
@@ -94,7 +94,7 @@ public sealed class SourcesTests : IDisposable
         byte[] name = [.. Encoding.UTF8.Preamble, .. Encoding.UTF8.GetBytes("Müller")];
         TextFile.Read(new MemoryStream(name), "names").ShouldBe("Müller");
         name = [.. Encoding.UTF8.Preamble, .. Encoding.Latin1.GetBytes("Müller")];
-        Should.Throw<IOException>(() => TextFile.Read(new MemoryStream(name), "names")).Message.ShouldContain("is not UTF-8");
+        Should.Throw<IOException>(() => TextFile.Read(new MemoryStream(name), "names")).Message.ShouldContain("is not valid UTF-8");
     }
 
     [Fact]

@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace Approvals.Host.Tests.Deploy;
 
 /// <summary>Runs the commands of the cluster, systemd and upgrade pages in order, on a Debian machine that has neither the server nor a database.</summary>
-[Trait("Run", "ByHand")]
+[Trait("Tier", "System")]
 public sealed class AdminGuideWalkTests(ServerRelease release) : IClassFixture<ServerRelease>
 {
     /// <summary>The addresses of Slack, of the mail server and of the webhook receiver lead to the program that plays them. It counts as public.</summary>
@@ -117,7 +117,7 @@ public sealed class AdminGuideWalkTests(ServerRelease release) : IClassFixture<S
     /// <summary>Waits until the approver was told in Slack and by mail, and the webhook of the decision.</summary>
     private static async Task ReceiveAsync(StreamReader outside, string approval)
     {
-        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(60));
         var missing = new HashSet<string>(StringComparer.Ordinal) { "slack DANN", "email ann@example.com", "webhook /approvals" };
         while (missing.Count > 0)
         {

@@ -5,6 +5,7 @@ namespace Approvals.Host.Tests.Deploy;
 
 /// <summary>Runs the examples in <c>docs/api.md</c>.</summary>
 [Collection(WithBrowserTestHost.Name)]
+[Trait("Tier", "System")]
 public sealed class ApiExampleTests(SharedBrowserTestHost shared)
 {
     private static readonly MarkdownPage Page = new("docs/api.md");

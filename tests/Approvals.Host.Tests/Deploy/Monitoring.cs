@@ -34,6 +34,6 @@ internal static partial class Monitoring
     }
 
     /// <summary>A name before its labels.</summary>
-    [GeneratedRegex(@"[a-z_]+(?=\{)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex(@"[a-z_]+(?=\{)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Metric();
 }

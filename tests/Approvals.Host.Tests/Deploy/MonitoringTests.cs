@@ -13,6 +13,7 @@ public sealed class MonitoringTests
         Monitoring.Metrics.Except(OfOthers, StringComparer.Ordinal).Except(DocumentedMetric.Read().SelectMany(metric => metric.Series), StringComparer.Ordinal).ShouldBeEmpty();
 
     [Fact]
+    [Trait("Tier", "Lint")]
     public void Every_alert_leads_to_a_heading_of_the_troubleshooting_page()
     {
         var anchors = new MarkdownPage("docs/troubleshooting.md").Anchors;
@@ -20,6 +21,7 @@ public sealed class MonitoringTests
     }
 
     [Fact]
+    [Trait("Tier", "System")]
     public async Task Prometheus_understands_every_query_of_the_dashboard()
     {
         using var command = new Command();

@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Deploy;
 
 /// <summary>What <c>./package</c> and the Dockerfile make, on machines that have nothing else.</summary>
-[Trait("Run", "ByHand")]
+[Trait("Tier", "Soak")]
 public sealed class ReleaseTests(CleanDebian debian) : IClassFixture<CleanDebian>, IDisposable
 {
     /// <summary>Somebody asks in the background with <c>ASK</c>, and goes on when the first question that waits for Ann is approved.</summary>
@@ -59,8 +59,10 @@ public sealed class ReleaseTests(CleanDebian debian) : IClassFixture<CleanDebian
         await BuildImageAsync("amd64");
 
         (await SizeOfAsync("root") - await SizeOfAsync("base")).ShouldBeLessThan(90_000_000);
-        await Measurement.ShouldBeBelowAsync(TimeSpan.FromSeconds(3), async () =>
-            TimeSpan.FromMilliseconds(int.Parse(await command.SucceedAsync(Script("image.sh"), "start", command.Directory), CultureInfo.InvariantCulture)));
+        var starts = new List<int>();
+        for (var i = 0; i < 5; i++)
+            starts.Add(int.Parse(await command.SucceedAsync(Script("image.sh"), "start", command.Directory), CultureInfo.InvariantCulture));
+        starts.Order().ElementAt(starts.Count / 2).ShouldBeLessThan(3_000, $"the median of these start times in ms: {string.Join(", ", starts)}");
     }
 
     [Fact]

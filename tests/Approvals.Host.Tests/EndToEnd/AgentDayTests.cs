@@ -13,7 +13,7 @@ namespace Approvals.Host.Tests.EndToEnd;
 /// The day of an approver with three agents, which ask for the 300 tool calls of the demonstration through their hooks. Everything is decided with the forms of the pages, and each form that is
 /// sent is a press. Looking costs none, because the desk goes on by itself. It measures a figure: other tests show what allowances and groups do.
 /// </summary>
-[Trait("Run", "ByHand")]
+[Trait("Tier", "Soak")]
 public sealed partial class AgentDayTests(ITestOutputHelper output) : IAsyncLifetime
 {
     private const int AtMostOneIn = 20;
@@ -54,12 +54,12 @@ public sealed partial class AgentDayTests(ITestOutputHelper output) : IAsyncLife
         while (!working.IsCompleted)
         {
             // The approver comes when every agent waits, so that the figure does not depend on who is faster.
-            var pending = await PendingAsync();
-            if (pending.Count == 0 || pending.Count != Volatile.Read(ref waiting))
-                await Task.WhenAny(working, Task.Delay(5));
-            else
-                foreach (var own in pending.GroupBy(question => question.Requester, question => question.Id, StringComparer.Ordinal))
-                    await decide(own.Key, [.. own]);
+            List<(string Id, string Requester)> pending = [];
+            await Eventually.Async(async () => working.IsCompleted || (pending = await PendingAsync()).Count > 0 && pending.Count == Volatile.Read(ref waiting));
+            if (working.IsCompleted)
+                break;
+            foreach (var own in pending.GroupBy(question => question.Requester, question => question.Id, StringComparer.Ordinal))
+                await decide(own.Key, [.. own]);
         }
 
         await working;
@@ -124,6 +124,6 @@ public sealed partial class AgentDayTests(ITestOutputHelper output) : IAsyncLife
         ((int)answer.StatusCode).ShouldBeLessThan(400, path);
     }
 
-    [GeneratedRegex("""name="__RequestVerificationToken" value="(?<token>[^"]+)""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex("""name="__RequestVerificationToken" value="(?<token>[^"]+)""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex TokenField();
 }

@@ -12,7 +12,7 @@ public abstract partial class AllowanceTests
         var agent = await AgentAsync();
         var other = await AskAsync(agent, "/b");
         var calls = await Task.WhenAll(Enumerable.Range(0, 5).Select(_ => AskAsync(agent, "/a")));
-        var waitOnOtherNode = services.Two.GetAsync(agent, $"/api/approvals/{calls[1].Id}/decision?wait=30");
+        var waitOnOtherNode = services.Two.GetAsync(agent, $"/api/approvals/{calls[1].Id}/decision?wait=60");
 
         (await AllowAsync(calls[0], 10)).Json.GetProperty("allowance").GetProperty("used").GetInt32().ShouldBe(4);
         (await waitOnOtherNode).Expect(200).Text.ShouldContain("\"approved\"");

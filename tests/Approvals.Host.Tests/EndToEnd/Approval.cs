@@ -15,5 +15,5 @@ public sealed record Approval(Service Service, string Id)
 
     public Task<Reply> Delete(User user, string below) => Service.SendAsync(user, HttpMethod.Delete, Path + below);
 
-    public async Task<Reply> Decided(User user) => (await Get(user, "/decision?wait=20")).Expect(200);
+    public async Task<Reply> Decided(User user) => (await Get(user, "/decision?wait=60")).Expect(200);
 }

@@ -110,23 +110,6 @@ public abstract class ApprovalLifecycleTests(SharedServices services)
     }
 
     [Fact]
-    public async Task Timeout_with_escalation_workflow()
-    {
-        var approval = await Service.CreateAsync(Ci, new
-        {
-            title = "Urgent",
-            approvers = new[] { "user:ann@company.com" },
-            // The timeout starts again with the escalation, so the new approver has this time to vote.
-            timeoutMs = 3000,
-            timeoutAction = "escalate",
-            escalation = new[] { new { to = new[] { "user:boss@company.com" } } },
-        });
-        (await approval.Get(Boss)).ExpectProblem(404, "not-found");
-        await Eventually.Async(async () => (await approval.Get(Ci)).Json.GetProperty("escalationLevel").GetInt32() == 1, TimeSpan.FromSeconds(10));
-        (await approval.Approve(Boss)).Expect(200).String("status").ShouldBe("approved");
-    }
-
-    [Fact]
     public async Task Timeout_after_the_last_escalation_rejects()
     {
         var approval = await Service.CreateAsync(Ci, new

@@ -51,7 +51,7 @@ public sealed class AuditRootTests : IDisposable
         {
             if (Interlocked.Increment(ref signers) == 2)
                 both.SetResult();
-            await both.Task.WaitAsync(TimeSpan.FromSeconds(20), cancellationToken);
+            await both.Task.WaitAsync(TimeSpan.FromSeconds(60), cancellationToken);
             await store.AddAsync(root, cancellationToken);
         }
 

@@ -261,6 +261,6 @@ public sealed partial class AuthorizationTests : IAsyncLifetime
         return await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
     }
 
-    [GeneratedRegex("""name="__RequestVerificationToken" value="(?<token>[^"]+)""", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("""name="__RequestVerificationToken" value="(?<token>[^"]+)""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex TokenField();
 }

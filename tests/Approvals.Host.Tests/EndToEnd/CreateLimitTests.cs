@@ -1,3 +1,4 @@
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.EndToEnd;
@@ -12,7 +13,7 @@ public sealed class CreateLimitTests
     [Fact]
     public async Task Creates_on_one_node_count_on_the_other()
     {
-        var connectionString = await SharedPostgres.CreateDatabaseAsync();
+        var connectionString = await PreparedDatabase.OnPostgresAsync();
         (string, string) limit = ("RateLimits:CreatesPerMinute", Most.ToString(System.Globalization.CultureInfo.InvariantCulture));
         await using var one = new Service("postgres", connectionString, limit);
         await using var two = new Service("postgres", connectionString, limit);

@@ -9,6 +9,18 @@ namespace Approvals.Host.Tests.EndToEnd;
 /// <summary>Compares the OpenAPI document with the running service: the responses of every operation must match their schemas.</summary>
 public sealed class DescriptionTests(SqliteServices services) : IClassFixture<SqliteServices>, IAsyncLifetime
 {
+    /// <summary>Signals all sessions first and then waits for them together, because pg_terminate_backend would wait 100 ms for each one.</summary>
+    private const string EndSessions = """
+        DO $$
+        DECLARE pids int[] := ARRAY(SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid());
+        BEGIN
+          PERFORM pg_terminate_backend(pid) FROM unnest(pids) pid;
+          WHILE EXISTS (SELECT FROM pg_stat_activity WHERE pid = ANY (pids)) LOOP
+            PERFORM pg_sleep(0.002), pg_stat_clear_snapshot();
+          END LOOP;
+        END $$
+        """;
+
     private static readonly User Ci = User.Of("ci@company.com", ["requester"]);
     private static readonly User Ann = User.Approver("ann@company.com", "security");
     private static readonly User Bob = User.Approver("bob@company.com", "security");
@@ -35,10 +47,10 @@ public sealed class DescriptionTests(SqliteServices services) : IClassFixture<Sq
     [Fact]
     public async Task Every_operation_succeeds_right_after_PostgreSQL_has_ended_all_sessions()
     {
-        var database = await SharedPostgres.CreateDatabaseAsync();
+        var database = await PreparedDatabase.OnPostgresAsync();
         await using var node = service = new Service("postgres", database);
         _ = node.Client;
-        before = () => PostgresServer.EndSessionsAsync(database);
+        before = () => PostgresServer.ExecuteAsync(database, EndSessions);
         await CallEveryOperationAsync();
     }
 

@@ -75,7 +75,7 @@ public sealed class LostAnswerTests(ServiceWithBreakableDatabase wired)
         var lost = wire.LoseAnswerTo(text);
 
         var first = await Task.WhenAll(approvals.Select(approval => approval.Approve(Ann, new { comment = text })));
-        await lost.WaitAsync(TimeSpan.FromSeconds(20));
+        await lost.WaitAsync(TimeSpan.FromSeconds(60));
 
         foreach (var reply in first.Where(reply => reply.Status != 200))
             reply.ExpectProblem(503, "unavailable");
@@ -107,7 +107,7 @@ public sealed class LostAnswerTests(ServiceWithBreakableDatabase wired)
         var lost = wire.LoseAnswerTo(text, when);
         var reply = await command();
         reply.ExpectProblem(503, "unavailable");
-        await lost.WaitAsync(TimeSpan.FromSeconds(20));
+        await lost.WaitAsync(TimeSpan.FromSeconds(60));
         reply.RetryAfter.ShouldNotBeNull().ShouldBeGreaterThan(TimeSpan.Zero);
     }
 

@@ -24,6 +24,8 @@ public sealed class OverloadTests(ServiceWithBreakableDatabase wired)
         // After a connection that another test broke, the service does not query the database for a moment.
         await Eventually.Async(async () => (await service.PostAsync(Requester, "/api/approvals", new { title = "Is it there?" })).Status == 201);
         var approvals = await Task.WhenAll(Enumerable.Range(0, Burst).Select(_ => service.CreateAsync(Requester, new { title = "Deploy" })));
+        // The first request of a user reads the database, so without this one every vote would wait before it reaches the limit.
+        (await approvals[0].Get(Ann)).Expect(200);
         var options = service.Services.GetRequiredService<ActorOptions>();
         var usual = options.MaxInFlight;
 

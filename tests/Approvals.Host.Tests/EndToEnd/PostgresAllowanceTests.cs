@@ -9,9 +9,9 @@ public sealed class PostgresAllowanceTests(PostgresServices services) : Allowanc
     public async Task Request_that_can_be_allowed_is_put_off_while_a_node_is_up_that_knows_no_allowances()
     {
         var agent = await AgentAsync();
-        await PostgresServer.ExecuteAsync(services.Database, """
+        await PostgresServer.ExecuteAsync(services.Database, $"""
             INSERT INTO cluster_nodes (id, state, version, started_at, heartbeat_at, armed, akka_address, akka_uid, schema_version)
-            VALUES ('before-allowances', 'up', '0.1.0', now(), now() + interval '1 hour', 0, 'akka.tcp://approvals@127.0.0.1:1', 1, 25)
+            VALUES ('before-allowances', 'up', '0.1.0', now(), now() + interval '1 hour', 0, 'akka.tcp://approvals@127.0.0.1:{Ports.Free()}', 1, 25)
             """);
         try
         {

@@ -10,9 +10,9 @@ public sealed class PostgresNamedPolicyTests(PostgresServices services) : NamedP
     public async Task What_an_older_node_would_misread_is_put_off_while_one_is_up_and_keeps_such_nodes_from_starting_afterwards()
     {
         var asked = new { title = "Deploy", approvers = new[] { "user:ann@company.com" }, validForMs = 60_000 };
-        await PostgresServer.ExecuteAsync(services.Database, """
+        await PostgresServer.ExecuteAsync(services.Database, $"""
             INSERT INTO cluster_nodes (id, state, version, started_at, heartbeat_at, armed, akka_address, akka_uid)
-            VALUES ('older', 'up', '0.1.0', now(), now() + interval '1 hour', 0, 'akka.tcp://approvals@127.0.0.1:1', 1);
+            VALUES ('older', 'up', '0.1.0', now(), now() + interval '1 hour', 0, 'akka.tcp://approvals@127.0.0.1:{Ports.Free()}', 1);
             UPDATE schema_migrations SET compatible_from = 1
             """);
         try

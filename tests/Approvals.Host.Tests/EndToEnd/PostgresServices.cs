@@ -1,3 +1,4 @@
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.EndToEnd;
@@ -8,7 +9,7 @@ public sealed class PostgresServices : SharedServices
 
     public override async Task InitializeAsync()
     {
-        Database = await SharedPostgres.CreateDatabaseAsync();
+        Database = await PreparedDatabase.OnPostgresAsync();
         (One, Two) = (new Service("postgres", Database), new Service("postgres", Database));
         _ = One.Client;
         _ = Two.Client;

@@ -1,3 +1,4 @@
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.EndToEnd;
@@ -7,7 +8,7 @@ public sealed class PostgresStreamTests(PostgresServices services) : StreamTests
 {
     private readonly Service other = services.Two;
 
-    protected override async Task<Service> StartOwnAsync() => new("postgres", await SharedPostgres.CreateDatabaseAsync());
+    protected override async Task<Service> StartOwnAsync() => new("postgres", await PreparedDatabase.OnPostgresAsync());
 
     [Fact]
     public async Task Stream_sends_changes_of_another_node_and_accepts_its_positions()
@@ -64,7 +65,7 @@ public sealed class PostgresStreamTests(PostgresServices services) : StreamTests
     [Fact]
     public async Task Stream_sends_a_reset_when_commits_were_lost_and_other_events_have_their_positions()
     {
-        var (database, auditor) = (await SharedPostgres.CreateDatabaseAsync(), User.Of("audrey", ["auditor"]));
+        var (database, auditor) = (await PreparedDatabase.OnPostgresAsync(), User.Of("audrey", ["auditor"]));
         await using var node = new Service("postgres", database);
         await node.CreateAsync(Ci, new { title = "Kept" });
         var lost = await node.CreateAsync(Ci, new { title = "Lost" });

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Domain.Json;
+using Approvals.Testing;
 
 namespace Approvals.Host.Tests.EndToEnd;
 
@@ -41,15 +42,17 @@ public abstract class ReceiptTests(SharedServices services, Jose jose) : IClassF
     }
 
     [Fact]
+    [Trait("Kind", "Property")]
     public async Task Receipt_with_one_changed_character_is_invalid()
     {
         var (receipt, keySet) = (await ReceiptAsync(services.One, (await DecidedAsync()).Id), await KeySetAsync(services.One));
-        var random = new Random(16);
-        for (var i = 0; i < 200; i++)
+        var seed = Rounds.Seed();
+        var random = new Random(seed);
+        for (var i = 0; i < Rounds.Of(50); i++)
         {
             var at = random.Next(receipt.Length - 1);
             var other = receipt[at] == 'A' ? 'B' : 'A';
-            (await jose.VerifyAsync(receipt[..at] + other + receipt[(at + 1)..], keySet)).ShouldNotStartWith("{");
+            (await jose.VerifyAsync(receipt[..at] + other + receipt[(at + 1)..], keySet)).ShouldNotStartWith("{", customMessage: $"APPROVALS_SEED={seed}");
         }
     }
 

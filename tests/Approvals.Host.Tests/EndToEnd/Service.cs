@@ -2,6 +2,7 @@ using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using Approvals.Actors.Cluster;
 using Approvals.Host.Operations;
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
@@ -26,9 +27,9 @@ public sealed class Service : IAsyncDisposable
             builder.UseSetting("Database:Provider", provider);
             builder.UseSetting("RateLimits:PermitsPerMinute", "0");
             builder.UseSetting("Database:ConnectionString", connectionString ?? $"Data Source={Path.Combine(directory, "approvals.db")}");
-            builder.UseSetting("Auth:Jwt:SigningKey", Tokens.SigningKey);
+            builder.UseSetting("Auth:Jwt:SigningKey", Testing.Tokens.SigningKey);
             builder.UseSetting("Cluster:DrainDelay", "0");
-            foreach (var (key, value) in settings)
+            foreach (var (key, value) in settings.Prepend(TestLimits.Setting))
                 builder.UseSetting(key, value);
             builder.ConfigureTestServices(services => services.Replace(ServiceDescriptor.Singleton<INodeExit, HostExit>()));
             builder.ConfigureTestServices(services => ChangeServices?.Invoke(services));
@@ -96,7 +97,7 @@ public sealed class Service : IAsyncDisposable
     private HttpClient WarmClient()
     {
         var client = factory.CreateClient();
-        Services.GetRequiredService<Readiness>().WhenWarm.Wait(TimeSpan.FromSeconds(20)).ShouldBeTrue("the service did not become warm");
+        Services.GetRequiredService<Readiness>().WhenWarm.Wait(TimeSpan.FromSeconds(60)).ShouldBeTrue("the service did not become warm");
         return client;
     }
 

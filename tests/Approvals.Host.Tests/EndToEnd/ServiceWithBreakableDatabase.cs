@@ -1,3 +1,4 @@
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.EndToEnd;
@@ -11,7 +12,7 @@ public sealed class ServiceWithBreakableDatabase : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        var database = await SharedPostgres.CreateDatabaseAsync();
+        var database = await PreparedDatabase.OnPostgresAsync();
         Wire = TcpLink.ToDatabase(database);
         Service = new Service("postgres", Wire.Over(database));
     }

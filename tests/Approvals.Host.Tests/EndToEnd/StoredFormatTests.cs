@@ -20,9 +20,13 @@ public sealed class StoredFormatTests : IDisposable
 {
     private const string Key = "ak_of_the_program_that_asks_in_these_tests";
 
-    private static readonly User Auditor = User.Of("alice", ["auditor"]);
 
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-formats-").FullName;
+
+    /// <summary>How far the clock of the service is ahead of the system clock.</summary>
+    private TimeSpan clockOffset;
+
+    private User Auditor => UserOf("alice", ["auditor"], []);
 
     public void Dispose() => Directory.Delete(directory, recursive: true);
 
@@ -38,7 +42,7 @@ public sealed class StoredFormatTests : IDisposable
         var lines = File.ReadLines(PathOf(format, provider + ".jsonl")).Select(line => JsonElement.Parse(line)).ToList();
         var database = await RestoreAsync(format, provider);
         await using var webhooks = await Receiver.StartAsync();
-        await using var service = Start(provider, database, webhooks);
+        await using var service = Start(provider, database, webhooks, await SetClockAsync(format, provider, database));
 
         // The service sends the messages that wait, so what it says of them changes meanwhile.
         var waiting = lines[0].GetProperty("waiting").EnumerateObject().ToDictionary(message => message.Name, message => message.Value.GetString());
@@ -81,7 +85,8 @@ public sealed class StoredFormatTests : IDisposable
     public async Task Receipt_of_a_released_version_is_verified_with_the_key_set_of_today()
     {
         using var jose = new Jose();
-        await using var service = new Service("sqlite", await RestoreAsync(2, "sqlite"));
+        var database = await RestoreAsync(2, "sqlite");
+        await using var service = new Service("sqlite", database, await SetClockAsync(2, "sqlite", database));
         var receipt = (await File.ReadAllTextAsync(PathOf(2, "sqlite.jws"))).Trim();
         var verified = await jose.VerifyAsync(receipt, await service.Client.GetStringAsync("/.well-known/jwks.json"));
         JsonElement.Parse(verified).GetProperty("payload").GetProperty("cause").GetString().ShouldNotBeNullOrEmpty();
@@ -161,32 +166,65 @@ public sealed class StoredFormatTests : IDisposable
         _ => JsonElement.DeepEquals(then, now) ? [] : [new Difference(path, then, now)],
     };
 
-    private static User UserOf(JsonElement user) => user.ValueKind == JsonValueKind.Null ? Auditor
+    private User UserOf(JsonElement user) => user.ValueKind == JsonValueKind.Null ? Auditor
         : user.TryGetProperty("key", out var key) ? new User("ci", key.GetString()!)
-        : User.Of(user.GetProperty("name").GetString()!, Texts(user.GetProperty("roles")), Texts(user.GetProperty("groups")));
+        : UserOf(user.GetProperty("name").GetString()!, Texts(user.GetProperty("roles")), Texts(user.GetProperty("groups")));
+
+    private User UserOf(string name, string[] roles, string[] groups) => new(name, Testing.Tokens.Create(name, roles, groups, clockOffset + TimeSpan.FromHours(12)));
 
     private static string[] Texts(JsonElement list) => [.. list.EnumerateArray().Select(text => text.GetString()!)];
 
-    private static Service Start(string provider, string database, Receiver webhooks) => new(
+    private static Service Start(string provider, string database, Receiver webhooks, (string, string) clock) => new(
         provider, database,
         [
-            ("Auth:ApiKeys:0:Key", Key), ("Auth:ApiKeys:0:Name", "ci"), ("Auth:ApiKeys:0:Roles:0", "requester"),
+            clock, ("Auth:ApiKeys:0:Key", Key), ("Auth:ApiKeys:0:Name", "ci"), ("Auth:ApiKeys:0:Roles:0", "requester"),
             ("Channels:Webhook:SigningSecret", "whsec_c2VjcmV0LW9mLXRoZS10ZXN0cw=="), ("Channels:Webhook:AllowPrivateNetworks", "true"),
             .. new[] { "ok", "busy", "gone" }.Select(name => ($"Channels:Webhook:Endpoints:{name}:Url", new Uri(webhooks.Url, name).ToString())),
         ]);
 
     private static async Task<string> RunAsync(string provider, string database, params string[] command)
     {
-        var (output, settings) = (new StringWriter { NewLine = "\n" }, Settings.Read(("Database:Provider", provider), ("Database:ConnectionString", database)));
+        var (output, settings) = (new StringWriter { NewLine = "\n" }, Settings.Read(TestLimits.Setting, ("Database:Provider", provider), ("Database:ConnectionString", database)));
         await OperatorCommands.RunAsync(command, () => settings, output, output);
         return output.ToString();
     }
 
     private static ServiceProvider Storage(string provider, string database) =>
-        new ServiceCollection().AddStorage(new DatabaseOptions { Provider = provider, ConnectionString = database }).BuildServiceProvider();
+        new ServiceCollection().AddStorage(new DatabaseOptions { Provider = provider, ConnectionString = database, TimeLimits = TestTimeLimits.High }).BuildServiceProvider();
 
     private static string PathOf(int format, string file) =>
         Path.Combine(AppContext.BaseDirectory, "../../../StoredFormats", format.ToString(CultureInfo.InvariantCulture), file);
+
+    /// <summary>
+    /// Sets the clocks of the service and its database to one day after the recording. Then the recorded retries and the overdue deadline are due, and nothing
+    /// else has expired, whatever today's date is.
+    /// </summary>
+    /// <returns>The setting for the service.</returns>
+    private async Task<(string, string)> SetClockAsync(int format, string provider, string database)
+    {
+        // The id of the approval that was created last is a version 7 UUID, which starts with its creation time.
+        var newest = JsonElement.Parse(File.ReadLines(PathOf(format, provider + ".jsonl")).First()).GetProperty("overdue").GetGuid();
+        var recorded = DateTimeOffset.FromUnixTimeMilliseconds(Convert.ToInt64(newest.ToString("N")[..12], 16));
+        clockOffset = recorded.AddDays(1) - TimeProvider.System.GetUtcNow();
+        var seconds = clockOffset.TotalSeconds.ToString("F0", CultureInfo.InvariantCulture);
+        if (provider == "postgres")
+        {
+            // A function hides the built-in one if its schema precedes pg_catalog in the search path.
+            var functions = new[] { "now", "clock_timestamp" }.Select(name =>
+                $"CREATE FUNCTION clock.{name}() RETURNS timestamptz LANGUAGE sql RETURN pg_catalog.{name}() + interval '{seconds} seconds';");
+            await PostgresServer.ExecuteAsync(database, $"""
+                CREATE SCHEMA clock;
+                {string.Concat(functions)}
+                -- After a recent start of the database server, a new node would wait for the heartbeat of the recorded one.
+                CREATE FUNCTION clock.pg_postmaster_start_time() RETURNS timestamptz LANGUAGE sql RETURN clock.now() - interval '1 day';
+                ALTER DATABASE {new NpgsqlConnectionStringBuilder(database).Database} SET search_path = public, clock, pg_catalog
+                """);
+        }
+
+        var file = Path.Combine(directory, "clock-offset");
+        await File.WriteAllTextAsync(file, seconds);
+        return ("Testing:ClockOffsetFile", file);
+    }
 
     /// <returns>The connection string.</returns>
     private async Task<string> RestoreAsync(int format, string provider)

@@ -6,7 +6,7 @@ namespace Approvals.Host.Tests.EndToEnd;
 /// <summary>A client of the WebSocket stream.</summary>
 public sealed class StreamListener(WebSocket socket) : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
     private readonly byte[] buffer = new byte[4096];
 

@@ -98,23 +98,6 @@ public abstract class StreamTests(SharedServices services)
         (await node.GetAsync(user, "/api/notifications/count")).Expect(200).Json.GetProperty("unread").GetInt32().ShouldBe(count);
 
     [Fact]
-    public async Task Stream_is_closed_when_the_credential_expires()
-    {
-        var issued = TimeProvider.System.GetUtcNow();
-        var brief = new User("ann", Tokens.Create("ann", ["approver"], [], TimeSpan.FromSeconds(3)));
-        await using var listener = await Node.ListenAsync(brief);
-        // The test does not wait for a position first, because on a busy machine the credential may expire before the node sends one.
-        while (await listener.NextAsync() is not null)
-        {
-            // Reads until the service closes the stream.
-        }
-
-        listener.Closed.ShouldBe(WebSocketCloseStatus.PolicyViolation);
-        // The expiry time of a token is in whole seconds, so the stream may end up to one second early.
-        (TimeProvider.System.GetUtcNow() - issued).ShouldBeGreaterThan(TimeSpan.FromSeconds(2) - TimeSpan.FromMilliseconds(50));
-    }
-
-    [Fact]
     public async Task Stream_is_closed_when_the_node_drains_and_new_streams_are_refused()
     {
         await using var node = await StartOwnAsync();

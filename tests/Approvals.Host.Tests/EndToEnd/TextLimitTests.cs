@@ -56,7 +56,7 @@ public sealed partial class TextLimitTests
     }
 
     /// <summary>Because the limit of a principal is for its name after folding, we do not match its sentence, "A name can have at most".</summary>
-    [GeneratedRegex("(?<=(Must be|of) at most )[0-9]+(?= characters)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("(?<=(Must be|of) at most )[0-9]+(?= characters)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Limit();
 
     /// <param name="Body">Has the long text in this field, and nothing else.</param>

@@ -193,13 +193,13 @@ public sealed partial class TextTests(TextTests.SharedService shared) : IClassFi
 
     private static string TextOf(string html) => Spaces().Replace(System.Net.WebUtility.HtmlDecode(Tags().Replace(html, "")), " ");
 
-    [GeneratedRegex(" data-pointer=\"[^\"]*\"", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(" data-pointer=\"[^\"]*\"", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Pointers();
 
-    [GeneratedRegex("<[^>]*>", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("<[^>]*>", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Tags();
 
-    [GeneratedRegex(@"\s+", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\s+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Spaces();
 
     public sealed class SharedService : IAsyncLifetime

@@ -1,4 +1,5 @@
 using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.GitHub;
@@ -39,10 +40,11 @@ public sealed class DeploymentNodeTests
     }
 
     [Fact]
+    [Trait("Tier", "System")]
     public async Task One_of_two_nodes_fetches_what_GitHub_could_not_deliver_and_the_other_goes_on_when_it_is_gone()
     {
         await using var github = await FakeGitHub.StartAsync();
-        var database = await SharedPostgres.CreateDatabaseAsync();
+        var database = await PreparedDatabase.OnPostgresAsync();
         await using var second = new Service("postgres", database, github.SettingsOf("2"));
         await using (var first = new Service("postgres", database, github.SettingsOf("1")))
         {

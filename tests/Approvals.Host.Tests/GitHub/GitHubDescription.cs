@@ -37,7 +37,7 @@ internal sealed class GitHubDescription
 
     private JsonNode? Find(string method, string path) => description["operations"]!.AsArray()
         .FirstOrDefault(call => call!["method"]!.GetValue<string>() == method
-            && Regex.IsMatch(path, $"^{Regex.Replace(call["path"]!.GetValue<string>(), @"\{\w+\}", "[^/]+", RegexOptions.None, TimeSpan.FromSeconds(1))}$", RegexOptions.None, TimeSpan.FromSeconds(1)));
+            && Regex.IsMatch(path, $"^{Regex.Replace(call["path"]!.GetValue<string>(), @"\{\w+\}", "[^/]+", RegexOptions.None, TimeSpan.FromSeconds(60))}$", RegexOptions.None, TimeSpan.FromSeconds(60)));
 
     private static string? FaultIn(JsonNode schema, string instance)
     {

@@ -5,6 +5,7 @@ using Approvals.Application.Keys;
 using Approvals.Channels.Email;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.EndToEnd;
+using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Host.Tests.Inbound;
@@ -358,7 +359,7 @@ public sealed class ConfirmationTests(ConfirmationTests.Services services) : ICl
 
     private static Service New(params (string, string)[] settings) => new(
         "sqlite", null,
-        [("Channels:Email:Host", "localhost"), ("Channels:Email:Port", "1"), ("Channels:Email:FromEmail", "a@example.com"), ("Channels:Email:ConfirmLinks", "true"), ("PublicUrl", "https://approvals.example.com"), .. settings]);
+        [("Channels:Email:Host", "localhost"), ("Channels:Email:Port", $"{Ports.Free()}"), ("Channels:Email:FromEmail", "a@example.com"), ("Channels:Email:ConfirmLinks", "true"), ("PublicUrl", "https://approvals.example.com"), .. settings]);
 
     private static Task<Approval> AskAsync(Service service, string body = """{"title":"Deploy","approvers":["user:ann@example.com"]}""") => service.CreateAsync(Ci, JsonElement.Parse(body));
 

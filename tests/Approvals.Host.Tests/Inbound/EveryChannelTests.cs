@@ -13,6 +13,7 @@ namespace Approvals.Host.Tests.Inbound;
 /// <summary>
 /// The whole service with a mail server, Slack, a webhook, a Teams workflow and Discord. Each of them is real software or a fake that is as strict.
 /// </summary>
+[Trait("Tier", "System")]
 public sealed partial class EveryChannelTests : IAsyncLifetime
 {
     private static readonly User Ci = User.Of("ci@example.com", ["requester"]);
@@ -102,6 +103,6 @@ public sealed partial class EveryChannelTests : IAsyncLifetime
 
     private static IEnumerable<string> TypesIn(Receiver receiver) => receiver.Calls.Select(call => JsonElement.Parse(call.Text).GetProperty("type").GetString()!);
 
-    [GeneratedRegex(@"https://approvals\.example\.com/r/(?<token>[A-Za-z0-9_-]+)\?verdict=approve", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"https://approvals\.example\.com/r/(?<token>[A-Za-z0-9_-]+)\?verdict=approve", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Link();
 }

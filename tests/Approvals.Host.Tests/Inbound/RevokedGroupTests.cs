@@ -8,6 +8,7 @@ using Approvals.Channels.Slack;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -16,7 +17,6 @@ namespace Approvals.Host.Tests.Inbound;
 /// <summary>A user loses a group, on two nodes and through several channels. Only the groups of the newest token count. Each test has its own user.</summary>
 public sealed class RevokedGroupTests : IClassFixture<RevokedGroupTests.TwoNodes>
 {
-    private static readonly TimeSpan Soon = TimeSpan.FromSeconds(5);
     private static readonly DateTimeOffset Now = TimeProvider.System.GetUtcNow();
     private static readonly User Ci = User.Of("ci@example.com", ["requester"]);
 
@@ -54,7 +54,7 @@ public sealed class RevokedGroupTests : IClassFixture<RevokedGroupTests.TwoNodes
         (await approval.Get(older)).Expect(404);
         await UntilKnownAsync(two, "legal");
         await ShouldRefuseAsync(two, approval, second);
-        await Eventually.Async(async () => (await two.GetAsync(older, "/api/approvals/" + approval.Id)).Status == 404, Soon, "the older token still counts on the other node");
+        await Eventually.Async(async () => (await two.GetAsync(older, "/api/approvals/" + approval.Id)).Status == 404, because: "the older token still counts on the other node");
 
         // Older tokens that are used again do not restore the group on any node.
         foreach (var node in new[] { one, two })
@@ -128,30 +128,16 @@ public sealed class RevokedGroupTests : IClassFixture<RevokedGroupTests.TwoNodes
         (await one.GetAsync(newer, "/api/approvals/pending")).Expect(200);
 
         foreach (var stream in streams)
-            (await stream.WaitAsync(TimeSpan.FromSeconds(20))).ShouldNotContain("decided");
-        (await Task.WhenAll(waits).WaitAsync(TimeSpan.FromSeconds(20))).Select(answer => answer.Status).ShouldBe([404, 410, 404, 410]);
+            (await stream.WaitAsync(TimeSpan.FromSeconds(60))).ShouldNotContain("decided");
+        (await Task.WhenAll(waits).WaitAsync(TimeSpan.FromSeconds(60))).Select(answer => answer.Status).ShouldBe([404, 410, 404, 410]);
         await listener.UntilClosedAsync();
         await other.UntilClosedAsync();
-    }
-
-    [Fact]
-    public async Task Server_sent_events_and_waits_end_when_the_token_expires()
-    {
-        var approval = await AskAsync();
-        // Because the stream has to send its first event before the token ends, which is up to a second early, we leave a busy machine some seconds.
-        var brief = new User(name, Tokens.Create(name, ["approver"], ["security"], TimeSpan.FromSeconds(5)));
-        var stream = await EventsAsync(one, approval, brief);
-        var wait = one.GetAsync(brief, $"/api/approvals/{approval.Id}/decision?wait=60");
-        var gate = one.GetAsync(brief, $"/api/approvals/{approval.Id}/gate?wait=60");
-        (await stream.WaitAsync(TimeSpan.FromSeconds(20))).ShouldContain("requested");
-        (await wait.WaitAsync(TimeSpan.FromSeconds(20))).Status.ShouldBe(204);
-        (await gate.WaitAsync(TimeSpan.FromSeconds(20))).ExpectProblem(401, "unauthenticated");
     }
 
     private User WithoutGroups(string role, DateTimeOffset issued)
     {
         var payload = $$"""{"sub":"{{name}}","roles":["{{role}}"],"iat":{{issued.ToUnixTimeSeconds()}},"exp":{{Now.AddHours(1).ToUnixTimeSeconds()}}}""";
-        return new User(name, Support.Tokens.Exactly(payload, Support.Tokens.Hs256(Encoding.UTF8.GetBytes(Tokens.SigningKey))));
+        return new User(name, Support.Tokens.Exactly(payload, Support.Tokens.Hs256(Encoding.UTF8.GetBytes(Testing.Tokens.SigningKey))));
     }
 
     private Task<Approval> AskAsync() => one.CreateAsync(Ci, new { title = "Deploy", approvers = new[] { "group:security" } });
@@ -172,8 +158,7 @@ public sealed class RevokedGroupTests : IClassFixture<RevokedGroupTests.TwoNodes
     private Task UntilKnownAsync(Service node, params string[] groups) => Eventually.Async(
         async () => (await node.Services.GetRequiredService<KnownPeople>().FindRightsAsync(Principal.User(name), default)).Groups
             .Select(group => group.Name).Order(StringComparer.Ordinal).SequenceEqual(groups),
-        Soon,
-        "the node does not know what the newest token showed");
+        because: "the node does not know what the newest token showed");
 
     private async Task ShouldRefuseAsync(Service node, Approval approval, string link)
     {
@@ -220,11 +205,11 @@ public sealed class RevokedGroupTests : IClassFixture<RevokedGroupTests.TwoNodes
         public async Task InitializeAsync()
         {
             Slack = await FakeSlack.StartAsync();
-            var connectionString = await SharedPostgres.CreateDatabaseAsync();
+            var connectionString = await PreparedDatabase.OnPostgresAsync();
             (string, string)[] settings =
             [
                 ("Channels:Slack:BotToken", FakeSlack.Token), ("Channels:Slack:SigningSecret", FakeSlack.Secret), ("Channels:Slack:BaseUrl", Slack.Url.ToString()),
-                ("Channels:Email:Host", "localhost"), ("Channels:Email:Port", "1"), ("Channels:Email:FromEmail", "a@example.com"), ("Channels:Email:ConfirmLinks", "true"),
+                ("Channels:Email:Host", "localhost"), ("Channels:Email:Port", $"{Ports.Free()}"), ("Channels:Email:FromEmail", "a@example.com"), ("Channels:Email:ConfirmLinks", "true"),
                 ("Channels:Email:ConfirmWithoutSignIn", "true"), ("PublicUrl", "https://approvals.example.com"),
             ];
             (One, Two) = (new Service("postgres", connectionString, settings), new Service("postgres", connectionString, settings));

@@ -7,6 +7,7 @@ using Approvals.Channels.Slack;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Domain.Notifications;
 using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -70,7 +71,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
     [Fact]
     public async Task Slack_button_works_right_after_PostgreSQL_has_ended_all_sessions()
     {
-        var database = await SharedPostgres.CreateDatabaseAsync();
+        var database = await PreparedDatabase.OnPostgresAsync();
         await using var node = new Service("postgres", database, Workspace.SettingsFor(slack));
         var approval = await node.CreateAsync(Ci, new { title = "Deploy", approvers = new[] { "user:" + ann.Email } });
         var message = await PostAsync(approval);
@@ -127,12 +128,21 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
     {
         var approval = await AskAsync();
         var message = await PostAsync(approval);
-        slack.Limited["users.info"] = TimeProvider.System.GetUtcNow().AddSeconds(2);
+        slack.Failing["users.info"] = (429, "ratelimited", 2);
+        try
+        {
+            (await PressAsync("approve", approval, message, ann)).ShouldBe(200);
+            await Eventually.Async(() => workspace.Retries.Delays.Contains(TimeSpan.FromSeconds(2)), because: "the retry does not wait as long as Slack asked");
+            await ShouldBeUndecidedAsync(approval);
+        }
+        finally
+        {
+            slack.Failing.Clear();
+        }
 
-        (await PressAsync("approve", approval, message, ann)).ShouldBe(200);
+        workspace.Retries.Release(upTo: TimeSpan.FromSeconds(2));
 
         (await approval.Decided(Ci)).Decision.GetProperty("by")[0].GetString().ShouldBe("user:" + ann.Email);
-        slack.Limited["users.info"].ShouldBeLessThanOrEqualTo(TimeProvider.System.GetUtcNow());
         AnswersTo(ann).ShouldBeEmpty("nobody notices two seconds");
     }
 
@@ -150,7 +160,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         try
         {
             await PressAsync("approve", approval, message, ann);
-            await Eventually.Async(() => AnswersTo(ann).Any(answer => answer.Contains(text, StringComparison.Ordinal)), TimeSpan.FromSeconds(30));
+            await RetryUntilAsync(() => AnswersTo(ann).Any(answer => answer.Contains(text, StringComparison.Ordinal)));
         }
         finally
         {
@@ -168,14 +178,18 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         {
             var (body, headers) = Signed(Press("approve", approval, message, ann, trigger: "trigger-revoked"));
             await SendAsync("interactions", body, headers);
-            await Eventually.Async(() => slack.CallsOf("response_url trigger-revoked").Any(), TimeSpan.FromSeconds(30));
+            await RetryUntilAsync(() => slack.CallsOf("response_url trigger-revoked").Any());
         }
         finally
         {
             slack.Failing.Clear();
         }
 
-        await approval.Decided(Ci);
+        await Eventually.Async(async () =>
+        {
+            workspace.Retries.Release(upTo: TimeSpan.FromSeconds(5));
+            return (await approval.Get(Ci)).String("status") == "approved";
+        });
         slack.CallsOf("response_url trigger-revoked").Single().Body.GetProperty("text").GetString()!.ShouldContain("hasn't been recorded yet");
     }
 
@@ -508,6 +522,13 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         JsonElement.Parse(text).GetProperty("challenge").GetString().ShouldBe("3eZbrw1aBm2rZgRNFdxV2595E9CY3gmdALWMmHkvFXO7tYXAYM8P");
     }
 
+    /// <summary>Ends the retry delays that are too short for the service to tell the user, until the condition is true.</summary>
+    private Task RetryUntilAsync(Func<bool> condition) => Eventually.Async(() =>
+    {
+        workspace.Retries.Release(upTo: TimeSpan.FromSeconds(2));
+        return condition();
+    });
+
     private FakeUser Add(string name, Action<FakeUser>? change = null) =>
         slack.Add($"{name}{number}@example.com", $"U0{name.ToUpperInvariant()}{number}", change);
 
@@ -655,6 +676,9 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
 
         public Service Service { get; private set; } = null!;
 
+        /// <summary>The delays before <see cref="Service"/> retries an interaction.</summary>
+        internal HeldTimers Retries { get; } = new();
+
         /// <summary>Takes every member of the workspace for an approver.</summary>
         public Service Lenient { get; private set; } = null!;
 
@@ -668,7 +692,14 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         {
             (Slack, Grid, Organisation) = (await FakeSlack.StartAsync(), await FakeSlack.StartAsync(), await FakeSlack.StartAsync());
             (Grid.Enterprise, Organisation.Enterprise, Organisation.IsOrganisation) = ("E0000001", "E0000001", true);
-            Service = new Service("sqlite", null, SettingsFor(Slack));
+            Service = new Service("sqlite", null, SettingsFor(Slack))
+            {
+                ChangeServices = services =>
+                {
+                    services.Remove(services.Single(one => one.ImplementationType == typeof(SlackInteractionProcessor)));
+                    services.AddHostedService(provider => ActivatorUtilities.CreateInstance<SlackInteractionProcessor>(provider, Retries));
+                },
+            };
             Lenient = new Service("sqlite", null, [.. SettingsFor(Grid), ("Channels:Slack:MembersAreApprovers", "true")]);
         }
 

@@ -296,7 +296,7 @@ public abstract class AuditCommandTests : IAsyncLifetime
     private async Task<(int Code, string Text, string Errors)> InvokeAsync(CancellationToken cancellationToken, params string[] words)
     {
         var (output, errors) = (new StringWriter { NewLine = "\n" }, new StringWriter { NewLine = "\n" });
-        var settings = Settings.Read(("Database:Provider", Database.Provider), ("Database:ConnectionString", Database.ConnectionString));
+        var settings = Settings.Read(TestLimits.Setting, ("Database:Provider", Database.Provider), ("Database:ConnectionString", Database.ConnectionString));
         var code = await OperatorCommands.RunAsync(["audit", .. words], () => settings, output, errors, cancellationToken: cancellationToken);
         return (code, output.ToString().TrimEnd('\n'), errors.ToString().TrimEnd('\n'));
     }

@@ -10,6 +10,7 @@ using Npgsql;
 namespace Approvals.Host.Tests.Operations;
 
 /// <summary>Runs the database commands of docs/backup.md and docs/upgrade.md under load, and checks that every acknowledged write survives.</summary>
+[Trait("Tier", "System")]
 public sealed partial class BackupTests : IDisposable
 {
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-backup-").FullName;
@@ -188,7 +189,7 @@ public sealed partial class BackupTests : IDisposable
         return folder;
     }
 
-    [GeneratedRegex("```(?<language>[a-z]+)\n(?<text>.*?)```", RegexOptions.Singleline | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex("```(?<language>[a-z]+)\n(?<text>.*?)```", RegexOptions.Singleline | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Block();
 
     /// <summary>Creates some 400 approvals a second, and remembers which of them were acknowledged.</summary>

@@ -20,15 +20,13 @@ namespace Approvals.Host.Tests.Operations;
 public sealed class DoctorCommandTests : IAsyncLifetime
 {
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-doctor-").FullName;
-    private MailServer mail = null!;
     private FakeSlack slack = null!;
     private Receiver receiver = null!;
 
-    public async Task InitializeAsync() => (mail, slack, receiver) = (await MailServer.StartAsync(), await FakeSlack.StartAsync(), await Receiver.StartAsync());
+    public async Task InitializeAsync() => (slack, receiver) = (await FakeSlack.StartAsync(), await Receiver.StartAsync());
 
     public async Task DisposeAsync()
     {
-        mail.Dispose();
         await slack.DisposeAsync();
         await receiver.DisposeAsync();
         Directory.Delete(directory, recursive: true);
@@ -40,32 +38,46 @@ public sealed class DoctorCommandTests : IAsyncLifetime
         var (code, text) = await RunAsync(Healthy);
         code.ShouldBe(0, text);
         text.ShouldEndWith("No problems found.\n");
-        foreach (var part in new[] { "database", "disk", "email", "slack", "slack webhook", "webhook default" })
+        foreach (var part in new[] { "database", "disk", "slack", "slack webhook", "webhook default" })
             text.ShouldContain(part);
         slack.Calls.Select(call => call.Method).ShouldNotContain("chat.postMessage");
         slack.Messages.ShouldBeEmpty();
         receiver.Calls.ShouldAllBe(call => call.Method == "HEAD");
 
-        // The first mail that arrives is the one that was asked for.
-        (await RunAsync(Healthy, "--send-to", "ann@example.com")).Code.ShouldBe(0);
-        (await mail.NextAsync()).To.ShouldBe(["ann@example.com"]);
         (code, text) = await RunAsync(Healthy, "--send-to", "#approvals");
         code.ShouldBe(0, text);
         slack.CallsOf("chat.postMessage").ShouldHaveSingleItem();
     }
 
     [Fact]
+    [Trait("Tier", "System")]
+    public async Task Mail_server_is_checked_and_gets_an_email_only_on_request()
+    {
+        using var mail = await MailServer.StartAsync();
+
+        var (code, text) = await RunAsync(WithEmail(mail.Port));
+
+        code.ShouldBe(0, text);
+        text.ShouldMatch("ok +email ");
+        // The first email that arrives is the one that was asked for.
+        (await RunAsync(WithEmail(mail.Port), "--send-to", "ann@example.com")).Code.ShouldBe(0);
+        (await mail.NextAsync()).To.ShouldBe(["ann@example.com"]);
+    }
+
+    [Fact]
     public async Task Mail_to_any_domain_is_reported()
     {
-        (await RunAsync(Healthy)).Text.ShouldMatch("notice email domains .*to any recipient.* → set Channels:Email:AllowedDomains");
-        (await RunAsync([.. Healthy, ("Channels:Email:AllowedDomains:0", "example.com")])).Text.ShouldNotContain("email domains");
+        var settings = WithEmail(Ports.Free());
+
+        (await RunAsync(settings)).Text.ShouldMatch("notice email domains .*to any recipient.* → set Channels:Email:AllowedDomains");
+        (await RunAsync([.. settings, ("Channels:Email:AllowedDomains:0", "example.com")])).Text.ShouldNotContain("email domains");
     }
 
     [Fact]
     public async Task GitHub_app_that_cannot_answer_is_reported()
     {
         await using var github = await FakeGitHub.StartAsync();
-        (await RunAsync(github.SettingsOf())).Text.ShouldMatch("ERROR  github .*lacks the permission to write deployments → ");
+        (await RunAsync(github.SettingsOf())).Text.ShouldMatch("ERROR  github .*is missing the permission to write deployments → ");
     }
 
     [Fact]
@@ -82,11 +94,11 @@ public sealed class DoctorCommandTests : IAsyncLifetime
     [Fact]
     public async Task Each_fault_is_reported_with_what_to_do()
     {
-        var nobody = Ports.Free().ToString(System.Globalization.CultureInfo.InvariantCulture);
+        var nobody = Ports.Free();
         var (code, text) = await RunAsync(
         [
-            .. Healthy.Where(setting => setting.Key is not ("Channels:Email:Port" or "Channels:Slack:BotToken" or "Channels:Webhook:AllowPrivateNetworks")),
-            ("Channels:Email:Port", nobody), ("Channels:Slack:BotToken", "xoxb-revoked"), ("Auth:Oidc:Authority", $"http://127.0.0.1:{nobody}"),
+            .. WithEmail(nobody).Where(setting => setting.Key is not ("Channels:Slack:BotToken" or "Channels:Webhook:AllowPrivateNetworks")),
+            ("Channels:Slack:BotToken", "xoxb-revoked"), ("Auth:Oidc:Authority", $"http://127.0.0.1:{nobody}"),
             ("Auth:Oidc:ClientId", "approvals"), ("Auth:Oidc:ClientSecret", "secret"),
         ]);
         code.ShouldBe(1);
@@ -121,14 +133,11 @@ public sealed class DoctorCommandTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Tier", "System")]
     public async Task Mail_server_that_refuses_the_name_of_the_service_is_reported()
     {
         using var postfix = await PostfixServer.StartAsync();
-        (string, string)[] settings =
-        [
-            .. Healthy.Where(setting => setting.Key != "Channels:Email:Port"),
-            ("Channels:Email:Port", postfix.Options().Port.ToString(System.Globalization.CultureInfo.InvariantCulture)),
-        ];
+        var settings = WithEmail(postfix.Options().Port);
         (await RunAsync(settings)).Code.ShouldBe(0);
 
         var (code, text) = await RunAsync([.. settings, ("Channels:Email:HeloName", "approvals-0")]);
@@ -257,16 +266,20 @@ public sealed class DoctorCommandTests : IAsyncLifetime
     private (string Key, string Value)[] Healthy =>
     [
         ("Database:ConnectionString", Path.Combine(directory, "data", "approvals.db")), ("Auth:Jwt:SigningKey", new string('k', 32)),
-        ("Channels:Email:Host", "localhost"), ("Channels:Email:Port", mail.Port.ToString(System.Globalization.CultureInfo.InvariantCulture)), ("Channels:Email:Security", "none"),
-        ("Channels:Email:FromEmail", "approvals@example.com"),
         ("Channels:Slack:BotToken", FakeSlack.Token), ("Channels:Slack:BaseUrl", slack.Url.AbsoluteUri), ("Channels:Slack:WebhookUrl", slack.WebhookUrl.AbsoluteUri),
         ("Channels:Webhook:Url", receiver.Url.AbsoluteUri), ("Channels:Webhook:SigningSecret", "a-secret-of-some-length"), ("Channels:Webhook:AllowPrivateNetworks", "true"),
+    ];
+
+    private (string Key, string Value)[] WithEmail(int port) =>
+    [
+        .. Healthy, ("Channels:Email:Host", "localhost"), ("Channels:Email:Port", port.ToString(System.Globalization.CultureInfo.InvariantCulture)),
+        ("Channels:Email:Security", "none"), ("Channels:Email:FromEmail", "approvals@example.com"),
     ];
 
     private static async Task<(int Code, string Text)> RunAsync((string Key, string Value)[] settings, params string[] words)
     {
         using var output = new StringWriter { NewLine = "\n" };
-        var code = await OperatorCommands.RunAsync(["doctor", .. words], () => ServiceSettings.Read(Settings.Configuration(settings), development: false), output, TextWriter.Null);
+        var code = await OperatorCommands.RunAsync(["doctor", .. words], () => ServiceSettings.Read(Settings.Configuration([TestLimits.Setting, .. settings]), development: false), output, TextWriter.Null);
         return (code, output.ToString());
     }
 }

@@ -43,7 +43,7 @@ public sealed class DrainTests : IDisposable
         time.Advance(TimeSpan.FromSeconds(4));
         drain.IsEnding.ShouldBeFalse();
         time.Advance(TimeSpan.FromSeconds(1));
-        await drained.WaitAsync(TimeSpan.FromSeconds(20));
+        await drained.WaitAsync(TimeSpan.FromSeconds(60));
         drain.IsEnding.ShouldBeTrue();
     }
 
@@ -51,7 +51,7 @@ public sealed class DrainTests : IDisposable
     public async Task Drain_has_no_delay_if_the_host_stops_itself()
     {
         lifetime.StopApplication();
-        await shutdown.DrainAsync().WaitAsync(TimeSpan.FromSeconds(20));
+        await shutdown.DrainAsync().WaitAsync(TimeSpan.FromSeconds(60));
         drain.IsEnding.ShouldBeTrue();
     }
 
@@ -63,7 +63,7 @@ public sealed class DrainTests : IDisposable
         var finished = shutdown.FinishRequestsAsync();
         finished.IsCompleted.ShouldBeFalse();
         server.EndRequests();
-        await finished.WaitAsync(TimeSpan.FromSeconds(20));
+        await finished.WaitAsync(TimeSpan.FromSeconds(60));
     }
 
     [Fact]
@@ -74,7 +74,7 @@ public sealed class DrainTests : IDisposable
         drain.IsDraining.ShouldBeTrue();
         (drain.IsEnding, lifetime.Stopped, node.IsStopping).ShouldBe((false, false, true));
         node.End();
-        SpinWait.SpinUntil(() => lifetime.Stopped, TimeSpan.FromSeconds(20)).ShouldBeTrue();
+        SpinWait.SpinUntil(() => lifetime.Stopped, TimeSpan.FromSeconds(60)).ShouldBeTrue();
     }
 
     [Fact]

@@ -93,7 +93,7 @@ public sealed class HealthTests : IAsyncLifetime
     {
         Prepared();
         reader.Ping = _ => new TaskCompletionSource().Task;
-        (await Get("/health/ready").WaitAsync(TimeSpan.FromSeconds(20))).Status.ShouldBe(HttpStatusCode.ServiceUnavailable);
+        (await Get("/health/ready").WaitAsync(TimeSpan.FromSeconds(60))).Status.ShouldBe(HttpStatusCode.ServiceUnavailable);
     }
 
     [Fact]

@@ -125,7 +125,7 @@ public sealed partial class MetricsTests(MetricsTests.Node node) : IClassFixture
         return found.Keys;
     }
 
-    [GeneratedRegex("""^(# HELP [a-z_]+ \S.*|# TYPE [a-z_]+ (counter|gauge|histogram)|[a-z_]+(\{([a-z_]+="([^"\\]|\\.)*",?)*\})? (-?[0-9.]+([eE][+-]?[0-9]+)?|NaN|\+Inf|-Inf))$""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex("""^(# HELP [a-z_]+ \S.*|# TYPE [a-z_]+ (counter|gauge|histogram)|[a-z_]+(\{([a-z_]+="([^"\\]|\\.)*",?)*\})? (-?[0-9.]+([eE][+-]?[0-9]+)?|NaN|\+Inf|-Inf))$""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex MetricLine();
 
     /// <summary>One line of the export.</summary>
@@ -147,6 +147,6 @@ public sealed partial class MetricsTests(MetricsTests.Node node) : IClassFixture
         }
     }
 
-    [GeneratedRegex("""[{,](?<name>[a-z_]+)=["]""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex("""[{,](?<name>[a-z_]+)=["]""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Label();
 }

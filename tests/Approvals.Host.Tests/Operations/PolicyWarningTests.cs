@@ -90,7 +90,7 @@ public sealed class PolicyWarningTests : IDisposable
     private static async Task<string> DoctorAsync(string database, params (string Key, string Value)[] settings)
     {
         using var output = new StringWriter();
-        var configuration = Settings.Configuration([("Database:ConnectionString", database), ("Auth:Jwt:SigningKey", Testing.Tokens.SigningKey), .. settings]);
+        var configuration = Settings.Configuration([TestLimits.Setting, ("Database:ConnectionString", database), ("Auth:Jwt:SigningKey", Testing.Tokens.SigningKey), .. settings]);
         await OperatorCommands.RunAsync(["doctor"], () => ServiceSettings.Read(configuration, development: false), output, TextWriter.Null);
         return output.ToString();
     }

@@ -10,7 +10,7 @@ public sealed class PostgresAuditCommandTests : AuditCommandTests
 {
     /// <summary>Every test has a copy, because the schema and the approvals with their connections cost more than most of the tests.</summary>
     private static readonly Lazy<Task<(DatabaseOptions Database, IReadOnlyList<Approval> Approvals)>> Original = new(
-        async () => await FillAsync(new DatabaseOptions { Provider = DatabaseOptions.Postgres, ConnectionString = await SharedPostgres.CreateDatabaseAsync() }));
+        async () => await FillAsync(new DatabaseOptions { Provider = DatabaseOptions.Postgres, ConnectionString = await SharedPostgres.CreateDatabaseAsync(), TimeLimits = TestTimeLimits.High }));
 
     protected override string WithoutTriggers => "SET session_replication_role = replica; ";
 
@@ -21,7 +21,7 @@ public sealed class PostgresAuditCommandTests : AuditCommandTests
         var copy = new NpgsqlConnectionStringBuilder(original.ConnectionString) { Database = $"audited_{Guid.NewGuid():N}" };
         await PostgresServer.ExecuteAsync(
             new NpgsqlConnectionStringBuilder(original.ConnectionString) { Database = "postgres" }.ConnectionString, $"CREATE DATABASE {copy.Database} TEMPLATE {server.Database}");
-        return (new DatabaseOptions { Provider = DatabaseOptions.Postgres, ConnectionString = copy.ConnectionString }, approvals);
+        return (new DatabaseOptions { Provider = DatabaseOptions.Postgres, ConnectionString = copy.ConnectionString, TimeLimits = TestTimeLimits.High }, approvals);
     }
 
     protected override string TimeLiteral(DateTimeOffset time) => $"'{time:O}'";

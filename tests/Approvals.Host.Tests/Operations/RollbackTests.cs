@@ -87,12 +87,13 @@ public sealed class RollbackTests : IDisposable
     {
         Provider = provider,
         ConnectionString = provider == DatabaseOptions.Postgres ? await SharedPostgres.CreateDatabaseAsync() : Path.Combine(directory, "approvals.db"),
+        TimeLimits = TestTimeLimits.High,
     };
 
     private static async Task<(int Code, string Output, string Errors)> MigrateAsync(DatabaseOptions database, params string[] options)
     {
         var (output, errors) = (new StringWriter { NewLine = "\n" }, new StringWriter { NewLine = "\n" });
-        var settings = Settings.Read(("Database:Provider", database.Provider), ("Database:ConnectionString", database.ConnectionString));
+        var settings = Settings.Read(TestLimits.Setting, ("Database:Provider", database.Provider), ("Database:ConnectionString", database.ConnectionString));
         var code = await OperatorCommands.RunAsync(["db", "migrate", .. options], () => settings, output, errors, cancellationToken: CancellationToken.None);
         return (code, output.ToString(), errors.ToString());
     }

@@ -1,6 +1,7 @@
 using Approvals.Application.Journal;
 using Approvals.Host.Operations;
 using Approvals.Host.Tests.Support;
+using Approvals.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 using Npgsql;
 
@@ -8,8 +9,6 @@ namespace Approvals.Host.Tests.Operations;
 
 public sealed class SchemaPreparationTests : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
-
     private readonly ManualTime time = new();
     private readonly DrainState drain = new();
     private readonly FakeLifetime lifetime = new();
@@ -39,7 +38,7 @@ public sealed class SchemaPreparationTests : IDisposable
         await preparation.StartingAsync(CancellationToken.None);
         readiness.SchemaPrepared.ShouldBeFalse();
         await preparation.StartAsync(CancellationToken.None);
-        await Eventually(() => readiness.SchemaPrepared);
+        await AdvanceUntilAsync(() => readiness.SchemaPrepared);
         schema.Calls.ShouldBe(4);
         lifetime.Stopped.ShouldBeFalse();
     }
@@ -51,7 +50,7 @@ public sealed class SchemaPreparationTests : IDisposable
         using var preparation = Preparation(new FakeSchema(readOnly, readOnly));
         await preparation.StartingAsync(CancellationToken.None);
         await preparation.StartAsync(CancellationToken.None);
-        await Eventually(() => readiness.SchemaPrepared);
+        await AdvanceUntilAsync(() => readiness.SchemaPrepared);
         lifetime.Stopped.ShouldBeFalse();
     }
 
@@ -69,7 +68,7 @@ public sealed class SchemaPreparationTests : IDisposable
         using var preparation = Preparation(new FakeSchema(new JournalUnavailableException("down"), new InvalidOperationException("fsync is off")));
         await preparation.StartingAsync(CancellationToken.None);
         await preparation.StartAsync(CancellationToken.None);
-        await Eventually(() => lifetime.Stopped);
+        await AdvanceUntilAsync(() => lifetime.Stopped);
         preparation.Refusal!.Message.ShouldBe("fsync is off");
     }
 
@@ -77,14 +76,9 @@ public sealed class SchemaPreparationTests : IDisposable
         new(schema, readiness, lifetime, time, NullLogger<SchemaPreparation>.Instance);
 
     /// <summary>Advances the clock until the condition is true.</summary>
-    private async Task Eventually(Func<bool> condition)
+    private Task AdvanceUntilAsync(Func<bool> condition) => Eventually.Async(() =>
     {
-        var started = System.Diagnostics.Stopwatch.StartNew();
-        while (!condition())
-        {
-            started.Elapsed.ShouldBeLessThan(Patience);
-            time.Advance(TimeSpan.FromSeconds(1));
-            await Task.Yield();
-        }
-    }
+        time.Advance(TimeSpan.FromSeconds(10));
+        return condition();
+    });
 }

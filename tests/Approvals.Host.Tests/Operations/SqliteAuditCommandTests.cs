@@ -2,6 +2,7 @@ using System.Data.Common;
 using System.Globalization;
 using Approvals.Domain;
 using Approvals.Storage;
+using Approvals.Testing;
 using Microsoft.Data.Sqlite;
 
 namespace Approvals.Host.Tests.Operations;
@@ -16,6 +17,7 @@ public sealed class SqliteAuditCommandTests : AuditCommandTests
     {
         Provider = DatabaseOptions.Sqlite,
         ConnectionString = Path.Combine(directory, "approvals.db"),
+        TimeLimits = TestTimeLimits.High,
     });
 
     protected override string TimeLiteral(DateTimeOffset time) => time.ToUnixTimeMilliseconds().ToString(CultureInfo.InvariantCulture);

@@ -5,6 +5,7 @@ using System.Net.Sockets;
 namespace Approvals.Host.Tests.Operations;
 
 /// <summary>Starts the service in its own process with a wrong configuration, and checks what the operator sees.</summary>
+[Trait("Tier", "System")]
 public sealed class StartTests : IDisposable
 {
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-start-").FullName;

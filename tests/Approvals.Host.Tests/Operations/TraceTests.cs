@@ -4,6 +4,7 @@ using Approvals.Application.Cluster;
 using Approvals.Channels.Tests.Support;
 using Approvals.Host.Operations;
 using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -107,7 +108,7 @@ public sealed class TraceTests(TraceTests.TwoNodes nodes) : IClassFixture<TraceT
         public async Task InitializeAsync()
         {
             receiver = await Receiver.StartAsync();
-            var database = await SharedPostgres.CreateDatabaseAsync();
+            var database = await PreparedDatabase.OnPostgresAsync();
             Service Node() => new("postgres", database, ("Channels:Webhook:Url", receiver.Url.ToString()), ("Channels:Webhook:AllowPrivateNetworks", "true"));
             (One, Two) = (Node(), Node());
             _ = (One.Client, Two.Client);

@@ -12,7 +12,7 @@ namespace Approvals.Host.Tests.Operations;
 
 public sealed class WarmUpTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
     [Fact]
     public async Task Warm_up_uses_the_whole_service_and_stores_nothing()

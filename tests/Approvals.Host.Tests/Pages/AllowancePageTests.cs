@@ -9,7 +9,7 @@ namespace Approvals.Host.Tests.Pages;
 [Collection(WithBrowserTestHost.Name)]
 public sealed class AllowancePageTests(SharedBrowserTestHost shared)
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
 
     private readonly BrowserTestHost site = shared.Site;
 

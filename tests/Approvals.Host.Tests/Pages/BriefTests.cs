@@ -109,15 +109,15 @@ public sealed partial class BriefTests(SharedBrowserTestHost shared)
 
     private static string PlainText(string html) => Blanks().Replace(WebUtility.HtmlDecode(Tags().Replace(html, "")), " ");
 
-    [GeneratedRegex("""<section class="brief".*?</section>""", RegexOptions.Singleline, 1000)]
+    [GeneratedRegex("""<section class="brief".*?</section>""", RegexOptions.Singleline, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Brief();
 
-    [GeneratedRegex("<details.*?</details>", RegexOptions.Singleline, 1000)]
+    [GeneratedRegex("<details.*?</details>", RegexOptions.Singleline, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Folded();
 
-    [GeneratedRegex("<[^>]*>", RegexOptions.None, 1000)]
+    [GeneratedRegex("<[^>]*>", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Tags();
 
-    [GeneratedRegex(@"[\s\u00a0]+", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"[\s\u00a0]+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Blanks();
 }

@@ -302,19 +302,19 @@ public sealed partial class ContextTests(ContextTests.SharedService service) : I
 
     private sealed record Row(string? Pointer, bool IsChanged, string Name, string Value);
 
-    [GeneratedRegex("""<tr (?<class>class="changed" )?data-pointer="(?<pointer>[^"]*)">\s*<th[^>]*>(?<name>.*?)</th>\s*<td[^>]*>(?<value>.*?)</td>""", RegexOptions.Singleline | RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("""<tr (?<class>class="changed" )?data-pointer="(?<pointer>[^"]*)">\s*<th[^>]*>(?<name>.*?)</th>\s*<td[^>]*>(?<value>.*?)</td>""", RegexOptions.Singleline | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Rows();
 
-    [GeneratedRegex("<details.*?</details>", RegexOptions.Singleline, 1000)]
+    [GeneratedRegex("<details.*?</details>", RegexOptions.Singleline, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Details();
 
-    [GeneratedRegex("<[^>]*>", RegexOptions.None, 1000)]
+    [GeneratedRegex("<[^>]*>", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Tags();
 
-    [GeneratedRegex(@"[\s\u00a0]+", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"[\s\u00a0]+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Blanks();
 
-    [GeneratedRegex(@" \((?<label>[a-z ]+)\)$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@" \((?<label>[a-z ]+)\)$", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex LabelOf();
 
     /// <summary>One service with its own database, for all tests of this class.</summary>

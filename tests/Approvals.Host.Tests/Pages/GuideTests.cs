@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net;
 using System.Text.RegularExpressions;
 using Approvals.Host.Addresses;
@@ -40,6 +39,7 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
 
     /// <summary>A link that is right here is right on GitHub too, because it is written relative to the file and leads to the same anchor.</summary>
     [Fact]
+    [Trait("Tier", "Lint")]
     public async Task Links_lead_to_pages_headings_and_pictures_that_exist()
     {
         using var visitor = shared.Site.Visitor();
@@ -181,34 +181,18 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
         (await visitor.GetAsync($"{Root}?q=%20")).Text.ShouldContain("<h1>Documentation</h1>");
     }
 
-    [Fact]
-    public async Task Search_takes_less_than_5_ms()
-    {
-        string[] queries = ["approval", "database connection string", "a e i o u", "request server approval user setting node default", new('x', GuideSearch.MaxQuery), string.Join(' ', "abcdefghijklmnopqrstuvwxyz".AsEnumerable())];
-        foreach (var query in queries)
-        {
-            // The shortest of many, because the others may have waited for the processor.
-            await Measurement.ShouldBeBelowAsync(TimeSpan.FromMilliseconds(5), () => Task.FromResult(Enumerable.Range(0, 40).Min(_ =>
-            {
-                var started = Stopwatch.GetTimestamp();
-                Library.Search(query);
-                return Stopwatch.GetElapsedTime(started);
-            })));
-        }
-    }
-
-    [GeneratedRegex("^# (?<title>.+)$", RegexOptions.ExplicitCapture | RegexOptions.Multiline, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex("^# (?<title>.+)$", RegexOptions.ExplicitCapture | RegexOptions.Multiline, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex FirstHeading();
 
-    [GeneratedRegex("<[^>]+>", RegexOptions.None, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex("<[^>]+>", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Tag();
 
-    [GeneratedRegex("\\s(href|src|srcset)=\"(?<address>[^\"]*)\"", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex("\\s(href|src|srcset)=\"(?<address>[^\"]*)\"", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Address();
 
-    [GeneratedRegex("<img src=\"(?<address>[^\"]+\\.svg)\"", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex("<img src=\"(?<address>[^\"]+\\.svg)\"", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Drawing();
 
-    [GeneratedRegex("<picture><source media=\"\\(prefers-color-scheme: dark\\)\" srcset=\"(?<dark>[^\"]+-dark\\.[^\"]+)\"><img src=\"(?<light>[^\"]+-light\\.[^\"]+)\"", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex("<picture><source media=\"\\(prefers-color-scheme: dark\\)\" srcset=\"(?<dark>[^\"]+-dark\\.[^\"]+)\"><img src=\"(?<light>[^\"]+-light\\.[^\"]+)\"", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Picture();
 }

@@ -42,7 +42,7 @@ public sealed partial class KeyPageTests(SharedBrowserTestHost shared)
         using var root = await site.SignedInAsync("root-keys@company.com", "operator");
         var refused = await SendAsync(root, Page, FormFields.Of((await root.GetAsync(Page)).Text, Page).With(("name", "ann@company.com")));
         refused.Status.ShouldBe(422);
-        refused.Text.ShouldContain("Must be the name of a service, without @.");
+        refused.Text.ShouldContain("Must be a valid service name that does not contain @.");
         FormFields.Of(refused.Text, Page).ShouldContain(("name", "ann@company.com"));
     }
 
@@ -93,9 +93,9 @@ public sealed partial class KeyPageTests(SharedBrowserTestHost shared)
         return (await client.GetAsync(new Uri("/api/approvals/pending", UriKind.Relative))).StatusCode;
     }
 
-    [GeneratedRegex("(?<=<code id=\"new-key\">)ak_[^<]+", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("(?<=<code id=\"new-key\">)ak_[^<]+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Secret();
 
-    [GeneratedRegex("action=\"(?<path>/keys/[^/]+/revoke)\"", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("action=\"(?<path>/keys/[^/]+/revoke)\"", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Revoke();
 }

@@ -106,7 +106,7 @@ public sealed class PolicyPageTests(SharedBrowserTestHost shared)
     {
         var answer = await person.GetAsync(path);
         answer.Status.ShouldBe(200, answer.Text);
-        var timeout = TimeSpan.FromSeconds(1);
+        var timeout = TimeSpan.FromSeconds(60);
         var text = System.Text.RegularExpressions.Regex.Replace(answer.Text, "<[^>]*>", " ", System.Text.RegularExpressions.RegexOptions.None, timeout);
         text = System.Text.RegularExpressions.Regex.Replace(WebUtility.HtmlDecode(text), @"\s+", " ", System.Text.RegularExpressions.RegexOptions.None, timeout);
         return text.Replace(" ,", ",", StringComparison.Ordinal).Replace(" .", ".", StringComparison.Ordinal);

@@ -20,7 +20,7 @@ public sealed class ReviewTests(SharedBrowserTestHost shared)
         var id = await AskAsync(new { title = "Pay", approvers = new[] { "user:ann-number@company.com" }, inputs = new[] { new { name = "amount", type = "number" } } });
         var refused = await VoteAsync(ann, id, ("input.amount", typed));
         refused.Status.ShouldBe(422);
-        refused.Text.ShouldContain("Expected a number such as 12.5.");
+        refused.Text.ShouldContain("Must be a number, such as 12.5.");
         FormFields.Of(refused.Text, $"/approvals/{id}/approve").ShouldContain(("input.amount", typed), "what was typed stays");
         (await VoteAsync(ann, id, ("input.amount", "12.5"))).Status.ShouldBe(303);
         var vote = (await ann.GetAsync("/api/approvals/" + id)).Json.GetProperty("votes")[0];
@@ -37,7 +37,7 @@ public sealed class ReviewTests(SharedBrowserTestHost shared)
         (await bob.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/approve")).Status.ShouldBe(200);
         var asked = await SendAsync(ann, $"/approvals/{id}/decide", [.. form, ("verdict", "approve")]);
         asked.Status.ShouldBe(412);
-        WebUtility.HtmlDecode(asked.Text).ShouldContain("Meanwhile stage “second” was opened, 2 of 2.");
+        WebUtility.HtmlDecode(asked.Text).ShouldContain("The request has moved to stage “second” (2 of 2).");
         (await SendAsync(ann, $"/approvals/{id}/approve", [.. FormFields.Of(asked.Text, $"/approvals/{id}/approve")])).Status.ShouldBe(303);
         (await ann.GetAsync("/api/approvals/" + id)).Json.GetProperty("status").GetString().ShouldBe("approved");
     }
@@ -45,7 +45,7 @@ public sealed class ReviewTests(SharedBrowserTestHost shared)
     [Fact]
     public async Task Approval_that_would_end_the_request_as_rejected_is_announced_before_it_is_confirmed()
     {
-        const string Warning = "Your approval would end this request as rejected: a later stage needs your vote too";
+        const string Warning = "Approving now would cause this request to be rejected: a later stage also needs your vote";
         using var ann = await site.SignedInAsync("ann-twice@company.com", "approver");
         var id = await AskAsync(TwoStages("user:ann-twice@company.com", "user:bob-twice@company.com"));
         foreach (var path in new[] { $"/approvals/{id}", $"/approvals/{id}/approve", $"/embed/cards/{id}" })
@@ -129,7 +129,7 @@ public sealed class ReviewTests(SharedBrowserTestHost shared)
             await ann.FormTokenAsync("/"), ("confirmed", "yes"), ("verdict", "reject"), ("ids", id + ":1"), (field.ToLowerInvariant(), "CHG-4711"), (field, "0815"));
         refused.Status.ShouldBe(400);
         var page = WebUtility.HtmlDecode(refused.Text);
-        page.ShouldContain($"The form sent the field “{field}” more than once. Nothing was done.");
+        page.ShouldContain($"The form contains the field “{field}” more than once. No changes were made.");
         page.ShouldContain($"{field}: CHG-4711");
         page.ShouldContain($"{field}: 0815");
         (await ann.GetAsync("/api/approvals/" + id)).Json.GetProperty("version").GetInt32().ShouldBe(1);

@@ -161,12 +161,12 @@ public sealed class RedeemTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemT
     [Fact]
     public async Task Policy_with_redeemCauses_is_not_saved_while_a_node_that_would_ignore_the_field_is_running()
     {
-        var database = await SharedPostgres.CreateDatabaseAsync();
+        var database = await PreparedDatabase.OnPostgresAsync();
         await using var service = new Service("postgres", database);
         _ = service.Client;
-        await PostgresServer.ExecuteAsync(database, """
+        await PostgresServer.ExecuteAsync(database, $"""
             INSERT INTO cluster_nodes (id, state, version, started_at, heartbeat_at, armed, akka_address, akka_uid, schema_version)
-            VALUES ('older', 'up', '0.1.0', now(), now() + interval '1 hour', 0, 'akka.tcp://approvals@127.0.0.1:1', 1, 28)
+            VALUES ('older', 'up', '0.1.0', now(), now() + interval '1 hour', 0, 'akka.tcp://approvals@127.0.0.1:{Ports.Free()}', 1, 28)
             """);
         Task<Reply> PutAsync(string[]? redeemCauses) => service.SendAsync(Root, HttpMethod.Put, "/api/policies/mixed", new { audiences = Document.Audiences, redeemCauses });
 
@@ -206,15 +206,15 @@ public sealed class RedeemTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemT
     [Fact]
     public async Task Token_that_has_ended_is_not_given_again()
     {
-        await using var service = new Service("sqlite", null, [.. nodes.Settings, ("Receipts:TokenLifetime", "1s")]);
+        var time = new MovableTime();
+        await using var service = new Service("sqlite", null, [.. nodes.Settings, ("Receipts:TokenLifetime", "2m")]) { ChangeServices = time.Register };
         _ = service.Client;
         await Policies.PutAsync(service.Services, "ended", Document);
         var approval = await service.CreateAsync(Ci, new { title = "Deploy", policy = "ended" });
         (await approval.Approve(Ann)).Expect(200);
         (await RedeemAsync(service, approval, new { audience = "vault" })).Expect(200);
-        Reply last = null!;
-        await Eventually.Async(async () => (last = await RedeemAsync(service, approval, new { audience = "vault" })).Status != 200, because: "the token did not end");
-        last.ExpectProblem(409, "already-redeemed");
+        time.Advance(TimeSpan.FromMinutes(2));
+        (await RedeemAsync(service, approval, new { audience = "vault" })).ExpectProblem(409, "already-redeemed");
     }
 
     [Fact]
@@ -266,7 +266,7 @@ public sealed class RedeemTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemT
         public override async Task InitializeAsync()
         {
             await File.WriteAllTextAsync(keyFile, "a key file of the tests with more than 32 bytes");
-            var database = await SharedPostgres.CreateDatabaseAsync();
+            var database = await PreparedDatabase.OnPostgresAsync();
             (One, Two) = (new Service("postgres", database, Settings), new Service("postgres", database, Settings));
             _ = One.Client;
             _ = Two.Client;

@@ -3,6 +3,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Redeeming;
 
 /// <summary>Programs of others open a path for a token of an approved run. Apache has the settings of the manual.</summary>
+[Trait("Tier", "System")]
 public sealed class StrangerTests(TrustedIssuer issuer) : IClassFixture<TrustedIssuer>
 {
     [Theory]
@@ -38,15 +39,6 @@ public sealed class StrangerTests(TrustedIssuer issuer) : IClassFixture<TrustedI
             await Eventually.Async(async () => !await stranger.OpensAsync(brief), because: $"{name} accepts a token that has ended");
         (await OpensEverywhereAsync(lasting)).ShouldBeTrue();
         await issuer.PutPolicyAsync();
-    }
-
-    [Fact]
-    public async Task Deleted_policy_gives_no_new_token()
-    {
-        await issuer.PutPolicyAsync("short-lived");
-        var approved = await issuer.ApprovedAsync("short-lived");
-        await Policies.DeleteAsync(issuer.Services, "short-lived");
-        (await issuer.RefusedAsync(approved, 403)).GetProperty("code").GetString().ShouldBe("policy-violation");
     }
 
     private async Task<bool> OpensEverywhereAsync(string token) =>

@@ -75,7 +75,7 @@ public sealed class TrustedIssuer : IAsyncLifetime
         var id = (await SendAsync(Key, "/api/approvals", new { title = "Deploy", policy }, 201)).GetProperty("id").GetString()!;
         if (!byTime)
             await SendAsync(Ann.Token, $"/api/approvals/{id}/approve", new { }, 200);
-        using var request = new HttpRequestMessage(HttpMethod.Get, $"/api/approvals/{id}/decision?wait=20") { Headers = { Authorization = new AuthenticationHeaderValue("Bearer", Key) } };
+        using var request = new HttpRequestMessage(HttpMethod.Get, $"/api/approvals/{id}/decision?wait=60") { Headers = { Authorization = new AuthenticationHeaderValue("Bearer", Key) } };
         using var answer = await client.SendAsync(request);
         ((int)answer.StatusCode).ShouldBe(200);
         return id;
@@ -92,6 +92,4 @@ public sealed class TrustedIssuer : IAsyncLifetime
         ((int)answer.StatusCode).ShouldBe(status, text);
         return JsonElement.Parse(text);
     }
-
-    internal Task<JsonElement> RefusedAsync(string approval, int status) => SendAsync(Key, $"/api/approvals/{approval}/redeem", new { audience = Audience }, status);
 }

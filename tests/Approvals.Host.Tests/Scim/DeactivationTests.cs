@@ -2,6 +2,7 @@ using Approvals.Application.OutOfOffice;
 using Approvals.Application.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support;
 using Approvals.Storage;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -47,7 +48,7 @@ public sealed class DeactivationTests
     public async Task Out_of_office_rule_of_a_deactivated_user_delegates_nothing(string provider, string membersAreApprovers)
     {
         await using var service = new Service(
-            provider, provider == DatabaseOptions.Postgres ? await SharedPostgres.CreateDatabaseAsync() : null,
+            provider, provider == DatabaseOptions.Postgres ? await PreparedDatabase.OnPostgresAsync() : null,
             ("Auth:Scim:Token", ScimClient.Token), ("Channels:Slack:MembersAreApprovers", membersAreApprovers));
         var directory = new ScimClient(service.Client);
         var id = await directory.CreateUserAsync(Name);

@@ -2,6 +2,7 @@ using Approvals.Application.People;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -10,8 +11,6 @@ namespace Approvals.Host.Tests.Scim;
 /// <summary>What the company's directory says decides on every node and through every channel. Each test has its own people and groups.</summary>
 public sealed class DirectoryRightsTests : IClassFixture<DirectoryRightsTests.TwoNodes>
 {
-    private static readonly TimeSpan Soon = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan Seconds = TimeSpan.FromSeconds(5);
     private static readonly User Ci = User.Of("ci@example.com", ["requester"]);
 
     private readonly FakeSlack slack;
@@ -43,7 +42,7 @@ public sealed class DirectoryRightsTests : IClassFixture<DirectoryRightsTests.Tw
                 await PressAsync(two, approval);
                 return (await approval.Get(Ci)).Expect(200).String("status") == "approved";
             },
-            Soon, "the other node does not count the vote");
+            because: "the other node does not count the vote");
 
         (await EmailLink.ApproveAsync(one, await LinkAsync(await AskAsync()))).ShouldBe(200);
     }
@@ -70,7 +69,7 @@ public sealed class DirectoryRightsTests : IClassFixture<DirectoryRightsTests.Tw
     }
 
     [Fact]
-    public async Task Groups_of_the_directory_replace_those_of_the_token_within_two_seconds_on_every_node()
+    public async Task Groups_of_the_directory_replace_those_of_the_token_on_every_node()
     {
         var group = await directory.CreateGroupAsync(team);
         var user = await directory.CreateUserAsync(name);
@@ -180,7 +179,7 @@ public sealed class DirectoryRightsTests : IClassFixture<DirectoryRightsTests.Tw
     private Task<Approval> AskAsync() => one.CreateAsync(Ci, new { title = "Deploy", approvers = new[] { "group:" + team } });
 
     private static Task UntilAsync(Service node, User user, Approval approval, int status) => Eventually.Async(
-        async () => (await node.GetAsync(user, "/api/approvals/" + approval.Id)).Status == status, status == 401 ? Seconds : Soon, $"the other node does not answer {status}");
+        async () => (await node.GetAsync(user, "/api/approvals/" + approval.Id)).Status == status, because: $"the other node does not answer {status}");
 
     private Task PressAsync(Service node, Approval approval) => SlackPress.ApproveAsync(node.Services, approval.Id, slackId);
 
@@ -197,12 +196,12 @@ public sealed class DirectoryRightsTests : IClassFixture<DirectoryRightsTests.Tw
         public async Task InitializeAsync()
         {
             Slack = await FakeSlack.StartAsync();
-            var connectionString = await SharedPostgres.CreateDatabaseAsync();
+            var connectionString = await PreparedDatabase.OnPostgresAsync();
             (string, string)[] settings =
             [
                 ("Auth:Scim:Token", ScimClient.Token), ("Channels:Slack:BotToken", FakeSlack.Token), ("Channels:Slack:SigningSecret", FakeSlack.Secret),
                 ("Channels:Slack:BaseUrl", Slack.Url.ToString()), ("Channels:Slack:MembersAreApprovers", "true"),
-                ("Channels:Email:Host", "localhost"), ("Channels:Email:Port", "1"), ("Channels:Email:FromEmail", "a@example.com"), ("Channels:Email:ConfirmLinks", "true"),
+                ("Channels:Email:Host", "localhost"), ("Channels:Email:Port", $"{Ports.Free()}"), ("Channels:Email:FromEmail", "a@example.com"), ("Channels:Email:ConfirmLinks", "true"),
                 ("Channels:Email:ConfirmWithoutSignIn", "true"), ("PublicUrl", "https://approvals.example.com"),
             ];
             (One, Two) = (new Service("postgres", connectionString, settings), new Service("postgres", connectionString, settings));

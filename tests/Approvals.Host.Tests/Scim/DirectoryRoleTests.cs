@@ -3,6 +3,7 @@ using Approvals.Channels.Tests.Slack;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.EndToEnd;
 using Approvals.Storage;
+using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Host.Tests.Scim;
@@ -30,7 +31,7 @@ public sealed class DirectoryRoleTests
         await using var service = new Service(
             DatabaseOptions.Sqlite, null, ("Auth:Scim:Token", ScimClient.Token), ("Auth:Roles:approver:0", "group:engineering"),
             ("Channels:Slack:BotToken", FakeSlack.Token), ("Channels:Slack:SigningSecret", FakeSlack.Secret), ("Channels:Slack:BaseUrl", slack.Url.ToString()),
-            ("Channels:Email:Host", "localhost"), ("Channels:Email:Port", "1"), ("Channels:Email:FromEmail", "a@example.com"), ("Channels:Email:ConfirmLinks", "true"),
+            ("Channels:Email:Host", "localhost"), ("Channels:Email:Port", $"{Ports.Free()}"), ("Channels:Email:FromEmail", "a@example.com"), ("Channels:Email:ConfirmLinks", "true"),
             ("Channels:Email:ConfirmWithoutSignIn", "true"), ("PublicUrl", "https://approvals.example.com"));
         var directory = new ScimClient(service.Client);
         var (group, user) = (await directory.CreateGroupAsync("engineering"), await directory.CreateUserAsync(Name));

@@ -1,4 +1,5 @@
 using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Scim;
@@ -248,7 +249,7 @@ public abstract class SuccessorTests(SuccessorTests.Company company)
     }
 
     private static User Named(string name, string role) =>
-        new(name, Tokens.Of(new { preferred_username = name, roles = new[] { role }, exp = TimeProvider.System.GetUtcNow().AddHours(12).ToUnixTimeSeconds() }));
+        new(name, Testing.Tokens.Of(new { preferred_username = name, roles = new[] { role }, exp = TimeProvider.System.GetUtcNow().AddHours(12).ToUnixTimeSeconds() }));
 
     /// <summary>A dated token is from 20 of the 30 s ahead that the service accepts, so that it is newer than whatever the test does before it is used.</summary>
     private User Account(string name, string subject, string issuer = "https://id.example.com", string? address = null, bool isDated = true, int issuedIn = 20)
@@ -267,7 +268,7 @@ public abstract class SuccessorTests(SuccessorTests.Company company)
             claims["iat"] = now + issuedIn;
         if (address is not null)
             (claims["email"], claims["email_verified"]) = (address, true);
-        return new User(name, Tokens.Of(claims));
+        return new User(name, Testing.Tokens.Of(claims));
     }
 
     private async Task SignInAsync(params User[] people)
@@ -298,7 +299,7 @@ public abstract class SuccessorTests(SuccessorTests.Company company)
         public Service Service { get; private set; } = null!;
 
         public async Task InitializeAsync() => Service = new Service(
-            provider, provider == "postgres" ? await SharedPostgres.CreateDatabaseAsync() : null, ("Auth:Scim:Token", ScimClient.Token), ("Auth:Jwt:NameClaim", "preferred_username"));
+            provider, provider == "postgres" ? await PreparedDatabase.OnPostgresAsync() : null, ("Auth:Scim:Token", ScimClient.Token), ("Auth:Jwt:NameClaim", "preferred_username"));
 
         public async Task DisposeAsync() => await Service.DisposeAsync();
     }

@@ -10,6 +10,9 @@ namespace Approvals.Host.Tests.Support;
 /// <summary>An OpenID provider on a loopback port. Tests can replace its signing key and make it fail.</summary>
 public sealed class Authority : IAsyncDisposable
 {
+    /// <summary>Shared by all instances, because generating an RSA key takes longer than a test.</summary>
+    private static readonly byte[] FirstKey = NewPrivateKey();
+
     private readonly WebApplication app;
     private int fetches;
 
@@ -31,7 +34,7 @@ public sealed class Authority : IAsyncDisposable
 
     public bool Broken { get; set; }
 
-    public RsaSecurityKey Key { get; private set; } = NewKey();
+    public RsaSecurityKey Key { get; private set; } = KeyOf(FirstKey);
 
     public SigningCredentials Rs256 => new(Key, SecurityAlgorithms.RsaSha256);
 
@@ -42,7 +45,7 @@ public sealed class Authority : IAsyncDisposable
         return authority;
     }
 
-    public void RotateKey() => Key = NewKey();
+    public void RotateKey() => Key = KeyOf(NewPrivateKey());
 
     /// <summary>The public key as PEM. An attacker who knows only this key could try to use it as an HMAC secret.</summary>
     public byte[] PublicKeyPem() => System.Text.Encoding.UTF8.GetBytes(Key.Rsa.ExportSubjectPublicKeyInfoPem());
@@ -53,7 +56,18 @@ public sealed class Authority : IAsyncDisposable
         await app.DisposeAsync();
     }
 
-    private static RsaSecurityKey NewKey() => new(RSA.Create(2048)) { KeyId = Guid.NewGuid().ToString("N") };
+    private static byte[] NewPrivateKey()
+    {
+        using var rsa = RSA.Create(2048);
+        return rsa.ExportRSAPrivateKey();
+    }
+
+    private static RsaSecurityKey KeyOf(byte[] privateKey)
+    {
+        var rsa = RSA.Create();
+        rsa.ImportRSAPrivateKey(privateKey, out _);
+        return new(rsa) { KeyId = Guid.NewGuid().ToString("N") };
+    }
 
     private IResult Discover()
     {

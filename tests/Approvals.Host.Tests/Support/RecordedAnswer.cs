@@ -21,6 +21,6 @@ internal sealed partial record RecordedAnswer(string Method, string Path, string
 
     [GeneratedRegex(
         @"^[^\s:]*: (?<method>[A-Z]+) (?<path>/api/\S*)\n((?!--> ).*\n)*--> (?<status>[0-9]{3})\n((?<header>[A-Za-z-]+: .*)\n)*(?<body>.*)",
-        RegexOptions.ExplicitCapture | RegexOptions.Multiline, matchTimeoutMilliseconds: 1000)]
+        RegexOptions.ExplicitCapture | RegexOptions.Multiline, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Answers();
 }

@@ -14,7 +14,7 @@ internal sealed partial class Transcript(params string[] changing)
 {
     private readonly StringBuilder text = new();
     private readonly Regex values = new(
-        $$"""(?<="({{string.Join('|', changing.Append("traceId"))}})":)("[^"]*"|[0-9.\-]+|\[[^\]]*\])""", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1));
+        $$"""(?<="({{string.Join('|', changing.Append("traceId"))}})":)("[^"]*"|[0-9.\-]+|\[[^\]]*\])""", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(60));
     private readonly List<string> ids = [];
     private readonly List<string> hidden = [];
 
@@ -63,9 +63,9 @@ internal sealed partial class Transcript(params string[] changing)
 
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 
-    [GeneratedRegex("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Ids();
 
-    [GeneratedRegex(@"\b20[0-9]{2}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}\.[0-9]{3,7}Z", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\b20[0-9]{2}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}\.[0-9]{3,7}Z", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Times();
 }

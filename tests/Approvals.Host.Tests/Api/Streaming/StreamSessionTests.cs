@@ -145,7 +145,7 @@ public sealed class StreamSessionTests : IAsyncLifetime
     /// <summary>The server's end of a connection whose client only reads.</summary>
     private sealed class FakeSocket : WebSocket
     {
-        private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+        private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
         private readonly Channel<string> sent = Channel.CreateUnbounded<string>();
         private readonly TaskCompletionSource sending = new(TaskCreationOptions.RunContinuationsAsynchronously);

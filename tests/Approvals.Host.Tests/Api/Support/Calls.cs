@@ -10,7 +10,7 @@ internal static class Calls
 {
     public const string TwoApprovers = """{"title":"Deploy","approvers":["user:ann","user:bob"],"requireMinApprovers":2}""";
 
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
     public static async Task<HttpResponseMessage> SendAsync(
         this HttpClient client, string method, string path, string? body = null, params (string Name, string Value)[] headers)

@@ -1,4 +1,5 @@
 using Approvals.Host.Tests.Api.Support;
+using Approvals.Host.Tests.Support;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.AspNetCore.TestHost;
@@ -29,7 +30,7 @@ public sealed class BrowserTestHost : IAsyncDisposable
             builder.UseSetting("Auth:Jwt:SigningKey", Testing.Tokens.SigningKey);
             builder.UseSetting("Cluster:DrainDelay", "0");
             builder.UseSetting("Testing:ClockOffsetFile", ClockOffset);
-            foreach (var (key, value) in settings)
+            foreach (var (key, value) in settings.Prepend(TestLimits.Setting))
                 builder.UseSetting(key, value);
         });
         factory.UseKestrel();

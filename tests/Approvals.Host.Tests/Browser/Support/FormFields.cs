@@ -16,7 +16,7 @@ public static partial class FormFields
         return
         [
             .. Input().Matches(form).Select(input => input.Value)
-                .Where(input => !Regex.IsMatch(input, "type=\"(checkbox|radio)\"", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1)) || Regex.IsMatch(input, "\\schecked(\\s|=|>)", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1)))
+                .Where(input => !Regex.IsMatch(input, "type=\"(checkbox|radio)\"", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(60)) || Regex.IsMatch(input, "\\schecked(\\s|=|>)", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(60)))
                 .Where(input => Attribute(input, "name") is not null)
                 .Select(input => (Attribute(input, "name")!, Attribute(input, "value") ?? (input.Contains("type=\"checkbox\"", StringComparison.Ordinal) ? "on" : ""))),
         ];
@@ -28,10 +28,10 @@ public static partial class FormFields
 
     private static string? Attribute(string tag, string name)
     {
-        var match = Regex.Match(tag, $"\\s{name}=\"(?<value>[^\"]*)\"", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1));
+        var match = Regex.Match(tag, $"\\s{name}=\"(?<value>[^\"]*)\"", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(60));
         return match.Success ? WebUtility.HtmlDecode(match.Groups["value"].Value) : null;
     }
 
-    [GeneratedRegex("<input\\b[^>]*>", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("<input\\b[^>]*>", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Input();
 }
