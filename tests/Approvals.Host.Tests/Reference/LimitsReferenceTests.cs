@@ -20,7 +20,7 @@ public sealed class LimitsReferenceTests
     [Fact]
     public async Task Page_is_up_to_date()
     {
-        await using var service = new Service(DatabaseOptions.Sqlite, null);
+        await using var service = new Service(DatabaseOptions.Sqlite, null, ("Testing:TimeLimitFactor", "1"));
         _ = service.Client;
         var server = service.Services.GetRequiredService<IOptions<KestrelServerOptions>>().Value.Limits;
         ReferencePage.Verify("limits.md", ("http", Http(server)), ("fields", Fields()), ("activity", Activity()), ("lists", Lists()), ("administration", Administration()));
