@@ -56,7 +56,7 @@ internal static class SupportedAgents
             HasType = false,
             Timeout = ("timeout", Second),
             FailClosed = ("failClosed", true),
-            Limits = ["Cursor runs the hooks of a project only in a trusted workspace."],
+            Limits = ["Cursor runs project hooks only in a trusted workspace."],
         },
         new JsonSettings("gemini", ".gemini/settings.json", new HookEvent("BeforeTool", "run_shell_command", "write_file", "replace", "web_fetch", "mcp_server_tool"))
         {
