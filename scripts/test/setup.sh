@@ -36,6 +36,9 @@ provide_postgres() {
   find_initdb >/dev/null || unpack_packages postgresql
   APPROVALS_POSTGRES_BIN=$(dirname "$(realpath "$(find_initdb)")")
   export APPROVALS_POSTGRES_BIN
+  # An installed client package was not unpacked, but the tests expect its programs next to the server's.
+  local installed=${APPROVALS_POSTGRES_BIN#"$debian"}
+  if [ ! -e "$APPROVALS_POSTGRES_BIN/psql" ] && [ -e "$installed/psql" ]; then ln -sf "$installed"/* "$APPROVALS_POSTGRES_BIN"; fi
 }
 
 provide_python() { python3 -c 'import unittest' 2>/dev/null || unpack_packages python3; }

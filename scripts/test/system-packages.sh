@@ -3,8 +3,8 @@
 #   scripts/test/system-packages.sh gate | system | soak
 set -euo pipefail
 
-gate=(postgresql strace chromium chromium-headless-shell iproute2 iptables haproxy curl)
-system=("${gate[@]}" postfix nginx apache2 libapache2-mod-auth-openidc prometheus systemd openssl python3-{aiosmtpd,yaml,setuptools,wheel,pip})
+gate=(postgresql strace chromium chromium-headless-shell iproute2 iptables haproxy curl procps)
+system=("${gate[@]}" postfix nginx apache2 libapache2-mod-auth-openidc prometheus systemd openssl git python3-{aiosmtpd,yaml,setuptools,wheel,pip})
 case "${1:-}" in
   gate) wanted=("${gate[@]}") ;;
   system) wanted=("${system[@]}") ;;
