@@ -19,7 +19,7 @@ public sealed class ServerContractTests(RealService service) : IClassFixture<Rea
         await OutputAsync(Ann, "approve", id);
         var verified = await Run.Async(service, Operator, ["receipt", "verify", "-"], await OutputAsync(Operator, "receipt", "get", id));
         verified.Exit.ShouldBe(0, verified.Error);
-        verified.Output.ShouldContain("Signature  good");
+        verified.Output.ShouldContain("Signature  valid");
         (await OutputAsync(Operator, "audit", "show", id)).ShouldContain("vote-cast");
         (await OutputAsync(Operator, "history", "--requester", "service:ci")).ShouldContain("approved  user:ann");
         (await OutputAsync(Operator, "stats")).ShouldContain("Outcomes");

@@ -39,7 +39,7 @@ public sealed partial class TutorialTests(RealService service) : IClassFixture<R
         run.Output.ShouldContain("\"outcome\":\"approved\"");
         run.Output.ShouldContain("Deploying ...");
         run.Output.ShouldContain("Not deployed: exit code 11");
-        run.Output.ShouldMatch("Signature +good");
+        run.Output.ShouldMatch("Signature +valid");
     }
 
     /// <summary>The example in README.md uses these variables.</summary>

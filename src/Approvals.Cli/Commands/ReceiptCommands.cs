@@ -59,7 +59,7 @@ internal static class ReceiptCommands
     }
 
     private static Grid View(Receipt receipt) => Format.Facts(
-        ("Signature", new Text("good", new Style(Color.Green))),
+        ("Signature", new Text("valid", new Style(Color.Green))),
         ("Approval", Format.Text(receipt.ApprovalId.ToString())),
         ("Requester", Format.Text(receipt.Requester)),
         ("Started by", Format.Text(ApprovalView.StartedBy(receipt.Initiator, receipt.Requester))),
