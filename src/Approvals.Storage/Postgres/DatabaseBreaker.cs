@@ -1,4 +1,3 @@
-using System.Diagnostics.Metrics;
 using Approvals.Application.Journal;
 using Approvals.Application.Timers;
 using Microsoft.Extensions.Logging;
@@ -19,7 +18,7 @@ internal sealed class DatabaseBreaker : IDisposable
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
     private readonly CircuitBreakerStateProvider state = new();
-    private readonly Meter meter = new("Approvals.Storage");
+    private readonly RefusingGauge gauge;
     private readonly ResiliencePipeline pipeline;
     private readonly TimeProvider time;
     private readonly string name;
@@ -52,10 +51,7 @@ internal sealed class DatabaseBreaker : IDisposable
                 return default;
             },
         }).Build();
-        meter.CreateObservableGauge(
-            "approvals.database.refusing",
-            () => new Measurement<int>(state.CircuitState == CircuitState.Closed ? 0 : 1, new KeyValuePair<string, object?>("calls", name)),
-            description: "Whether the database circuit breaker is open: 1 while calls are rejected because the database is not responding, otherwise 0.");
+        gauge = new RefusingGauge(name, () => state.CircuitState != CircuitState.Closed);
     }
 
     public bool IsOpen => state.CircuitState is CircuitState.Open or CircuitState.Isolated;
@@ -119,13 +115,13 @@ internal sealed class DatabaseBreaker : IDisposable
         ResilienceContextPool.Shared.Return(context);
     }
 
-    public void Dispose() => meter.Dispose();
+    public void Dispose() => gauge.Dispose();
 
     /// <summary>
     /// A server that rejects an entry, or cancels a statement that took too long, does answer. An entry that waited too long behind a batch without
     /// an answer counts as a failure too: while the server hangs only one batch is in progress, and alone it would never fail often enough.
     /// </summary>
-    private static bool IsNoAnswer(Exception? fault) => fault switch
+    public static bool IsNoAnswer(Exception? fault) => fault switch
     {
         JournalUnavailableException { InnerException: { } reason } =>
             PostgresErrors.IsUnavailable(reason) && reason is not PostgresException { SqlState: PostgresErrorCodes.QueryCanceled },

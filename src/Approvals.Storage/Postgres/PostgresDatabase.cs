@@ -50,6 +50,8 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
     private readonly DatabaseBreaker writes;
     private readonly DatabaseBreaker checks;
     private readonly DatabaseBreaker reads;
+    private readonly RefusingGauge backgroundGauge;
+    private volatile bool isBackgroundFailing;
 
     /// <remarks>The pools are small, because a server accepts 100 connections by default, and several nodes share them.</remarks>
     [SetsRequiredMembers]
@@ -67,10 +69,17 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
         // Without the breaker, because it may choose a report to test the server, and would refuse all other reads until the report ends. The time is
         // shorter than that after which proxies usually give up a request.
         Reports = OpenLists(connectionString, breaker: null, maxConnections: 2, seconds: 20, factor);
+        // Heartbeats reveal an outage even when no call reaches a breaker, because the node is idle or every call fails during authentication.
+        backgroundGauge = new RefusingGauge("background", () => isBackgroundFailing);
         // A database that has accepted a write answers checks and reads too.
         Background = new PostgresPool(
             Open(Settings(connectionString, limits, factor, connections: 3)),
-            afterWrite: () => Task.WhenAll(writes.RecordAnswerAsync(), checks.RecordAnswerAsync(), reads.RecordAnswerAsync()));
+            afterWrite: () =>
+            {
+                isBackgroundFailing = false;
+                return Task.WhenAll(writes.RecordAnswerAsync(), checks.RecordAnswerAsync(), reads.RecordAnswerAsync());
+            },
+            afterNoAnswer: () => isBackgroundFailing = true);
         Deliveries = new PostgresPool(Open(Settings(connectionString, limits + FreshPlans, factor, connections: 8)));
         var writer = Settings(connectionString, limits + PinnedPlans(factor), factor, connections: 1);
         writer.Pooling = false;
@@ -137,6 +146,7 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
             await ((PostgresPool)pool).DisposeAsync();
         await Writer.DisposeAsync();
         await Plain.DisposeAsync();
+        backgroundGauge.Dispose();
         foreach (var breaker in new[] { writes, checks, reads })
             breaker.Dispose();
     }

@@ -6,7 +6,8 @@ namespace Approvals.Storage.Postgres;
 
 /// <param name="breaker">The circuit breaker for the calls; null for none.</param>
 /// <param name="afterWrite">Runs after each write that the database has answered; null for nothing.</param>
-internal sealed class PostgresPool(PostgresSource source, DatabaseBreaker? breaker = null, Func<Task>? afterWrite = null) : ISqlPool, IAsyncDisposable
+/// <param name="afterNoAnswer">Runs after each call that the database did not answer; null for nothing.</param>
+internal sealed class PostgresPool(PostgresSource source, DatabaseBreaker? breaker = null, Func<Task>? afterWrite = null, Action? afterNoAnswer = null) : ISqlPool, IAsyncDisposable
 {
     public Task<T> ReadAsync<T>(Func<DbConnection, Task<T>> read, CancellationToken cancellationToken) => breaker is null
         ? AnsweredAsync(read, cancellationToken)
@@ -72,7 +73,10 @@ internal sealed class PostgresPool(PostgresSource source, DatabaseBreaker? break
         }
         catch (Exception fault) when (!cancellationToken.IsCancellationRequested && fault is not (JournalException or SchemaException or DataLossException))
         {
-            throw PostgresErrors.Unavailable(fault);
+            var failure = PostgresErrors.Unavailable(fault);
+            if (DatabaseBreaker.IsNoAnswer(failure))
+                afterNoAnswer?.Invoke();
+            throw failure;
         }
     }
 }
