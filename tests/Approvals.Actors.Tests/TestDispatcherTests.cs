@@ -24,6 +24,20 @@ public sealed class TestDispatcherTests
     }
 
     [Fact]
+    public async Task Drain_ends_after_a_queued_task_ran_inline()
+    {
+        var work = Task.Run(RunInline);
+        await TestDispatcher.DrainAsync();
+        work.IsCompletedSuccessfully.ShouldBeTrue();
+
+        static void RunInline()
+        {
+            for (var i = 0; i < Hops; i++)
+                Task.Run(() => { }).Wait();
+        }
+    }
+
+    [Fact]
     public async Task Drain_waits_for_every_single_work_item()
     {
         for (var i = 0; i < Hops; i++)

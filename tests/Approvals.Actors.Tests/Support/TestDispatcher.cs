@@ -20,6 +20,9 @@ public sealed class TestDispatcher : EventListener
         """;
 
     private const string BusyThreadName = "Test work";
+
+    /// <summary>Enough polls for <see cref="idleThreads"/> to settle before it is trusted.</summary>
+    private const int IdlePollsBeforeReset = 200;
     private const EventKeywords ThreadPoolEvents = (EventKeywords)2;
 
     private static TestDispatcher? current;
@@ -30,6 +33,9 @@ public sealed class TestDispatcher : EventListener
     private readonly List<long> queued = [];
     private readonly HashSet<Thread> workers = [];
     private volatile bool isListening;
+
+    /// <summary>The lowest number of active pool threads seen so far: the draining thread, and those that the test runner blocks permanently.</summary>
+    private int idleThreads = int.MaxValue;
 
     public TestDispatcher()
     {
@@ -50,7 +56,8 @@ public sealed class TestDispatcher : EventListener
         var dispatcher = current ?? throw new InvalidOperationException($"The test must be in the collection '{InVirtualTime.Name}'.");
         // The caller may be running inside a work item that has more to do after the caller returns.
         await Task.Yield();
-        WaitUntil(dispatcher.IsDrained, "The work does not end.");
+        var idlePolls = 0;
+        WaitUntil(() => dispatcher.IsDrained(ref idlePolls), "The work does not end.");
     }
 
     /// <summary>Drains the dispatcher, and then asserts the condition.</summary>
@@ -104,9 +111,25 @@ public sealed class TestDispatcher : EventListener
         }
     }
 
-    private bool IsDrained()
+    private bool IsDrained(ref int idlePolls)
     {
         lock (gate)
-            return queued.Count == 0 && workers.All(worker => worker == Thread.CurrentThread || worker.Name != BusyThreadName);
+        {
+            if (workers.Any(worker => worker != Thread.CurrentThread && worker.Name == BusyThreadName))
+                return false;
+            // A thread that waits for a task can take it out of the queue and run it inline, which raises no event. The pool's own counts reveal that.
+            if (IsPoolIdle() && ++idlePolls >= IdlePollsBeforeReset)
+                queued.Clear();
+            return queued.Count == 0;
+        }
+    }
+
+    private bool IsPoolIdle()
+    {
+        var pending = ThreadPool.PendingWorkItemCount;
+        ThreadPool.GetMaxThreads(out var max, out _);
+        ThreadPool.GetAvailableThreads(out var available, out _);
+        idleThreads = Math.Min(idleThreads, max - available);
+        return pending == 0 && max - available == idleThreads;
     }
 }
