@@ -10,12 +10,12 @@ using Approvals.Client;
 
 namespace Approvals.Cli;
 
-/// <summary>The command-line tool. The standard streams, the environment and HTTP are parameters, so that tests can replace them.</summary>
+/// <summary>The command-line tool. The standard streams, the environment, HTTP and the clock are parameters, so that tests can replace them.</summary>
 /// <param name="environment">Returns the value of an environment variable; null when it is not set.</param>
 /// <param name="handler">Creates the handler that sends HTTP requests.</param>
 /// <param name="input">Standard input; null: empty.</param>
 internal sealed class CommandLine(
-    TextWriter output, TextWriter error, Func<string, string?> environment, Func<HttpMessageHandler> handler, TextReader? input = null)
+    TextWriter output, TextWriter error, Func<string, string?> environment, Func<HttpMessageHandler> handler, TextReader? input = null, TimeProvider? time = null)
 {
     // Because a value such as @context.json belongs to an option, the parser must not read it as a file of further arguments.
     private static readonly ParserConfiguration Configuration = new() { ResponseFileTokenReplacer = null };
@@ -23,7 +23,7 @@ internal sealed class CommandLine(
     /// <returns>The exit code: one of <see cref="ExitCodes"/>, or that of the first release for a line that was written for it.</returns>
     public async Task<int> RunAsync(string[] args, CancellationToken cancellationToken = default)
     {
-        var session = new Session(new Terminal(input ?? TextReader.Null, output, error, environment), environment, handler);
+        var session = new Session(new Terminal(input ?? TextReader.Null, output, error, environment), environment, handler, time);
         var isEarlier = false;
         try
         {

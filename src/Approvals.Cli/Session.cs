@@ -9,7 +9,7 @@ using Spectre.Console.Rendering;
 namespace Approvals.Cli;
 
 /// <summary>One run of the tool: the options that all commands share, and the connections and the output that follow from them.</summary>
-internal sealed class Session(Terminal terminal, Func<string, string?> environment, Func<HttpMessageHandler> handler)
+internal sealed class Session(Terminal terminal, Func<string, string?> environment, Func<HttpMessageHandler> handler, TimeProvider? time = null)
 {
     private const string DefaultAddress = "http://localhost:8080";
 
@@ -38,6 +38,9 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     public IEnumerable<Option> Options => [url, token, format];
 
     public Terminal Terminal => terminal;
+
+    /// <summary>The clock for the tool's own time limits and pauses.</summary>
+    public TimeProvider Time { get; } = time ?? TimeProvider.System;
 
     public TextWriter Output => terminal.Output;
 

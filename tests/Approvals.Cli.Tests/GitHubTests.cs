@@ -19,7 +19,7 @@ public sealed class GitHubTests
             .On(Rules("checkout"), None).On(Rules("checkout") + "/apps", OneApp).On(Rules("checkout", "POST"), "{}", HttpStatusCode.Created)
             .On(Rules("docs"), """{"message":"Not Found"}""", HttpStatusCode.NotFound)
             .On(Rules("basket"), Attached).On(Rules("basket") + "/apps", OneApp);
-        (await Run.Async(github, "github", "attach", "--org", "acme", "--environment", "production"))
+        (await Run.WithoutPausesAsync(github, "github", "attach", "--org", "acme", "--environment", "production"))
             .ShouldBe(new Run(0, "checkout: now waits for approvals\ndocs: has no environment production\nbasket: unchanged\n", ""));
         var set = github.Calls.Where(call => call.Line.StartsWith("POST", StringComparison.Ordinal)).ShouldHaveSingleItem();
         set.Body.ShouldBe("""{"integration_id":7}""");
@@ -30,7 +30,7 @@ public sealed class GitHubTests
     public async Task Check_changes_nothing_and_fails_where_something_would_change()
     {
         var github = Service().On(Rules("checkout"), None).On(Rules("checkout") + "/apps", OneApp);
-        (await Run.Async(github, "github", "attach", "--org", "acme", "--environment", "production", "--repository", "checkout", "--check", "-o", "json"))
+        (await Run.WithoutPausesAsync(github, "github", "attach", "--org", "acme", "--environment", "production", "--repository", "checkout", "--check", "-o", "json"))
             .ShouldBe(new Run(1, """[{"repository":"checkout","result":"attached","detail":"would wait for approvals"}]""" + "\n", ""));
         github.Has("POST").ShouldBeFalse();
     }
@@ -42,22 +42,22 @@ public sealed class GitHubTests
             .On(Rules("locked"), """{"message":"Resource not accessible"}""", HttpStatusCode.Forbidden)
             .On(Rules("checkout"), None).On(Rules("checkout") + "/apps", Apps).On(Rules("checkout", "POST"), "{}", HttpStatusCode.Created);
         string[] line = [.. Attach, "--repository", "locked", "--repository", "checkout"];
-        (await Run.Async(GitHub(Service()), line)).ShouldBe(new Run(1, "locked: GitHub returned 403: Resource not accessible\ncheckout: now waits for approvals\n", ""));
-        (await Run.Async(GitHub(new FakeService()), [.. line, "--app", "other"])).Output.ShouldEndWith("checkout: now waits for other\n");
+        (await Run.WithoutPausesAsync(GitHub(Service()), line)).ShouldBe(new Run(1, "locked: GitHub returned 403: Resource not accessible\ncheckout: now waits for approvals\n", ""));
+        (await Run.WithoutPausesAsync(GitHub(new FakeService()), [.. line, "--app", "other"])).Output.ShouldEndWith("checkout: now waits for other\n");
     }
 
     [Fact]
     public async Task Only_app_of_a_repository_is_not_taken_for_that_of_the_service()
     {
         var github = Service("gate").On(Rules("checkout"), Attached).On(Rules("checkout") + "/apps", OneApp);
-        (await Run.Async(github, [.. Attach, "--repository", "checkout", "--check"])).ShouldBe(new Run(1, "checkout: gate is not installed in this repository\n", ""));
+        (await Run.WithoutPausesAsync(github, [.. Attach, "--repository", "checkout", "--check"])).ShouldBe(new Run(1, "checkout: gate is not installed in this repository\n", ""));
     }
 
     [Fact]
     public async Task Nothing_is_attached_where_the_app_is_not_known()
     {
         var service = new FakeService().Refuse("GET /api/github/app", HttpStatusCode.NotFound, "not-found", "No GitHub App is configured.");
-        (await Run.Async(service, Attach)).ShouldBe(new Run(1, "", "Could not get the GitHub App from the service. Specify the app with --app. not-found: No GitHub App is configured.\n"));
+        (await Run.WithoutPausesAsync(service, Attach)).ShouldBe(new Run(1, "", "Could not get the GitHub App from the service. Specify the app with --app. not-found: No GitHub App is configured.\n"));
         service.Calls.ShouldHaveSingleItem();
     }
 
@@ -66,9 +66,9 @@ public sealed class GitHubTests
     {
         static FakeService GitHub() => Service().On("GET /orgs/acme/repos", """[{"name":"docs","archived":false}]""")
             .On(Rules("docs"), """{"message":"Not Found"}""", HttpStatusCode.NotFound).On(Rules("basket"), Attached).On(Rules("basket") + "/apps", OneApp);
-        (await Run.Async(GitHub(), Attach))
+        (await Run.WithoutPausesAsync(GitHub(), Attach))
             .ShouldBe(new Run(1, "docs: has no environment production\n", "No repository in acme has the environment production, or the token cannot access it.\n"));
-        (await Run.Async(GitHub(), [.. Attach, "--repository", "docs", "--repository", "basket"])).ShouldBe(new Run(1, "docs: has no environment production\nbasket: unchanged\n", ""));
+        (await Run.WithoutPausesAsync(GitHub(), [.. Attach, "--repository", "docs", "--repository", "basket"])).ShouldBe(new Run(1, "docs: has no environment production\nbasket: unchanged\n", ""));
     }
 
     private static FakeService Service(string app = "approvals") => new FakeService().On("GET /api/github/app", $$"""{"slug":"{{app}}"}""");

@@ -101,7 +101,7 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
     /// <returns>The approval as it is then: also pending, when the service did not answer.</returns>
     private async Task<Approval> WithdrawAsync(Approval pending)
     {
-        using var end = new CancellationTokenSource(LongestExit);
+        using var end = new CancellationTokenSource(LongestExit, session.Time);
         try
         {
             var cancelled = await client.CancelAsync(pending.Id, WithdrawalReason, end.Token);

@@ -23,7 +23,7 @@ internal static class GitHubCommands
         var command = new Command("attach", "Require approval for deployments in an organization's repositories. Calls GitHub with GITHUB_TOKEN.") { organization, environment, repositories, app, check };
         command.SetAction(async (parsed, cancellationToken) =>
         {
-            using var github = new GitHubAdmin(session, TimeProvider.System);
+            using var github = new GitHubAdmin(session, session.Time);
             var slug = parsed.GetValue(app) ?? await OwnAppAsync(session, parsed, cancellationToken);
             var rule = new ProtectionRule(github, parsed.GetValue(organization)!, parsed.GetValue(environment)!, slug, parsed.GetValue(check));
             var named = parsed.GetValue(repositories) ?? [];

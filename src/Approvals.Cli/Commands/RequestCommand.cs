@@ -40,7 +40,7 @@ internal static class RequestCommand
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
             await using var parent = isWithdrawn ? ParentProcess.OnEnd(stop.Cancel) : null;
             // A request can only be withdrawn once its answer has told the id, so that answer is awaited for a while.
-            using var creation = new CancellationTokenSource();
+            using var creation = new CancellationTokenSource(Timeout.InfiniteTimeSpan, session.Time);
             await using var interruption = stop.Token.Register(() => creation.CancelAfter(isWithdrawn ? DecisionWait.LongestExit : TimeSpan.Zero));
             var approval = await CreateAsync(session, client, request, chosen, creation.Token);
             if (isWaiting)

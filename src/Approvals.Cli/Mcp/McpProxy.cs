@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Threading.Channels;
@@ -27,6 +26,7 @@ internal sealed class McpProxy
     private readonly ToolGate gate;
     private readonly ITransport client;
     private readonly ITransport server;
+    private readonly TimeProvider time;
     private readonly ConcurrentDictionary<RequestId, CancellationTokenSource> waiting = new();
 
     /// <summary>The methods of the client's requests that have no answer yet.</summary>
@@ -40,7 +40,7 @@ internal sealed class McpProxy
 
     public McpProxy(ToolGate gate, ITransport client, ITransport server, TimeProvider time)
     {
-        (this.gate, this.client, this.server) = (gate, client, server);
+        (this.gate, this.client, this.server, this.time) = (gate, client, server, time);
         questions = new ServerQuestions(time);
         own = new ServerRequests(server);
         tools = new ServerTools(gate, own);
@@ -68,7 +68,7 @@ internal sealed class McpProxy
         {
             var first = await Task.WhenAny(toClient, toServer);
             // A script writes its requests, closes the pipe, and reads the answers.
-            for (var started = Stopwatch.GetTimestamp(); first == toServer && !unanswered.IsEmpty && !toClient.IsCompleted && Stopwatch.GetElapsedTime(started) < AnswerTimeout;)
+            for (var started = time.GetTimestamp(); first == toServer && !unanswered.IsEmpty && !toClient.IsCompleted && time.GetElapsedTime(started) < AnswerTimeout;)
                 await Task.Delay(20, cancellationToken);
             own.HasEnded = toClient.IsCompleted && !cancellationToken.IsCancellationRequested;
             await end.CancelAsync();
@@ -78,7 +78,7 @@ internal sealed class McpProxy
         {
             await end.CancelAsync();
             // A call that ends with the proxy has something to say on its approval.
-            for (var started = Stopwatch.GetTimestamp(); !waiting.IsEmpty && Stopwatch.GetElapsedTime(started) < EndTimeout;)
+            for (var started = time.GetTimestamp(); !waiting.IsEmpty && time.GetElapsedTime(started) < EndTimeout;)
                 await Task.Delay(5, CancellationToken.None);
             await Task.WhenAll(AnswerLeftBehindAsync(), gate.EndAsync());
         }

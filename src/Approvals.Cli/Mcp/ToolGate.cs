@@ -76,7 +76,7 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
     /// <summary>Withdraws the requests that are still open, because nobody makes these calls any more, and waits until everything is said.</summary>
     public async Task EndAsync()
     {
-        using var end = new CancellationTokenSource(LongestEnd);
+        using var end = new CancellationTokenSource(LongestEnd, time);
         await Task.WhenAll([.. open.Values.Select(request => WithdrawAsync(request, end.Token)), .. comments.Values.Select(comment => TryAsync(() => comment.WaitAsync(end.Token)))])
             .ConfigureAwait(false);
     }

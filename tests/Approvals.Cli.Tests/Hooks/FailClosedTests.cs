@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Approvals.Cli.Hooks.Calls;
 using Approvals.Cli.Tests.Mcp;
+using Approvals.Cli.Tests.Support;
 
 namespace Approvals.Cli.Tests.Hooks;
 
@@ -109,5 +110,5 @@ public sealed class FailClosedTests
     private Task<HookReply> AnswerAsync(string agent, string input, bool skipsReadOnly = false) => Gate(agent, skipsReadOnly).AnswerAsync(HookFormat.Parse(input), null, default);
 
     private HookGate Gate(string agent, bool skipsReadOnly) =>
-        new(agent, HookFormat.Find(agent)!, api, new HookOptions(TimeSpan.FromMinutes(1), HookVerdict.Refuse) { SkipsReadOnly = skipsReadOnly }, TimeProvider.System);
+        new(agent, HookFormat.Find(agent)!, api, new HookOptions(TimeSpan.FromMinutes(1), HookVerdict.Refuse) { SkipsReadOnly = skipsReadOnly }, new SlowTime());
 }

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Approvals.Cli.Hooks.Calls;
 using Approvals.Cli.Mcp.Tools;
 using Approvals.Cli.Tests.Mcp;
+using Approvals.Cli.Tests.Support;
 
 namespace Approvals.Cli.Tests.Hooks;
 
@@ -71,7 +72,7 @@ public sealed class HookGateTests
     [InlineData("copilot", """{"hookName":"PreToolUse","preToolUse":{"toolName":"a","parameters":{}}}""", """{"cancel":true,"errorMessage":"The hook was called by cline""")]
     [InlineData("copilot", "{}", """{"permissionDecision":"deny",""")]
     public async Task Hook_that_was_set_up_for_another_agent_is_refused_as_its_sender_reads_it(string agent, string input, string beginning) =>
-        (await new HookGate(agent, HookFormat.Find(agent)!, api, Options, TimeProvider.System).AnswerAsync(HookFormat.Parse(input), null, default)).Output.ShouldStartWith(beginning);
+        (await new HookGate(agent, HookFormat.Find(agent)!, api, Options, new SlowTime()).AnswerAsync(HookFormat.Parse(input), null, default)).Output.ShouldStartWith(beginning);
 
     [Theory]
     [InlineData(false, "deny")]
@@ -107,7 +108,7 @@ public sealed class HookGateTests
             stop.Cancel();
             return null;
         };
-        await Should.ThrowAsync<OperationCanceledException>(() => new HookGate("claude-code", HookFormat.Find("claude-code")!, new Cancelling(api, stop.Token), Options, TimeProvider.System).AnswerAsync(HookFormat.Parse(WithId), null, stop.Token));
+        await Should.ThrowAsync<OperationCanceledException>(() => new HookGate("claude-code", HookFormat.Find("claude-code")!, new Cancelling(api, stop.Token), Options, new SlowTime()).AnswerAsync(HookFormat.Parse(WithId), null, stop.Token));
         api.Approvals.ShouldHaveSingleItem()["status"]!.GetValue<string>().ShouldBe("cancelled");
     }
 
@@ -131,7 +132,7 @@ public sealed class HookGateTests
 
     private Task<HookReply> AnswerAsync(string input) => Gate().AnswerAsync(HookFormat.Parse(input), null, default);
 
-    private HookGate Gate(HookOptions? options = null) => new("claude-code", HookFormat.Find("claude-code")!, api, options ?? Options, TimeProvider.System);
+    private HookGate Gate(HookOptions? options = null) => new("claude-code", HookFormat.Find("claude-code")!, api, options ?? Options, new SlowTime());
 
     /// <summary>A clock on which five seconds pass each time somebody looks, and not the one that an operator may set.</summary>
     private sealed class HurryingTime : TimeProvider

@@ -1,6 +1,7 @@
 using System.IO.Pipelines;
 using System.Text.Json;
 using Approvals.Cli.Mcp;
+using Approvals.Cli.Tests.Support;
 using ModelContextProtocol.Client;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
@@ -63,9 +64,9 @@ public sealed class AskingBackTests : IAsyncDisposable
         var options = new McpServerOptions { ServerInfo = new Implementation { Name = "deployments", Version = "1" }, ToolCollection = [McpServerTool.Create(DeployAsync, new() { Name = "deploy" }), McpServerTool.Create(() => "done", new() { Name = "other" })] };
         var server = McpServer.Create(new StreamServerTransport(toServer.Reader.AsStream(), fromServer.Writer.AsStream(), "deployments"), options);
         running.Add(server.RunAsync(end.Token));
-        var gate = new ToolGate(api, new ToolGateOptions("files", [required], []) { Wait = TimeSpan.FromMilliseconds(1) }, TimeProvider.System);
+        var gate = new ToolGate(api, new ToolGateOptions("files", [required], []) { Wait = TimeSpan.FromMilliseconds(1) }, new SlowTime());
         var behind = await new StreamClientTransport(toServer.Writer.AsStream(), fromServer.Reader.AsStream()).ConnectAsync();
-        running.Add(new McpProxy(gate, new StreamServerTransport(toProxy.Reader.AsStream(), fromProxy.Writer.AsStream(), "approvals"), behind, TimeProvider.System).RunAsync(end.Token));
+        running.Add(new McpProxy(gate, new StreamServerTransport(toProxy.Reader.AsStream(), fromProxy.Writer.AsStream(), "approvals"), behind, new SlowTime()).RunAsync(end.Token));
         return await McpClient.CreateAsync(new StreamClientTransport(toProxy.Writer.AsStream(), fromProxy.Reader.AsStream()), new McpClientOptions
         {
             ProtocolVersion = revision,

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using System.Threading.Channels;
 using Approvals.Cli.Mcp;
+using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 using ModelContextProtocol.Protocol;
 
@@ -312,7 +313,7 @@ public sealed class McpProxyTests : IAsyncLifetime
     }
 
     private void Start(params string[] required) =>
-        running = new McpProxy(new ToolGate(api, new ToolGateOptions("files", required, []) { Wait = TimeSpan.FromMilliseconds(1) }, TimeProvider.System), agent, server, time).RunAsync(end.Token);
+        running = new McpProxy(new ToolGate(api, new ToolGateOptions("files", required, []) { Wait = TimeSpan.FromMilliseconds(1) }, new SlowTime()), agent, server, time).RunAsync(end.Token);
 
     private sealed class StoppedTime : TimeProvider
     {

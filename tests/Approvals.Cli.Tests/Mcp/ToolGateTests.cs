@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Cli.Mcp;
 using Approvals.Cli.Mcp.Tools;
+using Approvals.Cli.Tests.Support;
 
 namespace Approvals.Cli.Tests.Mcp;
 
@@ -76,7 +77,7 @@ public sealed class ToolGateTests
     [Fact]
     public async Task Approval_that_has_expired_is_asked_for_anew_under_the_policy_of_the_gate()
     {
-        var gate = new ToolGate(api, new ToolGateOptions("files", ["*"], []) { Policy = "tools", Wait = TimeSpan.FromMilliseconds(1) }, TimeProvider.System);
+        var gate = new ToolGate(api, new ToolGateOptions("files", ["*"], []) { Policy = "tools", Wait = TimeSpan.FromMilliseconds(1) }, new SlowTime());
         await gate.AskAsync(Call);
         api.ValidUntil = DateTimeOffset.UnixEpoch;
         api.Decide("approved");
@@ -262,7 +263,7 @@ public sealed class ToolGateTests
         Arguments = new Dictionary<string, JsonElement>(StringComparer.Ordinal) { ["path"] = JsonSerializer.SerializeToElement("/srv/a"), ["content"] = JsonSerializer.SerializeToElement(content) },
     };
 
-    private ToolGate Gate(string pattern = "*", string target = "files") => new(api, new ToolGateOptions(target, [pattern], []) { Wait = TimeSpan.FromMilliseconds(1) }, TimeProvider.System);
+    private ToolGate Gate(string pattern = "*", string target = "files") => new(api, new ToolGateOptions(target, [pattern], []) { Wait = TimeSpan.FromMilliseconds(1) }, new SlowTime());
 
     private static ToolCall CallOf(string arguments) => new() { Name = "delete_file", Arguments = JsonSerializer.Deserialize<Dictionary<string, JsonElement>>(arguments) };
 }

@@ -10,15 +10,18 @@ internal sealed record Run(int Exit, string Output, string Error)
 
     public static Task<Run> Async(FakeService service, string input, CancellationToken cancellationToken, params string[] args) => Async(() => service, input, args, cancellationToken);
 
+    /// <summary>Calls the tool in this process, and skips its pauses.</summary>
+    public static Task<Run> WithoutPausesAsync(FakeService service, params string[] args) => Async(() => service, "", args, CancellationToken.None, new InstantTime());
+
     /// <summary>Calls the tool in this process, against the real server.</summary>
     public static Task<Run> Async(RealService service, string token, string[] args, string input = "") =>
         Async(() => new SocketsHttpHandler(), input, [.. args, "--url", service.Url, "--token", token], CancellationToken.None);
 
-    private static async Task<Run> Async(Func<HttpMessageHandler> handler, string input, string[] args, CancellationToken cancellationToken)
+    private static async Task<Run> Async(Func<HttpMessageHandler> handler, string input, string[] args, CancellationToken cancellationToken, TimeProvider? time = null)
     {
         using var output = new StringWriter();
         using var error = new StringWriter();
-        var exit = await new CommandLine(output, error, Settings.GetValueOrDefault, handler, new StringReader(input)).RunAsync(args, cancellationToken);
+        var exit = await new CommandLine(output, error, Settings.GetValueOrDefault, handler, new StringReader(input), time ?? new SlowTime()).RunAsync(args, cancellationToken);
         return new Run(exit, output.ToString(), error.ToString());
     }
 }

@@ -156,7 +156,7 @@ internal sealed class HookGate(string agent, HookFormat format, IApprovalApi api
 
     private async Task GiveUpAsync(Task<JsonElement> asking)
     {
-        using var limit = new CancellationTokenSource(LongestWithdrawal);
+        using var limit = new CancellationTokenSource(LongestWithdrawal, time);
         try
         {
             await WithdrawAsync(IdOf(await asking.WaitAsync(limit.Token).ConfigureAwait(false)), HookEnded, limit.Token).ConfigureAwait(false);
