@@ -125,15 +125,15 @@ public static partial class ValueText
         return grouped;
     }
 
-    [GeneratedRegex(@"^-?[0-9]{1,30}(\.[0-9]{1,30})?$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^-?[0-9]{1,30}(\.[0-9]{1,30})?$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Decimal();
 
-    [GeneratedRegex(@"^[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt][0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?([Zz]|[+-][0-9]{2}:[0-9]{2})$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt][0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?([Zz]|[+-][0-9]{2}:[0-9]{2})$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Rfc3339();
 
-    [GeneratedRegex("^(?<amount>[0-9]{1,10}) ?(?<unit>ms|s|min|m|h|d)$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("^(?<amount>[0-9]{1,10}) ?(?<unit>ms|s|min|m|h|d)$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Short();
 
-    [GeneratedRegex(@"^P(?=.)([0-9]+D)?(T(?=.)([0-9]+H)?([0-9]+M)?([0-9]+(\.[0-9]+)?S)?)?$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^P(?=.)([0-9]+D)?(T(?=.)([0-9]+H)?([0-9]+M)?([0-9]+(\.[0-9]+)?S)?)?$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Iso8601();
 }

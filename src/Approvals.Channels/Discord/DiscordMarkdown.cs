@@ -63,6 +63,6 @@ internal sealed partial class DiscordMarkdown : MarkdownText
     /// Matches the signs to escape: those with a meaning in any place; a colon before an address or the name of an emoji; and the start of a list or
     /// a heading, which is a number with a dot, a dash, a plus or a hash. These also match at the end of the text, because another text may follow.
     /// </summary>
-    [GeneratedRegex(@"[\\`*_~|<>\[\]@]|:(?!\s)|(?<!\D)\.(?!\S)|[-+#](?![^\s#])", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"[\\`*_~|<>\[\]@]|:(?!\s)|(?<!\D)\.(?!\S)|[-+#](?![^\s#])", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Sign();
 }

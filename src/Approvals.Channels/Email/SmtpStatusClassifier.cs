@@ -58,14 +58,14 @@ public static partial class SmtpStatusClassifier
 
     private static int Number(Group digits) => int.Parse(digits.ValueSpan, CultureInfo.InvariantCulture);
 
-    [GeneratedRegex("<[^>]*>", RegexOptions.None, 1000)]
+    [GeneratedRegex("<[^>]*>", RegexOptions.NonBacktracking, Timeout.Infinite)]
     private static partial Regex Addresses();
 
-    [GeneratedRegex(@"^\s*[245]\.(?<subject>\d{1,3})\.(?<detail>\d{1,3})\b", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^\s*[245]\.(?<subject>\d{1,3})\.(?<detail>\d{1,3})\b", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Enhanced();
 
     /// <summary>Postfix and Exchange say this with any code.</summary>
-    [GeneratedRegex("recipient address rejected", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex("recipient address rejected", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex NamesRecipient();
 
     /// <summary>
@@ -74,6 +74,6 @@ public static partial class SmtpStatusClassifier
     /// </summary>
     [GeneratedRegex(
         @"\b(helo|ehlo|starttls|client host|sender address rejected|sender verify|relay(ing)?\b|authenticat|not verified|verified sender|send ?as|blocked using|banned sending|sending (limit|quota))",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, 1000)]
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex NamesService();
 }

@@ -53,6 +53,6 @@ internal static partial class DecisionText
         return line.StartsWith('`') || line.EndsWith('`') ? $"{fence} {line} {fence}" : fence + line + fence;
     }
 
-    [GeneratedRegex("`+", RegexOptions.None, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex("`+", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Fences();
 }

@@ -31,10 +31,10 @@ internal static partial class Rendering
         return System.Text.Encoding.UTF8.GetString(buffer.ToArray());
     }
 
-    [GeneratedRegex(@"\n{3,}", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\n{3,}", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex BlankLines();
 
     /// <summary>Leaves the line <c>-- </c> alone, because mail programs recognise a signature by it only with its space (RFC 3676, section 4.3).</summary>
-    [GeneratedRegex(@"(?<!^--|[ \t\r])[ \t\r]+$", RegexOptions.CultureInvariant | RegexOptions.Multiline, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"(?<!^--|[ \t\r])[ \t\r]+$", RegexOptions.CultureInvariant | RegexOptions.Multiline, Timeout.Infinite)]
     private static partial Regex TrailingSpaces();
 }

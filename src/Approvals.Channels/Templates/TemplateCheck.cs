@@ -52,6 +52,6 @@ internal static partial class TemplateCheck
         }
     }
 
-    [GeneratedRegex(@"\{\{~?\s*(\{|&)", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\{\{~?\s*(\{|&)", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Raw();
 }

@@ -43,6 +43,6 @@ internal static partial class CallReport
     /// <summary>The value after a telling name, the user of an address, and words that no person writes.</summary>
     [GeneratedRegex(
         """(?<=(pass(word|phrase|wd)?|secret|token|credential|api.?key|authorization)["']?\s*[:=]\s*["']?(bearer |basic )?)(?!(bearer|basic) )[^\s"',;]+|(?<=\bbearer )\S+|(?<=://)[^\s/@]+(?=@)|(?<![\w+=-])(?=[\w+=-]*\d)(?=[\w+=-]*[A-Za-z])[\w+=-]{32,}(?![\w+=-])""",
-        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Credential();
 }

@@ -54,21 +54,21 @@ internal static partial class ProxyTarget
     }
 
     /// <summary>An option or scheme whose next word may be a credential.</summary>
-    [GeneratedRegex($"^((?i:-{SensitiveName}|bearer|basic)|-[aHkpPtu])$", RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex($"^((?i:-{SensitiveName}|bearer|basic)|-[aHkpPtu])$", RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex PrecedesSecret();
 
     /// <summary>A sensitive name and the rest of its argument, as in <c>PGPASSWORD=secret</c>, <c>Authorization: Bearer secret</c> or <c>-psecret</c>.</summary>
     [GeneratedRegex(
         $"""(?<name>(?<![\w.-])(?i:{SensitiveName})["']?\s*(=|:(?!//))|^-p).+""",
-        RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant | RegexOptions.Singleline, matchTimeoutMilliseconds: 1_000)]
+        RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant | RegexOptions.Singleline, Timeout.Infinite)]
     private static partial Regex AssignedSecret();
 
     /// <summary>The user information, query and fragment of a URL, and <c>user:password@</c> without a scheme.</summary>
     [GeneratedRegex(
-        @"(?<=://)([^\s/?#:]*:(?!\d+[/?#])\S*|[^\s/?#]*)@|(?<=://\S*)[?#]\S*|(?<![^\s=])[^\s/=:]+:(?!//)\S+@", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+        @"(?<=://)([^\s/?#:]*:(?!\d+[/?#])\S*|[^\s/?#]*)@|(?<=://\S*)[?#]\S*|(?<![^\s=])[^\s/=:]+:(?!//)\S+@", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex UrlCredentials();
 
     /// <summary>A long run of characters with a digit, such as a key in the path of a URL.</summary>
-    [GeneratedRegex(@"(?=[\w+-]*\d)[\w+-]{32,}|(?=[A-Za-z]*\d)[A-Za-z\d]{16,}", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex(@"(?=[\w+-]*\d)[\w+-]{32,}|(?=[A-Za-z]*\d)[A-Za-z\d]{16,}", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex RandomText();
 }

@@ -11,8 +11,6 @@ namespace Approvals.Domain.PersonalData;
 /// </summary>
 public sealed class PersonMentions
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
-
     /// <summary>A letter that belongs to an escaped line break, tab or other character that is in no address, such as the n of <c>\n</c>.</summary>
     private const string EscapedSeparator = @"(?<!\\)(?:\\\\)*\\(?:[bfnrt]|u00(?:[01][0-9a-f]|2[0-46-9acf]|3[a-f]))";
 
@@ -29,7 +27,7 @@ public sealed class PersonMentions
         var names = isAddress ? string.Concat(name.Select(PatternOf)) : Regex.Escape(Spellings[0]);
         pattern = new Regex(
             isAddress ? $@"((?<![\p{{L}}\p{{Nd}}._%+-])|(?<={EscapedSeparator}))({names})(?![\p{{L}}\p{{Nd}}_@-]|\.[\p{{L}}\p{{Nd}}])" : names,
-            RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Patience);
+            RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Regex.InfiniteMatchTimeout);
     }
 
     /// <summary>

@@ -198,7 +198,7 @@ internal sealed partial class PersonalDataStore(SqlDatabase database, IPreferenc
     private static string PatternOf(string spelling) => $"%{string.Concat(EscapedLetter().Replace(spelling, "éééé").EnumerateRunes().Select(PatternOf))}%";
 
     /// <summary>The number of an escaped letter, which is another one for the capital.</summary>
-    [GeneratedRegex(@"(?<=\\u)[0-9a-f]{4}", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"(?<=\\u)[0-9a-f]{4}", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex EscapedLetter();
 
     private static string PatternOf(Rune letter) => letter switch

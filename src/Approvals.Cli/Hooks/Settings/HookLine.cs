@@ -39,9 +39,9 @@ internal sealed partial record HookLine(string Text)
 
     private HookLine Adding(string option) => new(Text.Insert(EndOfCall, " " + option));
 
-    [GeneratedRegex("""(?<![\w.-])approvals(\.exe|\.dll)?["']? +hook(?<words>( +([^\s|&;<>()#"']|"[^"]*"|'[^']*')+(?![^\s|&;)]))+)""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex("""(?<![\w.-])approvals(\.exe|\.dll)?["']? +hook(?<words>( +([^\s|&;<>()#"']|"[^"]*"|'[^']*')+(?![^\s|&;)]))+)""", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Call();
 
-    [GeneratedRegex(""" +--wait[ =:]+["']?(?<value>[\w.:]+)["']?""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex(""" +--wait[ =:]+["']?(?<value>[\w.:]+)["']?""", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex WaitOption();
 }

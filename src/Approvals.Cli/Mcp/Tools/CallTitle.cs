@@ -56,6 +56,6 @@ internal static partial class CallTitle
     }
 
     /// <summary>A title stands in lists, mails and chats.</summary>
-    [GeneratedRegex("pass(word|phrase|wd)|secret|token|credential|(api|private|access).?key|authorization", RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex("pass(word|phrase|wd)|secret|token|credential|(api|private|access).?key|authorization", RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Secret();
 }

@@ -50,7 +50,7 @@ public static partial class Csv
     /// Finds the place before a formula. Spreadsheet programs skip white space, quotes and invisible characters there, and accept the wide and small
     /// forms of the signs. A tab or a line end at the very beginning counts as a formula too.
     /// </summary>
-    [GeneratedRegex(@"(?<=^|[,;|\t\r\n\u2028\u2029])(?=([^\S\t\r\n\u2028\u2029]|[\p{Cf}""\u201c\u201d])*[=+\-@\uff1d\uff0b\uff0d\uff20\ufe62\ufe63\ufe66\ufe6b\u2212])|^(?=[\t\r\n])", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"(?<=^|[,;|\t\r\n\u2028\u2029])(?=([^\S\t\r\n\u2028\u2029]|[\p{Cf}""\u201c\u201d])*[=+\-@\uff1d\uff0b\uff0d\uff20\ufe62\ufe63\ufe66\ufe6b\u2212])|^(?=[\t\r\n])", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex FormulaStart();
 
     private static string Word<T>(T value)

@@ -127,7 +127,7 @@ public sealed partial class QueryReader(HttpRequest request)
     }
 
     /// <summary>The last digits of times such as those of Go and Java, which are more exact than ours.</summary>
-    [GeneratedRegex(@"(?<=\.[0-9]{7})[0-9]+", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"(?<=\.[0-9]{7})[0-9]+", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex DigitsBelow100Nanoseconds();
 
     /// <summary>Upper and lower case are the same, because Python writes True and False.</summary>

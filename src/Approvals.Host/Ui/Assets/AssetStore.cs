@@ -69,7 +69,7 @@ public sealed partial class AssetStore
         byPath[path] = new(content, Types.Mappings[Path.GetExtension(name)] + "; charset=utf-8");
     }
 
-    [GeneratedRegex(@"/\*.*?\*/", RegexOptions.Singleline, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"/\*.*?\*/", RegexOptions.Singleline, Timeout.Infinite)]
     private static partial Regex StyleComment();
 
     private static bool IsStyle(string name) => name.EndsWith(".css", StringComparison.Ordinal);

@@ -73,6 +73,6 @@ internal sealed partial class GuideIndex : IDisposable
 
     public void Dispose() => connection.Dispose();
 
-    [GeneratedRegex("[A-Z]?[a-z]+(?=[A-Z])|(?<=[a-z])[A-Z][a-z]+", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex("[A-Z]?[a-z]+(?=[A-Z])|(?<=[a-z])[A-Z][a-z]+", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex CamelCasePart();
 }
