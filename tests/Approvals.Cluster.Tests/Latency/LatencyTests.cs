@@ -24,6 +24,7 @@ namespace Approvals.Cluster.Tests.Latency;
 public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper output) : IClassFixture<MeasuredCluster>, IAsyncLifetime
 {
     private const int Samples = 100;
+    private const string Inbox = "/api/approvals/pending";
 
     private static readonly Person Operator = Person.Of("olga@example.com", "operator");
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
@@ -195,18 +196,15 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
     [Fact]
     public async Task Revoked_API_key_is_refused_on_another_node_within_5_s_and_its_stream_closes_within_10_s()
     {
-        const string Path = "/api/approvals/pending";
         var took = await Task.WhenAll(Enumerable.Range(0, 40).Select(async number =>
         {
             var key = await Operator.PostAsync(one, "/api/keys", new { name = $"revoked-{number}", roles = new[] { "requester" } });
             var holder = new Person(key.Text("name"), key.Text("key"));
-            (await holder.GetAsync(two, Path)).Status.ShouldBe(200);
+            (await holder.GetAsync(two, Inbox)).Status.ShouldBe(200);
             using var patience = new CancellationTokenSource(Patience);
-            using var stream = new ClientWebSocket();
-            stream.Options.SetRequestHeader("Authorization", "Bearer " + holder.Token);
-            await stream.ConnectAsync(new Uri($"ws://{two.BaseAddress!.Authority}/api/stream"), patience.Token);
+            using var stream = await ConnectAsync(two, holder, patience.Token);
             (await Operator.DeleteAsync(one, "/api/keys/" + key.Text("id"))).Status.ShouldBe(204);
-            return await Task.WhenAll(UntilAsync(two, holder, Path, 401), TimeAsync(async () =>
+            return await Task.WhenAll(UntilAsync(two, holder, Inbox, 401), TimeAsync(async () =>
             {
                 var buffer = new byte[4096];
                 while (stream.CloseStatus is null)
@@ -235,14 +233,53 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
             });
         }));
         Check("group change", took.SelectMany(changes => changes), 99, milliseconds: 2000);
+    }
 
-        async Task<Reply> ScimAsync(HttpMethod method, string resource, string schema, string name, object value)
+    [Fact]
+    public async Task Deactivation_by_SCIM_applies_on_another_node_within_5_s()
+    {
+        var took = await Task.WhenAll(Enumerable.Range(0, 40).Select(async number =>
         {
-            var body = new Dictionary<string, object>(StringComparer.Ordinal) { ["schemas"] = new[] { "urn:ietf:params:scim:" + schema }, [name] = value };
-            var reply = await MeasuredCluster.Directory.SendAsync(one, method, "/scim/v2" + resource, body);
-            reply.Status.ShouldBeInRange(200, 204, reply.Body.ToString());
-            return reply;
-        }
+            var leaver = Person.Of($"leaver{number}@example.com", "approver");
+            var id = (await ScimAsync(HttpMethod.Post, "/Users", "schemas:core:2.0:User", "userName", leaver.Name)).Text("id");
+            (await leaver.GetAsync(two, Inbox)).Status.ShouldBe(200);
+            await ScimAsync(HttpMethod.Patch, "/Users/" + id, "api:messages:2.0:PatchOp", "Operations", new[] { new { op = "replace", path = "active", value = false } });
+            return await UntilAsync(two, leaver, Inbox, 401);
+        }));
+        Check("deactivation", took, 99, milliseconds: 5000);
+    }
+
+    [Fact]
+    public async Task Sign_out_applies_on_another_node_within_5_s()
+    {
+        var took = await Task.WhenAll(Enumerable.Range(0, 40).Select(async number =>
+        {
+            var user = Person.Of($"signed-out{number}@example.com", "approver");
+            (await user.GetAsync(two, Inbox)).Status.ShouldBe(200);
+            (await Operator.PostAsync(one, $"/api/people/{user.Name}/sign-out")).Status.ShouldBe(200);
+            return await UntilAsync(two, user, Inbox, 401);
+        }));
+        Check("sign-out", took, 99, milliseconds: 5000);
+    }
+
+    [Fact]
+    public async Task In_app_notification_reaches_a_stream_on_another_node_within_2_s()
+    {
+        var took = await Task.WhenAll(Enumerable.Range(0, 40).Select(async number =>
+        {
+            var reader = Person.Of($"reader{number}@example.com", "approver");
+            using var patience = new CancellationTokenSource(Patience);
+            using var stream = await ConnectAsync(two, reader, patience.Token);
+            (await Requester.PostAsync(one, "/api/approvals", new { title = "Deploy", approvers = new[] { "user:" + reader.Name } })).Status.ShouldBe(201);
+            return await TimeAsync(async () =>
+            {
+                var buffer = new byte[4096];
+                var length = 0;
+                while (buffer.AsSpan(0, length).IndexOf("\"notification\""u8) < 0)
+                    length = (await stream.ReceiveAsync(buffer, patience.Token)).Count;
+            });
+        }));
+        Check("in-app notification", took, 99, milliseconds: 2000);
     }
 
     [Theory]
@@ -306,6 +343,14 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
         }),
     });
 
+    private static async Task<ClientWebSocket> ConnectAsync(HttpClient node, Person caller, CancellationToken cancellationToken)
+    {
+        var stream = new ClientWebSocket();
+        stream.Options.SetRequestHeader("Authorization", "Bearer " + caller.Token);
+        await stream.ConnectAsync(new Uri($"ws://{node.BaseAddress!.Authority}/api/stream"), cancellationToken);
+        return stream;
+    }
+
     private static async Task<List<TimeSpan>> SampleAsync(int count, Func<int, Task<TimeSpan>> measure)
     {
         var samples = new List<TimeSpan>();
@@ -323,6 +368,14 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
 
     private static Task<TimeSpan> UntilAsync(HttpClient node, Person caller, string path, int status) =>
         TimeAsync(() => Eventually.Async(async () => (await caller.GetAsync(node, path)).Status == status, Patience, $"{path} does not return {status}"));
+
+    private async Task<Reply> ScimAsync(HttpMethod method, string resource, string schema, string name, object value)
+    {
+        var body = new Dictionary<string, object>(StringComparer.Ordinal) { ["schemas"] = new[] { "urn:ietf:params:scim:" + schema }, [name] = value };
+        var reply = await MeasuredCluster.Directory.SendAsync(one, method, "/scim/v2" + resource, body);
+        reply.Status.ShouldBeInRange(200, 204, reply.Body.ToString());
+        return reply;
+    }
 
     private void Check(string name, IEnumerable<TimeSpan> samples, int percentile, double milliseconds) =>
         new Latencies(samples).ShouldBeBelow(TimeSpan.FromMilliseconds(milliseconds), percentile, name, output.WriteLine);
