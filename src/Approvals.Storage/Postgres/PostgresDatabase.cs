@@ -64,7 +64,8 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
         var limits = ServerLimits(factor);
         (writes, checks, reads) = (new DatabaseBreaker("writes", time, log), new DatabaseBreaker("checks", time, log), new DatabaseBreaker("reads", time, log));
         var requests = Open(Settings(connectionString, limits + KeptPlans, factor, connections: 8));
-        (Requests, States) = (new PostgresPool(requests), new PostgresPool(requests, reads));
+        Requests = new PostgresPool(requests);
+        States = new PostgresPool(requests, reads) { CallLimit = (TimeLimits.Scale(TimeSpan.FromSeconds(AnswerSeconds + 1.5)), time) };
         Lists = OpenLists(connectionString, reads, factor: factor);
         // Without the breaker, because it may choose a report to test the server, and would refuse all other reads until the report ends. The time is
         // shorter than that after which proxies usually give up a request.

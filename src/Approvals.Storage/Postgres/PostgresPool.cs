@@ -9,6 +9,12 @@ namespace Approvals.Storage.Postgres;
 /// <param name="afterNoAnswer">Runs after each call that the database did not answer; null for nothing.</param>
 internal sealed class PostgresPool(PostgresSource source, DatabaseBreaker? breaker = null, Func<Task>? afterWrite = null, Action? afterNoAnswer = null) : ISqlPool, IAsyncDisposable
 {
+    /// <summary>
+    /// How long a caller waits for a call that has its connection; null to wait for the driver. After its own timeout, the driver sends a cancel request,
+    /// which blocks for another 10 seconds if the server hangs. Set this only for pools whose calls are a single read.
+    /// </summary>
+    public (TimeSpan Duration, TimeProvider Time)? CallLimit { get; init; }
+
     public Task<T> ReadAsync<T>(Func<DbConnection, Task<T>> read, CancellationToken cancellationToken) => breaker is null
         ? AnsweredAsync(read, cancellationToken)
         : breaker.RunAsync(static (call, token) => call.pool.AnsweredAsync(call.read, token), (pool: this, read), cancellationToken);
@@ -47,9 +53,10 @@ internal sealed class PostgresPool(PostgresSource source, DatabaseBreaker? break
                 var isOpen = false;
                 try
                 {
-                    await using var connection = await source.OpenConnectionAsync(cancellationToken);
+                    var connection = await source.OpenConnectionAsync(cancellationToken);
                     isOpen = true;
-                    return new StandbyMonitor(connection).Confirm(await call(connection));
+                    var running = CallAndCloseAsync(connection, call);
+                    return await (CallLimit is var (limit, time) ? running.WaitAsync(limit, time, CancellationToken.None) : running);
                 }
                 // A server that refuses a new session, because it starts or has too many, says it in the same way as one that ends a session.
                 catch (NpgsqlException ended) when (attempt == 1 && (isOpen || ended is not PostgresException) && PostgresErrors.IsSessionEnd(ended))
@@ -78,5 +85,16 @@ internal sealed class PostgresPool(PostgresSource source, DatabaseBreaker? break
                 afterNoAnswer?.Invoke();
             throw failure;
         }
+        catch (Exception fault) when (cancellationToken.IsCancellationRequested && fault is TimeoutException or NpgsqlException and not PostgresException)
+        {
+            // The driver reports a timeout if the server ignored the cancel request. The breaker must not count that as an answer.
+            throw new OperationCanceledException("The database call was canceled.", fault, cancellationToken);
+        }
+    }
+
+    private static async Task<T> CallAndCloseAsync<T>(NpgsqlConnection connection, Func<DbConnection, Task<T>> call)
+    {
+        await using (connection)
+            return new StandbyMonitor(connection).Confirm(await call(connection));
     }
 }

@@ -4,6 +4,7 @@ using Approvals.Storage.Postgres;
 using Approvals.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
+using Npgsql;
 
 namespace Approvals.Storage.Tests.Postgres;
 
@@ -46,6 +47,47 @@ public sealed class PostgresOverloadTests
         for (var i = 0; i < 2; i++)
             await Should.ThrowAsync<JournalUnavailableException>(pool.ReadAsync(OneAsync, default));
         breaker.IsOpen.ShouldBeTrue();
+    }
+
+    [Fact]
+    public async Task Canceled_read_that_times_out_does_not_keep_the_breaker_closed()
+    {
+        var time = new FakeTimeProvider();
+        using var breaker = new DatabaseBreaker("reads", time, NullLogger.Instance);
+        await using var pool = PostgresDatabase.OpenLists(await SharedPostgres.CreateDatabaseAsync(), breaker, factor: TestTimeLimits.Factor);
+        var timeout = new NpgsqlException("Exception while reading from stream", new TimeoutException());
+        using var probe = new CancellationTokenSource();
+
+        var canceled = pool.ReadAsync<int>(
+            async _ =>
+            {
+                await probe.CancelAsync();
+                throw timeout;
+            },
+            probe.Token);
+        (await Record.ExceptionAsync(() => canceled)).ShouldBeAssignableTo<OperationCanceledException>();
+        for (var i = 0; i < 2; i++)
+            await Should.ThrowAsync<JournalUnavailableException>(pool.ReadAsync<int>(_ => throw timeout, default));
+
+        breaker.IsOpen.ShouldBeTrue();
+    }
+
+    [Fact]
+    public async Task State_read_fails_at_its_time_limit_although_the_driver_still_waits()
+    {
+        var time = new FakeTimeProvider();
+        await using var database = new PostgresDatabase(await SharedPostgres.CreateDatabaseAsync(), time, timeLimits: TestTimeLimits.High);
+        var driver = new TaskCompletionSource<int>();
+
+        var read = database.States.ReadAsync(_ => driver.Task, default);
+        await Eventually.Async(() =>
+        {
+            time.Advance(TestTimeLimits.High.Scale(TimeSpan.FromSeconds(7)));
+            return read.IsCompleted;
+        });
+
+        await Should.ThrowAsync<JournalUnavailableException>(read);
+        driver.SetResult(0);
     }
 
     private static async Task<int> OneAsync(DbConnection connection) =>
