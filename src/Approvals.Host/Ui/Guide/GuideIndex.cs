@@ -44,34 +44,36 @@ internal sealed partial class GuideIndex : IDisposable
     public static string TermOf(string word, bool isPrefix = false) => $"\"{word.Replace("\"", "\"\"", StringComparison.Ordinal)}\"{(isPrefix ? "*" : "")}";
 
     /// <summary>The sections that contain a term in any of its word forms.</summary>
-    public List<(int Id, bool InTitle, bool InHeading, double BodyScore)> Find(string term)
-    {
-        using var command = connection.CreateCommand();
-        // The numbers are the weights of the columns. FTS5 negates its scores.
-        command.CommandText = """
-            SELECT rowid, bm25(sections, 1, 0, 0, 0) < 0, bm25(sections, 0, 1, 0, 0) < 0, -bm25(sections, 0, 0, 1, 0.5) FROM sections WHERE sections MATCH @term
-            """;
-        command.Parameters.AddWithValue("term", term);
-        using var rows = command.ExecuteReader();
-        var found = new List<(int, bool, bool, double)>();
-        while (rows.Read())
-            found.Add((rows.GetInt32(0), rows.GetBoolean(1), rows.GetBoolean(2), rows.GetDouble(3)));
-        return found;
-    }
+    /// <param name="column"><c>title</c> or <c>heading</c>; null for the whole section.</param>
+    public List<int> Find(string term, string? column = null) =>
+        Query("SELECT rowid FROM sections WHERE sections MATCH @query", column is null ? term : $"{column}:{term}", row => row.GetInt32(0));
 
-    /// <summary>The passage of a matching section that contains the most terms, in the format of <see cref="GuideHit.Excerpt"/>.</summary>
-    public string[] ExcerptOf(int id, IEnumerable<string> terms)
-    {
-        using var command = connection.CreateCommand();
-        command.CommandText = "SELECT snippet(sections, 2, @mark, @mark, '…', @words) FROM sections WHERE sections MATCH @terms AND rowid = @id";
-        command.Parameters.AddWithValue("mark", Mark.ToString());
-        command.Parameters.AddWithValue("words", ExcerptWords);
-        command.Parameters.AddWithValue("terms", string.Join(" OR ", terms));
-        command.Parameters.AddWithValue("id", id);
-        return ((string)command.ExecuteScalar()!).Split(Mark);
-    }
+    /// <summary>The BM25 score of the text of each section that contains any of the terms.</summary>
+    /// <remarks>The numbers are the weights of the columns. FTS5 negates its scores.</remarks>
+    public List<(int Id, double Score)> ScoreBodies(IEnumerable<string> terms) => Query(
+        "SELECT rowid, -bm25(sections, 0, 0, 1, 0.5) FROM sections WHERE sections MATCH @query", AnyOf(terms), row => (row.GetInt32(0), row.GetDouble(1)));
+
+    /// <summary>For each of these matching sections, the passage that contains the most terms, in the format of <see cref="GuideHit.Excerpt"/>.</summary>
+    /// <remarks>The plus sign keeps SQLite from repeating the full-text query for each ID.</remarks>
+    public Dictionary<int, string[]> ExcerptsOf(IEnumerable<int> ids, IEnumerable<string> terms) => Query(
+        $"SELECT rowid, snippet(sections, 2, '{Mark}', '{Mark}', '…', {ExcerptWords}) FROM sections WHERE sections MATCH @query AND +rowid IN ({string.Join(',', ids)})",
+        AnyOf(terms), row => (row.GetInt32(0), row.GetString(1).Split(Mark))).ToDictionary();
 
     public void Dispose() => connection.Dispose();
+
+    private static string AnyOf(IEnumerable<string> terms) => string.Join(" OR ", terms);
+
+    private List<T> Query<T>(string sql, string query, Func<SqliteDataReader, T> read)
+    {
+        using var command = connection.CreateCommand();
+        command.CommandText = sql;
+        command.Parameters.AddWithValue("query", query);
+        using var rows = command.ExecuteReader();
+        var found = new List<T>();
+        while (rows.Read())
+            found.Add(read(rows));
+        return found;
+    }
 
     [GeneratedRegex("[A-Z]?[a-z]+(?=[A-Z])|(?<=[a-z])[A-Z][a-z]+", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex CamelCasePart();

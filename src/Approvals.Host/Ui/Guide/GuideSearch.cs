@@ -64,7 +64,7 @@ public sealed class GuideSearch : IDisposable
     private List<GuideHit> Rank(List<string> keywords)
     {
         var terms = new List<string>();
-        var matches = new List<(int Id, double Score, double Rarity)>();
+        var (bonuses, rarities) = (new double[sections.Length], new double[sections.Length]);
         foreach (var word in keywords)
         {
             var term = GuideIndex.TermOf(word);
@@ -79,20 +79,21 @@ public sealed class GuideSearch : IDisposable
                 continue;
             terms.Add(term);
             var rarity = Math.Log(1 + ((double)sections.Length / found.Count));
-            matches.AddRange(found.Select(match => (match.Id, match.BodyScore + (rarity * ((match.InTitle ? TitleWeight : 0) + (match.InHeading ? HeadingWeight : 0))), rarity)));
+            found.ForEach(id => rarities[id] += rarity);
+            index.Find(term, "title").ForEach(id => bonuses[id] += rarity * TitleWeight);
+            index.Find(term, "heading").ForEach(id => bonuses[id] += rarity * HeadingWeight);
         }
 
+        if (terms.Count == 0)
+            return [];
         // The second factor favors a section that covers the whole question over one that repeats a single word.
-        var ranked = matches.GroupBy(match => match.Id)
-            .Select(section => (Id: section.Key, Score: section.Sum(match => match.Score) * section.Sum(match => match.Rarity)))
+        var ranked = index.ScoreBodies(terms).Select(section => (section.Id, Score: (section.Score + bonuses[section.Id]) * rarities[section.Id]))
             .OrderByDescending(section => section.Score).ToList();
-        return
-        [
-            .. ranked.TakeWhile(section => section.Score >= ranked[0].Score * MinShareOfBest)
-                .GroupBy(section => sections[section.Id].Page.Name, StringComparer.Ordinal).Select(page => page.Take(MaxHitsPerPage).ToList())
-                .SelectMany(page => page.Select(section => (section.Id, Score: section.Score + (PageWeight * (page.Sum(other => other.Score) - section.Score)))))
-                .OrderBy(section => IsHistory(sections[section.Id].Page)).ThenByDescending(section => section.Score).Take(MaxHits)
-                .Select(section => new GuideHit(sections[section.Id].Page, sections[section.Id].Section, index.ExcerptOf(section.Id, terms))),
-        ];
+        var best = ranked.TakeWhile(section => section.Score >= ranked[0].Score * MinShareOfBest)
+            .GroupBy(section => sections[section.Id].Page.Name, StringComparer.Ordinal).Select(page => page.Take(MaxHitsPerPage).ToList())
+            .SelectMany(page => page.Select(section => (section.Id, Score: section.Score + (PageWeight * (page.Sum(other => other.Score) - section.Score)))))
+            .OrderBy(section => IsHistory(sections[section.Id].Page)).ThenByDescending(section => section.Score).Take(MaxHits).Select(section => section.Id).ToList();
+        var excerpts = index.ExcerptsOf(best, terms);
+        return [.. best.Select(id => new GuideHit(sections[id].Page, sections[id].Section, excerpts[id]))];
     }
 }
