@@ -1,5 +1,6 @@
 using System.IO.Pipelines;
 using Approvals.Cli.Mcp.Tools;
+using Approvals.Testing;
 using ModelContextProtocol.Client;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
@@ -19,7 +20,7 @@ public sealed class ApprovalToolsTests : IAsyncLifetime
         var (input, output) = (new Pipe(), new Pipe());
         var options = new McpServerOptions { ServerInfo = new Implementation { Name = "approvals", Version = "1" }, ToolCollection = [.. new ApprovalTools(api, TimeProvider.System).All] };
         running = McpServer.Create(new StreamServerTransport(input.Reader.AsStream(), output.Writer.AsStream(), "approvals"), options).RunAsync(end.Token);
-        agent = await McpClient.CreateAsync(new StreamClientTransport(input.Writer.AsStream(), output.Reader.AsStream()));
+        agent = await McpClients.ConnectAsync(new StreamClientTransport(input.Writer.AsStream(), output.Reader.AsStream()));
     }
 
     public async Task DisposeAsync()

@@ -2,6 +2,7 @@ using System.IO.Pipelines;
 using System.Text.Json;
 using Approvals.Cli.Mcp;
 using Approvals.Cli.Tests.Support;
+using Approvals.Testing;
 using ModelContextProtocol.Client;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
@@ -67,11 +68,9 @@ public sealed class AskingBackTests : IAsyncDisposable
         var gate = new ToolGate(api, new ToolGateOptions("files", [required], []) { Wait = TimeSpan.FromMilliseconds(1) }, new SlowTime());
         var behind = await new StreamClientTransport(toServer.Writer.AsStream(), fromServer.Reader.AsStream()).ConnectAsync();
         running.Add(new McpProxy(gate, new StreamServerTransport(toProxy.Reader.AsStream(), fromProxy.Writer.AsStream(), "approvals"), behind, new SlowTime()).RunAsync(end.Token));
-        return await McpClient.CreateAsync(new StreamClientTransport(toProxy.Writer.AsStream(), fromProxy.Reader.AsStream()), new McpClientOptions
+        return await McpClients.ConnectAsync(new StreamClientTransport(toProxy.Writer.AsStream(), fromProxy.Reader.AsStream()), new McpClientOptions
         {
             ProtocolVersion = revision,
-            // Because the client gives the newest revision up when the first answer takes 5 s, we leave only its limit for the whole start.
-            DiscoverProbeTimeout = Timeout.InfiniteTimeSpan,
             Handlers = new McpClientHandlers
             {
                 ElicitationHandler = (_, _) => ValueTask.FromResult(new ElicitResult

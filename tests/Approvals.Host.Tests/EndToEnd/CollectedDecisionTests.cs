@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Approvals.Testing;
 using ModelContextProtocol.Client;
 
 namespace Approvals.Host.Tests.EndToEnd;
@@ -89,7 +90,7 @@ public abstract class CollectedDecisionTests(SharedServices services)
     private static Task<Reply> SendAsync(Service node, User user, string key, string title) => node.SendAsync(
         user, HttpMethod.Post, "/api/approvals?untilCollected=true", new { title, approvers = new[] { "user:ann@company.com" } }, ("Idempotency-Key", key));
 
-    private static Task<McpClient> ConnectAsync(Service node) => McpClient.CreateAsync(new HttpClientTransport(
+    private static Task<McpClient> ConnectAsync(Service node) => McpClients.ConnectAsync(new HttpClientTransport(
         new HttpClientTransportOptions
         {
             Endpoint = new Uri(node.Client.BaseAddress!, "mcp"),

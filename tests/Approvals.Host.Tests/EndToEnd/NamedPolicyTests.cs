@@ -97,7 +97,7 @@ public abstract class NamedPolicyTests(SharedServices services)
     public async Task Agent_with_a_bound_key_is_refused_over_MCP_too()
     {
         var (key, _, policy, _) = await BoundAsync();
-        await using var agent = await McpClient.CreateAsync(new HttpClientTransport(
+        await using var agent = await McpClients.ConnectAsync(new HttpClientTransport(
             new HttpClientTransportOptions
             {
                 Endpoint = new Uri(services.One.Client.BaseAddress!, "mcp"),

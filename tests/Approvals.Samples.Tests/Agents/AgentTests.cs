@@ -211,7 +211,7 @@ public sealed class AgentTests(LiveService service, SharedAgents agents) : IClas
         ((int)answer.StatusCode).ShouldBe(401);
     }
 
-    private Task<McpClient> ConnectAsync(string transport) => agents.GetAsync(transport, () => McpClient.CreateAsync(transport == "http"
+    private Task<McpClient> ConnectAsync(string transport) => agents.GetAsync(transport, () => McpClients.ConnectAsync(transport == "http"
         ? new HttpClientTransport(new HttpClientTransportOptions
         {
             Endpoint = new Uri(service.Url + "/mcp"),

@@ -71,7 +71,7 @@ public sealed class AllowedCallsTests(LiveService service) : IDisposable
         Task<McpClient> ConnectAsync(string stage)
         {
             string[] options = ["--proxy", $"node \"{Server}\" \"{folder}\" \"{Directory.CreateDirectory(Path.Combine(folder, stage)).FullName}\"", "--policy", Policy];
-            return McpClient.CreateAsync(Tool.Transport(service, isNamed ? [.. options, "--name", stage] : options));
+            return McpClients.ConnectAsync(Tool.Transport(service, isNamed ? [.. options, "--name", stage] : options));
         }
     }
 
@@ -86,7 +86,7 @@ public sealed class AllowedCallsTests(LiveService service) : IDisposable
             return [.. agent.Output.Split('\n').Where(line => line.StartsWith('"'))];
         }
 
-        await using var client = await McpClient.CreateAsync(Tool.Transport(service, Options));
+        await using var client = await McpClients.ConnectAsync(Tool.Transport(service, Options));
         var results = new List<string>();
         foreach (var call in JsonElement.Parse(calls).EnumerateArray())
         {

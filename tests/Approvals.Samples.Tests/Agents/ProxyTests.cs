@@ -23,7 +23,7 @@ public sealed class ProxyTests(LiveService service, SharedAgents agents) : IClas
     public async Task Everything_but_the_required_tools_is_passed_on()
     {
         File.Exists(Server).ShouldBeTrue("run 'npm ci' in tests/npm first; ./test does");
-        await using var direct = await McpClient.CreateAsync(new StdioClientTransport(new StdioClientTransportOptions { Command = "node", Arguments = [Server, "stdio"] }));
+        await using var direct = await McpClients.ConnectAsync(new StdioClientTransport(new StdioClientTransportOptions { Command = "node", Arguments = [Server, "stdio"] }));
         var agent = await ConnectAsync();
         agent.ServerInfo!.Name.ShouldBe(direct.ServerInfo!.Name);
         (await agent.ListToolsAsync()).Where(tool => tool.Name != "echo").Select(tool => (tool.Name, tool.Description, tool.JsonSchema.GetRawText()))
@@ -74,7 +74,7 @@ public sealed class ProxyTests(LiveService service, SharedAgents agents) : IClas
                 }),
             },
         };
-        await using var agent = await McpClient.CreateAsync(
+        await using var agent = await McpClients.ConnectAsync(
             Tool.Transport(service, "--proxy", $"node \"{Server}\" stdio", "--require", "trigger-elicitation-request", "--approver", "group:ops"), options);
         var call = agent.CallToolAsync("trigger-elicitation-request").AsTask();
         await service.ApproveAsync("Run trigger-elicitation-request");
@@ -102,10 +102,8 @@ public sealed class ProxyTests(LiveService service, SharedAgents agents) : IClas
     public async Task Client_of_the_newest_revision_gets_a_task_while_people_decide()
     {
         // The service itself, because it speaks that revision.
-        await using var agent = await McpClient.CreateAsync(
-            Tool.Transport(service, LiveService.ApiKey, ["--proxy", service.Url + "/mcp", "--require", "get_approval", "--approver", "group:ops", "--wait", "0s"]),
-            // Because the client falls back to an earlier revision when the proxy takes 5 s to start and answer, we leave only its limit for the whole start.
-            new McpClientOptions { DiscoverProbeTimeout = Timeout.InfiniteTimeSpan });
+        await using var agent = await McpClients.ConnectAsync(
+            Tool.Transport(service, LiveService.ApiKey, ["--proxy", service.Url + "/mcp", "--require", "get_approval", "--approver", "group:ops", "--wait", "0s"]));
         agent.NegotiatedProtocolVersion.ShouldBe("2026-07-28");
         var asked = await agent.CallToolAsync("request_approval", Arguments(("title", "Behind the proxy")));
         var id = asked.StructuredContent!.Value.GetProperty("id");
@@ -135,7 +133,7 @@ public sealed class ProxyTests(LiveService service, SharedAgents agents) : IClas
     [Fact]
     public async Task Agent_gets_what_people_filled_in()
     {
-        await using var agent = await McpClient.CreateAsync(Tool.Transport(
+        await using var agent = await McpClients.ConnectAsync(Tool.Transport(
             service, "--proxy", $"node \"{Server}\" stdio", "--require", "echo", "--approver", "group:ops", "--inputs", """[{"name":"ticket","required":true}]"""));
         var call = agent.CallToolAsync("echo", Arguments(("message", "with a ticket"))).AsTask();
         var asked = await service.FindAsync("Run echo: with a ticket");
@@ -160,7 +158,7 @@ public sealed class ProxyTests(LiveService service, SharedAgents agents) : IClas
     [Fact]
     public async Task Call_waits_as_long_as_the_option_says()
     {
-        await using var agent = await McpClient.CreateAsync(Tool.Transport(service, "--proxy", $"node \"{Server}\" stdio", "--require", "echo", "--approver", "group:ops", "--wait", "0s"));
+        await using var agent = await McpClients.ConnectAsync(Tool.Transport(service, "--proxy", $"node \"{Server}\" stdio", "--require", "echo", "--approver", "group:ops", "--wait", "0s"));
         Text(await agent.CallToolAsync("echo", Arguments(("message", "at once")))).ShouldContain("the request is still pending");
     }
 
@@ -171,12 +169,12 @@ public sealed class ProxyTests(LiveService service, SharedAgents agents) : IClas
         await using var remote = Sample.Start(service, "node", [Path.Combine(LiveService.Root, "tests/npm/remote.mjs"), $"{port}", "token-of-the-other"]);
         await remote.ListeningAsync();
         string[] options = ["--proxy", $"http://127.0.0.1:{port}/mcp", "--require", "echo", "--approver", "group:ops"];
-        await using var agent = await McpClient.CreateAsync(Tool.Transport(service, "token-of-the-other", options));
+        await using var agent = await McpClients.ConnectAsync(Tool.Transport(service, "token-of-the-other", options));
         var call = agent.CallToolAsync("echo", Arguments(("message", "far away"))).AsTask();
         Text(await agent.CallToolAsync("get-sum", Arguments(("a", 4700), ("b", 11)))).ShouldContain("4711", customMessage: "one call holds up the other");
         await service.ApproveAsync("Run echo: far away");
         Text(await call).ShouldStartWith("Echo: far away");
-        (await Should.ThrowAsync<McpException>(() => McpClient.CreateAsync(Tool.Transport(service, null, options)))).Message.ShouldContain("APPROVALS_PROXY_TOKEN");
+        (await Should.ThrowAsync<McpException>(() => McpClients.ConnectAsync(Tool.Transport(service, null, options)))).Message.ShouldContain("APPROVALS_PROXY_TOKEN");
     }
 
     /// <summary>An agent with the TypeScript SDK. The id of the proxy's process stands in its output.</summary>
@@ -185,7 +183,7 @@ public sealed class ProxyTests(LiveService service, SharedAgents agents) : IClas
         [Path.Combine(LiveService.Root, "tests/npm/calls.mjs"), calls, "sh", "-c", "echo \"proxy $$\" >&2; exec dotnet \"$@\"", "sh", Tool.Assembly, "mcp", "--proxy", $"node \"{Server}\" stdio", "--require", "echo", "--approver", "group:ops"]);
 
     private Task<McpClient> ConnectAsync() => agents.GetAsync(
-        "proxy", () => McpClient.CreateAsync(Tool.Transport(service, "--proxy", $"node \"{Server}\" stdio", "--require", "ec*o", "--approver", "group:ops")));
+        "proxy", () => McpClients.ConnectAsync(Tool.Transport(service, "--proxy", $"node \"{Server}\" stdio", "--require", "ec*o", "--approver", "group:ops")));
 
     private static string Text(CallToolResult result) => string.Join('\n', result.Content.OfType<TextContentBlock>().Select(block => block.Text));
 
