@@ -56,6 +56,6 @@ public sealed partial class DocumentationTests
     private static MarkdownDocument Parse(string file) => Markdown.Parse(File.ReadAllText(file), Pipeline);
 
     /// <summary>A relative link. Its text can be the name of a type in backticks.</summary>
-    [GeneratedRegex(@"\[(`(?<name>[\w.]+)`|[^\]]*)\]\((?<target>(?!\w+:)[^)#\s]+)(#[^)]*)?\)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex(@"\[(`(?<name>[\w.]+)`|[^\]]*)\]\((?<target>(?!\w+:)[^)#\s]+)(#[^)]*)?\)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Link();
 }

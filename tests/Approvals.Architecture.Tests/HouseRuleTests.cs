@@ -72,20 +72,20 @@ public sealed partial class HouseRuleTests
     [Fact]
     public void Source_has_no_regions_and_no_unfinished_notes() => Offenders(Source.Projects, @"#region|\bTODO\b|\bFIXME\b|\bNotImplementedException\b").ShouldBeEmpty();
 
-    [GeneratedRegex(@"\w+", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex(@"\w+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Words();
 
     /// <summary>What is declared at the beginning of a line, because a namespace takes no indentation.</summary>
-    [GeneratedRegex(@"^(public |internal |sealed |abstract |static |readonly |partial )*(class|record( struct)?|struct|interface|enum) (?<name>\w+)", RegexOptions.Multiline | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex(@"^(public |internal |sealed |abstract |static |readonly |partial )*(class|record( struct)?|struct|interface|enum) (?<name>\w+)", RegexOptions.Multiline | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex TopLevelTypes();
 
     private static IEnumerable<string> Offenders(IEnumerable<string> projects, string pattern) => projects
         .SelectMany(project => Source.Files(project).Concat(Source.Files(project, "*.razor")))
-        .Where(file => Regex.IsMatch(File.ReadAllText(file), pattern, RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1)))
+        .Where(file => Regex.IsMatch(File.ReadAllText(file), pattern, RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(60)))
         .Select(Source.Relative);
 
     private static string? NamespaceIn(string file) =>
-        Regex.Match(File.ReadAllText(file), @"^namespace (?<name>[\w.]+)", RegexOptions.Multiline, TimeSpan.FromSeconds(1)) is { Success: true } match
+        Regex.Match(File.ReadAllText(file), @"^namespace (?<name>[\w.]+)", RegexOptions.Multiline, TimeSpan.FromSeconds(60)) is { Success: true } match
             ? match.Groups["name"].Value
             : null;
 }

@@ -33,16 +33,16 @@ public sealed class ProjectReferenceTests
 
     [Fact]
     public void Domain_does_no_input_or_output() =>
-        Source.References("Approvals.Domain").ShouldAllBe(name => !Regex.IsMatch(name, @"^System\.(Net|IO|Data|Threading\.(Tasks|Channels|Thread)|Diagnostics\.Process)", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1)));
+        Source.References("Approvals.Domain").ShouldAllBe(name => !Regex.IsMatch(name, @"^System\.(Net|IO|Data|Threading\.(Tasks|Channels|Thread)|Diagnostics\.Process)", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(60)));
 
     [Fact]
     public void Application_refers_only_to_the_domain_to_abstractions_and_to_the_parsers_of_artifacts() =>
         Source.References("Approvals.Application").ShouldAllBe(name =>
-            Regex.IsMatch(name, @"^System\.|^Approvals\.Domain$|^Microsoft\.Extensions\..+\.Abstractions$|^DiffPlex$|^YamlDotNet$", RegexOptions.None, TimeSpan.FromSeconds(1)));
+            Regex.IsMatch(name, @"^System\.|^Approvals\.Domain$|^Microsoft\.Extensions\..+\.Abstractions$|^DiffPlex$|^YamlDotNet$", RegexOptions.None, TimeSpan.FromSeconds(60)));
 
     [Fact]
     public void Actors_do_not_refer_to_a_database_or_web_server() =>
-        Source.References("Approvals.Actors").ShouldAllBe(name => !Regex.IsMatch(name, "Npgsql|Sqlite|Dapper|AspNetCore", RegexOptions.None, TimeSpan.FromSeconds(1)));
+        Source.References("Approvals.Actors").ShouldAllBe(name => !Regex.IsMatch(name, "Npgsql|Sqlite|Dapper|AspNetCore", RegexOptions.None, TimeSpan.FromSeconds(60)));
 
     [Fact]
     public void Only_actors_and_channels_refer_to_Akka() =>

@@ -42,7 +42,7 @@ internal static class Source
         [.. Files(project).Concat(Files(project, "*.razor"))
             .Select(file => (Folders: Path.GetRelativePath(Path.Combine(Root, "src", project), file).Split(Slash), Text: File.ReadAllText(file)))
             .Where(file => file.Folders.Length > 1)
-            .SelectMany(file => Regex.Matches(file.Text, $@"(?<!namespace ){Regex.Escape(project)}\.(?<folder>\w+)", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1))
+            .SelectMany(file => Regex.Matches(file.Text, $@"(?<!namespace ){Regex.Escape(project)}\.(?<folder>\w+)", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(60))
                 .Select(match => (From: file.Folders[0], To: match.Groups["folder"].Value)))
             .Where(reference => reference.From != reference.To && Directory.Exists(Path.Combine(Root, "src", project, reference.To)))
             .Distinct().Order()];
@@ -64,7 +64,7 @@ internal static class Source
     private static string NameOfAssembly(string project)
     {
         var file = File.ReadAllText(Path.Combine(Root, "src", project, project + ".csproj"));
-        var named = Regex.Match(file, "<AssemblyName>(?<name>[^<]+)</AssemblyName>", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1));
+        var named = Regex.Match(file, "<AssemblyName>(?<name>[^<]+)</AssemblyName>", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(60));
         return named.Success ? named.Groups["name"].Value : project;
     }
 

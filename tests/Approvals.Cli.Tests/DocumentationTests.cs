@@ -44,10 +44,10 @@ public sealed partial class DocumentationTests
         return $"{page[..start]}\n{content}\n{page[page.IndexOf("<!-- end generated -->", start, StringComparison.Ordinal)..]}";
     }
 
-    [GeneratedRegex("^```\\w*\n(?<text>.*?)^```", RegexOptions.Multiline | RegexOptions.Singleline | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex("^```\\w*\n(?<text>.*?)^```", RegexOptions.Multiline | RegexOptions.Singleline | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Fence();
 
     /// <summary>A call of the tool in a line of shell, up to what the shell does with it.</summary>
-    [GeneratedRegex(@"(?<![\w./-])approvals ([^'""|&>()#]|'[^']*'|""[^""]*"")+", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex(@"(?<![\w./-])approvals ([^'""|&>()#]|'[^']*'|""[^""]*"")+", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Call();
 }

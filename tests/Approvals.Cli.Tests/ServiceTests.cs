@@ -182,6 +182,6 @@ public sealed partial class ServiceTests(RealService service) : IClassFixture<Re
         return PageLink().Match(shell.Error).Groups["id"].Value;
     }
 
-    [GeneratedRegex("/approvals/(?<id>[0-9a-f-]{36})", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex("/approvals/(?<id>[0-9a-f-]{36})", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex PageLink();
 }

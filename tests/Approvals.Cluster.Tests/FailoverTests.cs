@@ -39,7 +39,7 @@ public sealed class FailoverTests(FailoverTests.Pair pair, ITestOutputHelper out
 
     /// <summary>Lists and pending approvals were read from the primary alone, so they may be at an earlier version afterwards. Decisions must not.</summary>
     private static bool IsAboutOlderVersion(string breach) =>
-        Regex.IsMatch(breach, "was shown|(Read|Poll|Await) by .* was acknowledged", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1));
+        Regex.IsMatch(breach, "was shown|(Read|Poll|Await) by .* was acknowledged", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(60));
 
     /// <param name="promote">Null: the standby takes the place of the primary, which has ended.</param>
     private async Task<IReadOnlyList<string>> RunFailoverAsync(

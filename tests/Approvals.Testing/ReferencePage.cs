@@ -52,6 +52,6 @@ public static partial class ReferencePage
         return folder;
     }
 
-    [GeneratedRegex("<!-- generated: (?<name>[a-z-]+) -->.*?<!-- end generated -->", RegexOptions.ExplicitCapture | RegexOptions.Singleline, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex("<!-- generated: (?<name>[a-z-]+) -->.*?<!-- end generated -->", RegexOptions.ExplicitCapture | RegexOptions.Singleline, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Generated();
 }

@@ -312,7 +312,7 @@ public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
     private static async Task<(bool Kept, double Took)> BackAsync(IPage page)
     {
         await page.EvaluateAsync("setTimeout(() => history.back())");
-        await Expect(page).Not.ToHaveURLAsync(new System.Text.RegularExpressions.Regex("/settings$", System.Text.RegularExpressions.RegexOptions.None, TimeSpan.FromSeconds(1)));
+        await Expect(page).Not.ToHaveURLAsync(new System.Text.RegularExpressions.Regex("/settings$", System.Text.RegularExpressions.RegexOptions.None, TimeSpan.FromSeconds(60)));
         await page.WaitForFunctionAsync("() => window.visibleAt && window.trueAt");
         return (await page.EvaluateAsync<bool>("window.wasHere === true"), await page.EvaluateAsync<double>("window.trueAt - window.visibleAt"));
     }

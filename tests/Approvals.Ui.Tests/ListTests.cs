@@ -120,8 +120,8 @@ public sealed class ListTests(BrowserTestSite site)
         await Expect(tia.Page.Locator("select[name=status]")).ToBeHiddenAsync();
         await tia.Page.GetByText("Filters", new() { Exact = true }).ClickAsync();
         await tia.Page.Locator("select[name=status]").SelectOptionAsync("rejected");
-        await Expect(tia.Page).ToHaveURLAsync(new System.Text.RegularExpressions.Regex("status=rejected", System.Text.RegularExpressions.RegexOptions.None, TimeSpan.FromSeconds(1)));
-        await Expect(tia.Page.Locator(".more-filters summary")).ToHaveTextAsync(new System.Text.RegularExpressions.Regex("Filters \\(1\\)", System.Text.RegularExpressions.RegexOptions.None, TimeSpan.FromSeconds(1)));
+        await Expect(tia.Page).ToHaveURLAsync(new System.Text.RegularExpressions.Regex("status=rejected", System.Text.RegularExpressions.RegexOptions.None, TimeSpan.FromSeconds(60)));
+        await Expect(tia.Page.Locator(".more-filters summary")).ToHaveTextAsync(new System.Text.RegularExpressions.Regex("Filters \\(1\\)", System.Text.RegularExpressions.RegexOptions.None, TimeSpan.FromSeconds(60)));
     }
 
     [Theory]

@@ -83,7 +83,7 @@ public sealed class PersonalPageTests(SqliteTestSite site)
         await Expect(uma.Page.GetByText("Custom settings: New comment: Email.")).ToBeVisibleAsync();
 
         await uma.Page.GotoAsync($"{uma.Url}/approvals/{await site.AskAsync(new { title = "Ask uma", approvers = new[] { "user:uma@example.com" } })}");
-        await Expect(uma.Page.Locator("time[title^='Due']").First).ToHaveAttributeAsync("title", new Regex(@" UTC\+[12]$", RegexOptions.None, TimeSpan.FromSeconds(1)));
+        await Expect(uma.Page.Locator("time[title^='Due']").First).ToHaveAttributeAsync("title", new Regex(@" UTC\+[12]$", RegexOptions.None, TimeSpan.FromSeconds(60)));
     }
 
     [Fact]

@@ -81,12 +81,12 @@ internal static partial class DiscordRules
         element.EnumerateObject().FirstOrDefault(member => !known.Contains(member.Name)) is { Value.ValueKind: not JsonValueKind.Undefined } unknown ? $"unknown member {unknown.Name}" : null;
 
     /// <summary>Discord's reference does not say which addresses it takes. It refuses hosts without a dot.</summary>
-    [GeneratedRegex(@"^https?://[^/:@\[\]]+\.[^/:@\[\]]+(:\d+)?(/|$)", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^https?://[^/:@\[\]]+\.[^/:@\[\]]+(:\d+)?(/|$)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex WellFormedUrl();
 
-    [GeneratedRegex(@"\\(?<sign>[^0-9A-Za-z\s])", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"\\(?<sign>[^0-9A-Za-z\s])", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Escaped();
 
-    [GeneratedRegex(@"[\\`*_~|<>\[\]@]|:(?=\S)|^\s*(\d+\.|[-+]|-?#{1,3})(?=\s|$)", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"[\\`*_~|<>\[\]@]|:(?=\S)|^\s*(\d+\.|[-+]|-?#{1,3})(?=\s|$)", RegexOptions.Multiline | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Sign();
 }

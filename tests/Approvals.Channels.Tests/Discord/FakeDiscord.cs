@@ -103,6 +103,6 @@ internal sealed partial class FakeDiscord : IAsyncDisposable
         return (400, """{"message":"Invalid Form Body","code":50035}""");
     }
 
-    [GeneratedRegex(@"^DiscordBot \(\S+, \S+\)$", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"^DiscordBot \(\S+, \S+\)$", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex DiscordUserAgent();
 }

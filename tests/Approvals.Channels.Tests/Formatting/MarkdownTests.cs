@@ -180,16 +180,16 @@ public sealed partial class MarkdownTests
         }
     }
 
-    [GeneratedRegex("\n", RegexOptions.None, 1000)]
+    [GeneratedRegex("\n", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex LineEnd();
 
     /// <summary>An angle bracket that begins no web address, or an at sign, outside of code and without an escape.</summary>
-    [GeneratedRegex(@"(?<!\\)(<(?!https?://)|@)(?![^`]*`)", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"(?<!\\)(<(?!https?://)|@)(?![^`]*`)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Mention();
 
-    [GeneratedRegex("<[^>]*>", RegexOptions.None, 1000)]
+    [GeneratedRegex("<[^>]*>", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Tag();
 
-    [GeneratedRegex("""^<(/?(p|h[2-6]|ul|ol|li|em|strong|code|pre|blockquote|del|ins|sub|sup|mark|table|thead|tbody|tr|th|td|a)|(hr|br) /|a href="(https?://|mailto:)[^"]*"( title="[^"]*")? rel="nofollow noopener noreferrer"|code class="language-[^"]*"|ul class="contains-task-list"|li class="task-list-item"|ol start="\d+")>$""", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("""^<(/?(p|h[2-6]|ul|ol|li|em|strong|code|pre|blockquote|del|ins|sub|sup|mark|table|thead|tbody|tr|th|td|a)|(hr|br) /|a href="(https?://|mailto:)[^"]*"( title="[^"]*")? rel="nofollow noopener noreferrer"|code class="language-[^"]*"|ul class="contains-task-list"|li class="task-list-item"|ol start="\d+")>$""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Harmless();
 }

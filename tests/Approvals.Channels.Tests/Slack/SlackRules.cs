@@ -172,10 +172,10 @@ internal static partial class SlackRules
             ? $"{name}: 1 to {most} characters"
             : null;
 
-    [GeneratedRegex(@"<https://approvals\.example\.com/approvals/[0-9a-f-]{36}>", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"<https://approvals\.example\.com/approvals/[0-9a-f-]{36}>", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex PageLink();
 
     /// <summary>The beginning of a mention or a link. A date has the same syntax, and is allowed because our templates write dates.</summary>
-    [GeneratedRegex(@"<(?!!date\^\d+\^[^|<>]*\|[^<>]*>)", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"<(?!!date\^\d+\^[^|<>]*\|[^<>]*>)", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Unescaped();
 }

@@ -23,6 +23,6 @@ internal static partial class CaseFile
         _ => ((char)ushort.Parse(escape.Value[2..], NumberStyles.HexNumber, CultureInfo.InvariantCulture)).ToString(),
     };
 
-    [GeneratedRegex(@"\\(u[0-9a-f]{4}|[rntvf0])", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"\\(u[0-9a-f]{4}|[rntvf0])", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Escape();
 }

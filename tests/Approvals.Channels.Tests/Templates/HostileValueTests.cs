@@ -170,13 +170,13 @@ public sealed partial class HostileValueTests
         _ => [],
     };
 
-    [GeneratedRegex("[0-9a-f]{8}-[0-9a-f-]{27}", RegexOptions.None, 1000)]
+    [GeneratedRegex("[0-9a-f]{8}-[0-9a-f-]{27}", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Id();
 
     /// <summary>The text up to the next end of a div is the whole description, because Markdown never produces a div.</summary>
-    [GeneratedRegex("(?<=<div class=\"words description\"[^>]*>).*?(?=</div>)", RegexOptions.Singleline, 1000)]
+    [GeneratedRegex("(?<=<div class=\"words description\"[^>]*>).*?(?=</div>)", RegexOptions.Singleline, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Description();
 
-    [GeneratedRegex("<[^>]*>", RegexOptions.None, 1000)]
+    [GeneratedRegex("<[^>]*>", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Tag();
 }

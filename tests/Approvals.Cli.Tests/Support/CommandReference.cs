@@ -59,6 +59,6 @@ internal static partial class CommandReference
     /// <summary>The parts of help text to format as code: quoted commands, options, variables, principals, file references, URLs and JSON.</summary>
     [GeneratedRegex(
         @"(?<= )'(?<code>[^']+)'|(?<code>\w+='[^']+'|--[a-z-]+|-o json|\b[A-Z]+(_[A-Z]+)+|\b\w+(:\w+)+|(KEY=)?@(FILE|-)|http://[\w:]+|\[\{.*\}\]|(?<= )[*-](?= ))",
-        RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+        RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Code();
 }

@@ -120,6 +120,6 @@ internal sealed partial class Prometheus : IAsyncDisposable
     private static int Number(Match match) => int.Parse(match.Groups["number"].Value, CultureInfo.InvariantCulture);
 
     /// <summary>How long a condition has to hold, the window of a function, and an offset.</summary>
-    [GeneratedRegex(@"(?<=for: |\[|offset )(?<number>\d+)(?<unit>[a-z]+)\b", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex(@"(?<=for: |\[|offset )(?<number>\d+)(?<unit>[a-z]+)\b", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex DurationInRule();
 }

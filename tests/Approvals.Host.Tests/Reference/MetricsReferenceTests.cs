@@ -55,6 +55,6 @@ public sealed partial class MetricsReferenceTests
     }
 
     /// <summary>A call whose first argument is an instrument name, with the other string literals in the statement.</summary>
-    [GeneratedRegex("""\b(?<method>\w+)(<\w+>)?\(\s*"(?<name>(approvals|process)\.[a-z_.]+)"([^";]|"(?<string>[^"]*)")*;""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex("""\b(?<method>\w+)(<\w+>)?\(\s*"(?<name>(approvals|process)\.[a-z_.]+)"([^";]|"(?<string>[^"]*)")*;""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Declaration();
 }

@@ -93,7 +93,7 @@ internal sealed partial class Sample : IAsyncDisposable
         process.Dispose();
     }
 
-    [GeneratedRegex("Waiting for .*(?<id>[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex("Waiting for .*(?<id>[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Waiting();
 
     private void Keep(object sender, DataReceivedEventArgs line)

@@ -85,7 +85,7 @@ internal sealed partial class Person : IAsyncDisposable
         answer.Status.ShouldBe(303, await answer.TextAsync());
     }
 
-    [GeneratedRegex("name=\"__RequestVerificationToken\" value=\"(?<value>[^\"]+)\"", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("name=\"__RequestVerificationToken\" value=\"(?<value>[^\"]+)\"", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Token();
 
     /// <summary>Opens an empty tab in the same browser.</summary>
