@@ -27,7 +27,11 @@ internal static class SqlCommands
 
     /// <summary>Runs queries that see the database as it was at one moment. Each may take longer than the usual time limit, but all together should be short.</summary>
     public static Task<T> SnapshotAsync<T>(this SqlDatabase database, Func<DbConnection, Task<T>> read, CancellationToken cancellationToken) =>
-        database.Unlimited.ReadAsync(
+        database.Unlimited.SnapshotAsync(read, cancellationToken);
+
+    /// <summary>Runs queries in one snapshot, within the time limits of this pool.</summary>
+    public static Task<T> SnapshotAsync<T>(this ISqlPool pool, Func<DbConnection, Task<T>> read, CancellationToken cancellationToken) =>
+        pool.ReadAsync(
             async connection =>
             {
                 await using DbTransaction snapshot = connection is SqliteConnection file

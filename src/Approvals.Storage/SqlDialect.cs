@@ -51,6 +51,9 @@ internal sealed class SqlDialect
 
     public string Contains(string list, string value) => Either($"{list} @> ARRAY[{value}]", $"{value} IN (SELECT value FROM json_each({list}))");
 
+    /// <summary>The lowercase hexadecimal SHA-256 of a text that is not null.</summary>
+    public string Sha256(string text) => Either($"encode(sha256(convert_to({text}, 'UTF8')), 'hex')", $"sha256({text})");
+
     /// <summary>The items of a list as a table: <c>item.value</c>.</summary>
     public string Items(string list) => Either($"unnest({list}) AS item (value)", $"json_each({list}) AS item");
 

@@ -1,3 +1,4 @@
+using Approvals.Application.Access;
 using Approvals.Application.Allowances;
 using Approvals.Application.Audit;
 using Approvals.Application.Changes;
@@ -14,6 +15,7 @@ using Approvals.Application.Reading;
 using Approvals.Application.Scim;
 using Approvals.Application.Statistics;
 using Approvals.Application.Timers;
+using Approvals.Storage.Access;
 using Approvals.Storage.Allowances;
 using Approvals.Storage.Audit;
 using Approvals.Storage.Cluster;
@@ -73,7 +75,7 @@ public static class StorageServices
             .AddSingleton<IKnownPeopleStore, KnownPeopleStore>()
             .AddSingleton<IDirectoryUserStore, DirectoryUserStore>()
             .AddSingleton<IDirectoryGroupStore, DirectoryGroupStore>()
-            .AddSingleton<IDirectoryChanges, DirectoryChangeReader>()
+            .AddSingleton<IAccessStore, AccessStore>()
             .AddSingleton<IPersonStore, PersonStore>()
             .AddSingleton<IApiKeyStore, ApiKeyStore>()
             .AddSingleton<IConfirmTokens, ConfirmTokens>()

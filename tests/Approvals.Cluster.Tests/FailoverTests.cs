@@ -63,6 +63,8 @@ public sealed class FailoverTests(FailoverTests.Pair pair, ITestOutputHelper out
         /// <summary>The connection string of the database on the present primary.</summary>
         internal string Database => primary.ConnectionString(database);
 
+        internal IReadOnlyList<HttpClient> Clients => nodes.ConvertAll(node => node.Client);
+
         internal string HistoryFile => Path.Combine(directory, "history.jsonl");
 
         public async Task InitializeAsync()
@@ -132,12 +134,20 @@ public sealed class FailoverTests(FailoverTests.Pair pair, ITestOutputHelper out
         /// <summary>
         /// Stops the process that sends to the standby, waits until clients have created 20 more approvals, and then crashes the primary.
         /// </summary>
-        internal async Task DieWhileTheStandbyLagsAsync()
+        internal Task DieWhileTheStandbyLagsAsync() => LoseCommitsAsync(async () =>
         {
-            var sender = Processes.WithChildren(primary.ProcessId).Single(id => File.ReadAllText($"/proc/{id}/cmdline").Contains("walsender", StringComparison.Ordinal));
-            Processes.Signal("STOP", [sender]);
             var before = await CountAsync("approval_requests");
             await Eventually.Async(async () => await CountAsync("approval_requests") >= before + 20, because: "nobody creates anything");
+        });
+
+        /// <summary>Crashes the primary after the given commits, which the standby never receives. The standby does receive all earlier commits.</summary>
+        internal async Task LoseCommitsAsync(Func<Task> commit)
+        {
+            var position = await CountAsync("pg_stat_replication", "(pg_current_wal_flush_lsn() - '0/0')::bigint");
+            await Eventually.Async(async () => await CountAsync($"pg_stat_replication WHERE flush_lsn - '0/0' >= {position}") == 1, because: "the standby does not catch up");
+            var sender = Processes.WithChildren(primary.ProcessId).Single(id => File.ReadAllText($"/proc/{id}/cmdline").Contains("walsender", StringComparison.Ordinal));
+            Processes.Signal("STOP", [sender]);
+            await commit();
             // The server ends when one of its processes dies. A stop would wait five seconds for the stopped process.
             Processes.Signal("KILL", [sender]);
             await Eventually.Async(() => !primary.IsRunning, because: "the primary has not ended");
@@ -149,11 +159,11 @@ public sealed class FailoverTests(FailoverTests.Pair pair, ITestOutputHelper out
             (primary, standby) = (standby, primary);
         }
 
-        private async Task<long> CountAsync(string rows)
+        private async Task<long> CountAsync(string rows, string value = "count(*)")
         {
             await using var source = NpgsqlDataSource.Create(Database);
 #pragma warning disable CA2100 // Constants of this file.
-            await using var command = source.CreateCommand("SELECT count(*) FROM " + rows);
+            await using var command = source.CreateCommand($"SELECT {value} FROM {rows}");
 #pragma warning restore CA2100
             return (long)(await command.ExecuteScalarAsync())!;
         }

@@ -1,3 +1,7 @@
+using System.Collections.Concurrent;
+using System.Collections.Frozen;
+using Approvals.Application.Access;
+using Approvals.Application.Callers;
 using Approvals.Application.People;
 using Approvals.Domain.People;
 using Approvals.Domain.Principals;
@@ -9,18 +13,24 @@ public sealed class MemoryPersonStore(Func<DateTimeOffset> now) : IPersonStore
 {
     private readonly Dictionary<Guid, Person> people = [];
     private readonly Dictionary<(string Issuer, string Subject), Guid> subjects = [];
-    private TaskCompletionSource? hold;
+
+    public MemoryAccessStore Versions { get; } = new();
+
+    /// <summary>Sign-out times by name digest.</summary>
+    public ConcurrentDictionary<string, DateTimeOffset> SignedOut { get; } = new(StringComparer.Ordinal);
+
+    public ConcurrentDictionary<Principal, FrozenSet<Principal>> DirectoryGroups { get; } = new();
 
     public int Writes { get; private set; }
 
     public int Reads { get; private set; }
 
-    /// <summary>The next call takes effect at once, but its answer arrives only when the result is completed.</summary>
-    public TaskCompletionSource HoldNextAnswer() => hold = new();
+    public PersonDirectory NewDirectory() => new(this, Versions.NewCache());
 
     public Task<IReadOnlyList<Person>> RecordAsync(ShownPerson shown, Guid? known, CancellationToken cancellationToken)
     {
         Writes++;
+        Versions.Change(AccessScope.People);
         var issuer = shown.Issuer ?? "";
         known ??= subjects.Where(entry => entry.Key.Subject == shown.Subject && (entry.Key.Issuer == issuer || entry.Key.Issuer.Length == 0 || issuer.Length == 0))
             .OrderByDescending(entry => entry.Key.Issuer == issuer).Select(entry => (Guid?)entry.Value).FirstOrDefault();
@@ -48,44 +58,29 @@ public sealed class MemoryPersonStore(Func<DateTimeOffset> now) : IPersonStore
             people[found.Id] = found with { Names = [.. found.Names, .. changes.Begun] };
         }
 
-        return AnswerAsync<IReadOnlyList<Person>>([.. others.Prepend(found.Id).Select(id => WithNamesakes(people[id]))]);
+        return Task.FromResult<IReadOnlyList<Person>>([.. others.Prepend(found.Id).Select(id => WithNamesakes(people[id]))]);
     }
 
-    public Task<Person?> FindAsync(Guid id, CancellationToken cancellationToken) => Read(people.GetValueOrDefault(id));
-
-    public Task<Person?> FindAsync(string issuer, string subject, CancellationToken cancellationToken) =>
-        Read(subjects.TryGetValue((issuer, subject), out var id) ? people[id] : null);
-
-    public Task<Person?> FindAsync(Principal name, CancellationToken cancellationToken) => Read(
-        people.Values.Where(person => person.Names.Any(held => held.Name == name)).MaxBy(person => person.Names.Where(held => held.Name == name).Max(held => held.Since)));
-
-    public Task<Person?> SetActiveAsync(Guid id, bool isActive, CancellationToken cancellationToken)
-    {
-        people[id] = people[id] with { IsActive = isActive, Names = [.. people[id].Names.Select(held => held with { Until = isActive ? null : held.Until ?? now() })] };
-        return Read(people[id]);
-    }
-
-    public Task<long?> ReturnAsync(Guid id, Guid userId, long version, CancellationToken cancellationToken) => throw new NotSupportedException();
-
-    public Task<(Person Person, long Version)?> LeaveAsync(Guid id, Guid userId, long version, CancellationToken cancellationToken) => throw new NotSupportedException();
-
-    public Task<Person?> EraseAsync(Guid id, CancellationToken cancellationToken) => throw new NotSupportedException();
-
-    /// <summary>Returns everybody, as if all changes were recent.</summary>
-    public Task<ChangedPersons> ChangedAsync(DateTimeOffset? since, CancellationToken cancellationToken) =>
-        AnswerAsync(new ChangedPersons([.. people.Values.Select(WithNamesakes)], now()));
-
-    private async Task<T> AnswerAsync<T>(T answer)
-    {
-        await (Interlocked.Exchange(ref hold, null)?.Task ?? Task.CompletedTask);
-        return answer;
-    }
-
-    private Task<Person?> Read(Person? found)
+    public Task<Versioned<PersonAccess>> LoadAsync(PersonQuery query, CancellationToken cancellationToken)
     {
         Reads++;
-        return AnswerAsync(found is null ? null : WithNamesakes(found));
+        var token = Versions.TokenOf(AccessScope.People);
+        var found = query is { Issuer: { } issuer, Subject: { } subject }
+            ? subjects.TryGetValue((issuer, subject), out var id) ? people[id] : null
+            : people.Values.Where(person => person.Names.Any(held => held.Name == query.Name)).MaxBy(person => person.Names.Where(held => held.Name == query.Name).Max(held => held.Since));
+        var credentials = new Dictionary<Principal, KnownPerson>();
+        if (SignedOut.TryGetValue(SignOuts.DigestOf(query.Name), out var at))
+            credentials[query.Name] = new KnownPerson(SignOuts.RightsAfter(at), TimeSpan.Zero, at);
+        return Task.FromResult(new Versioned<PersonAccess>(token, new(found is null ? null : WithNamesakes(found), DirectoryGroups.GetValueOrDefault(query.Name), credentials)));
     }
+
+    public void Deactivate(Guid id)
+    {
+        people[id] = people[id] with { IsActive = false, Names = [.. people[id].Names.Select(held => held with { Until = held.Until ?? now() })] };
+        Versions.Change(AccessScope.People);
+    }
+
+    public Task<Person?> EraseAsync(Guid id, CancellationToken cancellationToken) => throw new NotSupportedException();
 
     private Person WithNamesakes(Person person)
     {

@@ -29,6 +29,7 @@ internal static class Scenario
         ["outages"] = OutagesScenario.RunAsync,
         ["overdue"] = OverdueScenario.RunAsync,
         ["snapshot"] = SnapshotScenario.RunAsync,
+        ["directory"] = DirectoryScenario.RunAsync,
         ["artifacts"] = ArtifactsScenario.RunAsync,
     };
 }

@@ -1,4 +1,5 @@
 using Approvals.Application;
+using Approvals.Application.Changes;
 using Microsoft.Extensions.Hosting;
 
 namespace Approvals.Actors.Changes;

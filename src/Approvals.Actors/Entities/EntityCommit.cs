@@ -32,8 +32,8 @@ internal sealed class EntityCommit
         {
             var request = requests[i] = requests[i].WithLateness(now, working);
             var result = Decider.Decide(id, working, request.Command, now, request.CommandId);
-            if (!services.OutOfOffice.IsEmpty)
-                result = OutOfOfficeDelegation.Delegate(id, result, now, person => services.OutOfOffice.DelegateOf(person, now), services.OutOfOffice.PersonOf);
+            if (services.OutOfOffice() is { IsEmpty: false } away)
+                result = OutOfOfficeDelegation.Delegate(id, result, now, person => away.DelegateOf(person, now), away.PersonOf);
             working = result.After;
             results.Add(result);
         }

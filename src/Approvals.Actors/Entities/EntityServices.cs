@@ -1,7 +1,7 @@
 using Approvals.Actors.Changes;
 using Approvals.Actors.Notifications;
+using Approvals.Application.Access;
 using Approvals.Application.Journal;
-using Approvals.Application.OutOfOffice;
 using Approvals.Application.Timers;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -23,7 +23,7 @@ internal sealed record EntityServices
 
     public required DeliveryTrigger DeliveryTrigger { get; init; }
 
-    public required OutOfOfficeCache OutOfOffice { get; init; }
+    public required Func<OutOfOfficeRules> OutOfOffice { get; init; }
 
     public required ActiveEntities Active { get; init; }
 
@@ -46,7 +46,7 @@ internal sealed record EntityServices
         Clock = provider.GetRequiredService<DatabaseClock>(),
         Feed = provider.GetRequiredService<ChangeFeed>(),
         DeliveryTrigger = provider.GetRequiredService<DeliveryTrigger>(),
-        OutOfOffice = provider.GetRequiredService<OutOfOfficeCache>(),
+        OutOfOffice = provider.GetRequiredService<AccessCache>().GetOutOfOffice,
         Active = provider.GetRequiredService<ActiveEntities>(),
         Meters = provider.GetRequiredService<EntityMeters>(),
         Options = provider.GetRequiredService<ActorOptions>(),

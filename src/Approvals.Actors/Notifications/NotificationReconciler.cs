@@ -1,4 +1,5 @@
 using Approvals.Actors.Changes;
+using Approvals.Application.Changes;
 using Approvals.Application.Notifications;
 
 namespace Approvals.Actors.Notifications;

@@ -1,3 +1,4 @@
+using Approvals.Application.Access;
 using Approvals.Application.Journal;
 using Approvals.Domain.Principals;
 
@@ -16,7 +17,7 @@ public interface IApiKeyStore
 
     /// <summary>Finds a key with one read by index, also one that was revoked or has expired. Null if there never was such a key.</summary>
     /// <param name="digest">Lower-case hex SHA-256 of the key.</param>
-    Task<FoundApiKey?> FindAsync(string digest, CancellationToken cancellationToken);
+    Task<Versioned<FoundApiKey?>> LoadAsync(string digest, CancellationToken cancellationToken);
 
     /// <summary>All keys that are not revoked, including expired ones, the oldest first.</summary>
     Task<IReadOnlyList<ApiKey>> AllAsync(CancellationToken cancellationToken);
@@ -26,7 +27,7 @@ public interface IApiKeyStore
     Task<IReadOnlyList<FoundApiKey>> OfServiceAsync(string name, CancellationToken cancellationToken);
 
     /// <summary>The valid keys of agents, the newest first.</summary>
-    Task<IReadOnlyList<ApiKey>> OfAgentsAsync(CancellationToken cancellationToken);
+    Task<Versioned<IReadOnlyList<ApiKey>>> LoadAgentsAsync(CancellationToken cancellationToken);
 
     /// <summary>The valid keys that this person made, the oldest first.</summary>
     Task<IReadOnlyList<ApiKey>> CreatedByAsync(Principal person, CancellationToken cancellationToken);

@@ -8,7 +8,7 @@ namespace Approvals.Application.Keys;
 /// </summary>
 public interface IEndedSessionStore
 {
-    /// <summary>Stores that a session has ended. Nodes that read from an earlier position get it also when it is added again.</summary>
+    /// <summary>Stores that a session has ended.</summary>
     /// <param name="keepFor">How long ended sessions are kept at least. Some of the older ones are deleted.</param>
     Task AddAsync(Guid session, TimeSpan keepFor, CancellationToken cancellationToken);
 
@@ -17,8 +17,4 @@ public interface IEndedSessionStore
     /// <param name="key">The scope of the idempotency key. With a key that was used before, nothing more ends. Null: without a key.</param>
     /// <returns>Until when, by the database's clock. A repeat never returns an earlier time.</returns>
     Task<DateTimeOffset> SignOutAsync(string personDigest, string? key, CancellationToken cancellationToken);
-
-    /// <summary>What has ended. A session or a person may be returned several times.</summary>
-    /// <param name="since">The <see cref="EndedSessionRows.Position"/> of an earlier result; null returns all.</param>
-    Task<EndedSessionRows> ReadAsync(DateTimeOffset? since, CancellationToken cancellationToken);
 }

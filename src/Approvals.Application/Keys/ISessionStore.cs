@@ -1,3 +1,4 @@
+using Approvals.Application.Access;
 using Approvals.Application.Journal;
 
 namespace Approvals.Application.Keys;
@@ -17,8 +18,8 @@ public interface ISessionStore
     /// <param name="ticket">Encrypted.</param>
     Task RenewAsync(Guid session, string ticket, DateTimeOffset expires, CancellationToken cancellationToken);
 
-    /// <summary>Null if there is no such session, or it has expired.</summary>
-    Task<StoredSession?> FindAsync(Guid session, CancellationToken cancellationToken);
+    /// <summary>Reads the session, and whether it has ended, for the access cache.</summary>
+    Task<Versioned<SessionState>> LoadAsync(Guid session, CancellationToken cancellationToken);
 
     /// <summary>The sessions of a person, the last used first.</summary>
     Task<IReadOnlyList<StoredSession>> OfPersonAsync(string personDigest, CancellationToken cancellationToken);

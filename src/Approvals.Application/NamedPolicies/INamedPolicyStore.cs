@@ -1,3 +1,4 @@
+using Approvals.Application.Access;
 using Approvals.Domain.NamedPolicies;
 
 namespace Approvals.Application.NamedPolicies;
@@ -5,8 +6,8 @@ namespace Approvals.Application.NamedPolicies;
 /// <summary>The changes of the named policies, which are kept for ever: approvals name the version that they were made under.</summary>
 public interface INamedPolicyStore
 {
-    /// <summary>How many changes there are. It grows with every change, so who has read all policies since it had this value has the newest.</summary>
-    Task<long> CountAsync(CancellationToken cancellationToken);
+    /// <summary>Reads the newest version of each policy, and the number of all changes, for the access cache.</summary>
+    Task<Versioned<PolicySet>> LoadAsync(CancellationToken cancellationToken);
 
     /// <summary>The newest change of each policy, deleted ones included.</summary>
     Task<IReadOnlyList<PolicyChange>> NewestAsync(CancellationToken cancellationToken);

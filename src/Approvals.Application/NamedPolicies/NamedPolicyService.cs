@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Approvals.Application.Access;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Policy;
@@ -8,25 +9,17 @@ using Approvals.Domain.Requests;
 namespace Approvals.Application.NamedPolicies;
 
 /// <summary>The named policies. A change holds for every request that is made after it was acknowledged, on every node.</summary>
-public sealed class NamedPolicyService : ICurrentPolicies
+public sealed class NamedPolicyService(INamedPolicyStore store, AccessCache cache, RequestDefaults defaults) : ICurrentPolicies
 {
-    private readonly INamedPolicyStore store;
-    private readonly RequestDefaults defaults;
-    private readonly SharedRead<PolicySet> current;
-    private volatile PolicySet? known;
-
-    public NamedPolicyService(INamedPolicyStore store, RequestDefaults defaults)
+    /// <summary>The newest versions, with every change that was acknowledged before this was called.</summary>
+    public async Task<PolicySet> CurrentAsync()
     {
-        this.store = store;
-        this.defaults = defaults;
-        current = new SharedRead<PolicySet>(ReadAsync);
+        await cache.RefreshAsync().ConfigureAwait(false);
+        return await KnownAsync().ConfigureAwait(false);
     }
 
-    /// <summary>The newest versions, with every change that was acknowledged before this was called.</summary>
-    public Task<PolicySet> CurrentAsync() => current.ReadAsync();
-
-    /// <summary>The versions that this node read last, however long ago. What is decided by them has to be confirmed.</summary>
-    public Task<PolicySet> KnownAsync() => known is { } read ? Task.FromResult(read) : CurrentAsync();
+    /// <summary>The cached versions. They may be outdated, so a decision based on them must be confirmed.</summary>
+    public Task<PolicySet> KnownAsync() => cache.GetAsync(AccessScope.Policies, nameof(PolicySet), () => store.LoadAsync(CancellationToken.None));
 
     /// <summary>The policies that a caller may know of: for operators and auditors all, for others those under which they may ask.</summary>
     public async Task<IEnumerable<NamedPolicy>> VisibleAsync(Caller caller)
@@ -118,13 +111,4 @@ public sealed class NamedPolicyService : ICurrentPolicies
     }
 
     private static string Salt() => Convert.ToBase64String(RandomNumberGenerator.GetBytes(16));
-
-    private async Task<PolicySet> ReadAsync()
-    {
-        // Counted first, so a change in between is not missed: the database has one more than this set says, and it is read again.
-        var changes = await store.CountAsync(CancellationToken.None).ConfigureAwait(false);
-        if (known is { } before && before.Changes == changes)
-            return before;
-        return known = new PolicySet((await store.NewestAsync(CancellationToken.None).ConfigureAwait(false)).Select(change => change.ToPolicy()), changes);
-    }
 }

@@ -23,10 +23,6 @@ public interface IKnownPeopleStore
     /// <summary>True if a credential or the company's directory has ever shown the name, so that it is not misspelt.</summary>
     Task<bool> IsKnownAsync(Principal name, CancellationToken cancellationToken);
 
-    /// <summary>The people whose groups or roles a later credential has changed. A person may be returned several times.</summary>
-    /// <param name="since">The <see cref="ChangedPeople.Position"/> of an earlier result; null returns all changes.</param>
-    Task<ChangedPeople> ChangedAsync(DateTimeOffset? since, CancellationToken cancellationToken);
-
     /// <summary>
     /// How many people with this role have used a credential within this time. The uses of the last hour may be missing, because they are not all
     /// stored.

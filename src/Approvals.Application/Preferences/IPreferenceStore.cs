@@ -1,4 +1,3 @@
-using Approvals.Domain.OutOfOffice;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 
@@ -11,13 +10,6 @@ public interface IPreferenceStore
 {
     /// <summary><see cref="PersonalPreferences.None"/> for a person who has set none.</summary>
     Task<PersonalPreferences> FindAsync(Principal person, CancellationToken cancellationToken);
-
-    /// <summary>Everybody with an out-of-office period that has not ended; it may lie in the future. Deactivated users are excluded.</summary>
-    /// <param name="approversOnly">
-    /// True: without people whose newest credential does not show the role approver, and without those who were signed out since. Who was never seen counts
-    /// as an approver.
-    /// </param>
-    Task<IReadOnlyDictionary<Principal, OutOfOfficePeriod>> FindOutOfOfficeAsync(bool approversOnly, CancellationToken cancellationToken);
 
     /// <summary>Replaces all preferences of the person.</summary>
     Task PutAsync(Principal person, PersonalPreferences preferences, CancellationToken cancellationToken);

@@ -1,3 +1,5 @@
+using Approvals.Domain.Principals;
+
 namespace Approvals.Application.Scim;
 
 /// <summary>What became of a change.</summary>
@@ -8,4 +10,7 @@ public sealed record DirectoryWrite<T>(T? Saved, DirectoryConflict Conflict = Di
 {
     /// <summary>With <see cref="DirectoryConflict.UnknownMembers"/>: some of them.</summary>
     public IReadOnlyList<Guid> UnknownMembers { get; init; } = [];
+
+    /// <summary>The names that were signed out because the write deactivated their person.</summary>
+    public IReadOnlyList<Principal> SignedOut { get; init; } = [];
 }

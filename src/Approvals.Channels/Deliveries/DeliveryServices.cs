@@ -1,10 +1,5 @@
-using Approvals.Actors.Changes;
-using Approvals.Application.People;
-using Approvals.Application.Scim;
 using Approvals.Channels.OutOfOffice;
-using Approvals.Channels.People;
 using Approvals.Domain.Notifications;
-using Approvals.Domain.Principals;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;
@@ -25,16 +20,6 @@ public static class DeliveryServices
         services.AddSingleton(provider => new DeliveryPlanner(provider.GetRequiredService<ChannelDirectory>()));
         services.AddSingleton<PendingDelegations>().AddSingleton<PendingSupersessions>();
         services.AddSingleton<DeliveryMetrics>();
-        services.TryAddSingleton(MembershipOptions.Default);
-        services.TryAddSingleton(DirectoryOptions.Unused);
-        services.AddSingleton<DirectoryGroups>();
-        services.TryAddSingleton(RoleGrants.None);
-        services.AddSingleton<KnownPeople>().AddSingleton<IStandingRights>(provider => provider.GetRequiredService<KnownPeople>());
-        services.AddHostedService(provider => provider.GetRequiredService<KnownPeople>());
-        services.AddSingleton<IReconciler>(provider => provider.GetRequiredService<KnownPeople>());
-        services.AddSingleton<IReconciler, OutOfOfficeReconciler>();
-        services.AddSingleton<IReconciler, PersonReconciler>();
-        services.AddSingleton<IReconciler, DirectoryReconciler>();
         services.AddSingleton<OutboxExpander>();
         services.AddPoolServices();
         services.AddHostedService<Dispatcher>();

@@ -1,6 +1,6 @@
+using Approvals.Application.Callers;
 using Approvals.Application.Gateway;
 using Approvals.Application.People;
-using Approvals.Channels.People;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.OutOfOffice;
 using Approvals.Domain.Principals;
@@ -13,7 +13,7 @@ namespace Approvals.Channels.OutOfOffice;
 /// stage. When its node has not received the out-of-office setting yet, this class sends the entity a delegate command, to which the usual rules
 /// apply. The notifications are sent after the delegation, so after a crash in between the delegation is attempted again.
 /// </summary>
-public sealed class PendingDelegations(IApprovalGateway gateway, KnownPeople people, PersonDirectory directory, ChannelsOptions options, ILogger<PendingDelegations> logger)
+public sealed class PendingDelegations(IApprovalGateway gateway, CallerResolver callers, PersonDirectory directory, ChannelsOptions options, ILogger<PendingDelegations> logger)
 {
     /// <summary>True when a vote must be delegated before the notifications of this message are sent.</summary>
     public static bool IsNeededFor(OutboxMessage message) => Of(message).Any();
@@ -26,7 +26,7 @@ public sealed class PendingDelegations(IApprovalGateway gateway, KnownPeople peo
         foreach (var (person, to) in Of(message))
         {
             // Deactivated users, and users who lost the approver role, have no vote to delegate.
-            var rights = await people.FindRightsAsync(person, cancellationToken);
+            var rights = await callers.FindRightsAsync(person, cancellationToken);
             if (rights.Person is { IsActive: false } || (rights.HasLostRole && !options.Slack.MembersAreApprovers))
                 continue;
             var command = OutOfOfficeDelegation.Command(person, to, await directory.FindAsync(to, cancellationToken));

@@ -1,10 +1,10 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
+using Approvals.Application.Callers;
 using Approvals.Application.Commands;
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
-using Approvals.Channels.People;
 using Approvals.Domain;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.Policy;
@@ -24,7 +24,7 @@ public sealed class SlackInteractionHandler(
     SlackMessageUpdater updater,
     IApprovalReader reader,
     ApprovalCommandService approvals,
-    KnownPeople people,
+    CallerResolver callers,
     PublicLinks links,
     ILogger<SlackInteractionHandler> log)
 {
@@ -52,7 +52,7 @@ public sealed class SlackInteractionHandler(
 
     private async Task ActAsync(SlackInteraction interaction, Principal person, Approval approval, CancellationToken cancellationToken)
     {
-        var known = await people.FindRightsAsync(person, cancellationToken);
+        var known = await callers.FindRightsAsync(person, cancellationToken);
         var caller = NamedCaller.For(approval, person, known.Groups, known.HasLostRole, Channel.Slack, everybodyApproves: options.MembersAreApprovers, identity: known.Person);
         // The reader has run the timers that were due, so nothing else was due at the newest event.
         var actions = AvailableActions.Of(approval, caller, approval.UpdatedAt, interaction.Question.Revision);

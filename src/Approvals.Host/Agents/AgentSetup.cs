@@ -1,4 +1,4 @@
-using Approvals.Actors.Changes;
+using Approvals.Application.Changes;
 
 namespace Approvals.Host.Agents;
 

@@ -1,5 +1,5 @@
-using Approvals.Actors.Changes;
 using Approvals.Application.Allowances;
+using Approvals.Application.Changes;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 

@@ -55,7 +55,6 @@ public static class ApiSetup
         services.AddMemoryCache();
         services.AddSingleton<CreateCounts>().AddSingleton<CreateLimit>().AddSingleton<AgentGuard>();
         services.AddSingleton<ClusterReader>();
-        services.TryAddSingleton<ICurrentRights, CredentialsAsPresented>();
         services.AddSingleton<CredentialLifetimes>();
         services.AddSingleton<DecisionWait>();
         services.AddSingleton<ServerSentEvents>();

@@ -52,6 +52,9 @@ public sealed class DecisionWait(IApprovalReader reader, IChangeFeed feed, Crede
 
     private async Task<DecisionWaitResult> FollowAsync(DecisionWaitResult seen, Change change, CredentialLifetime lifetime, CancellationToken aborted)
     {
+        await lifetime.CheckAsync();
+        if (lifetime.HasExpired)
+            throw new OperationCanceledException();
         if (change.Decided is { } decided)
             return Visibility.MayRead(decided, lifetime.Caller) ? new DecisionWaitResult(decided.Version, decided) : DecisionWaitResult.Unknown;
         if (change.IsPending && change.Version > seen.Version)

@@ -38,7 +38,8 @@ public sealed class ServerSentEvents(IApprovalReader reader, IChangeFeed feed, D
                 return;
             rows = await reader.AuditAsync(request.Id, after, aborted);
             // The caller's right is checked after the rows were read, so that no row is sent to a caller who lost the right in the meantime.
-            if (await reader.FindAsync(request.Id, lifetime.Caller, aborted) is null || lifetime.Over.IsCancellationRequested)
+            await lifetime.CheckAsync();
+            if (await reader.FindAsync(request.Id, lifetime.Caller, aborted) is null || lifetime.HasExpired || lifetime.Over.IsCancellationRequested)
                 return;
         }
     }

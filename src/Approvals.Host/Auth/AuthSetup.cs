@@ -1,4 +1,3 @@
-using Approvals.Actors.Changes;
 using Approvals.Application;
 using Approvals.Channels;
 using Approvals.Host.Agents;
@@ -34,7 +33,6 @@ public static class AuthSetup
         services.AddSingleton(new ConfiguredApiKeys(options.ApiKeys));
         services.AddSingleton(limits);
         services.AddSingleton<ApiKeyDirectory>();
-        services.AddSingleton<ApiKeyRevocations>().AddSingleton<IReconciler>(provider => provider.GetRequiredService<ApiKeyRevocations>());
         services.AddSingleton<AgentDirectory>().AddSingleton<ApiKeyService>();
         services.AddHostedService(provider => ActivatorUtilities.CreateInstance<BootstrapKey>(provider, Console.Out));
         services.AddSingleton<EmbedTokens>();

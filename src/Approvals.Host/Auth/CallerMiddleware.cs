@@ -1,6 +1,6 @@
 using System.Security.Claims;
+using Approvals.Application.Callers;
 using Approvals.Application.Journal;
-using Approvals.Domain.People;
 using Approvals.Domain.Principals;
 using Approvals.Host.Api.Errors;
 using Approvals.Host.Auth.Sessions;
@@ -15,7 +15,7 @@ namespace Approvals.Host.Auth;
 /// some endpoints need none: <see cref="CallerAuthorization"/> refuses them at the others. The session cookie changes something only when one of our own
 /// pages sent the request.
 /// </summary>
-public sealed class CallerMiddleware(RequestDelegate next, ICurrentRights newest, EndedSessions ended, Origins origins, RoleGrants grants)
+public sealed class CallerMiddleware(RequestDelegate next, CallerResolver callers, Origins origins)
 {
     public async Task InvokeAsync(HttpContext context)
     {
@@ -39,40 +39,32 @@ public sealed class CallerMiddleware(RequestDelegate next, ICurrentRights newest
         var identity = result.Principal is IdentityPrincipal { Proven: var proven } ? proven : Session.IdentityOf(result.Principal, result.Properties);
         if (identity is null)
             return null;
-        if (identity.Self.IsUser && !ended.IsKnown)
-            return context.Request.IsProbe() ? null : Problems.CredentialUnknown;
-        if (identity.Self.IsUser && ended.Contains(identity))
-        {
-            // Forms on the sign-in page must not be bound to the person who was signed out.
-            context.User = new ClaimsPrincipal(new ClaimsIdentity());
-            // Another token of the same issuer would be refused too, so the holder has to learn why.
-            return identity is { IsSession: false, IssuedAt: null } && context.Request.IsApiCall() ? Problems.Undated : null;
-        }
-
-        if (identity.Scope?.Allows(context.Request) == false)
-            return EmbedScope.Refusal;
-        if (identity.IsSession && IsForged(context.Request))
-            return Problems.CrossSite;
-        if (identity.IsSession)
-            newest.Record(identity, result.Properties?.IssuedUtc ?? DateTimeOffset.UnixEpoch);
-        Person? person = null;
+        Resolution resolution;
         try
         {
-            person = identity.Self.IsUser ? await newest.IdentifyAsync(identity, context.RequestAborted) : null;
+            resolution = await callers.ResolveAsync(identity, context.RequestAborted);
         }
         catch (JournalException unknown)
         {
             return RefusalOf(unknown, context.Request);
         }
 
-        // Whoever has left the company is nobody here, whatever their credentials say until they expire.
-        if (person is { IsActive: false })
+        if (resolution.Caller is not { } caller)
         {
+            // Forms on the sign-in page must not be bound to the person who was signed out.
             context.User = new ClaimsPrincipal(new ClaimsIdentity());
-            return context.Request.IsApiCall() ? Problems.HasLeft : null;
+            return !context.Request.IsApiCall() ? null
+                : resolution.IsDeactivated ? Problems.HasLeft
+                // Another token of the same issuer would be refused too, so the holder has to learn why.
+                : identity is { IsSession: false, IssuedAt: null } ? Problems.Undated
+                : null;
         }
 
-        Store(context, identity, identity is { IsSession: false, Scope: null } ? Channel.Api : Channel.Web, person);
+        if (identity.Scope?.Allows(context.Request) == false)
+            return EmbedScope.Refusal;
+        if (identity.IsSession && IsForged(context.Request))
+            return Problems.CrossSite;
+        Store(context, identity, caller);
         return null;
     }
 
@@ -87,18 +79,14 @@ public sealed class CallerMiddleware(RequestDelegate next, ICurrentRights newest
         return request.IsApiCall() || request.Headers.ContainsKey("Sec-Fetch-Site") || request.Headers.ContainsKey("Origin");
     }
 
-    private void Store(HttpContext context, Identity identity, Channel channel, Person? person)
+    private static void Store(HttpContext context, Identity identity, Caller caller)
     {
-        var now = newest.WithCurrentGroups(identity with { PersonId = person?.Id });
-        // Worked out from the groups of this moment, because whoever has left a group has lost the roles that it gives. A token for cards gives no more than it says.
-        if (now.Scope is null && (now.Roles | grants.Of(now.Self, now.Groups)) is var roles && roles != now.Roles)
-            now = now with { Roles = roles };
-        context.SetIdentity(now);
-        context.SetCaller(now.ToCaller(channel, AddressOf(context)) with { Person = person });
-        context.SetCallerEnd(now.Expires);
-        if (now.Scope is { } scope)
+        context.SetIdentity(identity);
+        context.SetCaller(caller with { Channel = identity is { IsSession: false, Scope: null } ? Channel.Api : Channel.Web, Address = AddressOf(context) });
+        context.SetCallerEnd(identity.Expires);
+        if (identity.Scope is { } scope)
             context.Features.Set(scope);
-        if (now.MayEmbed)
+        if (identity.MayEmbed)
             context.SetMayEmbed();
     }
 

@@ -1,4 +1,4 @@
-using Approvals.Channels.People;
+using Approvals.Application.Access;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Host.Configuration;
@@ -27,7 +27,7 @@ public sealed class AuthOptions
     /// <summary>
     /// How long the groups in a person's newest credential are trusted in channels where the person shows none, such as Slack and mail links.
     /// </summary>
-    public TimeSpan MembershipTrust { get; init; } = MembershipOptions.Default.Trust;
+    public TimeSpan MembershipTrust { get; init; } = AccessOptions.DefaultMembershipTrust;
 
     public static AuthOptions Read(SectionReader section, bool development)
     {
@@ -40,7 +40,7 @@ public sealed class AuthOptions
             Roles = ReadGrants(section.Section(nameof(Roles))),
             DevSignIn = section.Flag(nameof(DevSignIn)) ?? development,
             IdleTimeout = section.PositiveDuration(nameof(IdleTimeout)),
-            MembershipTrust = section.PositiveDuration(nameof(MembershipTrust)) ?? MembershipOptions.Default.Trust,
+            MembershipTrust = section.PositiveDuration(nameof(MembershipTrust)) ?? AccessOptions.DefaultMembershipTrust,
         };
         if (options.DevSignIn && !development)
             section.AddError(nameof(DevSignIn), "is allowed only in the Development environment. Remove it and set up single sign-on with Auth:Oidc");

@@ -1,11 +1,12 @@
 using System.Text.Json.Nodes;
+using Approvals.Application.Access;
 using Approvals.Application.Scim;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Host.Scim;
 
 /// <summary>Creates, changes and removes the groups of the company's directory, and who is in them.</summary>
-internal sealed class ScimGroups(IDirectoryGroupStore store, DirectoryGroups groups, TimeProvider time)
+internal sealed class ScimGroups(IDirectoryGroupStore store, AccessCache cache, TimeProvider time)
 {
     public const string Kind = "group";
     private const string Members = "members";
@@ -53,7 +54,7 @@ internal sealed class ScimGroups(IDirectoryGroupStore store, DirectoryGroups gro
     public async Task DeleteAsync(Guid id, Action<DirectoryGroup> check, CancellationToken cancellationToken)
     {
         await ScimWrites.RetryAsync(store, Kind, id, check, async group => await store.DeleteAsync(group, cancellationToken) ? group : null, cancellationToken);
-        await groups.OnChangedAsync();
+        await cache.CommittedAsync();
     }
 
     /// <param name="check">Called with what is stored, before it is changed.</param>
@@ -82,7 +83,7 @@ internal sealed class ScimGroups(IDirectoryGroupStore store, DirectoryGroups gro
         }
 
         if (write.Saved is not null)
-            await groups.OnChangedAsync();
+            await cache.CommittedAsync();
         return write.Saved;
     }
 

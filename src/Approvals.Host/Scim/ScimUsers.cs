@@ -1,22 +1,17 @@
 using System.Text.Json.Nodes;
+using Approvals.Application.Access;
+using Approvals.Application.Keys;
 using Approvals.Application.People;
-using Approvals.Application.Preferences;
 using Approvals.Application.Scim;
 using Approvals.Domain.People;
 using Approvals.Domain.Principals;
-using Approvals.Host.Auth.Sessions;
 
 namespace Approvals.Host.Scim;
 
 /// <summary>Creates, changes and removes the people of the company's directory, and says who has left.</summary>
-internal sealed class ScimUsers(
-    IDirectoryUserStore store, PersonDirectory people, IPersonStore persons, PersonSignOut signOut, DirectoryGroups groups, PreferenceService preferences, TimeProvider time,
-    ILogger<ScimUsers> log)
+internal sealed class ScimUsers(IDirectoryUserStore store, PersonDirectory people, IApiKeyStore keys, AccessCache cache, TimeProvider time, ILogger<ScimUsers> log)
 {
     public const string Kind = "user";
-
-    /// <summary>Who signs people out, for the log.</summary>
-    private static readonly Caller Directory = new(Principal.Service("directory"), [], Roles.None);
 
     /// <exception cref="ScimException">A value is missing or wrong, or somebody else has the name.</exception>
     public async Task<DirectoryUser> CreateAsync(JsonObject body, CancellationToken cancellationToken)
@@ -56,24 +51,13 @@ internal sealed class ScimUsers(
             cancellationToken);
 
     /// <exception cref="ScimException">There is no such person.</exception>
-    public async Task DeleteAsync(Guid id, Action<DirectoryUser> check, CancellationToken cancellationToken)
-    {
-        await ScimWrites.RetryAsync(
-            store, Kind, id, check,
-            async user =>
-            {
-                // Before the user is deleted, so that a repeat after a failure finds them.
-                var ended = await persons.FindAsync(user.PersonId, cancellationToken) is { IsActive: true } person ? await EndAsync(person, user, cancellationToken) : user;
-                return ended is not null && await store.DeleteAsync(ended, cancellationToken) ? ended : null;
-            },
-            cancellationToken);
-        await groups.OnChangedAsync();
-    }
+    public Task DeleteAsync(Guid id, Action<DirectoryUser> check, CancellationToken cancellationToken) => ScimWrites.RetryAsync(
+        store, Kind, id, check, async user => await CompleteAsync(await store.DeprovisionAsync(user, cancellationToken), cancellationToken), cancellationToken);
 
     public static JsonObject AttributesOf(DirectoryUser user)
     {
         var attributes = JsonNode.Parse(user.Attributes, ScimSchema.AnyCase)!.AsObject();
-        // A leaving or a return is stored before the attributes are, and that second write may have failed.
+        // Version 0.1.0 stored the status and the attributes in separate transactions, so they can disagree.
         if (IsActiveIn(attributes) != user.IsActive)
             attributes["active"] = user.IsActive;
         return attributes;
@@ -82,31 +66,16 @@ internal sealed class ScimUsers(
     /// <returns>Null when the user was changed meanwhile.</returns>
     private async Task<DirectoryUser?> SaveAsync(DirectoryUser user, CancellationToken cancellationToken)
     {
-        // Asked first, because the name must not be recorded for somebody who is then refused.
-        if (await store.FindAsync(user.Principal, cancellationToken) is { } other && other.Id != user.Id)
-            throw NameTaken(user);
-        if (user.ExternalId is { } externalId && (await store.FindAsync(externalId, cancellationToken)).Any(one => one.Id != user.Id))
-            throw ExternalIdTaken(user);
-        if (await RecordAsync(user, cancellationToken) is not { } recorded)
-            return null;
-        var write = await store.PutAsync(recorded, cancellationToken);
+        var claims = await ShownAsync(user, cancellationToken);
+        var holders = await Task.WhenAll(claims.Addresses.Select(async address => (Address: address, Person: await people.FindAsync(address, cancellationToken))));
+        var write = await store.PutAsync(user, claims, cancellationToken);
         if (write.Conflict == DirectoryConflict.NameTaken)
             throw NameTaken(user);
         if (write.Conflict == DirectoryConflict.ExternalIdTaken)
             throw ExternalIdTaken(user);
-        if (write.Saved is not null)
-            await groups.OnChangedAsync();
-        return write.Saved;
-    }
-
-    /// <summary>Records the names of the person, and whether they are here.</summary>
-    /// <returns>The user that is to be written; null when the user was changed meanwhile.</returns>
-    private async Task<DirectoryUser?> RecordAsync(DirectoryUser user, CancellationToken cancellationToken)
-    {
-        var shown = await ShownAsync(user, cancellationToken);
-        var holders = await Task.WhenAll(shown.Addresses.Select(async address => (Address: address, Person: await people.FindAsync(address, cancellationToken))));
-        var person = await people.RecordAsync(shown, user.PersonId == Guid.Empty ? null : user.PersonId, cancellationToken);
-        foreach (var (address, _) in holders.Where(held => held.Person is { } holder && holder.Id != person.Id && holder.NamesNow.Contains(held.Address)))
+        if (await CompleteAsync(write, cancellationToken) is not { } saved)
+            return null;
+        foreach (var (address, _) in holders.Where(held => held.Person is { } holder && holder.Id != saved.PersonId && holder.NamesNow.Contains(held.Address)))
         {
             log.LogWarning(
                 "SCIM: {User} has the email address {Address}, which belonged to another person. If they are the same person, directory groups and deactivation "
@@ -114,45 +83,24 @@ internal sealed class ScimUsers(
                 user.Principal.Text, address.Text);
         }
 
-        var recorded = user with { PersonId = person.Id };
-        if (person.IsActive == user.IsActive)
-            return recorded;
-        if (!user.IsActive)
-            return await EndAsync(person, recorded, cancellationToken);
-
-        // Because the person may have left since the user was read, we bring them back only at the version that was read. A new user has none.
-        if (user.Version is not { } version)
-            await people.SetActiveAsync(person.Id, isActive: true, cancellationToken);
-        else if (await persons.ReturnAsync(person.Id, user.Id, version, cancellationToken) is { } next)
-            recorded = recorded with { Version = next };
-        else
-            return null;
-        // Somebody who had left got no names. Now that they are back, they do.
-        await people.RecordAsync(shown, person.Id, cancellationToken);
-        return recorded;
+        return saved;
     }
 
-    /// <returns>The user with the version that it has now; null when it was changed meanwhile.</returns>
-    private async Task<DirectoryUser?> EndAsync(Person person, DirectoryUser user, CancellationToken cancellationToken)
+    /// <summary>Makes an accepted write take effect on this node, and logs its sign-outs.</summary>
+    /// <returns>Null if the write was refused.</returns>
+    private async Task<DirectoryUser?> CompleteAsync(DirectoryWrite<DirectoryUser> write, CancellationToken cancellationToken)
     {
-        // Sessions end first, because the person has no names afterwards. One name is enough to end those of all. If a return overtakes this change, the
-        // person only has to sign in again.
-        if (person.NamesNow.FirstOrDefault() is { } name)
+        if (write.Saved is null)
+            return null;
+        await cache.CommittedAsync();
+        foreach (var name in write.SignedOut)
         {
-            var ended = await signOut.RunAsync(name, Directory, key: null, cancellationToken);
-            if (ended.Keys.Count > 0)
-                log.LogWarning("{Person} was deactivated in the directory. API keys that they created remain active because clients may depend on them: {Keys}", name.Text, string.Join(", ", ended.Keys.Select(key => key.Name)));
+            log.LogInformation("{Operator} signed {Person} out of all sessions", "service:directory", name.Text);
+            if (await keys.CreatedByAsync(name, cancellationToken) is { Count: > 0 } active)
+                log.LogWarning("{Person} was deactivated in the directory. API keys that they created remain active because clients may depend on them: {Keys}", name.Text, string.Join(", ", active.Select(key => key.Name)));
         }
 
-        // Because the person may have returned since the user was read, we end them only at the version that was read. A new user has none.
-        if (user.Version is not { } version)
-            await people.SetActiveAsync(person.Id, isActive: false, cancellationToken);
-        else if (await people.LeaveAsync(person.Id, user.Id, version, cancellationToken) is { } next)
-            user = user with { Version = next };
-        else
-            return null;
-        preferences.OnDeactivated(person.NamesNow);
-        return user;
+        return write.Saved;
     }
 
     private async Task<ShownPerson> ShownAsync(DirectoryUser user, CancellationToken cancellationToken)

@@ -1,5 +1,6 @@
 using System.Data;
 using System.Data.Common;
+using Approvals.Application.Access;
 using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
 
@@ -13,7 +14,7 @@ internal sealed class ApiKeyStore(SqlDatabase database) : IApiKeyStore
 
     private const string IsUseUnknown = "(last_used_at > clock_timestamp() - @minute) IS NOT TRUE";
 
-    private const string FoundColumns = $"{Columns}, {IsUseUnknown} AS is_use_unknown, {IsLive} AS is_live, revoked_at IS NOT NULL AS is_revoked";
+    private const string FoundColumns = $"{Columns}, {IsLive} AS is_live, revoked_at IS NOT NULL AS is_revoked";
 
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
@@ -47,14 +48,20 @@ internal sealed class ApiKeyStore(SqlDatabase database) : IApiKeyStore
         },
         row => new AddedApiKey(KeyOf(row), row.GetBoolean("is_new"), row.TextOrNull("idempotency_body_hash")), cancellationToken))[0];
 
-    public Task<FoundApiKey?> FindAsync(string digest, CancellationToken cancellationToken) => database.Requests.QuerySingleOrDefaultAsync(
-        $"SELECT {FoundColumns} FROM api_keys WHERE key_hash = @digest", new { digest, minute = Minute }, FoundOf, cancellationToken);
+    public async Task<Versioned<FoundApiKey?>> LoadAsync(string digest, CancellationToken cancellationToken) => (await database.Requests.QueryAsync(
+        $"SELECT {FoundColumns}, v.token FROM access_versions v LEFT JOIN api_keys ON key_hash = @digest WHERE v.scope = 'keys'", new { digest },
+        row => new Versioned<FoundApiKey?>(row.GetString("token"), row.IsDBNull("id") ? null : FoundOf(row)), cancellationToken))[0];
 
     public Task<IReadOnlyList<FoundApiKey>> OfServiceAsync(string name, CancellationToken cancellationToken) => database.Requests.QueryAsync(
-        $"SELECT {FoundColumns} FROM api_keys WHERE name = @name ORDER BY created_at DESC, id DESC", new { name, minute = Minute }, FoundOf, cancellationToken);
+        $"SELECT {FoundColumns} FROM api_keys WHERE name = @name ORDER BY created_at DESC, id DESC", new { name }, FoundOf, cancellationToken);
 
-    public Task<IReadOnlyList<ApiKey>> OfAgentsAsync(CancellationToken cancellationToken) =>
-        database.Requests.QueryAsync($"SELECT {Columns} FROM api_keys WHERE owner IS NOT NULL AND {IsLive} ORDER BY created_at DESC, id DESC", null, KeyOf, cancellationToken);
+    public async Task<Versioned<IReadOnlyList<ApiKey>>> LoadAgentsAsync(CancellationToken cancellationToken)
+    {
+        var rows = await database.Requests.QueryAsync(
+            $"SELECT {Columns}, v.token FROM access_versions v LEFT JOIN api_keys ON owner IS NOT NULL AND {IsLive} WHERE v.scope = 'keys' ORDER BY created_at DESC, id DESC",
+            null, row => (Token: row.GetString("token"), Key: row.IsDBNull("id") ? null : KeyOf(row)), cancellationToken);
+        return new(rows[0].Token, [.. rows.Select(row => row.Key).OfType<ApiKey>()]);
+    }
 
     public Task<IReadOnlyList<ApiKey>> CreatedByAsync(Principal person, CancellationToken cancellationToken) =>
         database.Requests.QueryAsync($"SELECT {Columns} FROM api_keys WHERE created_by = @Text AND {IsLive} ORDER BY created_at, id", person, KeyOf, cancellationToken);
@@ -96,7 +103,7 @@ internal sealed class ApiKeyStore(SqlDatabase database) : IApiKeyStore
     };
 
     private static FoundApiKey FoundOf(DbDataReader row) => new(
-        KeyOf(row), row.GetBoolean("is_live") ? ApiKeyStatus.Valid : row.GetBoolean("is_revoked") ? ApiKeyStatus.Revoked : ApiKeyStatus.Ended, row.GetBoolean("is_use_unknown"));
+        KeyOf(row), row.GetBoolean("is_live") ? ApiKeyStatus.Valid : row.GetBoolean("is_revoked") ? ApiKeyStatus.Revoked : ApiKeyStatus.Ended);
 
     private static int? NumberOf(DbDataReader row, string column) => row.IsDBNull(column) ? null : row.GetInt32(column);
 }

@@ -1,5 +1,5 @@
+using System.Data.Common;
 using Approvals.Application.Keys;
-using Approvals.Storage.People;
 
 namespace Approvals.Storage.Keys;
 
@@ -17,7 +17,11 @@ internal sealed class EndedSessionStore(SqlDatabase database) : IEndedSessionSto
         """,
         new { session, keepFor }, cancellationToken);
 
-    public async Task<DateTimeOffset> SignOutAsync(string personDigest, string? key, CancellationToken cancellationToken) => (await database.Requests.WriteAsync(
+    public Task<DateTimeOffset> SignOutAsync(string personDigest, string? key, CancellationToken cancellationToken) =>
+        database.Requests.WriteAsync(connection => SignOutAsync(connection, personDigest, key, cancellationToken), cancellationToken);
+
+    /// <summary>Signs the person out in the caller's transaction.</summary>
+    public async Task<DateTimeOffset> SignOutAsync(DbConnection connection, string personDigest, string? key, CancellationToken cancellationToken) => (await connection.QueryAsync(
         $"""
         DELETE FROM sessions WHERE person_digest = @personDigest
           AND NOT EXISTS (SELECT 1 FROM signed_out_people WHERE person_digest = @personDigest AND NOT {keys.IsNew});
@@ -29,16 +33,4 @@ internal sealed class EndedSessionStore(SqlDatabase database) : IEndedSessionSto
         RETURNING signed_out_at
         """,
         new { personDigest, key }, row => row.Time(0), cancellationToken))[0];
-
-    public async Task<EndedSessionRows> ReadAsync(DateTimeOffset? since, CancellationToken cancellationToken)
-    {
-        var from = new { since = since ?? DateTimeOffset.UnixEpoch };
-        var rows = await database.Background.QueryAsync(
-            "SELECT now.at, id FROM (SELECT clock_timestamp() AS at) now LEFT JOIN ended_sessions ON ended_at >= @since", from,
-            row => (At: row.Time(0), Session: row.IsDBNull(1) ? (Guid?)null : row.GetGuid(1)), cancellationToken);
-        // Read after the position was taken, so that the next query finds whoever is signed out in between.
-        var people = await database.Background.QueryAsync(
-            "SELECT person_digest, signed_out_at FROM signed_out_people WHERE signed_out_at >= @since", from, row => new SignedOutPerson(row.GetString(0), row.Time(1)), cancellationToken);
-        return new EndedSessionRows([.. rows.Select(row => row.Session).OfType<Guid>()], people, rows[0].At - KnownPeopleStore.LongestCommit);
-    }
 }

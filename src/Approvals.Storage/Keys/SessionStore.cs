@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Approvals.Application.Access;
 using Approvals.Application.Keys;
 
 namespace Approvals.Storage.Keys;
@@ -20,8 +21,12 @@ internal sealed class SessionStore(SqlDatabase database) : ISessionStore
     public Task RenewAsync(Guid session, string ticket, DateTimeOffset expires, CancellationToken cancellationToken) => database.Requests.ExecuteAsync(
         "UPDATE sessions SET ticket = @ticket, expires_at = @expires WHERE id = @session", new { session, ticket, expires }, cancellationToken);
 
-    public Task<StoredSession?> FindAsync(Guid session, CancellationToken cancellationToken) => database.Requests.QuerySingleOrDefaultAsync(
-        $"SELECT {Columns} FROM sessions WHERE id = @session AND expires_at > clock_timestamp()", new { session }, Read, cancellationToken);
+    public async Task<Versioned<SessionState>> LoadAsync(Guid session, CancellationToken cancellationToken) => (await database.Requests.QueryAsync(
+        $"""
+        SELECT {Columns}, v.token, EXISTS (SELECT 1 FROM ended_sessions e WHERE e.id = @session)
+        FROM access_versions v LEFT JOIN sessions ON id = @session AND expires_at > clock_timestamp() WHERE v.scope = 'sessions'
+        """,
+        new { session }, row => new Versioned<SessionState>(row.GetString(5), new SessionState(row.IsDBNull(0) ? null : Read(row), row.GetBoolean(6))), cancellationToken))[0];
 
     public Task<IReadOnlyList<StoredSession>> OfPersonAsync(string personDigest, CancellationToken cancellationToken) => database.Requests.QueryAsync(
         $"SELECT {Columns} FROM sessions WHERE person_digest = @personDigest AND expires_at > clock_timestamp() ORDER BY used_at DESC, id", new { personDigest }, Read, cancellationToken);

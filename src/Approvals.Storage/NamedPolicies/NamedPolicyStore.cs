@@ -1,5 +1,6 @@
 using System.Data;
 using System.Data.Common;
+using Approvals.Application.Access;
 using Approvals.Application.Cluster;
 using Approvals.Application.NamedPolicies;
 using Approvals.Domain.Audit;
@@ -13,8 +14,16 @@ internal sealed class NamedPolicyStore(SqlDatabase database, IOlderVersions olde
 
     private const string IsNewest = "NOT EXISTS (SELECT 1 FROM policy_changes n WHERE n.name = c.name AND n.version > c.version)";
 
-    public async Task<long> CountAsync(CancellationToken cancellationToken) =>
-        (await database.Requests.QueryAsync("SELECT count(*) FROM policy_changes", null, row => row.GetInt64(0), cancellationToken))[0];
+    public async Task<Versioned<PolicySet>> LoadAsync(CancellationToken cancellationToken)
+    {
+        var rows = await database.Requests.QueryAsync(
+            $"""
+            SELECT {Columns}, v.token, (SELECT count(*) FROM policy_changes) AS changes
+            FROM access_versions v LEFT JOIN policy_changes c ON {IsNewest} WHERE v.scope = 'policies'
+            """,
+            null, row => (Token: row.GetString("token"), Count: row.GetInt64("changes"), Change: row.IsDBNull("name") ? null : ChangeOf(row)), cancellationToken);
+        return new(rows[0].Token, new PolicySet(rows.Select(row => row.Change?.ToPolicy()).OfType<NamedPolicy>(), rows[0].Count));
+    }
 
     public Task<IReadOnlyList<PolicyChange>> NewestAsync(CancellationToken cancellationToken) =>
         database.Requests.QueryAsync($"SELECT {Columns} FROM policy_changes c WHERE {IsNewest}", null, ChangeOf, cancellationToken);

@@ -1,7 +1,7 @@
 using System.Data.Common;
+using Approvals.Application.Access;
 using Approvals.Application.People;
 using Approvals.Domain.People;
-using Approvals.Domain.Principals;
 using Approvals.Storage.Scim;
 
 namespace Approvals.Storage.People;
@@ -10,17 +10,6 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
 {
     /// <summary>Stands for the company's directory, which names no issuer.</summary>
     private const string NoIssuer = "";
-
-    /// <summary>
-    /// A row for each name, and for each other person who had it before or after. Because a name may go back and forth between two accounts every day, we join
-    /// the others only to the last time that it was this person's.
-    /// </summary>
-    private const string Select = """
-        SELECT p.id, n.name, n.since, n.until, p.left_at IS NULL, o.person_id, CASE WHEN o.since < n.since THEN o.until ELSE n.until END
-        FROM people p LEFT JOIN person_names n ON n.person_id = p.id
-          LEFT JOIN person_names o ON o.person_id <> p.id AND o.name = CASE WHEN n.since = (
-            SELECT l.since FROM person_names l WHERE l.name = n.name AND l.person_id = n.person_id ORDER BY l.since DESC LIMIT 1) THEN n.name END
-        """;
 
     /// <summary>Whoever returns gets the names back that ended with the leaving, so that what was asked of them is theirs again.</summary>
     private const string Reactivate = """
@@ -32,82 +21,46 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
     private readonly SqlDialect dialect = database.Dialect;
 
     private readonly NameTransfer names = new(database.Dialect);
+    private readonly PersonAccessReader reader = new(database);
 
     /// <summary>Changes wait for each other, because two nodes may see the same new person, or the same name, at the same time. They are rare.</summary>
     private string Lock => dialect.Lock("LOCK TABLE person_names IN SHARE ROW EXCLUSIVE MODE;");
 
-    public Task<IReadOnlyList<Person>> RecordAsync(ShownPerson shown, Guid? known, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
-        async connection =>
-        {
-            var bySubject = await FindSubjectAsync(connection, shown, cancellationToken);
-            var records = await FindNamesAsync(connection, shown, isNewUser: shown.Issuer is null && known is null, cancellationToken);
-            var changes = NameChanges.Of(shown, known ?? (bySubject.IsMistaken ? null : bySubject.Person), records, Guid.CreateVersion7(), bySubject.Now);
-            // Only a name leads to this person who has left. The subject is not stored, because it may be that of a successor whom the directory has not written yet.
-            if ((known ?? bySubject.Person) is null && records.Any(record => record.Person == changes.Person && record.HasLeft))
-                return [await ReadAsync(connection, changes.Person, cancellationToken)];
+    public Task<Versioned<PersonAccess>> LoadAsync(PersonQuery query, CancellationToken cancellationToken) => reader.LoadAsync(query, cancellationToken);
 
+    public Task<IReadOnlyList<Person>> RecordAsync(ShownPerson shown, Guid? known, CancellationToken cancellationToken) =>
+        database.Requests.TransactionAsync(connection => RecordAsync(connection, shown, known, cancellationToken), cancellationToken);
+
+    /// <summary>Records the claims in the caller's transaction, and takes the lock.</summary>
+    public async Task<IReadOnlyList<Person>> RecordAsync(DbConnection connection, ShownPerson shown, Guid? known, CancellationToken cancellationToken)
+    {
+        var bySubject = await FindSubjectAsync(connection, shown, cancellationToken);
+        var records = await FindNamesAsync(connection, shown, isNewUser: shown.Issuer is null && known is null, cancellationToken);
+        var changes = NameChanges.Of(shown, known ?? (bySubject.IsMistaken ? null : bySubject.Person), records, Guid.CreateVersion7(), bySubject.Now);
+        // Only a name leads to this person who has left. The subject is not stored, because it may be that of a successor whom the directory has not written yet.
+        if ((known ?? bySubject.Person) is null && records.Any(record => record.Person == changes.Person && record.HasLeft))
+            return [await ReadAsync(connection, changes.Person, cancellationToken)];
+
+        await connection.ExecuteAsync(
+            """
+            INSERT INTO people (id, display_name, changed_at) VALUES (@id, @DisplayName, clock_timestamp())
+            ON CONFLICT (id) DO UPDATE SET display_name = coalesce(excluded.display_name, people.display_name), changed_at = clock_timestamp()
+            """,
+            new { id = changes.Person, shown.DisplayName }, cancellationToken);
+        if (shown.Subject is { } subject)
+        {
             await connection.ExecuteAsync(
-                """
-                INSERT INTO people (id, display_name, changed_at) VALUES (@id, @DisplayName, clock_timestamp())
-                ON CONFLICT (id) DO UPDATE SET display_name = coalesce(excluded.display_name, people.display_name), changed_at = clock_timestamp()
-                """,
-                new { id = changes.Person, shown.DisplayName }, cancellationToken);
-            if (shown.Subject is { } subject)
-            {
-                await connection.ExecuteAsync(
-                    "INSERT INTO person_subjects (subject, issuer, person_id) VALUES (@subject, @issuer, @id) ON CONFLICT DO NOTHING",
-                    new { subject, issuer = shown.Issuer ?? NoIssuer, id = changes.Person }, cancellationToken);
-                if (bySubject.IsMistaken)
-                    await MoveUserAsync(connection, subject, changes.Person, cancellationToken);
-            }
+                "INSERT INTO person_subjects (subject, issuer, person_id) VALUES (@subject, @issuer, @id) ON CONFLICT DO NOTHING",
+                new { subject, issuer = shown.Issuer ?? NoIssuer, id = changes.Person }, cancellationToken);
+            if (bySubject.IsMistaken)
+                await MoveUserAsync(connection, subject, changes.Person, cancellationToken);
+        }
 
-            var others = records.Where(record => record.Person != changes.Person && changes.Reused.Contains(record.Held.Name)).Select(record => record.Person).Distinct().ToArray();
-            if (await IsActiveAsync(connection, changes.Person, cancellationToken))
-                await ChangeNamesAsync(connection, changes, others, bySubject.Now, cancellationToken);
-            return (IReadOnlyList<Person>)[await ReadAsync(connection, changes.Person, cancellationToken), .. await ReadAsync(connection, others, cancellationToken)];
-        },
-        cancellationToken);
-
-    public async Task<Person?> FindAsync(Guid id, CancellationToken cancellationToken) => PeopleOf(await database.Requests.QueryAsync(
-        $"{Select} WHERE p.id = @id", new { id }, Row, cancellationToken)).SingleOrDefault();
-
-    public async Task<Person?> FindAsync(string issuer, string subject, CancellationToken cancellationToken) => PeopleOf(await database.Requests.QueryAsync(
-        $"{Select} WHERE p.id = (SELECT person_id FROM person_subjects WHERE subject = @subject AND issuer = @issuer)",
-        new { issuer, subject }, Row, cancellationToken)).SingleOrDefault();
-
-    public async Task<Person?> FindAsync(Principal name, CancellationToken cancellationToken) => PeopleOf(await database.Requests.QueryAsync(
-        $"{Select} WHERE p.id = (SELECT person_id FROM person_names WHERE name = @Text ORDER BY since DESC LIMIT 1)", new { name.Text }, Row, cancellationToken)).SingleOrDefault();
-
-    public Task<Person?> SetActiveAsync(Guid id, bool isActive, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
-        async connection =>
-        {
-            if (isActive)
-                await connection.ExecuteAsync($"{Lock} {Reactivate}", new { id }, cancellationToken);
-            else
-                await DeactivateAsync(connection, id, cancellationToken);
-            return (await ReadAsync(connection, [id], cancellationToken)).SingleOrDefault();
-        },
-        cancellationToken);
-
-    public Task<long?> ReturnAsync(Guid id, Guid userId, long version, CancellationToken cancellationToken) => database.Requests.TransactionAsync<long?>(
-        async connection =>
-        {
-            if (await SetUserActiveAsync(connection, userId, version, isActive: true, cancellationToken) is not { } next)
-                return null;
-            await connection.ExecuteAsync(Reactivate, new { id }, cancellationToken);
-            return next;
-        },
-        cancellationToken);
-
-    public Task<(Person Person, long Version)?> LeaveAsync(Guid id, Guid userId, long version, CancellationToken cancellationToken) => database.Requests.TransactionAsync<(Person Person, long Version)?>(
-        async connection =>
-        {
-            if (await SetUserActiveAsync(connection, userId, version, isActive: false, cancellationToken) is not { } next)
-                return null;
-            await DeactivateAsync(connection, id, cancellationToken);
-            return (await ReadAsync(connection, id, cancellationToken), next);
-        },
-        cancellationToken);
+        var others = records.Where(record => record.Person != changes.Person && changes.Reused.Contains(record.Held.Name)).Select(record => record.Person).Distinct().ToArray();
+        if (await IsActiveAsync(connection, changes.Person, cancellationToken))
+            await ChangeNamesAsync(connection, changes, others, bySubject.Now, cancellationToken);
+        return [await ReadAsync(connection, changes.Person, cancellationToken), .. await ReadAsync(connection, others, cancellationToken)];
+    }
 
     public Task<Person?> EraseAsync(Guid id, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
         async connection =>
@@ -121,7 +74,7 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
                 new { id }, row => row.GetBoolean(0), cancellationToken);
             if (isNeeded[0])
                 return null;
-            // The row of the person stays, with an id that says nothing, so that other nodes learn of the change.
+            // The row of the person stays, with an id that says nothing, so that version 0.1.0 nodes learn of the change.
             await connection.ExecuteAsync(
                 """
                 DELETE FROM person_names WHERE person_id = @id;
@@ -133,40 +86,30 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
         },
         cancellationToken);
 
-    public async Task<ChangedPersons> ChangedAsync(DateTimeOffset? since, CancellationToken cancellationToken)
-    {
-        var now = await database.Background.QuerySingleOrDefaultAsync("SELECT clock_timestamp()", null, row => row.Time(0), cancellationToken);
-        var changed = since is null ? [] : await database.Background.QueryAsync(
-            $"{Select} WHERE p.changed_at >= @since", new { since }, Row, cancellationToken);
-        return new ChangedPersons([.. PeopleOf(changed)], now - KnownPeopleStore.LongestCommit);
-    }
+    /// <summary>Keeps other transactions from changing any name until this one ends.</summary>
+    public Task LockAsync(DbConnection connection, CancellationToken cancellationToken) => connection.ExecuteAsync($"{Lock} SELECT 1", null, cancellationToken);
 
-    /// <summary>Takes the lock.</summary>
-    private async Task DeactivateAsync(DbConnection connection, Guid id, CancellationToken cancellationToken)
+    /// <summary>Ends the person's names. The caller must hold the lock.</summary>
+    public async Task DeactivateAsync(DbConnection connection, Person person, CancellationToken cancellationToken)
     {
-        var ended = await connection.QueryAsync(
-            $"{Lock} SELECT name FROM person_names WHERE person_id = @id AND until IS NULL", new { id }, row => row.GetString(0), cancellationToken);
         await connection.ExecuteAsync(
             """
-            UPDATE people SET left_at = clock_timestamp(), changed_at = clock_timestamp() WHERE id = @id AND left_at IS NULL;
-            UPDATE person_names SET until = (SELECT left_at FROM people WHERE id = @id) WHERE person_id = @id AND until IS NULL
+            UPDATE people SET left_at = clock_timestamp(), changed_at = clock_timestamp() WHERE id = @Id AND left_at IS NULL;
+            UPDATE person_names SET until = (SELECT left_at FROM people WHERE id = @Id) WHERE person_id = @Id AND until IS NULL
             """,
-            new { id }, cancellationToken);
-        if (ended.Count > 0)
-            await names.TellRequestersAsync(connection, [.. ended], cancellationToken);
+            new { person.Id }, cancellationToken);
+        if (person.NamesNow.Any())
+            await names.TellRequestersAsync(connection, [.. person.NamesNow.Select(name => name.Text)], cancellationToken);
     }
 
-    /// <summary>Takes the lock.</summary>
-    /// <returns>The new version of the user; null if it has another version or is deleted.</returns>
-    private async Task<long?> SetUserActiveAsync(DbConnection connection, Guid userId, long version, bool isActive, CancellationToken cancellationToken)
-    {
-        // Because RecordAsync locks the names before the position, we do so too: the other order could cause a deadlock.
-        await connection.ExecuteAsync($"{Lock} SELECT 1", null, cancellationToken);
-        var position = await DirectoryPosition.NextAsync(connection, cancellationToken);
-        var changed = await connection.ExecuteAsync(
-            "UPDATE directory_users SET is_active = @isActive, version = @position WHERE id = @userId AND version = @version", new { userId, version, isActive, position }, cancellationToken);
-        return changed == 0 ? null : position;
-    }
+    /// <summary>Restores the names that ended with the deactivation, unless another person has taken them. The caller must hold the lock.</summary>
+    public static Task ReactivateAsync(DbConnection connection, Guid id, CancellationToken cancellationToken) => connection.ExecuteAsync(Reactivate, new { id }, cancellationToken);
+
+    public async Task<IReadOnlyList<Person>> ReadAsync(DbConnection connection, Guid[] ids, CancellationToken cancellationToken) => ids.Length == 0 ? [] :
+    [
+        .. PersonRows.ToPeople(await connection.QueryAsync(
+            $"SELECT {PersonRows.Columns} FROM people p {PersonRows.JoinNames} WHERE p.id {dialect.In("@ids")}", new { ids }, PersonRows.Read, cancellationToken)),
+    ];
 
     /// <summary>Takes the lock. The directory may name a subject before its issuer has shown the person, and the other way round.</summary>
     private Task<SubjectRow> FindSubjectAsync(DbConnection connection, ShownPerson shown, CancellationToken cancellationToken) => SingleAsync(connection.QueryAsync(
@@ -191,7 +134,7 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
         FROM person_names n WHERE n.name {dialect.In("@names")}
         """,
         new { issuer = shown.Issuer ?? NoIssuer, subject = shown.Subject, names = shown.Names.Select(name => name.Text).ToArray() },
-        row => new NameRecord(row.GetGuid(0), NameOf(row), row.GetBoolean(4), row.GetBoolean(5)), cancellationToken);
+        row => new NameRecord(row.GetGuid(0), PersonRows.NameOf(row), row.GetBoolean(4), row.GetBoolean(5)), cancellationToken);
 
     /// <summary>The user of the directory with this externalId is that person from now on, with its groups.</summary>
     private static async Task MoveUserAsync(DbConnection connection, string subject, Guid person, CancellationToken cancellationToken) => await connection.ExecuteAsync(
@@ -227,32 +170,6 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
     private static async Task<T> SingleAsync<T>(Task<IReadOnlyList<T>> rows) => (await rows)[0];
 
     private async Task<Person> ReadAsync(DbConnection connection, Guid id, CancellationToken cancellationToken) => (await ReadAsync(connection, [id], cancellationToken))[0];
-
-    private async Task<IReadOnlyList<Person>> ReadAsync(DbConnection connection, Guid[] ids, CancellationToken cancellationToken) =>
-        [.. PeopleOf(await connection.QueryAsync($"{Select} WHERE p.id {dialect.In("@ids")}", new { ids }, Row, cancellationToken))];
-
-    private static PersonRow Row(DbDataReader row) =>
-        new(row.GetGuid(0), row.IsDBNull(1) ? null : NameOf(row), row.GetBoolean(4)) { Namesake = row.IsDBNull(5) ? null : new Namesake(row.GetGuid(5), NameOf(row).Name, row.Time(6)) };
-
-    /// <param name="row">With name, since and until in the columns 1 to 3.</param>
-    private static HeldName NameOf(DbDataReader row) => new(Principal.Parse(row.GetString(1)), row.Time(2), row.TimeOrNull(3));
-
-    private static IEnumerable<Person> PeopleOf(IEnumerable<PersonRow> rows) => rows.GroupBy(row => row.Id).Select(own => PersonOf([.. own]));
-
-    private static Person PersonOf(List<PersonRow> rows)
-    {
-        List<Namesake> namesakes = [.. rows.Select(row => row.Namesake).OfType<Namesake>().OrderByDescending(other => other.Until).DistinctBy(other => (other.Person, other.Name))];
-        return new Person(rows[0].Id, [.. rows.Select(row => row.Name).OfType<HeldName>().Distinct().OrderBy(held => held.Since)])
-        {
-            IsActive = rows[0].IsActive,
-            Namesakes = namesakes.Count > 0 ? namesakes : null,
-        };
-    }
-
-    private sealed record PersonRow(Guid Id, HeldName? Name, bool IsActive)
-    {
-        public Namesake? Namesake { get; init; }
-    }
 
     /// <param name="Person">Who has the subject; null if nobody does.</param>
     /// <param name="IsMistaken">

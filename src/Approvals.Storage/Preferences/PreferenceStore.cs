@@ -1,5 +1,4 @@
 using Approvals.Application.Preferences;
-using Approvals.Domain.OutOfOffice;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 
@@ -17,31 +16,6 @@ internal sealed class PreferenceStore(SqlDatabase database) : IPreferenceStore
     public async Task<PersonalPreferences> FindAsync(Principal person, CancellationToken cancellationToken) => await database.Requests.QuerySingleOrDefaultAsync(
         Select, person, row => PreferencesText.Read(row.GetString(0)), cancellationToken)
         ?? PersonalPreferences.None;
-
-    public async Task<IReadOnlyDictionary<Principal, OutOfOfficePeriod>> FindOutOfOfficeAsync(bool approversOnly, CancellationToken cancellationToken)
-    {
-        var digest = database.Dialect.Either("encode(sha256(convert_to(principal, 'UTF8')), 'hex')", "sha256(principal)");
-        var rows = await database.Background.QueryAsync(
-            $"""
-            SELECT principal, preferences
-            FROM user_preferences LEFT JOIN known_people ON person = principal LEFT JOIN signed_out_people ON person_digest = {digest}
-            WHERE away_until > clock_timestamp() AND (@role = 0 OR (
-              coalesce(roles, @role) & @role <> 0 AND (signed_out_at IS NULL OR signed_out_at < coalesce(issued_at, as_of))))
-              AND NOT EXISTS (
-                SELECT 1 FROM people p
-                WHERE p.id = (SELECT n.person_id FROM person_names n WHERE n.name = principal ORDER BY n.since DESC LIMIT 1) AND p.left_at IS NOT NULL)
-            """,
-            new { role = approversOnly ? (int)Roles.Approver : 0 },
-            row => (Name: row.GetString(0), PreferencesText.Read(row.GetString(1)).OutOfOffice), cancellationToken);
-        var away = new Dictionary<Principal, OutOfOfficePeriod>();
-        foreach (var (name, period) in rows)
-        {
-            if (period is not null && Principal.TryParse(name, out var person))
-                away[person] = period;
-        }
-
-        return away;
-    }
 
     public Task PutAsync(Principal person, PersonalPreferences preferences, CancellationToken cancellationToken) => database.Requests.ExecuteAsync(
         Upsert, new { principal = person.Text, text = PreferencesText.Of(preferences), awayUntil = preferences.OutOfOffice?.To }, cancellationToken);

@@ -10,4 +10,17 @@ internal static class PreferencesText
     public static string Of(PersonalPreferences preferences) => JsonSerializer.Serialize(preferences, DomainJson.Compact.PersonalPreferences);
 
     public static PersonalPreferences Read(string text) => JsonSerializer.Deserialize(text, DomainJson.Compact.PersonalPreferences) ?? PersonalPreferences.None;
+
+    /// <summary>Returns null for a damaged value.</summary>
+    public static PersonalPreferences? TryRead(string text)
+    {
+        try
+        {
+            return Read(text);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
 }

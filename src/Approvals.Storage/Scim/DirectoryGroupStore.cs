@@ -74,6 +74,6 @@ internal sealed class DirectoryGroupStore(SqlDatabase database) : DirectoryTable
             INSERT INTO directory_members (group_id, user_id, version) SELECT @id, value, @position FROM {dialect.Items("@added")} WHERE true
             ON CONFLICT (group_id, user_id) DO UPDATE SET removed_at = NULL, version = excluded.version WHERE directory_members.removed_at IS NOT NULL
             """,
-            new { id, position, keepFor = DirectoryChangeReader.KeepFor, added = members.Added.ToArray(), removed = members.Removed.ToArray() }, cancellationToken);
+            new { id, position, keepFor = DirectoryPosition.KeepRemovalsFor, added = members.Added.ToArray(), removed = members.Removed.ToArray() }, cancellationToken);
     }
 }

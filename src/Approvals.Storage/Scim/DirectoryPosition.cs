@@ -2,9 +2,12 @@ using System.Data.Common;
 
 namespace Approvals.Storage.Scim;
 
-/// <summary>Numbers the changes of the directory, so that every node can read those that it does not know yet.</summary>
+/// <summary>Numbers the changes of the directory. The numbers are the versions of users and groups.</summary>
 internal static class DirectoryPosition
 {
+    /// <summary>How long removed members and deleted entries stay recorded. Version 0.1.0 nodes read these records during a rolling upgrade.</summary>
+    public static readonly TimeSpan KeepRemovalsFor = TimeSpan.FromDays(1);
+
     /// <summary>
     /// Begins a change. It locks the position until the end of the transaction, so changes are committed in the order of their numbers, and who has read up to
     /// one number has missed none before it.

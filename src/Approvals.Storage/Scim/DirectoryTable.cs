@@ -33,22 +33,22 @@ internal abstract class DirectoryTable<T>(SqlDatabase database, string table, st
         $"SELECT {columns} FROM {table} WHERE id > @after ORDER BY id LIMIT @take", new { after = last ?? Guid.Empty, take }, read, cancellationToken);
 
     public Task<bool> DeleteAsync(T entry, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
-        async connection =>
-        {
-            var position = await DirectoryPosition.NextAsync(connection, cancellationToken);
-            var deleted = await connection.ExecuteAsync($"DELETE FROM {table} WHERE id = @Id AND version = @Version", new { entry.Id, entry.Version }, cancellationToken);
-            if (deleted == 0)
-                return false;
-            await connection.ExecuteAsync(
-                $"""
-                DELETE FROM directory_members WHERE group_id = @Id OR user_id = @Id;
-                {database.Dialect.DeleteSome("directory_deletions", "id", "deleted_at", "clock_timestamp() - @keepFor")};
-                INSERT INTO directory_deletions (id, version, deleted_at) VALUES (@Id, @position, clock_timestamp())
-                """,
-                new { entry.Id, position, keepFor = DirectoryChangeReader.KeepFor }, cancellationToken);
-            return true;
-        },
-        cancellationToken);
+        async connection => await DeleteAsync(connection, entry, await DirectoryPosition.NextAsync(connection, cancellationToken), cancellationToken), cancellationToken);
+
+    /// <returns>False if the entry has another version, or is already deleted.</returns>
+    protected async Task<bool> DeleteAsync(DbConnection connection, T entry, long position, CancellationToken cancellationToken)
+    {
+        if (await connection.ExecuteAsync($"DELETE FROM {table} WHERE id = @Id AND version = @Version", new { entry.Id, entry.Version }, cancellationToken) == 0)
+            return false;
+        await connection.ExecuteAsync(
+            $"""
+            DELETE FROM directory_members WHERE group_id = @Id OR user_id = @Id;
+            {database.Dialect.DeleteSome("directory_deletions", "id", "deleted_at", "clock_timestamp() - @keepFor")};
+            INSERT INTO directory_deletions (id, version, deleted_at) VALUES (@Id, @position, clock_timestamp())
+            """,
+            new { entry.Id, position, keepFor = DirectoryPosition.KeepRemovalsFor }, cancellationToken);
+        return true;
+    }
 
     /// <summary>Why an entry cannot be written. Nothing else can change before the end of the transaction.</summary>
     protected async Task<DirectoryConflict> ConflictOfAsync(DbConnection connection, T entry, CancellationToken cancellationToken)

@@ -1,6 +1,12 @@
 using System.Data;
+using System.Data.Common;
+using Approvals.Application.Callers;
+using Approvals.Application.People;
 using Approvals.Application.Scim;
+using Approvals.Domain.People;
 using Approvals.Domain.Principals;
+using Approvals.Storage.Keys;
+using Approvals.Storage.People;
 
 namespace Approvals.Storage.Scim;
 
@@ -20,21 +26,70 @@ internal sealed class DirectoryUserStore(SqlDatabase database) : DirectoryTable<
     }),
     IDirectoryUserStore
 {
-    public Task<DirectoryWrite<DirectoryUser>> PutAsync(DirectoryUser user, CancellationToken cancellationToken) => Database.Requests.TransactionAsync(
+    private readonly PersonStore people = new(database);
+    private readonly KnownPeopleStore credentials = new(database);
+    private readonly EndedSessionStore signOuts = new(database);
+
+    public Task<DirectoryWrite<DirectoryUser>> PutAsync(DirectoryUser user, ShownPerson claims, CancellationToken cancellationToken) => Database.Requests.TransactionAsync(
         async connection =>
         {
-            var position = await DirectoryPosition.NextAsync(connection, cancellationToken);
+            var position = await BeginChangeAsync(connection, cancellationToken);
             if (await ConflictOfAsync(connection, user, cancellationToken) is not DirectoryConflict.None and var conflict)
                 return new DirectoryWrite<DirectoryUser>(null, conflict);
+            var person = (await people.RecordAsync(connection, claims, await PersonIdOfAsync(connection, user, cancellationToken), cancellationToken))[0];
+            var signedOut = user.IsActive ? [] : await DeactivateAsync(connection, person, cancellationToken);
+            if (user.IsActive && !person.IsActive)
+            {
+                await PersonStore.ReactivateAsync(connection, person.Id, cancellationToken);
+                // A deactivated person gets no names, so they are recorded again.
+                await people.RecordAsync(connection, claims, person.Id, cancellationToken);
+            }
+
             await connection.ExecuteAsync(
                 """
                 INSERT INTO directory_users (id, name, external_id, person_id, is_active, attributes, created_at, changed_at, version)
-                VALUES (@Id, @Text, @ExternalId, @PersonId, @IsActive, @Attributes, @CreatedAt, @ChangedAt, @position)
+                VALUES (@Id, @Text, @ExternalId, @personId, @IsActive, @Attributes, @CreatedAt, @ChangedAt, @position)
                 ON CONFLICT (id) DO UPDATE SET name = excluded.name, external_id = excluded.external_id, person_id = excluded.person_id, is_active = excluded.is_active,
                   attributes = excluded.attributes, changed_at = excluded.changed_at, version = excluded.version
                 """,
-                new { user.Id, user.Principal.Text, user.ExternalId, user.PersonId, user.IsActive, user.Attributes, user.CreatedAt, user.ChangedAt, position }, cancellationToken);
-            return new DirectoryWrite<DirectoryUser>(user with { Version = position });
+                new { user.Id, user.Principal.Text, user.ExternalId, personId = person.Id, user.IsActive, user.Attributes, user.CreatedAt, user.ChangedAt, position }, cancellationToken);
+            return new DirectoryWrite<DirectoryUser>(user with { PersonId = person.Id, Version = position }) { SignedOut = signedOut };
         },
         cancellationToken);
+
+    public Task<DirectoryWrite<DirectoryUser>> DeprovisionAsync(DirectoryUser user, CancellationToken cancellationToken) => Database.Requests.TransactionAsync(
+        async connection =>
+        {
+            if (!await DeleteAsync(connection, user, await BeginChangeAsync(connection, cancellationToken), cancellationToken))
+                return new DirectoryWrite<DirectoryUser>(null, DirectoryConflict.Changed);
+            var person = (await people.ReadAsync(connection, [user.PersonId], cancellationToken)).SingleOrDefault();
+            return new DirectoryWrite<DirectoryUser>(user) { SignedOut = person is null ? [] : await DeactivateAsync(connection, person, cancellationToken) };
+        },
+        cancellationToken);
+
+    /// <summary>A create runs again if its connection broke before the answer. It then finds its own row, and must keep that row's person.</summary>
+    private static async Task<Guid?> PersonIdOfAsync(DbConnection connection, DirectoryUser user, CancellationToken cancellationToken) => user.PersonId != Guid.Empty
+        ? user.PersonId
+        : (await connection.QueryAsync("SELECT person_id FROM directory_users WHERE id = @Id", new { user.Id }, row => (Guid?)row.GetGuid(0), cancellationToken)).SingleOrDefault();
+
+    /// <summary>Locks the names before the position. A sign-in takes them in that order too, so the two cannot deadlock.</summary>
+    private async Task<long> BeginChangeAsync(DbConnection connection, CancellationToken cancellationToken)
+    {
+        await people.LockAsync(connection, cancellationToken);
+        return await DirectoryPosition.NextAsync(connection, cancellationToken);
+    }
+
+    /// <returns>The names that were signed out.</returns>
+    private async Task<IReadOnlyList<Principal>> DeactivateAsync(DbConnection connection, Person person, CancellationToken cancellationToken)
+    {
+        if (!person.IsActive)
+            return [];
+        var revoked = new List<SeenPerson>();
+        foreach (var name in person.NamesNow)
+            revoked.Add(new SeenPerson(name, SignOuts.RightsAfter(await signOuts.SignOutAsync(connection, SignOuts.DigestOf(name), key: null, cancellationToken))));
+        if (revoked.Count > 0)
+            await credentials.RecordAsync(connection, revoked, cancellationToken);
+        await people.DeactivateAsync(connection, person, cancellationToken);
+        return [.. person.NamesNow];
+    }
 }

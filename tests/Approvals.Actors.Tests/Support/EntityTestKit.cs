@@ -6,7 +6,7 @@ using Approvals.Actors.Entities;
 using Approvals.Actors.Gateway;
 using Approvals.Actors.Messages;
 using Approvals.Actors.Notifications;
-using Approvals.Application.OutOfOffice;
+using Approvals.Application.Access;
 using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Testing;
@@ -38,7 +38,7 @@ public abstract class EntityTestKit : TestKit
             Clock = services.Clock,
             Feed = new ChangeFeed(),
             DeliveryTrigger = new DeliveryTrigger(),
-            OutOfOffice = new OutOfOfficeCache(),
+            OutOfOffice = () => OutOfOfficeRules.None,
             Active = services.Active,
             Meters = meters,
             Options = services.Options,

@@ -4,9 +4,9 @@ using Approvals.Actors.Entities;
 using Approvals.Actors.Gateway;
 using Approvals.Actors.Notifications;
 using Approvals.Actors.Timers;
+using Approvals.Application.Access;
 using Approvals.Application.Cluster;
 using Approvals.Application.Gateway;
-using Approvals.Application.OutOfOffice;
 using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Testing;
@@ -43,7 +43,7 @@ internal sealed class Node : IAsyncDisposable
             Clock = Clock,
             Feed = Feed,
             DeliveryTrigger = new DeliveryTrigger(),
-            OutOfOffice = OutOfOffice,
+            OutOfOffice = () => OutOfOfficeRules.None,
             Active = Active,
             Meters = meters,
             Options = Options,
@@ -56,8 +56,6 @@ internal sealed class Node : IAsyncDisposable
     }
 
     public FakeJournal Journal { get; }
-
-    public OutOfOfficeCache OutOfOffice { get; } = new();
 
     public FakeTimeProvider Time { get; }
 

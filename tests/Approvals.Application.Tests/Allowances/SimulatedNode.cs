@@ -6,7 +6,6 @@ using Approvals.Application.NamedPolicies;
 using Approvals.Application.People;
 using Approvals.Application.Reading;
 using Approvals.Application.Statistics;
-using Approvals.Application.Tests.People;
 using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Allowances;
@@ -41,7 +40,7 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
         minimum ??= MinimumPolicy.None;
         (this.database, this.turns, this.newId, this.offset) = (database, turns, newId, offset);
         policies = database.PolicySet;
-        var people = new PersonDirectory(new MemoryPersonStore(() => database.Now), new NoSignals());
+        var people = new MemoryPersonStore(() => database.Now).NewDirectory();
         var allowances = new AllowanceService(this, this, this, this, people, minimum);
         var waiting = new WaitingRequestApprover(this, allowances, this, this, this);
         approvals = new ApprovalCommandService(this, this, this, null!, null!, allowances, people, minimum, this, new DatabaseClock(TimeProvider.System), waiting);

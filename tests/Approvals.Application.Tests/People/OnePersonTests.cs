@@ -94,7 +94,7 @@ public sealed class OnePersonTests
         public History(Plan plan)
         {
             this.plan = plan;
-            directory = new PersonDirectory(new MemoryPersonStore(() => Now), new NoSignals());
+            directory = new MemoryPersonStore(() => Now).NewDirectory();
         }
 
         /// <summary>How many votes the service had no reason to refuse.</summary>

@@ -1,3 +1,4 @@
+using Approvals.Application.Access;
 using Approvals.Application.People;
 using Approvals.Domain.People;
 using Approvals.Domain.Principals;
@@ -11,26 +12,29 @@ public sealed class PersonDirectoryTests
     private static readonly Principal Mail = Principal.User("ann@example.com");
 
     private readonly MemoryPersonStore store;
+    private readonly AccessCache cache;
     private readonly PersonDirectory directory;
     private DateTimeOffset now = new(2026, 1, 31, 12, 0, 0, TimeSpan.Zero);
 
     public PersonDirectoryTests()
     {
         store = new MemoryPersonStore(() => now);
-        directory = new PersonDirectory(store, new NoSignals());
+        cache = store.Versions.NewCache();
+        directory = new PersonDirectory(store, cache);
     }
 
     [Fact]
     public async Task Request_with_a_known_credential_or_name_needs_no_database()
     {
         var person = await directory.IdentifyAsync(Shown("1", Mail), default);
-        (await directory.FindAsync(Mail, default)).ShouldBeSameAs(person);
+        var byName = await directory.FindAsync(Mail, default);
+        byName!.Id.ShouldBe(person!.Id);
         (await directory.FindAsync(Principal.User("nobody"), default)).ShouldBeNull();
         var (reads, writes) = (store.Reads, store.Writes);
         for (var i = 0; i < 10; i++)
         {
             (await directory.IdentifyAsync(Shown("1", Mail), default)).ShouldBeSameAs(person);
-            (await directory.FindAsync(Mail, default)).ShouldBeSameAs(person);
+            (await directory.FindAsync(Mail, default)).ShouldBeSameAs(byName);
             (await directory.FindAsync(Principal.User("nobody"), default)).ShouldBeNull();
         }
 
@@ -57,7 +61,8 @@ public sealed class PersonDirectoryTests
     public async Task Whoever_has_left_is_known_as_such_by_every_name()
     {
         var person = await directory.IdentifyAsync(Shown("1", Mail), default);
-        await directory.SetActiveAsync(person!.Id, isActive: false, default);
+        store.Deactivate(person!.Id);
+        await cache.RefreshAsync();
         (await directory.FindAsync(Mail, default))!.IsActive.ShouldBeFalse();
         (await directory.IdentifyAsync(Shown("1", Mail), default))!.IsActive.ShouldBeFalse();
     }

@@ -9,7 +9,6 @@ using Approvals.Application.Timers;
 using Approvals.Channels.Deliveries;
 using Approvals.Channels.Tests.Support;
 using Approvals.Domain.Notifications;
-using Approvals.Domain.OutOfOffice;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -482,8 +481,6 @@ public sealed class ChannelPoolTests : TestKit
     private sealed class NoPreferences : IPreferenceStore
     {
         public Task<PersonalPreferences> FindAsync(Principal person, CancellationToken cancellationToken) => Task.FromResult(PersonalPreferences.None);
-
-        public Task<IReadOnlyDictionary<Principal, OutOfOfficePeriod>> FindOutOfOfficeAsync(bool approversOnly, CancellationToken cancellationToken) => throw new NotSupportedException();
 
         public Task PutAsync(Principal person, PersonalPreferences preferences, CancellationToken cancellationToken) => throw new NotSupportedException();
 

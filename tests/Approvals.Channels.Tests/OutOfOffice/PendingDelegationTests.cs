@@ -1,8 +1,8 @@
 using Approvals.Actors.Changes;
 using Approvals.Actors.Gateway;
+using Approvals.Application.Access;
 using Approvals.Application.Gateway;
 using Approvals.Application.Journal;
-using Approvals.Application.OutOfOffice;
 using Approvals.Application.People;
 using Approvals.Application.Preferences;
 using Approvals.Application.Reading;
@@ -11,7 +11,6 @@ using Approvals.Channels.Tests.Support;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.OutOfOffice;
-using Approvals.Domain.People;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Storage;
@@ -30,15 +29,19 @@ public abstract class PendingDelegationTests(string provider) : IAsyncLifetime
     private DatabaseOptions database = null!;
     private DeliveryNode node = null!;
     private DelegationFailures gateway = null!;
+    private volatile bool isUnaware;
 
-    private OutOfOfficeCache Cache => node.Services.GetRequiredService<OutOfOfficeCache>();
+    private OutOfOfficeRules Cache => node.Services.GetRequiredService<AccessCache>().GetOutOfOffice();
 
     public async Task InitializeAsync()
     {
         database = await Databases.NewAsync(provider);
         var options = new ChannelsOptions { Delivery = DeliveryNode.Patient };
         node = await DeliveryNode.StartAsync(database, options, [email], change: services =>
-            services.AddSingleton<IApprovalGateway>(provider => gateway = new DelegationFailures(provider.GetRequiredService<ApprovalGateway>())));
+        {
+            services.AddSingleton<IApprovalGateway>(provider => gateway = new DelegationFailures(provider.GetRequiredService<ApprovalGateway>()));
+            services.Decorate<IAccessStore>(store => new HiddenRules(store, () => isUnaware));
+        });
     }
 
     public async Task DisposeAsync()
@@ -59,7 +62,6 @@ public abstract class PendingDelegationTests(string provider) : IAsyncLifetime
     [Fact]
     public async Task OutOfOffice_that_this_node_does_not_know_yet_delegates_before_anybody_is_notified()
     {
-        await node.Preferences.PutAsync(SomeRequests.Ann.Self, OutOfOfficeWithDelegate(SomeRequests.Bob), default);
         await OnlyBobIsNotifiedAsync(await CreateUnawareAsync());
     }
 
@@ -83,7 +85,6 @@ public abstract class PendingDelegationTests(string provider) : IAsyncLifetime
     [Fact]
     public async Task Approval_that_takes_no_delegation_holds_up_no_other_message()
     {
-        await node.Preferences.PutAsync(SomeRequests.Ann.Self, OutOfOfficeWithDelegate(SomeRequests.Bob), default);
         gateway.AreOn = true;
         var stuck = await CreateUnawareAsync();
         await Eventually.Async(() => gateway.Count > 1);
@@ -106,46 +107,12 @@ public abstract class PendingDelegationTests(string provider) : IAsyncLifetime
         await UntilAsync(() => Cache.IsEmpty);
     }
 
-    [Fact]
-    public void OutOfOffice_set_during_a_refresh_of_the_cache_is_kept()
-    {
-        var outOfOffice = new OutOfOfficeCache();
-        var before = outOfOffice.Changes;
-        outOfOffice.Set(SomeRequests.Ann.Self, OutOfOfficeWithDelegate(SomeRequests.Bob).OutOfOffice);
-        outOfOffice.Replace(new Dictionary<Principal, OutOfOfficePeriod>(), before);
-        outOfOffice.DelegateOf(SomeRequests.Ann.Self, now).ShouldBe(SomeRequests.Bob.Self);
-        outOfOffice.DelegateOf(SomeRequests.Ann.Self, now.AddDays(1)).ShouldBeNull();
-        outOfOffice.Set(SomeRequests.Ann.Self, null);
-        outOfOffice.IsEmpty.ShouldBeTrue();
-    }
-
-    [Fact]
-    public void Refresh_of_the_cache_ends_a_period_although_somebody_else_has_set_one_meanwhile()
-    {
-        var outOfOffice = new OutOfOfficeCache();
-        var (period, bob) = (OutOfOfficeWithDelegate(SomeRequests.Bob).OutOfOffice, new Person(Guid.NewGuid(), []));
-        outOfOffice.Set(SomeRequests.Ann.Self, period, bob);
-        var before = outOfOffice.Changes;
-        outOfOffice.Set(Principal.User("carol"), period, bob);
-        outOfOffice.Replace(new Dictionary<Principal, OutOfOfficePeriod>(), before);
-        outOfOffice.DelegateOf(SomeRequests.Ann.Self, now).ShouldBeNull();
-        outOfOffice.DelegateOf(Principal.User("carol"), now).ShouldBe(SomeRequests.Bob.Self);
-        outOfOffice.PersonOf(SomeRequests.Bob.Self).ShouldBe(bob);
-    }
-
-    /// <summary>Asks Ann, as on a node that read who is out of office right before her change.</summary>
+    /// <summary>Asks Ann, who is out of office, on a node whose cache does not show that yet.</summary>
     private async Task<Guid> CreateUnawareAsync()
     {
-        Cache.Set(SomeRequests.Ann.Self, null);
-        var created = node.CreateAsync(SomeRequests.OfAnn("email"));
-        while (!created.IsCompleted)
-        {
-            // Each change makes the node ignore what it is reading meanwhile.
-            Cache.Set(SomeRequests.Ann.Self, null);
-            await Task.Yield();
-        }
-
-        return await created;
+        isUnaware = true;
+        await node.Preferences.PutAsync(SomeRequests.Ann.Self, OutOfOfficeWithDelegate(SomeRequests.Bob), default);
+        return await node.CreateAsync(SomeRequests.OfAnn("email"));
     }
 
     private async Task OnlyBobIsNotifiedAsync(Guid id)
@@ -160,6 +127,17 @@ public abstract class PendingDelegationTests(string provider) : IAsyncLifetime
     }
 
     private PersonalPreferences OutOfOfficeWithDelegate(Caller person) => new(OutOfOffice: new OutOfOfficePeriod(now.AddDays(-1), now.AddDays(1), person.Self.Text));
+
+    private sealed class HiddenRules(IAccessStore store, Func<bool> areHidden) : IAccessStore
+    {
+        public Task<IReadOnlyDictionary<AccessScope, string>> ReadTokensAsync(CancellationToken cancellationToken) => store.ReadTokensAsync(cancellationToken);
+
+        public async Task<Versioned<OutOfOfficeRules>> LoadOutOfOfficeAsync(bool approversOnly, CancellationToken cancellationToken)
+        {
+            var rules = await store.LoadOutOfOfficeAsync(approversOnly, cancellationToken);
+            return areHidden() ? rules with { Value = OutOfOfficeRules.None } : rules;
+        }
+    }
 
     /// <summary>Fails automatic delegations, as when another transaction has locked the row of the approval.</summary>
     private sealed class DelegationFailures(IApprovalGateway gateway) : IApprovalGateway
@@ -184,7 +162,7 @@ public abstract class PendingDelegationTests(string provider) : IAsyncLifetime
     /// <summary>Polls the condition, and signals a change as another node would, so that the cache is refreshed without waiting for its interval.</summary>
     private Task UntilAsync(Func<bool> condition) => Eventually.Async(() =>
     {
-        node.Services.GetRequiredService<Reconciliation>().Raise(OutOfOfficeCache.Name);
+        node.Services.GetRequiredService<Reconciliation>().Raise(AccessCache.Signal);
         return condition();
     });
 }

@@ -194,7 +194,7 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
     }
 
     [Fact]
-    public async Task Revoked_API_key_is_refused_on_another_node_within_5_s_and_its_stream_closes_within_10_s()
+    public async Task Revoked_API_key_is_refused_on_another_node_within_2_s_and_its_stream_closes_within_5_s()
     {
         var took = await Task.WhenAll(Enumerable.Range(0, 40).Select(async number =>
         {
@@ -211,8 +211,8 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
                     await stream.ReceiveAsync(buffer, patience.Token);
             }));
         }));
-        Check("refusal of a revoked key", took.Select(pair => pair[0]), 99, milliseconds: 5000);
-        Check("closing of its stream", took.Select(pair => pair[1]), 99, milliseconds: 10_000);
+        Check("refusal of a revoked key", took.Select(pair => pair[0]), 99, milliseconds: 2000);
+        Check("closing of its stream", took.Select(pair => pair[1]), 99, milliseconds: 5000);
     }
 
     [Fact]
@@ -236,7 +236,7 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
     }
 
     [Fact]
-    public async Task Deactivation_by_SCIM_applies_on_another_node_within_5_s()
+    public async Task Deactivation_by_SCIM_applies_on_another_node_within_2_s()
     {
         var took = await Task.WhenAll(Enumerable.Range(0, 40).Select(async number =>
         {
@@ -246,11 +246,11 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
             await ScimAsync(HttpMethod.Patch, "/Users/" + id, "api:messages:2.0:PatchOp", "Operations", new[] { new { op = "replace", path = "active", value = false } });
             return await UntilAsync(two, leaver, Inbox, 401);
         }));
-        Check("deactivation", took, 99, milliseconds: 5000);
+        Check("deactivation", took, 99, milliseconds: 2000);
     }
 
     [Fact]
-    public async Task Sign_out_applies_on_another_node_within_5_s()
+    public async Task Sign_out_applies_on_another_node_within_2_s()
     {
         var took = await Task.WhenAll(Enumerable.Range(0, 40).Select(async number =>
         {
@@ -259,7 +259,7 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
             (await Operator.PostAsync(one, $"/api/people/{user.Name}/sign-out")).Status.ShouldBe(200);
             return await UntilAsync(two, user, Inbox, 401);
         }));
-        Check("sign-out", took, 99, milliseconds: 5000);
+        Check("sign-out", took, 99, milliseconds: 2000);
     }
 
     [Fact]

@@ -1,8 +1,10 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
+using Approvals.Application.Access;
 using Approvals.Application.Journal;
 using Approvals.Application.Keys;
+using Approvals.Application.Timers;
 using Approvals.Domain.Principals;
 using Approvals.Host.Api.Errors;
 using Approvals.Host.Auth.ApiKeys;
@@ -18,11 +20,19 @@ public sealed class ApiKeyDirectoryTests : IDisposable
     private static readonly IPAddress Here = IPAddress.Parse("192.0.2.7");
 
     private readonly ManualTime time = new();
-    private readonly FakeApiKeyStore store = new();
+    private readonly FakeApiKeyStore store;
+    private readonly AccessCache access;
     private readonly MemoryCache cache = new(new MemoryCacheOptions());
     private readonly ApiKeyDirectory keys;
 
-    public ApiKeyDirectoryTests() => keys = new(new ConfiguredApiKeys([]), store, new RateLimitOptions { AnonymousPermitsPerMinute = 5 }, cache, time, NullLogger<ApiKeyDirectory>.Instance);
+    public ApiKeyDirectoryTests()
+    {
+        var database = new MemoryAccess(time);
+        (store, access) = (database.Keys, database.Versions.NewCache(time));
+        keys = new(
+            new ConfiguredApiKeys([]), new ApiKeyLookup(store, access, new DatabaseClock(time), time), store, new RateLimitOptions { AnonymousPermitsPerMinute = 5 }, cache, time,
+            NullLogger<ApiKeyDirectory>.Instance);
+    }
 
     public void Dispose()
     {
@@ -42,6 +52,7 @@ public sealed class ApiKeyDirectoryTests : IDisposable
     [Fact]
     public async Task Api_key_identifies_its_service_and_is_cached_for_two_seconds()
     {
+        await access.RefreshAsync();
         var (secret, id) = StoreKey("ci", ["requester", "approver"], ["builders"]);
         var identity = (await keys.FindAsync(secret, Here)).ShouldNotBeNull();
         identity.Self.ShouldBe(Principal.Service("ci"));
@@ -52,33 +63,39 @@ public sealed class ApiKeyDirectoryTests : IDisposable
         again.IsCompletedSuccessfully.ShouldBeTrue();
         (await again).ShouldBeSameAs(identity);
         store.Reads.ShouldBe(1);
-        time.Advance(ApiKeyDirectory.ValidKeyCacheDuration);
+        time.Advance(TimeSpan.FromSeconds(2));
         (await keys.FindAsync(secret, Here)).ShouldNotBeNull();
         store.Reads.ShouldBe(2);
         store.Marked.ShouldBe([id]);
+
+        time.Advance(TimeSpan.FromMinutes(1));
+        await keys.FindAsync(secret, Here);
+        store.Marked.ShouldBe([id, id]);
     }
 
     [Fact]
     public async Task Api_key_revoked_on_another_node_is_refused_after_two_seconds()
     {
+        await access.RefreshAsync();
         var (secret, id) = StoreKey("ci");
         (await keys.FindAsync(secret, Here)).ShouldNotBeNull();
         await store.RevokeAsync(id, default);
-        time.Advance(ApiKeyDirectory.ValidKeyCacheDuration);
+        time.Advance(TimeSpan.FromSeconds(2));
         (await keys.FindAsync(secret, Here)).ShouldBeNull();
     }
 
     [Fact]
     public async Task Api_key_revoked_on_this_node_is_refused_at_once_even_if_a_read_is_in_progress()
     {
+        await access.RefreshAsync();
         var (secret, id) = StoreKey("ci");
         (await keys.FindAsync(secret, Here)).ShouldNotBeNull();
-        time.Advance(ApiKeyDirectory.ValidKeyCacheDuration);
+        time.Advance(TimeSpan.FromSeconds(2));
         var held = new TaskCompletionSource();
         store.Before = () => held.Task;
         var early = keys.FindAsync(secret, Here).AsTask();
         await store.RevokeAsync(id, default);
-        keys.Forget();
+        await access.CommittedAsync();
         store.Before = () => Task.CompletedTask;
         (await keys.FindAsync(secret, Here)).ShouldBeNull("it began after the revocation");
         held.SetResult();
@@ -89,10 +106,10 @@ public sealed class ApiKeyDirectoryTests : IDisposable
     [Fact]
     public async Task Api_key_is_refused_after_it_expires()
     {
+        await access.RefreshAsync();
         var (secret, _) = StoreKey("ci", expiresAt: time.GetUtcNow().AddSeconds(1));
         (await keys.FindAsync(secret, Here))!.Expires.ShouldBe(time.GetUtcNow().AddSeconds(1));
         time.Advance(TimeSpan.FromSeconds(1));
-        store.Keys.Clear();
         (await keys.FindAsync(secret, Here)).ShouldBeNull();
     }
 
@@ -107,6 +124,7 @@ public sealed class ApiKeyDirectoryTests : IDisposable
     [Fact]
     public async Task Unknown_api_key_is_cached_and_concurrent_lookups_share_one_read()
     {
+        await access.RefreshAsync();
         var wrong = ApiKeySecret.New();
         var held = new TaskCompletionSource();
         store.Before = () => held.Task;
@@ -127,7 +145,7 @@ public sealed class ApiKeyDirectoryTests : IDisposable
         var refused = await Should.ThrowAsync<ProblemException>(async () => await keys.FindAsync(ApiKeySecret.New(), Here));
         refused.Problem.Kind.ShouldBe(ErrorKind.RateLimited);
         store.Reads.ShouldBe(5);
-        time.Advance(ApiKeyDirectory.ValidKeyCacheDuration);
+        time.Advance(TimeSpan.FromSeconds(2));
         (await keys.FindAsync(secret, Here)).ShouldNotBeNull();
         (await keys.FindAsync(ApiKeySecret.New(), IPAddress.Parse("192.0.2.8"))).ShouldBeNull();
     }
@@ -142,34 +160,6 @@ public sealed class ApiKeyDirectoryTests : IDisposable
         store.Reads.ShouldBe(5);
         store.Before = () => Task.CompletedTask;
         (await keys.FindAsync(unknown, IPAddress.Parse("192.0.2.8"))).ShouldBeNull();
-    }
-
-    [Fact]
-    public async Task Stream_ends_once_when_its_api_key_is_revoked()
-    {
-        var (_, id) = StoreKey("ci");
-        var watch = new ApiKeyRevocations(keys);
-        var ended = 0;
-        using var watching = watch.Subscribe(id, () => ended++);
-        await watch.ReconcileAsync(default);
-        ended.ShouldBe(0);
-        await store.RevokeAsync(id, default);
-        watch.End(id);
-        ended.ShouldBe(1);
-        watch.End(id);
-        ended.ShouldBe(1);
-    }
-
-    [Fact]
-    public async Task Stream_ends_when_its_api_key_is_revoked_on_another_node()
-    {
-        var (_, id) = StoreKey("ci");
-        var watch = new ApiKeyRevocations(keys);
-        var ended = 0;
-        using var watching = watch.Subscribe(id, () => ended++);
-        await store.RevokeAsync(id, default);
-        await watch.ReconcileAsync(default);
-        ended.ShouldBe(1);
     }
 
     private (string Secret, Guid Id) StoreKey(string name, string[]? roles = null, string[]? groups = null, DateTimeOffset? expiresAt = null)

@@ -1,10 +1,10 @@
 using System.Security.Cryptography;
 using System.Text;
+using Approvals.Application.Callers;
 using Approvals.Application.Journal;
 using Approvals.Domain.Principals;
 using Approvals.Host.Auth;
 using Approvals.Host.Auth.ApiKeys;
-using Approvals.Host.Auth.Sessions;
 using Approvals.Host.Auth.Tokens;
 using Approvals.Host.Configuration;
 using Approvals.Host.Tests.Support;
@@ -19,14 +19,16 @@ public sealed class AuthenticationTests : IAsyncDisposable
     private const string Key = "ak_0123456789abcdef0123";
 
     private readonly ManualTime time = new();
-    private readonly FakeApiKeyStore store = new();
+    private readonly FakeApiKeyStore store;
     private readonly AuthenticationPipeline pipeline;
     private readonly MemoryCache cache;
 
     public AuthenticationTests()
     {
         var keys = new[] { KeyOf(Key, "ci", Roles.Requester), KeyOf("ak_another-key-of-ours-000", "batch", Roles.Auditor) };
-        pipeline = new(time, new() { ApiKeys = keys, Jwt = new() { SigningKey = Tokens.SecretBytes } }, store);
+        var database = new MemoryAccess(time);
+        store = database.Keys;
+        pipeline = new(time, new() { ApiKeys = keys, Jwt = new() { SigningKey = Tokens.SecretBytes } }, database);
         cache = (MemoryCache)pipeline.Services.GetRequiredService<IMemoryCache>();
     }
 
@@ -127,14 +129,13 @@ public sealed class AuthenticationTests : IAsyncDisposable
     [Fact]
     public async Task Token_of_a_person_returns_503_until_the_node_knows_which_have_ended()
     {
-        var ended = new FakeEndedSessionStore(time) { IsDown = true };
-        await using var starting = new AuthenticationPipeline(time, new() { ApiKeys = [KeyOf(Key, "ci", Roles.Requester)], Jwt = new() { SigningKey = Tokens.SecretBytes } }, ended: ended);
+        var database = new MemoryAccess(time) { Versions = { IsDown = true } };
+        await using var starting = new AuthenticationPipeline(time, new() { ApiKeys = [KeyOf(Key, "ci", Roles.Requester)], Jwt = new() { SigningKey = Tokens.SecretBytes } }, database);
         var header = "Bearer " + new Tokens(time).Signed();
         (await starting.SendAsync("/api/approvals", header)).Response.StatusCode.ShouldBe(503);
         (await starting.SendAsync("/health/ready", header)).Response.StatusCode.ShouldBe(204);
         (await starting.IdentifyAsync(Key)).ShouldNotBeNull("keys do not end with sessions");
-        ended.IsDown = false;
-        await starting.Services.GetRequiredService<EndedSessions>().ReconcileAsync(default);
+        database.Versions.IsDown = false;
         (await starting.SendAsync("/api/approvals", header)).GetCaller().ShouldNotBeNull();
     }
 
@@ -143,7 +144,7 @@ public sealed class AuthenticationTests : IAsyncDisposable
     {
         var undated = Token("");
         (await pipeline.IdentifyAsync(undated)).ShouldNotBeNull();
-        await pipeline.Services.GetRequiredService<EndedSessions>().SignOutAsync(Principal.User("ann"));
+        await pipeline.Services.GetRequiredService<SignOuts>().SignOutAsync(Principal.User("ann"), key: null, default);
         (await pipeline.SendAsync("/api/approvals", "Bearer " + undated)).Response.StatusCode.ShouldBe(401, "other invalid tokens are answered by the route");
         (await pipeline.SendAsync("/health/ready", "Bearer " + undated)).Response.StatusCode.ShouldBe(204);
 

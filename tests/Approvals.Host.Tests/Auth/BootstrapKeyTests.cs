@@ -11,7 +11,7 @@ namespace Approvals.Host.Tests.Auth;
 
 public sealed class BootstrapKeyTests : IDisposable
 {
-    private readonly FakeApiKeyStore store = new();
+    private readonly FakeApiKeyStore store = new(new Testing.MemoryAccessStore());
     private readonly ManualTime time = new();
     private readonly StringWriter output = new();
     private readonly DrainState drain = new();

@@ -1,17 +1,29 @@
 using System.Collections.Frozen;
+using Approvals.Application.Access;
 using Approvals.Domain.Principals;
 using Approvals.Host.Auth;
 using Approvals.Host.Auth.Sessions;
+using Approvals.Host.Tests.Support;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
 using ManualTime = Approvals.Host.Tests.Api.Support.ManualTime;
 
 namespace Approvals.Host.Tests.Auth;
 
 /// <summary>How long an event stream may stay open with the credential of its caller.</summary>
-public sealed class CredentialLifetimeTests
+public sealed class CredentialLifetimeTests : IDisposable
 {
     private readonly ManualTime time = new();
-    private readonly FakeNewestRights newest = new();
+    private readonly MemoryAccess database;
+    private readonly ServiceProvider node;
+
+    public CredentialLifetimeTests()
+    {
+        database = new(time);
+        node = database.NewNode();
+    }
+
+    public void Dispose() => node.Dispose();
 
     [Theory]
     [InlineData(false, null, null)]
@@ -49,11 +61,12 @@ public sealed class CredentialLifetimeTests
     public async Task Stream_ends_when_the_caller_loses_a_group_and_continues_otherwise()
     {
         using var lifetime = Begin(isSession: false, left: 600);
-        newest.Become("security", "legal");
+        await BecomeAsync("security", "legal");
+        await lifetime.CheckAsync();
         lifetime.Over.IsCancellationRequested.ShouldBeFalse();
         lifetime.Caller.Groups.Count.ShouldBe(2);
 
-        newest.Become("legal");
+        await BecomeAsync("legal");
         await Testing.Eventually.Async(() => lifetime.Over.IsCancellationRequested);
         (lifetime.HasLost, lifetime.HasExpired).ShouldBe((true, false));
         lifetime.Caller.Groups.ShouldBe([Principal.Group("legal")]);
@@ -65,7 +78,7 @@ public sealed class CredentialLifetimeTests
     public async Task Stream_ends_when_the_caller_gets_a_group_so_that_the_client_reads_anew(bool keepsAll, params string[] groups)
     {
         using var lifetime = Begin(isSession: false, left: 600);
-        newest.Become(groups);
+        await BecomeAsync(groups);
         await Testing.Eventually.Async(() => lifetime.Over.IsCancellationRequested);
         (lifetime.HasLost, lifetime.HasOtherGroups).ShouldBe((!keepsAll, true));
     }
@@ -73,18 +86,21 @@ public sealed class CredentialLifetimeTests
     [Fact]
     public async Task Stream_ends_at_once_if_the_caller_lost_a_group_before_it_began()
     {
-        newest.Become("legal");
+        await BecomeAsync("legal");
         using var lifetime = Begin(isSession: false, left: null);
         await Testing.Eventually.Async(() => lifetime.Over.IsCancellationRequested);
     }
 
     [Fact]
-    public void Dispose_releases_the_timer_and_the_subscription()
+    public async Task Dispose_releases_the_timer_and_the_subscription()
     {
         Begin(isSession: true, left: 600).Dispose();
         time.Timers.ShouldBe(0);
-        newest.Watching.ShouldBe(0);
-        newest.Become("legal");
+        var reads = database.People.Reads;
+        await BecomeAsync("legal");
+        using var open = Begin(isSession: false, left: null);
+        await Testing.Eventually.Async(() => open.HasLost);
+        database.People.Reads.ShouldBe(reads + 1);
     }
 
     private CredentialLifetime Begin(bool isSession, int? left)
@@ -97,38 +113,15 @@ public sealed class CredentialLifetimeTests
         };
         var context = new DefaultHttpContext();
         context.SetIdentity(identity);
-        context.SetCaller(identity.ToCaller(Channel.Api, null));
+        context.SetCaller(new Caller(identity.Self, identity.Groups, identity.Roles));
         context.SetCallerEnd(expires);
-        return new CredentialLifetimes(newest, time).Begin(context);
+        return node.GetRequiredService<CredentialLifetimes>().Begin(context);
     }
 
-    private sealed class FakeNewestRights : ICurrentRights
+    private Task BecomeAsync(params string[] groups)
     {
-        private readonly List<Action> subscribers = [];
-        private FrozenSet<Principal>? groups;
-
-        public int Watching => subscribers.Count;
-
-        public void Become(params string[] left)
-        {
-            groups = left.Select(Principal.Group).ToFrozenSet();
-            foreach (var changed in subscribers.ToList())
-                changed();
-        }
-
-        public void Record(Identity identity, DateTimeOffset firstSeen) => throw new NotSupportedException();
-
-        public Identity WithCurrentGroups(Identity identity) => groups is null ? identity : identity with { Groups = groups };
-
-        public IDisposable Subscribe(Identity identity, Action changed)
-        {
-            subscribers.Add(changed);
-            return new Subscription(() => subscribers.Remove(changed));
-        }
-
-        private sealed class Subscription(Action leave) : IDisposable
-        {
-            public void Dispose() => leave();
-        }
+        database.People.DirectoryGroups[Principal.User("ann")] = groups.Select(Principal.Group).ToFrozenSet();
+        database.Versions.Change(AccessScope.People);
+        return node.GetRequiredService<AccessCache>().RefreshAsync();
     }
 }

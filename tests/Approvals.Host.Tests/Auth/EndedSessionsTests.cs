@@ -1,59 +1,59 @@
 using System.Collections.Frozen;
+using Approvals.Application.Access;
+using Approvals.Application.Callers;
 using Approvals.Application.Journal;
+using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
 using Approvals.Host.Auth;
-using Approvals.Host.Auth.Sessions;
-using Approvals.Host.Operations;
 using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Host.Tests.Auth;
 
-/// <summary>Two nodes on one database, and the sessions and people that are signed out on the first.</summary>
+/// <summary>Two nodes on one database, and the sessions, users and keys that are revoked on the first.</summary>
 public sealed class EndedSessionsTests : IAsyncLifetime
 {
+    private static readonly Principal Ann = Principal.User("ann");
+
     private readonly ManualTime time = new();
-    private readonly FakeEndedSessionStore store;
-    private readonly DrainState drain = new();
-    private readonly CredentialsAsPresented rights = new();
-    private readonly EndedSessions first;
-    private readonly EndedSessions second;
+    private readonly MemoryAccess database;
+    private readonly ServiceProvider first;
+    private readonly ServiceProvider second;
 
     public EndedSessionsTests()
     {
-        store = new(time);
-        var readiness = new Readiness(new FakeReader(), drain);
-        readiness.MarkSchemaPrepared();
-        (first, second) = (Node(), Node());
-
-        EndedSessions Node() => new(store, readiness, time, NullLogger<EndedSessions>.Instance);
+        database = new(time);
+        (first, second) = (database.NewNode(), database.NewNode());
     }
 
-    public Task InitializeAsync() => Task.WhenAll(first.StartAsync(default), second.StartAsync(default));
+    public Task InitializeAsync() => PollAsync();
 
-    public Task DisposeAsync()
+    public async Task DisposeAsync()
     {
-        rights.Dispose();
-        drain.Dispose();
-        return Task.CompletedTask;
+        await first.DisposeAsync();
+        await second.DisposeAsync();
     }
 
     [Fact]
     public async Task Streams_of_an_ended_session_end_on_both_nodes_and_those_of_another_session_continue()
     {
         var (ended, other) = (Guid.CreateVersion7(time.GetUtcNow()), Guid.CreateVersion7(time.GetUtcNow()));
-        using var here = Open(first, ended);
-        using var there = Open(second, ended);
-        using var continuing = Open(second, other);
-        await first.EndAsync(ended);
-        first.Contains(In(ended)).ShouldBeTrue();
+        using var here = Open(first, In(ended));
+        using var there = Open(second, In(ended));
+        using var continuing = Open(second, In(other));
+
+        await first.GetRequiredService<SessionDirectory>().EndAsync(ended);
+        (await RefusesAsync(first, In(ended))).ShouldBeTrue();
         await Eventually.Async(() => here.HasExpired);
-        await AfterPollAsync(() => there.HasExpired);
-        second.Contains(In(ended)).ShouldBeTrue();
-        (continuing.Over.IsCancellationRequested, second.Contains(In(other))).ShouldBe((false, false));
-        using var late = Open(second, ended);
+        await PollAsync();
+        await Eventually.Async(() => there.HasExpired);
+        (await RefusesAsync(second, In(ended))).ShouldBeTrue();
+        await continuing.CheckAsync();
+        (continuing.Over.IsCancellationRequested, await RefusesAsync(second, In(other))).ShouldBe((false, false));
+
+        using var late = Open(second, In(ended));
         await Eventually.Async(() => late.HasExpired, because: "the session had ended before the stream began");
     }
 
@@ -61,34 +61,25 @@ public sealed class EndedSessionsTests : IAsyncLifetime
     public async Task Session_that_ends_while_the_database_is_down_is_refused_at_once_and_stored_later()
     {
         var session = Guid.CreateVersion7(time.GetUtcNow());
-        store.IsDown = true;
-        await first.EndAsync(session);
-        first.Contains(In(session)).ShouldBeTrue();
-        store.Sessions.ShouldBeEmpty();
-        store.IsDown = false;
-        await AfterPollAsync(() => second.Contains(In(session)));
+        using var stream = Open(first, In(session));
+        database.Versions.IsDown = true;
+        await first.GetRequiredService<SessionDirectory>().EndAsync(session);
+        (await RefusesAsync(first, In(session))).ShouldBeTrue();
+        await Eventually.Async(() => stream.HasExpired);
+        database.Sessions.Ended.ShouldBeEmpty();
+
+        database.Versions.IsDown = false;
+        await PollAsync();
+        (await RefusesAsync(second, In(session))).ShouldBeTrue();
     }
 
     [Fact]
     public async Task Node_that_starts_knows_the_sessions_that_have_ended()
     {
         var session = Guid.CreateVersion7(time.GetUtcNow());
-        store.Sessions[session] = true;
-        await second.StartAsync(default);
-        second.Contains(In(session)).ShouldBeTrue();
-    }
-
-    [Fact]
-    public async Task Node_that_starts_before_the_schema_is_prepared_knows_them_as_soon_as_it_is()
-    {
-        var readiness = new Readiness(new FakeReader(), drain);
-        var early = new EndedSessions(store, readiness, time, NullLogger<EndedSessions>.Instance);
-        await early.StartAsync(default);
-        var poll = early.ReconcileAsync(default);
-        early.IsKnown.ShouldBeFalse();
-        readiness.MarkSchemaPrepared();
-        await poll;
-        early.IsKnown.ShouldBeTrue();
+        database.Sessions.Ended[session] = true;
+        await using var starting = database.NewNode();
+        (await RefusesAsync(starting, In(session))).ShouldBeTrue();
     }
 
     [Fact]
@@ -101,44 +92,86 @@ public sealed class EndedSessionsTests : IAsyncLifetime
         using var here = Open(first, token);
         using var there = Open(second, session);
         using var other = Open(second, Of("bob", time.GetUtcNow()));
-        var until = await first.SignOutAsync(Principal.User("ann"));
-        new[] { session, renewed, token, Of("ann", null) }.ShouldAllBe(identity => first.Contains(identity));
+
+        var until = await first.GetRequiredService<SignOuts>().SignOutAsync(Ann, key: null, default);
+        (await CountRefusedAsync(first, session, renewed, token, Of("ann", null))).ShouldBe(4);
         await Eventually.Async(() => here.HasExpired);
-        await AfterPollAsync(() => there.HasExpired);
-        new[] { session, renewed, token, Of("ann", null) }.ShouldAllBe(identity => second.Contains(identity));
+        await PollAsync();
+        await Eventually.Async(() => there.HasExpired);
+        (await CountRefusedAsync(second, session, renewed, token, Of("ann", null))).ShouldBe(4);
+        await other.CheckAsync();
         other.Over.IsCancellationRequested.ShouldBeFalse();
 
         var later = until + TimeSpan.FromMilliseconds(1);
         foreach (var node in new[] { first, second })
-            new[] { In(Guid.CreateVersion7(later)), Of("ann", later), Of("bob", null) }.ShouldAllBe(identity => !node.Contains(identity));
+            (await CountRefusedAsync(node, In(Guid.CreateVersion7(later)), Of("ann", later), Of("bob", null))).ShouldBe(0);
     }
 
     [Fact]
     public async Task Nobody_is_signed_out_while_the_database_is_down()
     {
-        store.IsDown = true;
-        await Should.ThrowAsync<JournalUnavailableException>(() => first.SignOutAsync(Principal.User("ann")));
-        first.Contains(Of("ann", time.GetUtcNow())).ShouldBeFalse("the caller was told that it is not known");
+        (await RefusesAsync(first, Of("ann", time.GetUtcNow()))).ShouldBeFalse();
+        database.Versions.IsDown = true;
+        await Should.ThrowAsync<JournalUnavailableException>(() => first.GetRequiredService<SignOuts>().SignOutAsync(Ann, key: null, default));
+        (await RefusesAsync(first, Of("ann", time.GetUtcNow()))).ShouldBeFalse("the caller was told that the outcome is unknown");
     }
 
-    private static Identity In(Guid session) => new(Principal.User("ann"), FrozenSet<Principal>.Empty, Roles.Approver) { IsSession = true, SessionId = session };
+    [Fact]
+    public async Task Streams_of_a_revoked_api_key_end_on_both_nodes()
+    {
+        var key = new NewApiKey { Id = Guid.CreateVersion7(), Digest = "digest", Name = "ci", Prefix = "ak_", Roles = [], Groups = [], ExpiresAt = null, CreatedBy = Ann, Guard = null };
+        await database.Keys.AddAsync(key, default);
+        var identity = new Identity(Principal.Service("ci"), FrozenSet<Principal>.Empty, Roles.Requester) { KeyDigest = key.Digest };
+        using var here = Open(first, identity);
+        using var there = Open(second, identity);
+        await PollAsync();
+        await there.CheckAsync();
+        there.HasExpired.ShouldBeFalse();
+
+        await database.Keys.RevokeAsync(key.Id, default);
+        await first.GetRequiredService<AccessCache>().CommittedAsync();
+        await Eventually.Async(() => here.HasExpired);
+        await PollAsync();
+        await Eventually.Async(() => there.HasExpired);
+    }
+
+    [Fact]
+    public async Task Stream_whose_check_failed_during_an_outage_is_checked_again()
+    {
+        await database.Sessions.SignOutAsync(SignOuts.DigestOf(Ann), key: null, default);
+        database.Versions.IsDown = true;
+        using var stream = Open(second, Of("ann", time.GetUtcNow()));
+        stream.HasExpired.ShouldBeFalse();
+
+        database.Versions.IsDown = false;
+        await second.GetRequiredService<CallerWatcher>().ReconcileAsync(default);
+        stream.HasExpired.ShouldBeTrue();
+    }
+
+    private static Identity In(Guid session) => new(Ann, FrozenSet<Principal>.Empty, Roles.Approver) { IsSession = true, SessionId = session };
 
     private static Identity Of(string name, DateTimeOffset? issued) => new(Principal.User(name), FrozenSet<Principal>.Empty, Roles.Approver) { AsOf = issued };
 
-    private CredentialLifetime Open(EndedSessions node, Guid session) => Open(node, In(session));
+    private static async Task<bool> RefusesAsync(IServiceProvider node, Identity identity) => (await node.GetRequiredService<CallerResolver>().ResolveAgainAsync(identity)).IsRevoked;
 
-    private CredentialLifetime Open(EndedSessions node, Identity identity)
+    private static async Task<int> CountRefusedAsync(IServiceProvider node, params Identity[] identities) =>
+        (await Task.WhenAll(identities.Select(identity => RefusesAsync(node, identity)))).Count(isRefused => isRefused);
+
+    private static CredentialLifetime Open(IServiceProvider node, Identity identity)
     {
         var context = new DefaultHttpContext();
         context.SetIdentity(identity);
-        context.SetCaller(identity.ToCaller(Channel.Web, null));
-        return new CredentialLifetimes(rights, time, sessions: node).Begin(context);
+        context.SetCaller(new Caller(identity.Self, identity.Groups, identity.Roles));
+        return node.GetRequiredService<CredentialLifetimes>().Begin(context);
     }
 
-    private async Task AfterPollAsync(Func<bool> condition)
+    /// <summary>Runs the background jobs of both nodes once.</summary>
+    private async Task PollAsync()
     {
-        await first.ReconcileAsync(default);
-        await second.ReconcileAsync(default);
-        await Eventually.Async(condition);
+        foreach (var node in new[] { first, second })
+        {
+            await node.GetRequiredService<SessionDirectory>().ReconcileAsync(default);
+            await node.GetRequiredService<AccessCache>().RefreshAsync();
+        }
     }
 }

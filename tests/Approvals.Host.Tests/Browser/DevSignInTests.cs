@@ -1,4 +1,4 @@
-using Approvals.Channels.People;
+using Approvals.Application.Callers;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Browser.Support;
 using Microsoft.Extensions.DependencyInjection;
@@ -28,7 +28,7 @@ public sealed class DevSignInTests(SharedBrowserTestHost shared)
     public async Task SignIn_stores_the_groups_for_votes_through_other_channels()
     {
         using var dora = await site.SignedInAsync("dora@company.com", "approver", "security, legal");
-        var known = site.Services.GetRequiredService<KnownPeople>();
+        var known = site.Services.GetRequiredService<CallerResolver>();
         (await known.FindRightsAsync(Principal.User("dora@company.com"), default)).Groups.Count.ShouldBe(2, "a vote through Slack would not count for the group");
     }
 

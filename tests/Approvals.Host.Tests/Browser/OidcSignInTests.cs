@@ -1,6 +1,6 @@
 using System.Web;
+using Approvals.Application.Callers;
 using Approvals.Application.People;
-using Approvals.Channels.People;
 using Approvals.Domain.Principals;
 using Approvals.Host.Auth.Tokens;
 using Approvals.Host.Configuration;
@@ -113,7 +113,7 @@ public sealed class OidcSignInTests(OidcSignInTests.SharedSite shared) : IClassF
         await using var own = site.StartAnother(Accounts);
         using var client = own.Service.Visitor();
         await own.SignInAsync(client, "Ann");
-        var people = own.Service.Services.GetRequiredService<KnownPeople>();
+        var people = own.Service.Services.GetRequiredService<CallerResolver>();
         (await people.FindRightsAsync(Principal.User("ann"), default)).Groups.ShouldBe([Principal.Group("security")]);
         own.Provider.SetAccounts(new { });
         own.Service.AdvanceClock(TimeSpan.FromMinutes(6));

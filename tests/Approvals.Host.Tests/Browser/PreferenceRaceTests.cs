@@ -1,5 +1,4 @@
 using Approvals.Application.Preferences;
-using Approvals.Domain.OutOfOffice;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Browser.Support;
@@ -28,9 +27,6 @@ public sealed class PreferenceRaceTests
     private sealed class OvertakenPreferences(IPreferenceStore store) : IPreferenceStore
     {
         public Task<PersonalPreferences> FindAsync(Principal person, CancellationToken cancellationToken) => store.FindAsync(person, cancellationToken);
-
-        public Task<IReadOnlyDictionary<Principal, OutOfOfficePeriod>> FindOutOfOfficeAsync(bool approversOnly, CancellationToken cancellationToken) =>
-            store.FindOutOfOfficeAsync(approversOnly, cancellationToken);
 
         public async Task PutAsync(Principal person, PersonalPreferences preferences, CancellationToken cancellationToken)
         {

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Security.Claims;
+using Approvals.Application.Callers;
 using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
 using Approvals.Host.Auth;
@@ -69,7 +70,7 @@ public sealed class SessionStoreTests
         var request = RequestWith(site, ann.Cookies.GetCookies(site.Url)["approvals"]!.Value);
         var ticket = (await tickets.RetrieveAsync(key, request, default)).ShouldNotBeNull();
 
-        await site.Services.GetRequiredService<EndedSessions>().SignOutAsync(Principal.User("ann"));
+        await site.Services.GetRequiredService<SignOuts>().SignOutAsync(Principal.User("ann"), key: null, default);
         await tickets.RenewAsync(key, ticket, request, default);
 
         (await site.Services.GetRequiredService<ISessionStore>().FindAsync(Guid.Parse(key), default)).ShouldBeNull();

@@ -1,3 +1,4 @@
+using Approvals.Application.Access;
 using Approvals.Application.NamedPolicies;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
@@ -45,7 +46,7 @@ public sealed class PolicyDeletionRaceTests
 
         public Task<IReadOnlyList<PolicyChange>> HistoryAsync(string name, CancellationToken cancellationToken) => ReadAsync(store.HistoryAsync(name, cancellationToken));
 
-        public Task<long> CountAsync(CancellationToken cancellationToken) => store.CountAsync(cancellationToken);
+        public Task<Versioned<PolicySet>> LoadAsync(CancellationToken cancellationToken) => store.LoadAsync(cancellationToken);
 
         public Task<IReadOnlyList<PolicyChange>> NewestAsync(CancellationToken cancellationToken) => store.NewestAsync(cancellationToken);
 

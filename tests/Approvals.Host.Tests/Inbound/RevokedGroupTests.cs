@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
+using Approvals.Application.Callers;
 using Approvals.Application.Keys;
 using Approvals.Channels.Email;
-using Approvals.Channels.People;
 using Approvals.Channels.Slack;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Domain.Principals;
@@ -156,7 +156,7 @@ public sealed class RevokedGroupTests : IClassFixture<RevokedGroupTests.TwoNodes
     }
 
     private Task UntilKnownAsync(Service node, params string[] groups) => Eventually.Async(
-        async () => (await node.Services.GetRequiredService<KnownPeople>().FindRightsAsync(Principal.User(name), default)).Groups
+        async () => (await node.Services.GetRequiredService<CallerResolver>().FindRightsAsync(Principal.User(name), default)).Groups
             .Select(group => group.Name).Order(StringComparer.Ordinal).SequenceEqual(groups),
         because: "the node does not know what the newest token showed");
 

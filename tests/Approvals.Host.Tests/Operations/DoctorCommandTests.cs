@@ -243,7 +243,7 @@ public sealed class DoctorCommandTests : IAsyncLifetime
                     Guard = null,
                 }, default);
             var policy = new PolicyDocument { Requesters = ["service:bound"] };
-            (await new NamedPolicyService(services.GetRequiredService<INamedPolicyStore>(), new RequestDefaults()).PutAsync("deploy", policy, Some.Operator, null, false, default)).Policy.ShouldNotBeNull();
+            (await new NamedPolicyService(services.GetRequiredService<INamedPolicyStore>(), new MemoryAccessStore().NewCache(), new RequestDefaults()).PutAsync("deploy", policy, Some.Operator, null, false, default)).Policy.ShouldNotBeNull();
         }
 
         var (code, text) = await RunAsync(settings);

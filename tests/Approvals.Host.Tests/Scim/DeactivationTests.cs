@@ -1,5 +1,4 @@
-using Approvals.Application.OutOfOffice;
-using Approvals.Application.Preferences;
+using Approvals.Application.Access;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
@@ -59,8 +58,8 @@ public sealed class DeactivationTests
 
         await directory.SetActiveAsync(id, isActive: false);
 
-        service.Services.GetRequiredService<OutOfOfficeCache>().DelegateOf(Principal.User(Name), now).ShouldBeNull();
-        (await service.Services.GetRequiredService<IPreferenceStore>().FindOutOfOfficeAsync(approversOnly: false, default)).ShouldBeEmpty();
+        service.Services.GetRequiredService<AccessCache>().GetOutOfOffice().DelegateOf(Principal.User(Name), now).ShouldBeNull();
+        (await service.Services.GetRequiredService<IAccessStore>().OutOfOfficeUsersAsync(approversOnly: false)).ShouldBeEmpty();
         (await DelegationsAsync()).ShouldBe(0);
 
         // The dispatcher delegates before it creates the deliveries, so the count is final once a delivery exists.

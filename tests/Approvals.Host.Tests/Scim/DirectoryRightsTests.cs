@@ -1,4 +1,5 @@
 using Approvals.Application.People;
+using Approvals.Application.Scim;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.EndToEnd;
@@ -146,7 +147,7 @@ public sealed class DirectoryRightsTests : IClassFixture<DirectoryRightsTests.Tw
         var person = await two.Services.GetRequiredService<PersonDirectory>().FindAsync(Principal.User(name), default);
 
         // Through the store, so that no node is told.
-        await one.Services.GetRequiredService<IPersonStore>().SetActiveAsync(person!.Id, isActive: false, default);
+        await one.Services.GetRequiredService<IDirectoryUserStore>().SetActiveAsync(person!, isActive: false);
 
         (await EmailLink.ApproveAsync(two, link)).ShouldNotBe(200);
         await PressAsync(one, approval);

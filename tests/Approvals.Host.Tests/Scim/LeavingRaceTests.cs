@@ -1,5 +1,6 @@
 using Approvals.Application.People;
 using Approvals.Application.Scim;
+using Approvals.Domain.People;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.EndToEnd;
 using Approvals.Testing;
@@ -72,19 +73,18 @@ public sealed class LeavingRaceTests
     }
 
     [Fact]
-    public async Task Return_whose_second_write_failed_is_not_undone_by_the_next_change()
+    public async Task Return_whose_attributes_an_older_version_failed_to_write_is_not_undone_by_the_next_change()
     {
         await using var service = new Service("sqlite", null, ("Auth:Scim:Token", ScimClient.Token));
         var directory = new ScimClient(service.Client);
         var path = "/Users/" + await directory.CreateUserAsync(Ann);
         (await directory.PatchAsync(path, Leave)).Expect(200);
         var people = service.Services.GetRequiredService<IPersonStore>();
-        var user = (await service.Services.GetRequiredService<IDirectoryUserStore>().FindAsync(Principal.User(Ann), default)).ShouldNotBeNull();
-        (await people.ReturnAsync(user.PersonId, user.Id, user.Version!.Value, default)).ShouldNotBeNull();
+        await service.Services.GetRequiredService<IDirectoryUserStore>().SetActiveAsync((await people.FindAsync(Principal.User(Ann), default))!, isActive: true);
 
         (await directory.PatchAsync(path, Rename)).Expect(200);
 
-        (await people.FindAsync(user.PersonId, default)).ShouldNotBeNull().IsActive.ShouldBeTrue();
+        (await people.FindAsync(Principal.User(Ann), default)).ShouldNotBeNull().IsActive.ShouldBeTrue();
     }
 
     private Task AfterReadAsync() => Interlocked.Exchange(ref afterNextRead, null)?.Invoke() ?? Task.CompletedTask;
@@ -108,6 +108,8 @@ public sealed class LeavingRaceTests
 
         public Task<bool> DeleteAsync(DirectoryUser entry, CancellationToken cancellationToken) => store.DeleteAsync(entry, cancellationToken);
 
-        public Task<DirectoryWrite<DirectoryUser>> PutAsync(DirectoryUser user, CancellationToken cancellationToken) => store.PutAsync(user, cancellationToken);
+        public Task<DirectoryWrite<DirectoryUser>> PutAsync(DirectoryUser user, ShownPerson claims, CancellationToken cancellationToken) => store.PutAsync(user, claims, cancellationToken);
+
+        public Task<DirectoryWrite<DirectoryUser>> DeprovisionAsync(DirectoryUser user, CancellationToken cancellationToken) => store.DeprovisionAsync(user, cancellationToken);
     }
 }

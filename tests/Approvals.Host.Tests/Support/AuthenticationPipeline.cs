@@ -1,11 +1,7 @@
-using Approvals.Actors;
-using Approvals.Application.Keys;
-using Approvals.Application.Reading;
 using Approvals.Host.Addresses;
 using Approvals.Host.Auth;
 using Approvals.Host.Auth.Sessions;
 using Approvals.Host.Configuration;
-using Approvals.Host.Operations;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.Http;
@@ -20,26 +16,16 @@ internal sealed class AuthenticationPipeline : IAsyncDisposable
 {
     private readonly RequestDelegate pipeline;
 
-    public AuthenticationPipeline(TimeProvider time, AuthOptions options, IApiKeyStore? keys = null, IEndedSessionStore? ended = null)
+    public AuthenticationPipeline(TimeProvider time, AuthOptions options, MemoryAccess? database = null)
     {
-        var services = new ServiceCollection().AddLogging(log => log.SetMinimumLevel(LogLevel.Debug))
+        var services = (database ?? new MemoryAccess(time)).AddTo(new ServiceCollection()).AddLogging(log => log.SetMinimumLevel(LogLevel.Debug))
             .AddSingleton<IConfiguration>(new ConfigurationBuilder().Build())
             .AddSingleton(time)
-            .AddSingleton(keys ?? new FakeApiKeyStore())
-            .AddSingleton(ended ?? new FakeEndedSessionStore(time))
-            .AddSingleton<ISessionStore>(new FakeSessionStore(time))
-            .AddSingleton<IApprovalReader, FakeReader>()
-            .AddSingleton<DrainState>()
-            .AddSingleton<Readiness>()
-            .AddSingleton<BackgroundLoop>()
-            .AddSingleton<ICurrentRights, CredentialsAsPresented>()
             .AddSingleton(new Links(null, () => []))
             .AddAuth(options, new RateLimitOptions())
             .AddSessions(Settings.Read())
             .AddSingleton<IDataProtectionProvider, EphemeralDataProtectionProvider>();
         Services = services.BuildServiceProvider();
-        Services.GetRequiredService<Readiness>().MarkSchemaPrepared();
-        Services.GetRequiredService<EndedSessions>().StartAsync(default).GetAwaiter().GetResult();
         var app = new ApplicationBuilder(Services);
         app.UseCallers().Run(context =>
         {

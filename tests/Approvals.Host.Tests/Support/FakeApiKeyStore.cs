@@ -1,11 +1,13 @@
 using System.Collections.Concurrent;
+using Approvals.Application.Access;
 using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
+using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Support;
 
 /// <summary>Keeps API keys in a dictionary by digest, and counts the reads.</summary>
-internal sealed class FakeApiKeyStore : IApiKeyStore
+internal sealed class FakeApiKeyStore(MemoryAccessStore versions) : IApiKeyStore
 {
     private int reads;
 
@@ -15,7 +17,7 @@ internal sealed class FakeApiKeyStore : IApiKeyStore
 
     public int Reads => Volatile.Read(ref reads);
 
-    /// <summary>Runs in <see cref="FindAsync"/> after the key is read and before it is returned.</summary>
+    /// <summary>Runs in <see cref="LoadAsync"/> after the key is read and before it is returned.</summary>
     public Func<Task> Before { get; set; } = () => Task.CompletedTask;
 
     public Task<AddedApiKey> AddAsync(NewApiKey key, CancellationToken cancellationToken)
@@ -32,23 +34,25 @@ internal sealed class FakeApiKeyStore : IApiKeyStore
             LastUsedAt = null,
             Agent = key.Agent,
         };
+        versions.Change(AccessScope.Keys);
         return Task.FromResult(new AddedApiKey(kept, IsNew: true, key.Guard?.BodyHash));
     }
 
-    public async Task<FoundApiKey?> FindAsync(string digest, CancellationToken cancellationToken)
+    public async Task<Versioned<FoundApiKey?>> LoadAsync(string digest, CancellationToken cancellationToken)
     {
         Interlocked.Increment(ref reads);
-        var found = Keys.GetValueOrDefault(digest);
+        var (token, found) = (versions.TokenOf(AccessScope.Keys), Keys.GetValueOrDefault(digest));
         await Before();
-        return found is null ? null : new FoundApiKey(found, ApiKeyStatus.Valid, IsUseUnknown: !Marked.Contains(found.Id));
+        return new(token, found is null ? null : new FoundApiKey(found, ApiKeyStatus.Valid));
     }
 
     public Task<IReadOnlyList<ApiKey>> AllAsync(CancellationToken cancellationToken) => Task.FromResult<IReadOnlyList<ApiKey>>([.. Keys.Values]);
 
     public Task<IReadOnlyList<FoundApiKey>> OfServiceAsync(string name, CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<FoundApiKey>>([.. Keys.Values.Where(key => key.Name == name).Select(key => new FoundApiKey(key, ApiKeyStatus.Valid, IsUseUnknown: false))]);
+        Task.FromResult<IReadOnlyList<FoundApiKey>>([.. Keys.Values.Where(key => key.Name == name).Select(key => new FoundApiKey(key, ApiKeyStatus.Valid))]);
 
-    public Task<IReadOnlyList<ApiKey>> OfAgentsAsync(CancellationToken cancellationToken) => Task.FromResult<IReadOnlyList<ApiKey>>([.. Keys.Values.Where(key => key.Agent is not null)]);
+    public Task<Versioned<IReadOnlyList<ApiKey>>> LoadAgentsAsync(CancellationToken cancellationToken) =>
+        Task.FromResult(new Versioned<IReadOnlyList<ApiKey>>(versions.TokenOf(AccessScope.Keys), [.. Keys.Values.Where(key => key.Agent is not null)]));
 
     public Task<IReadOnlyList<ApiKey>> CreatedByAsync(Principal person, CancellationToken cancellationToken) => throw new NotSupportedException();
 
@@ -57,8 +61,12 @@ internal sealed class FakeApiKeyStore : IApiKeyStore
     public Task<IReadOnlySet<Guid>> LiveAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlySet<Guid>>(Keys.Values.Select(key => key.Id).Where(ids.Contains).ToHashSet());
 
-    public Task<bool> RevokeAsync(Guid id, CancellationToken cancellationToken) =>
-        Task.FromResult(Keys.Where(entry => entry.Value.Id == id).ToList().TrueForAll(entry => Keys.TryRemove(entry)));
+    public Task<bool> RevokeAsync(Guid id, CancellationToken cancellationToken)
+    {
+        var isRevoked = Keys.Where(entry => entry.Value.Id == id).ToList().TrueForAll(entry => Keys.TryRemove(entry));
+        versions.Change(AccessScope.Keys);
+        return Task.FromResult(isRevoked);
+    }
 
     public Task MarkUsedAsync(Guid id, CancellationToken cancellationToken)
     {

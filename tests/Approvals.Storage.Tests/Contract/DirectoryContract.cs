@@ -1,7 +1,7 @@
 using Approvals.Application.People;
 using Approvals.Application.Scim;
-using Approvals.Domain.People;
 using Approvals.Domain.Principals;
+using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Contract;
@@ -15,7 +15,7 @@ public abstract class DirectoryContract : JournalContract
 
     private IDirectoryGroupStore Groups => Services.GetRequiredService<IDirectoryGroupStore>();
 
-    private IDirectoryChanges Changes => Services.GetRequiredService<IDirectoryChanges>();
+    private IPersonStore People => Services.GetRequiredService<IPersonStore>();
 
     [Fact]
     public async Task Person_is_found_by_id_name_and_the_id_of_the_directory()
@@ -47,36 +47,49 @@ public abstract class DirectoryContract : JournalContract
     [Fact]
     public async Task Person_returns_only_at_the_version_of_their_user_and_a_deletion_under_way_begins_again()
     {
-        var people = Services.GetRequiredService<IPersonStore>();
-        var person = (await people.RecordAsync(new ShownPerson { Name = Principal.User("ann") }, null, default))[0].Id;
-        var read = (await Users.PutAsync(User("ann", null) with { PersonId = person }, default)).Saved!;
-        await people.SetActiveAsync(person, isActive: false, default);
+        var read = await AddUserAsync("ann");
         var left = (await Users.PutAsync(read with { IsActive = false }, default)).Saved!;
 
-        (await people.ReturnAsync(person, read.Id, read.Version!.Value, default)).ShouldBeNull();
-        (await people.FindAsync(person, default))!.IsActive.ShouldBeFalse();
+        (await Users.PutAsync(read, default)).Conflict.ShouldBe(DirectoryConflict.Changed);
+        (await People.FindAsync(read.Principal, default))!.IsActive.ShouldBeFalse();
 
-        var version = await people.ReturnAsync(person, left.Id, left.Version!.Value, default);
-        (await people.FindAsync(person, default))!.IsActive.ShouldBeTrue();
-        (await Users.DeleteAsync(left, default)).ShouldBeFalse();
-        (await Users.FindAsync(left.Id, default)).ShouldBe(left with { IsActive = true, Version = version });
+        await Users.PutAsync(left with { IsActive = true }, default);
+        (await Users.DeprovisionAsync(left, default)).Conflict.ShouldBe(DirectoryConflict.Changed);
+        (await People.FindAsync(read.Principal, default))!.NamesNow.ShouldBe([read.Principal]);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Person_leaves_and_is_signed_out_only_at_the_version_of_their_user_and_together_with_it(bool isDeleted)
+    {
+        var read = await AddUserAsync("ann");
+        var changed = (await Users.PutAsync(read, default)).Saved!;
+
+        (await LeaveAsync(read)).Conflict.ShouldBe(DirectoryConflict.Changed);
+        var access = (await People.LoadAsync(new PersonQuery(read.Principal), default)).Value;
+        (access.Person!.IsActive, access.Credentials.Count).ShouldBe((true, 0));
+
+        (await LeaveAsync(changed)).SignedOut.ShouldBe([read.Principal]);
+        access = (await People.LoadAsync(new PersonQuery(read.Principal), default)).Value;
+        (access.Person!.IsActive, access.Person.NamesNow.Any()).ShouldBe((false, false));
+        access.Credentials[read.Principal].SignedOutAt.ShouldNotBeNull();
+        ((await Users.FindAsync(read.Id, default))?.IsActive).ShouldBe(isDeleted ? null : false);
+
+        Task<DirectoryWrite<DirectoryUser>> LeaveAsync(DirectoryUser user) => isDeleted ? Users.DeprovisionAsync(user, default) : Users.PutAsync(user with { IsActive = false }, default);
     }
 
     [Fact]
-    public async Task Person_leaves_only_at_the_version_of_their_user_and_together_with_it()
+    public async Task Refused_user_records_no_name_and_a_repeated_create_keeps_its_person()
     {
-        var people = Services.GetRequiredService<IPersonStore>();
-        var person = (await people.RecordAsync(new ShownPerson { Name = Principal.User("ann") }, null, default))[0].Id;
-        var read = (await Users.PutAsync(User("ann", null) with { PersonId = person }, default)).Saved!;
-        var changed = (await Users.PutAsync(read, default)).Saved!;
+        var ann = User("ann", "A1") with { PersonId = Guid.Empty };
+        var bob = User("bob", null) with { PersonId = Guid.Empty };
+        await Users.PutAsync(ann, default);
+        (await Users.PutAsync(bob with { ExternalId = "A1" }, default)).Conflict.ShouldBe(DirectoryConflict.ExternalIdTaken);
+        (await People.FindAsync(bob.Principal, default)).ShouldBeNull();
 
-        (await people.LeaveAsync(person, read.Id, read.Version!.Value, default)).HasValue.ShouldBeFalse();
-        (await people.FindAsync(person, default))!.IsActive.ShouldBeTrue();
-
-        var (left, version) = (await people.LeaveAsync(person, changed.Id, changed.Version!.Value, default))!.Value;
-        left.IsActive.ShouldBeFalse();
-        left.NamesNow.ShouldBeEmpty();
-        (await Users.FindAsync(changed.Id, default)).ShouldBe(changed with { IsActive = false, Version = version });
+        var first = (await Users.PutAsync(bob, default)).Saved!;
+        (await Users.PutAsync(bob, default)).Saved!.PersonId.ShouldBe(first.PersonId);
     }
 
     [Fact]
@@ -134,26 +147,15 @@ public abstract class DirectoryContract : JournalContract
     }
 
     [Fact]
-    public async Task Changes_are_read_from_where_the_last_read_ended()
+    public async Task Changes_are_recorded_for_older_nodes_that_read_them_by_position()
     {
-        var ann = await AddUserAsync("ann");
-        var group = await ChangeAsync(await AddGroupAsync("sales", "G1"), MemberChange.None.Add([ann.Id]));
-        var all = await Changes.ReadAsync(null, default);
-        all.Users.ShouldBe([(ann.Id, ann.PersonId)]);
-        all.Groups.ShouldBe([(group.Id, group.Principal, "G1")]);
-        all.Members.ShouldBe([(group.Id, ann.Id, true)]);
+        var (ann, bob) = (await AddUserAsync("ann"), await AddUserAsync("bob"));
+        var group = await ChangeAsync(await AddGroupAsync("sales"), MemberChange.None.Add([ann.Id, bob.Id]));
+        await ChangeAsync(group, MemberChange.None.Remove([ann.Id]));
+        await Users.DeprovisionAsync(bob, default);
 
-        var nothing = await Changes.ReadAsync(all.Position, default);
-        (nothing.Position, nothing.Users.Count + nothing.Groups.Count + nothing.Members.Count + nothing.Deleted.Count).ShouldBe((all.Position, 0));
-
-        group = await ChangeAsync(group, MemberChange.None.Remove([ann.Id]));
-        (await Users.DeleteAsync(ann, default)).ShouldBeTrue();
-        var bob = await AddUserAsync("bob");
-        var later = await Changes.ReadAsync(all.Position, default);
-        later.Users.ShouldBe([(bob.Id, bob.PersonId)]);
-        later.Groups.ShouldHaveSingleItem();
-        later.Deleted.ShouldBe([ann.Id]);
-        (await Changes.ReadAsync(later.Position, default)).Deleted.ShouldBeEmpty();
+        (await Database.QueryAsync($"SELECT user_id FROM directory_members WHERE removed_at IS NOT NULL AND version > {group.Version}")).Single()[0]!.ToString().ShouldBe(ann.Id.ToString());
+        (await Database.QueryAsync($"SELECT id FROM directory_deletions WHERE version > {group.Version}")).Single()[0]!.ToString().ShouldBe(bob.Id.ToString());
     }
 
     [Fact]

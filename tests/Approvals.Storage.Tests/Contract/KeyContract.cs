@@ -1,4 +1,6 @@
+using Approvals.Application.Callers;
 using Approvals.Application.Keys;
+using Approvals.Application.People;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Storage.Tests.Support;
@@ -36,7 +38,6 @@ public abstract class KeyContract : JournalContract
         var added = await Keys.AddAsync(made, default);
         added.IsNew.ShouldBeTrue();
         var found = (await Keys.FindAsync("digest", default)).ShouldNotBeNull();
-        found.IsUseUnknown.ShouldBeTrue();
         found.Key.ShouldSatisfyAllConditions(
             key => key.Id.ShouldBe(made.Id), key => key.Name.ShouldBe("ci"), key => key.Prefix.ShouldBe("ak_abcde"), key => key.Roles.ShouldBe(made.Roles),
             key => key.Groups.ShouldBe(made.Groups), key => key.ExpiresAt.ShouldBe(FarAway), key => key.LastUsedAt.ShouldBeNull(),
@@ -79,7 +80,6 @@ public abstract class KeyContract : JournalContract
         await Keys.AddAsync(key, default);
         await Keys.MarkUsedAsync(key.Id, default);
         var once = (await Keys.FindAsync("used", default))!;
-        once.IsUseUnknown.ShouldBeFalse();
         await Keys.MarkUsedAsync(key.Id, default);
         (await Keys.FindAsync("used", default))!.Key.LastUsedAt.ShouldBe(once.Key.LastUsedAt.ShouldNotBeNull());
     }
@@ -111,33 +111,31 @@ public abstract class KeyContract : JournalContract
     }
 
     [Fact]
-    public async Task Ended_sessions_are_read_from_a_position_and_old_ones_are_deleted()
+    public async Task Ended_sessions_are_reported_as_such_and_old_ones_are_deleted()
     {
         var store = Services.GetRequiredService<IEndedSessionStore>();
         var (old, ended) = (Guid.CreateVersion7(), Guid.CreateVersion7());
-        var before = await store.ReadAsync(null, default);
-        before.Sessions.ShouldBeEmpty();
         await store.AddAsync(old, TimeSpan.FromDays(1), default);
         await store.AddAsync(old, TimeSpan.FromDays(1), default);
-        (await store.ReadAsync(before.Position, default)).Sessions.ShouldBe([old]);
-        (await store.ReadAsync(before.Position.AddDays(1), default)).Sessions.ShouldBeEmpty();
+        (await IsEndedAsync(old), await IsEndedAsync(ended)).ShouldBe((true, false));
+
         await store.AddAsync(ended, TimeSpan.FromSeconds(-10), default);
-        (await store.ReadAsync(null, default)).Sessions.ShouldBe([ended]);
+        (await IsEndedAsync(old), await IsEndedAsync(ended)).ShouldBe((false, true));
+
+        async Task<bool> IsEndedAsync(Guid session) => (await Services.GetRequiredService<ISessionStore>().LoadAsync(session, default)).Value.IsEnded;
     }
 
     [Fact]
-    public async Task Signed_out_people_are_read_from_a_position_with_the_time_of_the_last_sign_out()
+    public async Task Signed_out_person_is_found_by_name_with_the_time_of_the_last_sign_out()
     {
         var store = Services.GetRequiredService<IEndedSessionStore>();
-        var before = await store.ReadAsync(null, default);
-        before.People.ShouldBeEmpty();
-        var first = await store.SignOutAsync("a1", "key", default);
-        (await store.SignOutAsync("a1", "key", default)).ShouldBe(first);
-        var second = await store.SignOutAsync("a1", null, default);
+        var name = Principal.User("zo\u00eb");
+        var first = await store.SignOutAsync(SignOuts.DigestOf(name), "key", default);
+        (await store.SignOutAsync(SignOuts.DigestOf(name), "key", default)).ShouldBe(first);
+        var second = await store.SignOutAsync(SignOuts.DigestOf(name), null, default);
         second.ShouldBeGreaterThanOrEqualTo(first);
         second.ShouldBe(TimeProvider.System.GetUtcNow(), TimeSpan.FromMinutes(1));
-        (await store.ReadAsync(before.Position, default)).People.ShouldBe([new SignedOutPerson("a1", second)]);
-        (await store.ReadAsync(before.Position.AddDays(1), default)).People.ShouldBeEmpty();
+        (await Services.GetRequiredService<IPersonStore>().LoadAsync(new PersonQuery(name), default)).Value.Credentials[name].SignedOutAt.ShouldBe(second);
     }
 
     [Theory]
@@ -264,6 +262,6 @@ public abstract class KeyContract : JournalContract
         (await Keys.FindAsync("current", default))!.Key.Agent.ShouldBe(profile);
         (await Keys.OfServiceAsync("ci", default)).Select(key => (key.Key.Id, key.Status)).ShouldBe([(current.Id, ApiKeyStatus.Valid), (old.Id, ApiKeyStatus.Revoked)]);
         (await Keys.OfServiceAsync("other", default)).ShouldBeEmpty();
-        (await Keys.OfAgentsAsync(default)).ShouldHaveSingleItem().Agent.ShouldBe(profile);
+        (await Keys.LoadAgentsAsync(default)).Value.ShouldHaveSingleItem().Agent.ShouldBe(profile);
     }
 }

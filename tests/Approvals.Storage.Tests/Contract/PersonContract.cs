@@ -1,6 +1,7 @@
 using Approvals.Application.People;
 using Approvals.Application.Preferences;
 using Approvals.Application.Reading;
+using Approvals.Application.Scim;
 using Approvals.Domain;
 using Approvals.Domain.People;
 using Approvals.Domain.Policy;
@@ -20,6 +21,8 @@ public abstract class PersonContract : JournalContract
 
     private IPersonStore People => Services.GetRequiredService<IPersonStore>();
 
+    private IDirectoryUserStore Users => Services.GetRequiredService<IDirectoryUserStore>();
+
     [Fact]
     public async Task Names_that_nobody_had_are_the_persons_from_the_beginning_and_stay_after_a_new_one()
     {
@@ -29,7 +32,7 @@ public abstract class PersonContract : JournalContract
         var married = (await People.RecordAsync(Shown("1", AnnJones), null, default)).ShouldHaveSingleItem();
         married.Id.ShouldBe(first.Id);
         married.NamesNow.ShouldBe([Ann, AnnMail, AnnJones], ignoreOrder: true);
-        foreach (var found in new[] { await People.FindAsync("https://id.example.com", "1", default), await People.FindAsync(AnnJones, default), await People.FindAsync(first.Id, default) })
+        foreach (var found in new[] { (await People.LoadAsync(new PersonQuery(Ann, "https://id.example.com", "1"), default)).Value.Person, await People.FindAsync(AnnJones, default) })
             found!.Names.ShouldBe(married.Names, ignoreOrder: true);
     }
 
@@ -62,14 +65,16 @@ public abstract class PersonContract : JournalContract
     public async Task Who_leaves_has_no_name_any_more_and_whoever_returns_has_those_that_nobody_got()
     {
         var person = (await People.RecordAsync(Shown("1", Ann, AnnMail), null, default))[0];
-        var gone = (await People.SetActiveAsync(person.Id, isActive: false, default))!;
+        await Users.SetActiveAsync(person, isActive: false);
+        var gone = (await People.FindAsync(Ann, default))!;
         (gone.IsActive, gone.NamesNow.Any(), (await People.FindAsync(Ann, default))!.Id).ShouldBe((false, false, person.Id));
         (await People.RecordAsync(Shown("1", Ann), null, default))[0].NamesNow.ShouldBeEmpty("a token that is still valid brings nothing back");
         await Eventually.Async(async () => await NowAsync() > gone.Names[0].Until);
         var successor = (await People.RecordAsync(Shown("2", AnnMail), null, default))[0];
         successor.NamesNow.ShouldBe([AnnMail]);
         successor.Holds(AnnMail, HeldName.Always).ShouldBeFalse("it was somebody else's before");
-        var back = (await People.SetActiveAsync(person.Id, isActive: true, default))!;
+        await Users.SetActiveAsync(person, isActive: true);
+        var back = (await People.FindAsync(Ann, default))!;
         (back.IsActive, back.NamesNow.Single()).ShouldBe((true, Ann));
         back.Holds(Ann, HeldName.Always).ShouldBeTrue("what was asked before is theirs again");
     }
@@ -88,16 +93,6 @@ public abstract class PersonContract : JournalContract
         var results = await Task.WhenAll(wanted.Select(one => store.TryReplaceAsync(Ann, first, one, default)));
 
         (await store.FindAsync(Ann, default)).ShouldBe(wanted.Where((_, at) => results[at]).ShouldHaveSingleItem());
-    }
-
-    [Fact]
-    public async Task Changes_are_reported_from_a_position_on()
-    {
-        await People.RecordAsync(Shown("1", AnnMail), null, default);
-        var start = await People.ChangedAsync(null, default);
-        start.People.ShouldBeEmpty();
-        await People.RecordAsync(Shown("2", AnnMail), null, default);
-        (await People.ChangedAsync(start.Position, default)).People.Select(changed => changed.NamesNow.Count()).ShouldBe([0, 1], ignoreOrder: true);
     }
 
     [Fact]
@@ -121,7 +116,7 @@ public abstract class PersonContract : JournalContract
         (await AppendAsync(CommandSteps.Next(voted, await NowAsync(), Some.Approve(Some.Ann)))).ShouldBeTrue();
         await Database.QueryAsync("DELETE FROM approval_intents");
         var person = (await People.RecordAsync(Shown("2", Some.Ann.Self), null, default))[0];
-        await People.SetActiveAsync(person.Id, isActive: false, default);
+        await Users.SetActiveAsync(person, isActive: false);
         (await Database.QueryAsync("SELECT approval_id, event, version FROM approval_intents ORDER BY version"))
             .Select(row => string.Join('|', row).Replace(asked.Id.ToString(), "asked", StringComparison.Ordinal)).ShouldBe(["asked|undelivered|-1", "asked|undelivered|0"]);
     }

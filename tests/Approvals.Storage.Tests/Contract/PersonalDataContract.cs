@@ -144,8 +144,8 @@ public abstract class PersonalDataContract : JournalContract
         var log = new OvertakenLog(
             Services.GetRequiredService<IDeliveryLog>(),
             () => Database.QueryAsync($"UPDATE approval_notifications SET note = '{Address} was not reached.' WHERE approval_id = {Database.Literal(told.Id)}"));
-        // Neither signals nor the gateway are used, because the person is not known and the approval does not name them.
-        var people = new PersonDirectory(Services.GetRequiredService<IPersonStore>(), null!);
+        // The gateway is not used, because the approval does not name the person.
+        var people = new PersonDirectory(Services.GetRequiredService<IPersonStore>(), new MemoryAccessStore().NewCache());
         var service = new PersonalDataService(
             Store, people, Services.GetRequiredService<IDirectoryUserStore>(), Services.GetRequiredService<IApprovalReader>(), log, null!, TimeProvider.System);
 

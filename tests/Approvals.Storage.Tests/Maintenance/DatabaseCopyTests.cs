@@ -137,7 +137,7 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
     {
         var tables = new Dictionary<string, string>(StringComparer.Ordinal);
         // The schema was made at different times.
-        foreach (var name in (await file.QueryAsync("SELECT name FROM sqlite_master WHERE type = 'table' AND name <> 'schema_migrations'")).Select(row => (string)row[0]!))
+        foreach (var name in (await file.QueryAsync("SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT IN ('schema_migrations', 'access_versions')")).Select(row => (string)row[0]!))
         {
             var rows = (await file.QueryAsync($"SELECT * FROM {name}")).Select(row => string.Join('|', row.Select(value => Json(Convert.ToString(value, CultureInfo.InvariantCulture)!))));
             tables[name] = string.Join('\n', rows.Order(StringComparer.Ordinal));

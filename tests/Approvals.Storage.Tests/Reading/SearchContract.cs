@@ -1,3 +1,4 @@
+using Approvals.Application.Access;
 using Approvals.Application.Journal;
 using Approvals.Application.Preferences;
 using Approvals.Application.Reading;
@@ -216,7 +217,7 @@ public abstract class SearchContract : JournalContract
         await store.PutAsync(Principal.User("soon"), OutOfOffice(now.AddDays(3), now.AddDays(9)), default);
         await store.PutAsync(Principal.User("back"), OutOfOffice(now.AddDays(-1), now.AddDays(1)), default);
         await store.PutAsync(Principal.User("back"), PersonalPreferences.None, default);
-        (await store.FindOutOfOfficeAsync(approversOnly: true, default)).Keys.Select(person => person.Name).Order(StringComparer.Ordinal).ShouldBe(["away", "soon"]);
+        (await Services.GetRequiredService<IAccessStore>().OutOfOfficeUsersAsync(approversOnly: true)).Select(person => person.Name).Order(StringComparer.Ordinal).ShouldBe(["away", "soon"]);
         (await Database.QueryAsync("SELECT count(*) FROM user_preferences WHERE away_until IS NOT NULL"))[0][0]!.ToString().ShouldBe("3");
     }
 

@@ -22,7 +22,7 @@ public sealed class PostgresDatabaseOf : Database
         BEGIN
           PERFORM set_config('session_replication_role', 'replica', true);
           SELECT string_agg(relid::regclass::text, ', ') INTO filled FROM pg_stat_user_tables
-          WHERE relname = 'approval_audit_log' OR (pg_relation_size(relid) > 0 AND relname NOT IN ('schema_migrations', 'approval_search_version'));
+          WHERE relname = 'approval_audit_log' OR (pg_relation_size(relid) > 0 AND relname NOT IN ('schema_migrations', 'approval_search_version', 'access_versions'));
           EXECUTE 'TRUNCATE ' || filled || ' RESTART IDENTITY';
         END $$
         """;

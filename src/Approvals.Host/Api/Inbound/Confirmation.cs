@@ -1,10 +1,10 @@
 using System.Security.Cryptography;
 using System.Text;
+using Approvals.Application.Callers;
 using Approvals.Application.Commands;
 using Approvals.Application.Keys;
 using Approvals.Application.Reading;
 using Approvals.Channels.Email;
-using Approvals.Channels.People;
 using Approvals.Domain;
 using Approvals.Domain.Json;
 using Approvals.Domain.Policy;
@@ -23,7 +23,7 @@ namespace Approvals.Host.Api.Inbound;
 /// in, unless the operator allows these links without sign-in for requests of this priority. Until then the page says nothing about the request, not
 /// even whether it exists. All other rules are checked as for every vote.
 /// </summary>
-public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, ApprovalCommandService approvals, KnownPeople people, EmailOptions options, TimeProvider time)
+public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, ApprovalCommandService approvals, CallerResolver callers, EmailOptions options, TimeProvider time)
 {
     private const int MaxToken = 100;
 
@@ -87,7 +87,7 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
     {
         if (context.GetCaller() is { } signedIn)
             return signedIn with { Channel = Channel.Email };
-        var known = await people.FindRightsAsync(token.Person, context.RequestAborted);
+        var known = await callers.FindRightsAsync(token.Person, context.RequestAborted);
         return NamedCaller.For(approval, token.Person, known.Groups, known.HasLostRole, Channel.Email, AddressOf(context), identity: known.Person);
     }
 

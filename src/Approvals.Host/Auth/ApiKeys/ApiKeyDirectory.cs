@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Collections.Frozen;
 using System.Net;
 using System.Threading.RateLimiting;
@@ -15,38 +14,26 @@ using Microsoft.Extensions.Caching.Memory;
 namespace Approvals.Host.Auth.ApiKeys;
 
 /// <summary>
-/// Finds the identity of an API key. Keys of the configuration are in memory. Keys that operators created are read from the database, because a new
-/// key must work on every node at once. The result is cached for two seconds, because a revoked key must not work on any node after five.
+/// Finds the identity of an API key, and limits the database work that guessed keys can cause. Whether a stored key is valid always comes from
+/// <see cref="ApiKeyLookup"/>. This class remembers only which keys exist.
 /// </summary>
 public sealed class ApiKeyDirectory(
-    ConfiguredApiKeys configured, IApiKeyStore store, RateLimitOptions limits, IMemoryCache cache, TimeProvider time, ILogger<ApiKeyDirectory> log,
+    ConfiguredApiKeys configured, ApiKeyLookup lookup, IApiKeyStore store, RateLimitOptions limits, IMemoryCache seen, TimeProvider time, ILogger<ApiKeyDirectory> log,
     TimeLimits? timeLimits = null) : IDisposable
 {
-    /// <summary>How long a valid key is cached, counted from the beginning of the read by the monotonic clock, which nobody sets.</summary>
-    public static readonly TimeSpan ValidKeyCacheDuration = TimeSpan.FromSeconds(2);
-
-    /// <summary>How long a text that is no key is cached. This may be long, because a key is stored before its holder gets it.</summary>
-    public static readonly TimeSpan UnknownKeyCacheDuration = TimeSpan.FromMinutes(1);
-
-    /// <summary>Longer than a key counts as valid, because a holder whose key was valid a while ago is no stranger who guesses.</summary>
-    private static readonly MemoryCacheEntryOptions ForKeys = new() { AbsoluteExpirationRelativeToNow = TimeSpan.FromHours(1), Size = 1 };
-
-    private static readonly MemoryCacheEntryOptions ForUnknownTexts = new() { AbsoluteExpirationRelativeToNow = UnknownKeyCacheDuration, Size = 1, Priority = CacheItemPriority.Low };
-
-    /// <summary>
-    /// The most concurrent reads for texts that were never a valid key, so that a flood of them leaves database connections for other reads.
-    /// </summary>
+    /// <summary>The most concurrent lookups of keys that this node has not seen, so that a flood of them leaves database connections for other reads.</summary>
     private const int MaxUnknownReads = 3;
 
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan UseInterval = TimeSpan.FromMinutes(1);
+    private static readonly MemoryCacheEntryOptions ForKeys = new() { AbsoluteExpirationRelativeToNow = TimeSpan.FromHours(1), Size = 1 };
 
-    private readonly ConcurrentDictionary<TokenDigest, Lazy<Task<Entry>>> readings = new();
-    private readonly ConcurrentDictionary<Guid, bool> marking = new();
+    /// <summary>A key is stored before its holder receives it, so an unknown key does not become valid later.</summary>
+    private static readonly MemoryCacheEntryOptions ForUnknownKeys = new() { AbsoluteExpirationRelativeToNow = TimeSpan.FromMinutes(1), Size = 1, Priority = CacheItemPriority.Low };
+
     private readonly SemaphoreSlim unknownReads = new(MaxUnknownReads);
     private readonly PartitionedRateLimiter<IPAddress?> unknownKeys =
         PartitionedRateLimiter.Create<IPAddress?, string>(address => LimitOf(limits).For(RateLimitPolicy.NetworkOf(address)));
-
-    private int revocations;
 
     /// <summary>Returns null for a text that is no key, and for a key that was revoked or has expired.</summary>
     /// <param name="address">The client's address. Each address may send a limited number of unknown keys per minute.</param>
@@ -60,34 +47,11 @@ public sealed class ApiKeyDirectory(
         if (!ApiKeySecret.HasForm(key))
             return default;
         var digest = TokenDigest.Of(key);
-        var known = Cached(digest);
-        if (known is not null && IsFresh(known))
-            return new(known.Identity);
-        return new(known?.Identity is null ? ReadUnknownAsync(digest, address) : ReadAsync(digest, LookUpAsync));
+        return Seen(digest) is { } known ? LookUpAsync(digest, known) : new(LookUpUnseenAsync(digest, address));
     }
 
     /// <summary>Why <see cref="FindAsync"/> has just returned null for this key.</summary>
-    public ApiKeyStatus RecentStatusOf(ReadOnlySpan<char> key) => Cached(TokenDigest.Of(key))?.Status ?? ApiKeyStatus.Unknown;
-
-    /// <summary>Called after a key was revoked on this node. From now on the key does not work here, because every key is read again that was read before.</summary>
-    public void Forget()
-    {
-        Interlocked.Increment(ref revocations);
-        readings.Clear();
-    }
-
-    /// <summary>Returns those of these keys that are still valid; null when the database does not answer.</summary>
-    public async Task<IReadOnlySet<Guid>?> LiveAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await store.LiveAsync(ids, cancellationToken);
-        }
-        catch (JournalException)
-        {
-            return null;
-        }
-    }
+    public ApiKeyStatus RecentStatusOf(ReadOnlySpan<char> key) => Seen(TokenDigest.Of(key))?.Found?.Status ?? ApiKeyStatus.Unknown;
 
     public void Dispose()
     {
@@ -97,28 +61,18 @@ public sealed class ApiKeyDirectory(
 
     private static RateLimitPolicy LimitOf(RateLimitOptions limits) => new("minute", limits.AnonymousPermitsPerMinute);
 
-    private Entry? Cached(TokenDigest digest) => cache.Get<Entry>((nameof(ApiKeyDirectory), digest));
-
-    private bool IsFresh(Entry entry) => entry.Identity is null
-        ? time.GetElapsedTime(entry.ReadAt) < UnknownKeyCacheDuration
-        : time.GetElapsedTime(entry.ReadAt) < ValidKeyCacheDuration && entry.Revocations == Volatile.Read(ref revocations) && (entry.Identity.Expires ?? DateTimeOffset.MaxValue) > time.GetUtcNow();
-
-    /// <summary>All requests that ask for the same key at the same time share one read.</summary>
-    private async Task<Identity?> ReadAsync(TokenDigest digest, Func<TokenDigest, Task<Entry>> read)
+    private static Identity IdentityOf(ApiKey key, string digest) => new(
+        Principal.Service(key.Name), key.Groups.Select(Principal.Group).ToFrozenSet(), key.Roles.Aggregate(Roles.None, (roles, name) => roles | (RoleNames.Find(name) ?? Roles.None)))
     {
-        var reading = readings.GetOrAdd(digest, _ => new Lazy<Task<Entry>>(() => read(digest)));
-        try
-        {
-            return (await reading.Value).Identity;
-        }
-        finally
-        {
-            readings.TryRemove(new(digest, reading));
-        }
-    }
+        Expires = key.ExpiresAt,
+        KeyId = key.Id,
+        KeyDigest = digest,
+        Agent = key.Agent,
+    };
 
-    /// <summary>Looks up a text that was not known to be a key, within the limits for such texts.</summary>
-    private async Task<Identity?> ReadUnknownAsync(TokenDigest digest, IPAddress? address)
+    private SeenKey? Seen(TokenDigest digest) => seen.Get<SeenKey>((nameof(ApiKeyDirectory), digest));
+
+    private async Task<Identity?> LookUpUnseenAsync(TokenDigest digest, IPAddress? address)
     {
         using var permit = unknownKeys.AttemptAcquire(address);
         if (!permit.IsAcquired)
@@ -127,16 +81,12 @@ public sealed class ApiKeyDirectory(
             throw new ProblemException(new Problem(ErrorKind.RateLimited, "Too many requests with unknown API keys came from this IP address. Try again later.") { RetryAfter = seconds, Limit = LimitOf(limits) });
         }
 
-        return await ReadAsync(digest, LookUpInTurnAsync);
-    }
-
-    private async Task<Entry> LookUpInTurnAsync(TokenDigest digest)
-    {
         if (!await unknownReads.WaitAsync((timeLimits ?? TimeLimits.Standard).Scale(LongestWait)))
             throw new JournalOverloadedException("Too many API key lookups are in progress. Try again later.");
         try
         {
-            return await LookUpAsync(digest);
+            // Another request may have looked the key up during the wait.
+            return await LookUpAsync(digest, Seen(digest));
         }
         finally
         {
@@ -144,19 +94,24 @@ public sealed class ApiKeyDirectory(
         }
     }
 
-    private async Task<Entry> LookUpAsync(TokenDigest digest)
+    private async ValueTask<Identity?> LookUpAsync(TokenDigest digest, SeenKey? before)
     {
-        var (began, before) = (time.GetTimestamp(), Volatile.Read(ref revocations));
-        // Not cancelled with the request, because other requests may wait for the same result.
-        var found = await store.FindAsync(digest.ToHex(), CancellationToken.None);
-        var entry = new Entry(found is { Status: ApiKeyStatus.Valid } ? IdentityOf(found.Key) : null, found?.Status ?? ApiKeyStatus.Unknown, began, before);
-        cache.Set((nameof(ApiKeyDirectory), digest), entry, entry.Identity is null ? ForUnknownTexts : ForKeys);
-        if (found is { Status: ApiKeyStatus.Valid, IsUseUnknown: true } && marking.TryAdd(found.Key.Id, value: true))
-            _ = MarkUsedAsync(found.Key.Id);
-        return entry;
+        if (before is { Found: null })
+            return null;
+        var hex = before?.Identity?.KeyDigest ?? digest.ToHex();
+        var found = await lookup.FindAsync(hex);
+        var isUseDue = found is { Status: ApiKeyStatus.Valid } && (before is null || time.GetElapsedTime(before.UseRecordedAt) >= UseInterval);
+        if (before is not null && before.Found == found && !isUseDue)
+            return before.Identity;
+        var identity = found is { Status: ApiKeyStatus.Valid } ? IdentityOf(found.Key, hex) : null;
+        var useRecordedAt = isUseDue ? time.GetTimestamp() : before?.UseRecordedAt ?? 0;
+        seen.Set((nameof(ApiKeyDirectory), digest), new SeenKey(found, identity, useRecordedAt), found is null ? ForUnknownKeys : ForKeys);
+        if (isUseDue)
+            _ = MarkUsedAsync(found!.Key.Id);
+        return identity;
     }
 
-    /// <summary>Runs beside the request and at most once a minute for each key, because the time of the last use is not worth a delay.</summary>
+    /// <summary>Runs in the background, because the time of the last use is not worth a delay.</summary>
     private async Task MarkUsedAsync(Guid id)
     {
         try
@@ -167,20 +122,9 @@ public sealed class ApiKeyDirectory(
         {
             log.LogDebug("Could not record the last use of API key {Id}: {Reason}", id, failure.Message);
         }
-        finally
-        {
-            marking.TryRemove(id, out _);
-        }
     }
 
-    private static Identity IdentityOf(ApiKey key) => new(
-        Principal.Service(key.Name), key.Groups.Select(Principal.Group).ToFrozenSet(), key.Roles.Aggregate(Roles.None, (roles, name) => roles | (RoleNames.Find(name) ?? Roles.None)))
-    {
-        Expires = key.ExpiresAt,
-        KeyId = key.Id,
-        Agent = key.Agent,
-    };
-
-    /// <param name="Revocations">How many keys had been revoked on this node when the read began.</param>
-    private sealed record Entry(Identity? Identity, ApiKeyStatus Status, long ReadAt, int Revocations);
+    /// <param name="Found">The last result of the lookup, or null if the key does not exist.</param>
+    /// <param name="Identity">Reused for as long as the lookup returns the same result.</param>
+    private sealed record SeenKey(FoundApiKey? Found, Identity? Identity, long UseRecordedAt);
 }

@@ -1,14 +1,14 @@
+using Approvals.Application.Access;
 using Approvals.Application.Keys;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
-using Approvals.Host.Agents;
 using Approvals.Host.Api;
 using Approvals.Host.Auth.Tokens;
 
 namespace Approvals.Host.Auth.ApiKeys;
 
 /// <summary>Makes and revokes API keys for operators, whether they use the API or the page.</summary>
-public sealed class ApiKeyService(IApiKeyStore store, ApiKeyDirectory keys, ApiKeyRevocations watch, AgentDirectory agents, ILogger<ApiKeyDirectory> log)
+public sealed class ApiKeyService(IApiKeyStore store, AccessCache cache, ILogger<ApiKeyDirectory> log)
 {
     /// <summary>Makes a key. With an idempotency key that was used before, it makes none and returns the earlier one without its secret.</summary>
     /// <param name="body">A valid one.</param>
@@ -32,19 +32,17 @@ public sealed class ApiKeyService(IApiKeyStore store, ApiKeyDirectory keys, ApiK
         var added = await store.AddAsync(key, cancellationToken);
         if (!added.IsNew)
             return added.BodyHash == idempotencyKey?.BodyHash ? CreatedKeyView.Of(added.Key, null) : null;
-        agents.Forget();
+        await cache.CommittedAsync();
         log.LogInformation("{Operator} created API key {Prefix} for service:{Name} with roles {Roles}", caller.Name.Text, key.Prefix, key.Name, string.Join(", ", key.Roles));
         return CreatedKeyView.Of(added.Key, secret);
     }
 
-    /// <summary>Revokes a key: at once on this node, within 5 seconds on the others. Returns false when there never was such a key.</summary>
+    /// <summary>Revokes a key: immediately on this node, and within 2 seconds on the others. Returns false when there never was such a key.</summary>
     public async Task<bool> RevokeAsync(Guid id, Caller caller, CancellationToken cancellationToken)
     {
         if (!await store.RevokeAsync(id, cancellationToken))
             return false;
-        keys.Forget();
-        agents.Forget();
-        watch.End(id);
+        await cache.CommittedAsync();
         log.LogInformation("{Operator} revoked API key {Id}", caller.Name.Text, id);
         return true;
     }

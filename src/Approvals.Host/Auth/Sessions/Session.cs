@@ -1,5 +1,5 @@
-using System.Buffers.Binary;
 using System.Security.Claims;
+using Approvals.Application.Keys;
 using Approvals.Host.Addresses;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
@@ -13,7 +13,7 @@ public static class Session
     public const string Scheme = "session";
 
     /// <summary>A session lasts at most this long. Then the person signs in again.</summary>
-    public static readonly TimeSpan Lifetime = TimeSpan.FromHours(8);
+    public static readonly TimeSpan Lifetime = SessionDirectory.Lifetime;
 
     /// <summary>
     /// What was opened or made with a cookie, such as a stream or a token for embedded cards, ends after this time, because the provider is asked about the
@@ -63,13 +63,13 @@ public static class Session
         // The cookie is decrypted here and not authenticated, because the framework also signs in while it authenticates: when a cookie is renewed.
         var options = context.RequestServices.GetRequiredService<IOptionsMonitor<CookieAuthenticationOptions>>().Get(Scheme);
         if (options.CookieManager.GetRequestCookie(context, options.Cookie.Name!) is { } cookie && KeyOf(options.TicketDataFormat.Unprotect(cookie)?.Principal) is { } session)
-            await context.RequestServices.GetRequiredService<EndedSessions>().EndAsync(session);
+            await context.RequestServices.GetRequiredService<SessionDirectory>().EndAsync(session);
     }
 
     /// <summary>Returns what a valid cookie proves; null for a cookie that this version did not write.</summary>
     public static Identity? IdentityOf(ClaimsPrincipal? person, AuthenticationProperties? properties) => person is null || SessionClaims.Read(person) is not { } identity
         ? null
-        : identity with { Expires = properties?.ExpiresUtc, IsSession = true, SessionId = IdOf(properties) };
+        : identity with { Expires = properties?.ExpiresUtc, IsSession = true, SessionId = IdOf(properties), FirstSeenAt = properties?.IssuedUtc ?? DateTimeOffset.UnixEpoch };
 
     /// <summary>Returns the id of the session; null for a cookie of a version that gave sessions no ids.</summary>
     public static Guid? IdOf(AuthenticationProperties? properties) => Guid.TryParse(properties?.GetString(Id), out var id) ? id : null;
@@ -77,14 +77,6 @@ public static class Session
     private static Guid? KeyOf(ClaimsPrincipal? cookie) => Guid.TryParse(cookie?.FindFirstValue(SessionTickets.KeyClaim), out var id) ? id : null;
 
     public static void SetNewId(AuthenticationProperties properties, DateTimeOffset now) => properties.SetString(Id, Guid.CreateVersion7(now).ToString());
-
-    /// <summary>The id contains the milliseconds of its time, because it is a UUID of version 7 (RFC 9562, 5.7).</summary>
-    public static DateTimeOffset BeganAt(Guid session)
-    {
-        Span<byte> bytes = stackalloc byte[16];
-        session.TryWriteBytes(bytes, bigEndian: true, out _);
-        return DateTimeOffset.FromUnixTimeMilliseconds((long)(BinaryPrimitives.ReadUInt64BigEndian(bytes) >> 16));
-    }
 
     private static DateTimeOffset Now(HttpContext context) => context.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow();
 }

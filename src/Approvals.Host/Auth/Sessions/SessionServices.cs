@@ -1,4 +1,4 @@
-using Approvals.Actors.Changes;
+using Approvals.Application.Callers;
 using Approvals.Host.Addresses;
 using Approvals.Host.Auth.SignIn;
 using Approvals.Host.Configuration;
@@ -34,8 +34,6 @@ public static class SessionServices
         services.AddSingleton<SessionTickets>().AddOptions<CookieAuthenticationOptions>(Session.Scheme)
             .Configure<SessionTickets>((cookie, tickets) => cookie.SessionStore = tickets)
             .PostConfigure(cookie => cookie.TicketDataFormat = new EarlierCookies(cookie.TicketDataFormat));
-        services.AddSingleton<EndedSessions>().AddHostedService(provider => provider.GetRequiredService<EndedSessions>());
-        services.AddSingleton<IReconciler>(provider => provider.GetRequiredService<EndedSessions>());
         services.AddSingleton<PersonSignOut>();
         services.AddRazorComponents();
         services.AddAntiforgery(forgery => Configure(forgery, settings.PublicUrl));
@@ -66,16 +64,9 @@ public static class SessionServices
     }
 
     /// <summary>Stores the newest rights of the person. This also runs after the provider was asked again, because groups change.</summary>
-    private static Task StoreRights(CookieSignedInContext context)
-    {
-        if (Session.IdentityOf(context.Principal, context.Properties) is { } identity)
-        {
-            var services = context.HttpContext.RequestServices;
-            services.GetRequiredService<ICurrentRights>().Record(identity, services.GetRequiredService<TimeProvider>().GetUtcNow());
-        }
-
-        return Task.CompletedTask;
-    }
+    private static Task StoreRights(CookieSignedInContext context) => Session.IdentityOf(context.Principal, context.Properties) is { } identity
+        ? context.HttpContext.RequestServices.GetRequiredService<CallerResolver>().RecordAsync(identity)
+        : Task.CompletedTask;
 
     private static void Configure(AntiforgeryOptions options, Uri? publicUrl)
     {

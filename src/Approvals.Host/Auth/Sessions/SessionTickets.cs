@@ -1,3 +1,4 @@
+using Approvals.Application.Access;
 using Approvals.Application.Journal;
 using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
@@ -18,17 +19,13 @@ namespace Approvals.Host.Auth.Sessions;
 /// of the provider may be larger than the headers that a proxy accepts.
 /// </summary>
 public sealed class SessionTickets(
-    ISessionStore store, EndedSessions ended, IDataProtectionProvider protection, IMemoryCache read, AuthOptions auth, TimeProvider time, ILogger<SessionTickets> log) : ITicketStore
+    ISessionStore store, SessionDirectory sessions, AccessCache cache, IDataProtectionProvider protection, IMemoryCache memory, AuthOptions auth, TimeProvider time,
+    ILogger<SessionTickets> log) : ITicketStore
 {
     /// <summary>The claim in which the framework writes the key of a ticket into the cookie.</summary>
     public const string KeyClaim = "Microsoft.AspNetCore.Authentication.Cookies-SessionId";
 
-    /// <summary>A page sends several requests at once, so the database is not asked for each.</summary>
-    private static readonly TimeSpan Fresh = TimeSpan.FromSeconds(5);
-
-    /// <summary>How long a node knows its sessions while the database does not answer.</summary>
-    private static readonly TimeSpan KeepFor = TimeSpan.FromMinutes(10);
-
+    private static readonly MemoryCacheEntryOptions ForTenMinutes = new() { AbsoluteExpirationRelativeToNow = TimeSpan.FromMinutes(10), Size = 1 };
     private static readonly TimeSpan BetweenUses = TimeSpan.FromMinutes(1);
 
     private readonly TicketDataFormat format = new(protection.CreateProtector("session-ticket.v1"));
@@ -58,7 +55,7 @@ public sealed class SessionTickets(
 
         // Not cancelled with the request, because a refresh token that is used up must be replaced.
         await store.RenewAsync(session, format.Protect(ticket), ticket.Properties.ExpiresUtc!.Value, CancellationToken.None);
-        read.Remove(KeyOf(session));
+        await cache.CommittedAsync();
     }
 
     /// <summary>The framework calls the method with the request instead.</summary>
@@ -71,18 +68,19 @@ public sealed class SessionTickets(
             return null;
         try
         {
-            var now = time.GetUtcNow();
-            var found = await FindAsync(session, now, cancellationToken);
+            var found = Open(session, await sessions.GetAsync(session));
+            // The session may have been used on another node, so only the database can say that it has timed out.
+            if (found is not null && IdleTimeOf(found) >= auth.IdleTimeout)
+                found = Open(session, await sessions.ReadAsync(session));
             if (found is null)
                 return CookieOfEarlierVersion(httpContext);
-            var idle = found.IdleAt(now);
-            if (idle >= auth.IdleTimeout)
+            if (IdleTimeOf(found) >= auth.IdleTimeout)
             {
-                await ended.EndAsync(session);
+                await sessions.EndAsync(session);
                 return null;
             }
 
-            if (idle >= BetweenUses && !httpContext.Request.IsInBackground())
+            if (IdleTimeOf(found) >= BetweenUses && !httpContext.Request.IsInBackground())
                 await MarkUsedAsync(session, found, cancellationToken);
             // A copy, because the check at the provider changes it.
             return found.Ticket.Clone();
@@ -94,12 +92,8 @@ public sealed class SessionTickets(
         }
     }
 
-    /// <summary>Who ends a session calls <see cref="EndedSessions.EndAsync"/>, which removes it.</summary>
-    public Task RemoveAsync(string key)
-    {
-        read.Remove(KeyOf(Guid.Parse(key)));
-        return Task.CompletedTask;
-    }
+    /// <summary><see cref="SessionDirectory.EndAsync"/> removes sessions.</summary>
+    public Task RemoveAsync(string key) => Task.CompletedTask;
 
     /// <summary>The sessions of the caller under any of their names, the last used first.</summary>
     public async Task<IReadOnlyList<SessionView>> OfCallerAsync(Caller caller, CancellationToken cancellationToken)
@@ -108,7 +102,7 @@ public sealed class SessionTickets(
         foreach (var name in caller.Person?.NamesNow ?? [caller.Self])
             found.AddRange(await store.OfPersonAsync(DigestOf(name.Text), cancellationToken));
         // The end of a session may not be stored yet.
-        found.RemoveAll(stored => ended.Contains(stored.Id));
+        found.RemoveAll(stored => sessions.IsEnding(stored.Id));
         return [.. found.OrderByDescending(stored => stored.UsedAt).Select(stored => format.Unprotect(stored.Ticket) is { } ticket ? SessionView.Of(stored, ticket.Properties) : null).OfType<SessionView>()];
     }
 
@@ -129,40 +123,30 @@ public sealed class SessionTickets(
         var person = ticket.Principal.FindFirst(SessionClaims.Self)!.Value;
         // Not cancelled with the request, because a refresh token that is used up must be replaced.
         await store.PutAsync(session, DigestOf(person), format.Protect(ticket), ticket.Properties.ExpiresUtc!.Value, CancellationToken.None);
-        read.Remove(KeyOf(session));
+        await cache.CommittedAsync();
     }
 
-    private async Task<Found?> FindAsync(Guid session, DateTimeOffset now, CancellationToken cancellationToken)
+    /// <summary>Decrypts the stored ticket, or reuses the result of the last call if the ticket is unchanged.</summary>
+    private OpenedSession? Open(Guid session, SessionState state)
     {
-        // Because the session may have been used on another node, only the database can say that it is over.
-        var known = read.Get<Found>(KeyOf(session)) is { } kept && !(kept.IdleAt(now) >= auth.IdleTimeout) ? kept : null;
-        if (known is not null && (now - known.ReadAt).Duration() < Fresh)
-            return known;
-        try
-        {
-            if (await store.FindAsync(session, cancellationToken) is not { } stored || format.Unprotect(stored.Ticket) is not { } ticket)
-            {
-                read.Remove(KeyOf(session));
-                return null;
-            }
-
-            return Keep(session, new Found(ticket, stored.Idle, now));
-        }
-        catch (JournalException) when (known is not null)
-        {
-            return known;
-        }
+        if (state.Stored is not { } stored)
+            return null;
+        var (before, usedAt) = (memory.Get<OpenedSession>(KeyOf(session)), state.ReadAt - stored.Idle);
+        if (before is not null && before.Encrypted == stored.Ticket)
+            return before.UsedAt >= usedAt ? before : Remember(session, before with { UsedAt = usedAt });
+        return format.Unprotect(stored.Ticket) is { } ticket ? Remember(session, new OpenedSession(stored.Ticket, ticket, usedAt)) : null;
     }
 
-    private Found Keep(Guid session, Found found) =>
-        read.Set(KeyOf(session), found, new MemoryCacheEntryOptions { AbsoluteExpirationRelativeToNow = KeepFor, Size = 1 });
+    private OpenedSession Remember(Guid session, OpenedSession opened) => memory.Set(KeyOf(session), opened, ForTenMinutes);
 
-    private async Task MarkUsedAsync(Guid session, Found found, CancellationToken cancellationToken)
+    private TimeSpan IdleTimeOf(OpenedSession opened) => time.GetUtcNow() - opened.UsedAt;
+
+    private async Task MarkUsedAsync(Guid session, OpenedSession opened, CancellationToken cancellationToken)
     {
         try
         {
             await store.MarkUsedAsync(session, cancellationToken);
-            Keep(session, found with { Idle = TimeSpan.Zero, ReadAt = time.GetUtcNow() });
+            Remember(session, opened with { UsedAt = time.GetUtcNow() });
         }
         catch (JournalException failure)
         {
@@ -170,9 +154,6 @@ public sealed class SessionTickets(
         }
     }
 
-    /// <param name="Idle">How long the session had not been used when it was read.</param>
-    private sealed record Found(AuthenticationTicket Ticket, TimeSpan Idle, DateTimeOffset ReadAt)
-    {
-        public TimeSpan IdleAt(DateTimeOffset now) => Idle + (now - ReadAt);
-    }
+    /// <param name="UsedAt">The latest recorded use that this node knows of, by this node's clock.</param>
+    private sealed record OpenedSession(string Encrypted, AuthenticationTicket Ticket, DateTimeOffset UsedAt);
 }

@@ -2,6 +2,8 @@ using System.Globalization;
 using System.Security.Claims;
 using System.Text.Json;
 using Approvals.Application;
+using Approvals.Application.Callers;
+using Approvals.Application.Journal;
 using Approvals.Domain.Principals;
 using Approvals.Host.Auth.Sessions;
 using Approvals.Host.Auth.Tokens;
@@ -24,7 +26,7 @@ namespace Approvals.Host.Auth.SignIn;
 /// this session and takes nothing away elsewhere, because it may only have expired.
 /// </summary>
 public sealed class OidcRecheck(
-    OidcOptions oidc, ClaimReader claims, SessionRenewals renewals, ICurrentRights newest, EndedSessions ended, IMemoryCache answers, TimeProvider time, ILogger<OidcRecheck> log,
+    OidcOptions oidc, ClaimReader claims, SessionRenewals renewals, CallerResolver callers, IMemoryCache answers, TimeProvider time, ILogger<OidcRecheck> log,
     TimeLimits? timeLimits = null)
 {
     public static readonly TimeSpan Interval = TimeSpan.FromMinutes(5);
@@ -58,12 +60,12 @@ public sealed class OidcRecheck(
         if (context.Properties.GetTokenValue(RefreshToken) is null || Age(context.Properties) is not { } age || age < Interval)
             return;
         // Whoever has the copy of a cookie must not get new tokens from the provider after the session has ended.
-        if (!ended.IsKnown || HasEnded(context))
+        if (await MayHaveEndedAsync(context))
             return;
         // A cookie of a version that gave sessions no ids cannot be renewed.
         var answer = Session.IdOf(context.Properties) is { } session ? await RenewOnceAsync(session, context) : (Outcome.Unknown, null);
         // The person may have signed out or in again meanwhile. Then this answer must not replace the newer cookie.
-        if (HasEnded(context))
+        if (await MayHaveEndedAsync(context))
             return;
 
         switch (answer)
@@ -89,7 +91,17 @@ public sealed class OidcRecheck(
     }
 
     /// <summary>The cookie need not be rejected then, because <see cref="CallerMiddleware"/> refuses every credential that has ended.</summary>
-    private bool HasEnded(CookieValidatePrincipalContext context) => Session.IdentityOf(context.Principal, context.Properties) is { } identity && ended.Contains(identity);
+    private async Task<bool> MayHaveEndedAsync(CookieValidatePrincipalContext context)
+    {
+        try
+        {
+            return Session.IdentityOf(context.Principal, context.Properties) is { } identity && (await callers.ResolveAgainAsync(identity)).Caller is null;
+        }
+        catch (JournalException)
+        {
+            return true;
+        }
+    }
 
     private static void Remember(AuthenticationProperties properties, string? refreshToken, string? idToken, DateTimeOffset now)
     {
@@ -178,7 +190,7 @@ public sealed class OidcRecheck(
             if (identity is null || !IsSamePerson(identity, SessionClaims.Read(last.Principal)))
                 return (Outcome.Another, null);
             if (identity.ShownGroups == ShownGroups.LeftOut)
-                identity = await newest.WithKnownGroupsAsync(identity, limit.Token);
+                identity = await identity.WithKnownGroupsAsync(callers, limit.Token);
             return (Outcome.Valid, TicketOf(SessionClaims.Of(identity with { AsOf = now }), token, idToken, now));
         }
         catch (Exception fault)

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Approvals.Application.Callers;
 using Approvals.Domain.Principals;
 using Approvals.Host.Addresses;
 using Approvals.Host.Auth.Sessions;
@@ -164,7 +165,7 @@ public static class OidcSignIn
     {
         var services = context.HttpContext.RequestServices;
         if (identity.ShownGroups == ShownGroups.LeftOut)
-            identity = await services.GetRequiredService<ICurrentRights>().WithKnownGroupsAsync(identity, context.HttpContext.RequestAborted);
+            identity = await identity.WithKnownGroupsAsync(services.GetRequiredService<CallerResolver>(), context.HttpContext.RequestAborted);
         context.Principal = SessionClaims.Of(identity with { AsOf = services.GetRequiredService<TimeProvider>().GetUtcNow() });
         return identity;
     }

@@ -62,7 +62,7 @@ public static class SignInEndpoints
         return new SeeOther(form.ReturnUrl);
     }
 
-    private static async Task<IResult> SignOutAsync(HttpContext context, AuthOptions options, IAntiforgery antiforgery, ILogger<EndedSessions> log)
+    private static async Task<IResult> SignOutAsync(HttpContext context, AuthOptions options, IAntiforgery antiforgery, ILogger<SessionTickets> log)
     {
         if (!await antiforgery.IsRequestValidAsync(context))
             return Page(context, options, DevSignInForm.Empty(ReturnUrl.Home), "You were not signed out because the page had expired. Please try again.", StatusCodes.Status400BadRequest);

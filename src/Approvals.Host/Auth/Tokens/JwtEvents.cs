@@ -1,3 +1,4 @@
+using Approvals.Application.Callers;
 using Approvals.Domain.Principals;
 using Microsoft.AspNetCore.Authentication.JwtBearer;
 using Microsoft.Extensions.Caching.Memory;
@@ -10,7 +11,7 @@ namespace Approvals.Host.Auth.Tokens;
 /// valid one must also name a person and have a header that this service understands.
 /// </summary>
 public sealed class JwtEvents(
-    ClaimReader claims, IMemoryCache cache, ICurrentRights newest, IgnoredGroupLog ignored, ClaimLog incomplete, TimeProvider time, ILogger<JwtEvents> log, AuthorityKeys? authority = null) : JwtBearerEvents
+    ClaimReader claims, IMemoryCache cache, CallerResolver callers, IgnoredGroupLog ignored, ClaimLog incomplete, TimeProvider time, ILogger<JwtEvents> log, AuthorityKeys? authority = null) : JwtBearerEvents
 {
     private const string Refused = "Token rejected: {Reason}";
 
@@ -53,11 +54,12 @@ public sealed class JwtEvents(
         // A token may be dated up to 30 s in the future. It counts as issued now, so that it is not newer than a token that is issued later.
         identity = identity with { Expires = expires, AsOf = identity.AsOf > now ? now : identity.AsOf };
         var digest = TokenDigest.Of(token.EncodedToken);
-        newest.Record(identity, identity.AsOf ?? FirstSeenAt(digest, expires));
+        if (identity.AsOf is null)
+            identity = identity with { FirstSeenAt = FirstSeenAt(digest, expires) };
         if (identity.ShownGroups == ShownGroups.LeftOut)
         {
             incomplete.GroupsLeftOut();
-            identity = await newest.WithKnownGroupsAsync(identity, context.HttpContext.RequestAborted);
+            identity = await identity.WithKnownGroupsAsync(callers, context.HttpContext.RequestAborted);
         }
 
         cache.Set(digest, identity, ForAMinute);

@@ -1,3 +1,4 @@
+using Approvals.Application.Keys;
 using Approvals.Application.People;
 using Approvals.Application.Preferences;
 using Approvals.Application.Reading;
@@ -39,11 +40,11 @@ internal static class PreferencePages
     }
 
     /// <summary>Nobody learns whether the session of another person exists.</summary>
-    private static async Task<IResult> EndSession(HttpContext context, SessionTickets sessions, EndedSessions ended)
+    private static async Task<IResult> EndSession(HttpContext context, SessionTickets sessions, SessionDirectory directory)
     {
         var wanted = (await BodyReader.ReadFormAsync(context))["id"].ToString();
         if ((await sessions.OfCallerAsync(context.Person(), context.RequestAborted)).FirstOrDefault(session => session.Id.ToString() == wanted) is { } own)
-            await ended.EndAsync(own.Id);
+            await directory.EndAsync(own.Id);
         return new SeeOther("/settings");
     }
 

@@ -28,7 +28,6 @@ public sealed class StreamSessionTests : IAsyncLifetime
     private readonly ManualTime time = new();
     private readonly FakeSocket socket = new();
     private readonly DrainState drain = new();
-    private readonly CredentialsAsPresented rights = new();
     private readonly EventStreamReader reader;
     private readonly StreamHub hub;
     private readonly CredentialLifetime lifetime;
@@ -42,7 +41,7 @@ public sealed class StreamSessionTests : IAsyncLifetime
         hub = new StreamHub(reader, new EmptyEventLog(), new NoAudiences(), journal: null!, new NotificationSubscriptions(), NullLogger<StreamHub>.Instance);
         var context = new DefaultHttpContext();
         context.SetCaller(Some.Person("audrey", Roles.Auditor));
-        lifetime = new CredentialLifetimes(rights, time).Begin(context);
+        lifetime = new CredentialLifetimes(watcher: null!, time).Begin(context);
     }
 
     public async Task InitializeAsync()
@@ -61,7 +60,6 @@ public sealed class StreamSessionTests : IAsyncLifetime
         reader.Dispose();
         hub.Dispose();
         lifetime.Dispose();
-        rights.Dispose();
         drain.Dispose();
         socket.Dispose();
     }

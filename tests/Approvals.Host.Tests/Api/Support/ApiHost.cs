@@ -1,4 +1,3 @@
-using Approvals.Actors.Changes;
 using Approvals.Application.Allowances;
 using Approvals.Application.Changes;
 using Approvals.Application.Cluster;
@@ -44,6 +43,7 @@ public sealed class ApiHost : IDisposable
     internal ApiHost(MinimumPolicy minimum, RequestDefaults defaults)
     {
         Reader = new FakeReader(World);
+        var access = new MemoryAccess(Time);
         var builder = WebApplication.CreateSlimBuilder();
         builder.WebHost.UseTestServer();
         builder.Logging.ClearProviders().AddProvider(Log);
@@ -51,11 +51,9 @@ public sealed class ApiHost : IDisposable
         builder.Services.AddSingleton<IApprovalGateway>(World).AddSingleton<IChangeFeed>(World.Feed).AddSingleton<IApprovalReader>(Reader).AddSingleton<IRecentCreates>(Reader);
         builder.Services.AddSingleton<INotificationStore>(Deliveries).AddSingleton<IDeliveryLog>(Deliveries).AddSingleton<IPreferenceStore>(Deliveries)
             .AddSingleton<IIdempotencyKeyStore>(Deliveries).AddSingleton<ICollectedDecisions>(Deliveries);
-        builder.Services.AddSingleton<INamedPolicyStore>(new FakePolicies()).AddSingleton<IJournal>(World).AddSingleton<IOlderVersions>(new NoOlderVersions());
-        builder.Services.AddSingleton(new PersonDirectory(new MemoryPersonStore(Time.GetUtcNow), new PendingSignals()));
-        builder.Services.AddSingleton<IKnownPeopleStore>(new NoKnownPeople());
+        builder.Services.AddSingleton<INamedPolicyStore>(new FakePolicies(access.Versions)).AddSingleton<IJournal>(World).AddSingleton<IOlderVersions>(new NoOlderVersions());
+        access.AddTo(builder.Services);
         builder.Services.AddSingleton<IAllowances>(new NoAllowances()).AddSingleton<IStandingRights>(new NoAllowances()).AddSingleton<IWaitingRequestObserver>(new NoAllowances());
-        builder.Services.AddSingleton<IApiKeyStore>(new FakeApiKeyStore());
         builder.Services.AddSingleton(new Links(null, () => []));
         builder.Services.AddApi().AddMcp();
         builder.Services.Configure<OpenApiOptions>("v1", options => options.AddDocumentTransformer((_, _, _) =>

@@ -6,7 +6,6 @@ using Approvals.Application.Preferences;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
-using Approvals.Domain.OutOfOffice;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 
@@ -72,10 +71,6 @@ internal sealed class FakeDeliveries : INotificationStore, IDeliveryLog, IPrefer
 
     public Task<PersonalPreferences> FindAsync(Principal person, CancellationToken cancellationToken) =>
         Task.FromResult(Preferences.GetValueOrDefault(person) ?? PersonalPreferences.None);
-
-    public Task<IReadOnlyDictionary<Principal, OutOfOfficePeriod>> FindOutOfOfficeAsync(bool approversOnly, CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyDictionary<Principal, OutOfOfficePeriod>>(
-            Preferences.Where(entry => entry.Value.OutOfOffice is not null).ToDictionary(entry => entry.Key, entry => entry.Value.OutOfOffice!));
 
     public Task PutAsync(Principal person, PersonalPreferences preferences, CancellationToken cancellationToken)
     {

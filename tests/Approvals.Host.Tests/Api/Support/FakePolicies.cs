@@ -1,17 +1,23 @@
+using Approvals.Application.Access;
 using Approvals.Application.NamedPolicies;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Api.Support;
 
 /// <summary>Keeps the changes of named policies in a list.</summary>
-internal sealed class FakePolicies : INamedPolicyStore
+internal sealed class FakePolicies(MemoryAccessStore versions) : INamedPolicyStore
 {
     private static readonly DateTimeOffset Now = new(2026, 1, 31, 9, 30, 0, TimeSpan.Zero);
 
     private readonly Lock sync = new();
     private List<PolicyChange> changes = [];
 
-    public Task<long> CountAsync(CancellationToken cancellationToken) => Task.FromResult((long)changes.Count);
+    public async Task<Versioned<PolicySet>> LoadAsync(CancellationToken cancellationToken)
+    {
+        var (token, count) = (versions.TokenOf(AccessScope.Policies), changes.Count);
+        return new(token, new PolicySet((await NewestAsync(cancellationToken)).Select(change => change.ToPolicy()), count));
+    }
 
     public Task<IReadOnlyList<PolicyChange>> NewestAsync(CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<PolicyChange>>([.. changes.GroupBy(change => change.Name, StringComparer.Ordinal).Select(policy => policy.Last())]);
@@ -29,6 +35,7 @@ internal sealed class FakePolicies : INamedPolicyStore
             var isNext = change.Row.Version == (changes.FindLast(known => known.Name == change.Name)?.Row.Version ?? 0) + 1;
             if (isNext)
                 changes = [.. changes, change];
+            versions.Change(AccessScope.Policies);
             return Task.FromResult(isNext);
         }
     }

@@ -1,0 +1,12 @@
+namespace Approvals.Application.Access;
+
+public sealed record AccessOptions
+{
+    public static readonly TimeSpan DefaultMembershipTrust = TimeSpan.FromHours(4);
+
+    /// <summary>The setting <c>Auth:MembershipTrust</c>: how long after its last use a credential proves the groups of a user who votes without one.</summary>
+    public TimeSpan MembershipTrust { get; init; } = DefaultMembershipTrust;
+
+    /// <summary>True if users can vote in Slack without the approver role. Their out-of-office rules then apply too.</summary>
+    public bool MembersAreApprovers { get; init; }
+}

@@ -1,0 +1,94 @@
+using Approvals.Application.Access;
+using Approvals.Application.People;
+using Approvals.Application.Scim;
+using Approvals.Domain.People;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Application.Callers;
+
+/// <summary>Computes a user's groups and roles from a <see cref="PersonAccess"/> snapshot and the settings.</summary>
+public sealed class PermissionRules(RoleGrants grants, DirectoryOptions directory, AccessOptions options, TimeProvider time)
+{
+    public static Caller ServiceOf(Credential credential) => new(credential.Self, credential.Groups, credential.Roles) { ShownGroups = credential.ShownGroups };
+
+    /// <summary>
+    /// The caller has the directory's groups if the directory knows the person. Otherwise the caller has the credential's groups, except those that a newer
+    /// credential lacks.
+    /// </summary>
+    public Caller CallerOf(Credential credential, PersonAccess access)
+    {
+        var caller = new Caller(credential.Self, credential.Groups, credential.Roles) { ShownGroups = credential.ShownGroups, Person = access.Person };
+        if (DirectoryGroupsOf(access) is { } current)
+        {
+            if (!credential.ShowsGroups || !current.SetEquals(credential.Groups))
+                caller = caller with { Groups = current, ShownGroups = ShownGroups.All, Claimed = new ClaimedGroups(credential.Groups, credential.ShowsGroups) };
+        }
+        else if (access.Credentials.GetValueOrDefault(credential.Self)?.Rights is { } newest && newest.HasRevokedAnyOf(credential.Groups, credential.AsOf))
+        {
+            caller = caller with { Groups = credential.Groups.Where(newest.Groups.Contains).ToHashSet() };
+        }
+
+        var roles = credential.IsEmbedToken ? caller.Roles : caller.Roles | grants.Of(caller.Self, caller.Groups);
+        return roles == caller.Roles ? caller : caller with { Roles = roles };
+    }
+
+    /// <summary>The permissions of a user who votes without a credential. Groups from a credential apply only for <see cref="AccessOptions.MembershipTrust"/>.</summary>
+    public TrustedRights TrustedRightsOf(Principal name, PersonAccess access)
+    {
+        if (access.Person is { IsActive: false })
+            return new TrustedRights([], HasLostRole: true) { Person = access.Person };
+        var current = DirectoryGroupsOf(access);
+        var rights = NewestCredential(name, access) switch
+        {
+            null => current is null ? TrustedRights.Nothing : new TrustedRights([], !IsApprover(RolesWithoutCredential(access.Person!, current))),
+            { IsSignedOut: true } => new TrustedRights([], HasLostRole: true),
+            var newest => new TrustedRights(
+                newest.Age < options.MembershipTrust ? [.. newest.Rights.Groups] : [],
+                !IsApprover(newest.Rights.Roles | grants.Of(newest.Name, current ?? newest.Rights.Groups))),
+        };
+        return current is null ? rights with { Person = access.Person } : rights with { Person = access.Person, Groups = current, AreComplete = true };
+    }
+
+    /// <inheritdoc cref="IStandingRights.FindNewestAsync" path="/summary"/>
+    public KnownRights? StandingRightsOf(Principal name, PersonAccess access)
+    {
+        var newest = NewestCredential(name, access)?.Rights;
+        if (access.Person is not { } person)
+            return newest;
+        if (!person.IsActive)
+            return NoRights(time.GetUtcNow());
+        if (DirectoryGroupsOf(access) is { } current)
+            newest = new KnownRights(current, newest?.Roles ?? RolesWithoutCredential(person, current), time.GetUtcNow(), IsDated: true);
+        return newest is null ? null : newest with { Roles = newest.Roles | grants.Of(name, newest.Groups) };
+    }
+
+    /// <summary>The newest credential under any of the person's current names. Credentials that predate a name belong to its previous holder.</summary>
+    private static NamedCredential? NewestCredential(Principal name, PersonAccess access) =>
+        (access.Person?.Names.Where(held => held.Until is null) ?? [new HeldName(name, HeldName.Always)])
+            .Select(held => CredentialOf(held.Name, access) is { } found && found.Rights.IssuedAt >= held.Since ? found : null)
+            .OfType<NamedCredential>().MaxBy(found => found.Rights.IssuedAt);
+
+    /// <summary>A sign-out is compared here, because a node that has not seen it yet may still renew a session afterward.</summary>
+    private static NamedCredential? CredentialOf(Principal name, PersonAccess access) => access.Credentials.GetValueOrDefault(name) switch
+    {
+        null => null,
+        { SignedOutAt: { } signedOutAt } known when signedOutAt >= known.Rights.IssuedAt => new NamedCredential(name, NoRights(signedOutAt), known.Age, IsSignedOut: true),
+        var known => new NamedCredential(name, known.Rights, known.Age, IsSignedOut: false),
+    };
+
+    private static KnownRights NoRights(DateTimeOffset since) => new(new HashSet<Principal>(), Roles.None, since, IsDated: true);
+
+    private static bool IsApprover(Roles roles) => (roles & Roles.Approver) != Roles.None;
+
+    private IReadOnlySet<Principal>? DirectoryGroupsOf(PersonAccess access) => directory is { IsUsed: true, DecidesGroups: true } ? access.DirectoryGroups : null;
+
+    /// <summary>
+    /// The roles of a directory user who has never shown a credential. If the settings assign the approver role, the user needs such a grant. Otherwise
+    /// roles come only from tokens, and the user is presumed to be an approver.
+    /// </summary>
+    private Roles RolesWithoutCredential(Person person, IReadOnlyCollection<Principal> directoryGroups) => grants.Assigns(Roles.Approver)
+        ? person.NamesNow.Aggregate(Roles.None, (roles, name) => roles | grants.Of(name, directoryGroups))
+        : Roles.Approver;
+
+    private sealed record NamedCredential(Principal Name, KnownRights Rights, TimeSpan Age, bool IsSignedOut);
+}

@@ -1,0 +1,14 @@
+using Approvals.Domain.Principals;
+
+namespace Approvals.Application.Callers;
+
+/// <summary>The result of resolving a credential.</summary>
+/// <param name="Caller">Null if the credential was revoked or its person was deactivated.</param>
+public readonly record struct Resolution(Caller? Caller, bool IsDeactivated = false)
+{
+    public static Resolution Revoked => default;
+
+    public static Resolution Deactivated => new(null, IsDeactivated: true);
+
+    public bool IsRevoked => Caller is null && !IsDeactivated;
+}

@@ -1,0 +1,20 @@
+using Approvals.Domain.People;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Application.Callers;
+
+/// <summary>The rights of a person who shows no credential.</summary>
+/// <param name="Groups">The groups in the newest credential; empty when it was last used too long ago.</param>
+/// <param name="HasLostRole">
+/// True if neither the newest credential nor a grant in the settings gives the person the approver role.
+/// </param>
+public sealed record TrustedRights(IReadOnlyCollection<Principal> Groups, bool HasLostRole)
+{
+    /// <summary>Who it is under any name; null if only the name is known.</summary>
+    public Person? Person { get; init; }
+
+    /// <summary>True if the groups are those of the company's directory, which knows all of them.</summary>
+    public bool AreComplete { get; init; }
+
+    public static TrustedRights Nothing { get; } = new([], HasLostRole: false);
+}

@@ -1,0 +1,84 @@
+using System.Collections.Frozen;
+using System.Data.Common;
+using Approvals.Application.Access;
+using Approvals.Application.People;
+using Approvals.Application.Scim;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Storage.People;
+
+/// <summary>Reads a person's names, groups, roles and sign-out times with one statement, so that they come from one snapshot.</summary>
+internal sealed class PersonAccessReader(SqlDatabase database)
+{
+    private const int TokenColumn = PersonRows.ColumnCount;
+    private const int GroupsColumn = TokenColumn + 1;
+    private const int QueriedCredentialColumn = GroupsColumn + 1;
+    private const int NameCredentialColumn = QueriedCredentialColumn + KnownPersonRows.ColumnCount;
+
+    /// <summary>Separates a group's name from its external id. Names cannot contain it.</summary>
+    private const char Separator = '\n';
+
+    private readonly string byName = Statement(database.Dialect, PersonRows.HolderOf("@name"));
+    private readonly string bySubject = Statement(database.Dialect, "(SELECT person_id FROM person_subjects WHERE subject = @Subject AND issuer = @Issuer)");
+
+    public async Task<Versioned<PersonAccess>> LoadAsync(PersonQuery query, CancellationToken cancellationToken)
+    {
+        var rows = await database.Requests.QueryAsync(
+            query.Subject is null ? byName : bySubject, new { name = query.Name.Text, query.Issuer, query.Subject }, Read, cancellationToken);
+        var credentials = new Dictionary<Principal, KnownPerson>();
+        foreach (var row in rows.Where(row => row.OfName is not null))
+            credentials[row.Person!.Name!.Name] = row.OfName!;
+        if (rows[0].OfQueriedName is { } queried)
+            credentials[query.Name] = queried;
+        var person = PersonRows.ToPeople(rows.Select(row => row.Person).OfType<PersonRows.Row>()).SingleOrDefault();
+        return new(rows[0].Token, new PersonAccess(person, rows[0].Groups?.SelectMany(NamesOfGroup).ToFrozenSet(), credentials));
+    }
+
+    private static string Statement(SqlDialect dialect, string personId)
+    {
+        const string memberships = """
+            FROM directory_users u JOIN directory_members m ON m.user_id = u.id AND m.removed_at IS NULL JOIN directory_groups g ON g.id = m.group_id
+            WHERE u.person_id = p.id
+            """;
+        var group = $"g.name || '{Separator}' || coalesce(g.external_id, '')";
+        return $"""
+            SELECT {PersonRows.Columns}, v.token,
+              CASE WHEN EXISTS (SELECT 1 FROM directory_users u WHERE u.person_id = p.id)
+                THEN {dialect.Either($"ARRAY(SELECT {group} {memberships})", $"(SELECT json_group_array({group}) {memberships})")} END,
+              {KnownPersonRows.Columns("queried")}, {KnownPersonRows.Columns("held")}
+            FROM access_versions v LEFT JOIN people p ON p.id = {personId}
+              {PersonRows.JoinNames}
+              {KnownPersonRows.Join(dialect, "queried", "@name")}
+              {KnownPersonRows.Join(dialect, "held", "coalesce(n.name, '')")}
+            WHERE v.scope = 'people'
+            """;
+    }
+
+    private static Row Read(DbDataReader row) => new()
+    {
+        Token = row.GetString(TokenColumn),
+        Person = row.IsDBNull(0) ? null : PersonRows.Read(row),
+        Groups = row.IsDBNull(GroupsColumn) ? null : row.Texts(GroupsColumn),
+        OfQueriedName = KnownPersonRows.Read(row, QueriedCredentialColumn),
+        OfName = KnownPersonRows.Read(row, NameCredentialColumn),
+    };
+
+    private static Principal[] NamesOfGroup(string group)
+    {
+        var parts = group.Split(Separator, 2);
+        return DirectoryGroup.NamesOf(Principal.Parse(parts[0]), parts[1]);
+    }
+
+    private sealed record Row
+    {
+        public required string Token { get; init; }
+
+        public required PersonRows.Row? Person { get; init; }
+
+        public required string[]? Groups { get; init; }
+
+        public required KnownPerson? OfQueriedName { get; init; }
+
+        public required KnownPerson? OfName { get; init; }
+    }
+}

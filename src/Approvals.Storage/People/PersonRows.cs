@@ -1,0 +1,48 @@
+using System.Data.Common;
+using Approvals.Domain.People;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Storage.People;
+
+/// <summary>The SQL that selects people, and the mapping of its rows. Queries name the table <c>people</c> as <c>p</c>.</summary>
+internal static class PersonRows
+{
+    public const string Columns = "p.id, n.name, n.since, n.until, p.left_at IS NULL, o.person_id, CASE WHEN o.since < n.since THEN o.until ELSE n.until END";
+    public const int ColumnCount = 7;
+
+    /// <summary>
+    /// Yields one row for each name, and for each other person who had that name. A name can move between two accounts every day, so the other holders
+    /// are joined only to this person's latest period.
+    /// </summary>
+    public const string JoinNames = """
+        LEFT JOIN person_names n ON n.person_id = p.id
+        LEFT JOIN person_names o ON o.person_id <> p.id AND o.name = CASE WHEN n.since = (
+          SELECT l.since FROM person_names l WHERE l.name = n.name AND l.person_id = n.person_id ORDER BY l.since DESC LIMIT 1) THEN n.name END
+        """;
+
+    /// <summary>A subquery for the id of the name's current or last holder.</summary>
+    public static string HolderOf(string name) => $"(SELECT h.person_id FROM person_names h WHERE h.name = {name} ORDER BY h.since DESC LIMIT 1)";
+
+    public static Row Read(DbDataReader row) =>
+        new(row.GetGuid(0), row.IsDBNull(1) ? null : NameOf(row), row.GetBoolean(4)) { Namesake = row.IsDBNull(5) ? null : new Namesake(row.GetGuid(5), NameOf(row).Name, row.Time(6)) };
+
+    /// <param name="row">Has name, since and until in columns 1 to 3.</param>
+    public static HeldName NameOf(DbDataReader row) => new(Principal.Parse(row.GetString(1)), row.Time(2), row.TimeOrNull(3));
+
+    public static IEnumerable<Person> ToPeople(IEnumerable<Row> rows) => rows.GroupBy(row => row.Id).Select(own => ToPerson([.. own]));
+
+    private static Person ToPerson(List<Row> rows)
+    {
+        List<Namesake> namesakes = [.. rows.Select(row => row.Namesake).OfType<Namesake>().OrderByDescending(other => other.Until).DistinctBy(other => (other.Person, other.Name))];
+        return new Person(rows[0].Id, [.. rows.Select(row => row.Name).OfType<HeldName>().Distinct().OrderBy(held => held.Since)])
+        {
+            IsActive = rows[0].IsActive,
+            Namesakes = namesakes.Count > 0 ? namesakes : null,
+        };
+    }
+
+    internal sealed record Row(Guid Id, HeldName? Name, bool IsActive)
+    {
+        public Namesake? Namesake { get; init; }
+    }
+}

@@ -1,0 +1,8 @@
+using Approvals.Storage.Tests.Support;
+
+namespace Approvals.Storage.Tests.Access;
+
+public sealed class PostgresCallerResolverTests : CallerResolverContract
+{
+    protected override async Task<Database> NewDatabaseAsync() => await PostgresDatabaseOf.EmptyAsync();
+}
