@@ -14,8 +14,11 @@ public sealed record Refusal(RefusalCode Code, string Detail, IReadOnlyDictionar
     /// <summary>For an Idempotency-Key that belongs to another request.</summary>
     public static Refusal KeyReused { get; } = new(RefusalCode.IdempotencyKeyReused, "This Idempotency-Key was already used with a different request body. Use a new key for a new request.");
 
-    /// <summary>For a create that was judged by policies of which there is a newer version, or without an allowance that covers it. It is judged again, so nobody is shown this.</summary>
-    public static Refusal JudgedBefore { get; } = new(RefusalCode.PolicyViolation, "The policies changed while the request was being processed. Try again.");
+    /// <summary>
+    /// The database rejected a create because the policies or allowances differ from what the create assumed. The sender retries, so callers never see this
+    /// refusal. Nodes recognize it by its code and text, so neither may change.
+    /// </summary>
+    public static Refusal StaleCreate { get; } = new(RefusalCode.PolicyViolation, "The policies changed while the request was being processed. Try again.");
 
     /// <summary>For a request that cannot be read.</summary>
     public static Refusal Invalid(IReadOnlyDictionary<string, string[]> errors) => new(RefusalCode.InvalidRequest, "One or more fields are missing or invalid. See errors for details.", errors);

@@ -326,7 +326,7 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
             _ = commit.AnswerFromHolderAsync(create, () => create.SendAgain(self));
         // Only who sent it can judge the request again.
         if (rejection.Reason == Rejection.Judgement)
-            create.Reply(id, null, Refusal.JudgedBefore, changed: false);
+            create.Reply(id, null, Refusal.StaleCreate, changed: false);
         SendAgain(rejection.Reason is Rejection.Key or Rejection.Judgement ? commit.Requests.Skip(1) : commit.Requests);
         SendAgain(waiting);
         throw again;

@@ -1,51 +1,35 @@
 using Approvals.Application.Cluster;
-using Approvals.Application.Gateway;
 using Approvals.Application.People;
-using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 
 namespace Approvals.Application.NamedPolicies;
 
-/// <summary>Judges every request for a decision by the newest named policies, whichever way it comes.</summary>
-public sealed class AdmissionService(
-    NamedPolicyService policies, IOlderVersions older, PersonDirectory people, IKnownPeopleStore credentials, RequestDefaults defaults, AdmissionOptions options)
+/// <summary>Validates a create request and applies the named policies to it.</summary>
+public sealed class AdmissionService(IOlderVersions older, PersonDirectory people, IKnownPeopleStore credentials, RequestDefaults defaults, AdmissionOptions options)
 {
-    /// <summary>
-    /// Judges a request by the policies that this node knows, because a read for each create would cost a tenth of the creates. The database accepts a create only if
-    /// neither a policy nor an allowance was changed since, and whatever else is answered counts only if no policy was. Otherwise the request is judged again.
-    /// </summary>
-    /// <param name="create">Creates what was admitted, or says why not. Runs again when the request is judged again; the time before, it created nothing.</param>
-    /// <exception cref="OlderVersionException">A node of an older version is up, which would misread the request.</exception>
-    /// <exception cref="Journal.JournalUnavailableException">The database did not answer.</exception>
-    public Task<CommandResult> CreateAsync(Caller caller, CreateApprovalRequest draft, Func<Admission, Task<CommandResult>> create, CancellationToken cancellationToken) =>
-        CreateAsync(caller, draft, create, [], cancellationToken);
-
-    /// <inheritdoc cref="CreateAsync(Caller, CreateApprovalRequest, Func{Admission, Task{CommandResult}}, CancellationToken)"/>
-    /// <param name="otherStarters">Users who started the run besides the initiator. They are excluded from deciding under all of their names.</param>
-    public async Task<CommandResult> CreateAsync(
-        Caller caller, CreateApprovalRequest draft, Func<Admission, Task<CommandResult>> create, IReadOnlyList<Principal> otherStarters, CancellationToken cancellationToken)
+    /// <summary>Looks up the users who started the run, so that they are excluded from deciding under all of their names.</summary>
+    /// <param name="otherStarters">The users who started the run besides the initiator.</param>
+    public async ValueTask<Starters> FindStartersAsync(Caller caller, CreateApprovalRequest draft, IReadOnlyList<Principal> otherStarters, CancellationToken cancellationToken)
     {
         var excluded = otherStarters;
         foreach (var starter in otherStarters)
             excluded = [.. excluded.Union((await people.FindAsync(starter, cancellationToken).ConfigureAwait(false))?.NamesNow ?? [])];
         var initiator = Principal.TryParse(draft.Initiator, out var named) ? await people.FindAsync(named, cancellationToken).ConfigureAwait(false) : null;
-        var known = await policies.KnownAsync().ConfigureAwait(false);
-        while (true)
-        {
-            var admission = Admission.Of(
-                draft, await WithKnownGroupsAsync(caller, known, cancellationToken).ConfigureAwait(false), known, defaults, options.IsPolicyRequired, initiator, excluded);
-            if (admission.Request is { IsMisreadByOlderVersions: true } request)
-                await older.ShutOutAsync(request.Allowance is null ? NewFeature.NamedPolicies : NewFeature.Allowances, cancellationToken).ConfigureAwait(false);
-            var result = await create(admission).ConfigureAwait(false);
-            if (result.Refusal is null)
-                return result;
-            var newest = await policies.CurrentAsync().ConfigureAwait(false);
-            if (newest.Changes == known.Changes && result.Refusal != Refusal.JudgedBefore)
-                return result;
-            known = newest;
-        }
+        return new Starters(caller, initiator) { Others = excluded };
+    }
+
+    /// <summary>Admits or refuses the request under the given policies. The result is valid only while those policies are current.</summary>
+    /// <exception cref="OlderVersionException">A node of an older version is up, and it would misread the request.</exception>
+    /// <exception cref="Journal.JournalUnavailableException">The database did not answer.</exception>
+    public async ValueTask<Admission> AdmitAsync(CreateApprovalRequest draft, Starters starters, PolicySet policies, CancellationToken cancellationToken)
+    {
+        var caller = await WithKnownGroupsAsync(starters.Requester, policies, cancellationToken).ConfigureAwait(false);
+        var admission = Admission.Of(draft, caller, policies, defaults, options.IsPolicyRequired, starters.Initiator, starters.Others);
+        if (admission.Request is { IsMisreadByOlderVersions: true } request)
+            await older.ShutOutAsync(request.Allowance is null ? NewFeature.NamedPolicies : NewFeature.Allowances, cancellationToken).ConfigureAwait(false);
+        return admission;
     }
 
     /// <summary>

@@ -1,4 +1,4 @@
-using Approvals.Application.Commands;
+using Approvals.Application.Creation;
 using Approvals.Application.Gateway;
 using Approvals.Application.NamedPolicies;
 using Approvals.Domain;
@@ -9,7 +9,7 @@ using Approvals.Domain.Requests;
 namespace Approvals.Channels.GitHub;
 
 /// <summary>Creates the approval request for a deployment under its current policy.</summary>
-public sealed class DeploymentAdmission(RunStarters starters, AdmissionService admissions, ApprovalCommandService approvals, NamedPolicyService policies)
+public sealed class DeploymentAdmission(RunStarters starters, CreateApprovalHandler handler, NamedPolicyService policies)
 {
     public static Caller CallerOf(Principal requester) => new(requester, [], Roles.Requester);
 
@@ -37,15 +37,7 @@ public sealed class DeploymentAdmission(RunStarters starters, AdmissionService a
             Initiator = users is [var first, ..] ? first.Text : null,
             Highlights = policy?.Document.Highlights is null ? HighlightsOf(deployment) : null,
         };
-        return await admissions.CreateAsync(
-            caller,
-            draft,
-            // A refused deployment must not find an earlier approval by its key, as a retried API call would.
-            admission => admission.Request is { } request
-                ? approvals.CreateAsync(caller, admission, keyOf(request.Policy), untilCollected: false, traceParent: null, cancellationToken)
-                : Task.FromResult(new CommandResult(null, admission.Refusal ?? Refusal.Invalid(admission.Errors), Changed: false)),
-            [.. users.Skip(1)],
-            cancellationToken);
+        return await handler.HandleAsync(new CreateApprovalCommand(caller, draft) { KeyForPolicy = keyOf, OtherStarters = [.. users.Skip(1)] }, cancellationToken);
     }
 
     private static List<HighlightSpec> HighlightsOf(GitHubDeployment deployment) =>

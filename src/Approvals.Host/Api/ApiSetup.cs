@@ -1,12 +1,12 @@
 using Approvals.Application.Allowances;
 using Approvals.Application.Commands;
+using Approvals.Application.Creation;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.Timers;
 using Approvals.Channels.Templates;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Host.Agents;
 using Approvals.Host.Api.Binding;
 using Approvals.Host.Api.Errors;
 using Approvals.Host.Api.Inbound;
@@ -53,7 +53,8 @@ public static class ApiSetup
         services.AddSingleton<ICurrentPolicies>(provider => provider.GetRequiredService<NamedPolicyService>());
         services.AddSingleton<WaitingRequestApprover>();
         services.AddMemoryCache();
-        services.AddSingleton<CreateCounts>().AddSingleton<CreateLimit>().AddSingleton<AgentGuard>();
+        services.AddSingleton<CreateApprovalHandler>().AddSingleton<IdempotentRetries>().AddSingleton<CreateCounts>().AddSingleton<AgentGuard>();
+        services.AddSingleton(provider => new CreateLimit(provider.GetRequiredService<CreateCounts>(), provider.GetRequiredService<RateLimitOptions>().CreatesPerMinute));
         services.AddSingleton<ClusterReader>();
         services.TryAddSingleton<ICurrentRights, CredentialsAsPresented>();
         services.AddSingleton<CredentialLifetimes>();

@@ -1,9 +1,7 @@
 using Approvals.Application.Commands;
+using Approvals.Application.Creation;
 using Approvals.Application.Gateway;
-using Approvals.Application.NamedPolicies;
 using Approvals.Domain;
-using Approvals.Domain.NamedPolicies;
-using Approvals.Host.Agents;
 using Approvals.Host.Api.Answers;
 using Approvals.Host.Api.Binding;
 using Approvals.Host.Api.Errors;
@@ -14,7 +12,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 namespace Approvals.Host.Api;
 
 /// <summary>Sends the command of an HTTP request, and answers with the approval or with the problem.</summary>
-public sealed class HttpCommands(ApprovalCommandService approvals, AdmissionService admissions, CreateLimit limit, AgentGuard agents, InFlightRequests inFlight)
+public sealed class HttpCommands(ApprovalCommandService approvals, CreateApprovalHandler creates, InFlightRequests inFlight)
 {
     /// <summary>The errors with which every command on a pending approval may be refused.</summary>
     internal static readonly ErrorKind[] Refusals = [ErrorKind.Forbidden, ErrorKind.AlreadyDecided, ErrorKind.VersionMismatch];
@@ -36,21 +34,25 @@ public sealed class HttpCommands(ApprovalCommandService approvals, AdmissionServ
     /// <param name="headers">Those of the answer; null when they have been sent already.</param>
     internal async Task<CommandResult> CreateAsync(CreateRequest request, IHeaderDictionary? headers, CancellationToken cancellationToken)
     {
-        var (caller, identity) = (request.Context.GetRequiredCaller(), request.Context.GetIdentity());
-        var isCounted = false;
-        return await admissions.CreateAsync(caller, request.Draft, CreateOnceAsync, cancellationToken);
-
-        async Task<CommandResult> CreateOnceAsync(Admission admission)
+        var (identity, quota) = (request.Context.GetIdentity(), new CreateQuota());
+        var command = new CreateApprovalCommand(request.Context.GetRequiredCaller(), request.Draft)
         {
-            // A request that cannot be read does not count, and one that is judged again counts once.
-            if (admission.Errors.Count == 0 && !isCounted)
-                await limit.TakeAsync(caller.Name, headers);
-            isCounted |= admission.Errors.Count == 0;
-            using var entered = inFlight.Enter(request.Key, Guid.Empty);
-            var result = await agents.WithinLimitsAsync(
-                request, admission.Request, () => approvals.CreateAsync(caller, admission, request.Key, request.UntilCollected, Telemetry.TraceOfRequester, cancellationToken), cancellationToken);
-            await agents.CheckAsync(caller, identity, result);
-            return result;
+            Key = request.Key,
+            UntilCollected = request.UntilCollected,
+            Quota = quota,
+            Agent = identity?.Agent,
+            ApiKeyId = identity?.KeyId,
+            TraceParent = Telemetry.TraceOfRequester,
+        };
+        try
+        {
+            return await creates.HandleAsync(command, cancellationToken);
+        }
+        finally
+        {
+            // Error responses also report the remaining quota.
+            if (headers is not null && quota.Remaining is { } remaining)
+                RateLimitPolicy.ForCreates(quota.PerMinute).AddTo(headers, remaining);
         }
     }
 

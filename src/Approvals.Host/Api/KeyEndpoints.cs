@@ -1,3 +1,4 @@
+using Approvals.Application.Commands;
 using Approvals.Application.Keys;
 using Approvals.Domain;
 using Approvals.Domain.Requests;

@@ -13,6 +13,9 @@ public sealed record RateLimitPolicy(string Name, int Permits)
     /// <summary>For what is not counted.</summary>
     public static RateLimitPartition<string> Unlimited { get; } = RateLimitPartition.GetNoLimiter("unlimited");
 
+    /// <summary>The limit on the approvals that one requester creates.</summary>
+    public static RateLimitPolicy ForCreates(int permits) => new("creates", permits);
+
     /// <summary>
     /// What one caller may do. A tenth of the calls comes back every six seconds, and not all at once after a minute, because the framework forgets a caller
     /// who has all calls again: so its memory holds those of the last seconds only.

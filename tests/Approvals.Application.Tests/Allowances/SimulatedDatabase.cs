@@ -34,7 +34,7 @@ internal sealed class SimulatedDatabase
 
     public Rejection? Append(JournalEntry entry)
     {
-        if (entry.IsCreate && (entry.PolicyChanges != Policies.Count + OtherPolicyChanges || IsJudgedBefore(entry)) && Store.Find(entry.Id) is null)
+        if (entry.IsCreate && (HasStalePolicies(entry) || HasStaleAllowances(entry)) && Store.Find(entry.Id) is null)
             return Rejection.Judgement;
         if (Store.Append(entry).Rejection is { } rejection)
             return rejection;
@@ -65,7 +65,9 @@ internal sealed class SimulatedDatabase
         [.. rows.Where(row => Covers(row, call, key)).OrderByDescending(row => IsUsed(row.Key, key)).ThenBy(row => row.Value.Until).ThenBy(row => row.Key)
             .Select(row => (Approval.Decided)Store.Find(row.Key)!)];
 
-    private bool IsJudgedBefore(JournalEntry entry) => entry switch
+    private bool HasStalePolicies(JournalEntry entry) => entry.PolicyChanges != Policies.Count + OtherPolicyChanges;
+
+    private bool HasStaleAllowances(JournalEntry entry) => entry switch
     {
         { UncoveredCall: { } call } => (entry.CreateKey is not { } key || Store.FindByKey(entry.After.Request.Requester.Text, key.Text) is null)
             && rows.Any(row => Covers(row, call, entry.CreateKey?.Scope)),

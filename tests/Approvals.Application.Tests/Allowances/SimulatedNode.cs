@@ -1,7 +1,10 @@
 using Approvals.Application.Allowances;
+using Approvals.Application.Cluster;
 using Approvals.Application.Commands;
+using Approvals.Application.Creation;
 using Approvals.Application.Gateway;
 using Approvals.Application.Journal;
+using Approvals.Application.Keys;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.People;
 using Approvals.Application.Reading;
@@ -22,13 +25,14 @@ namespace Approvals.Application.Tests.Allowances;
 /// <summary>
 /// One node: the real services over entities that remember what they saw last, as two that run at once do. Every way to the database takes a turn.
 /// </summary>
-internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, IStandingRights, IApprovalReader, ICurrentPolicies, IWaitingRequestObserver
+internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, IStandingRights, IApprovalReader, ICurrentPolicies, IWaitingRequestObserver, IOlderVersions
 {
     private readonly Dictionary<Guid, Approval> memory = [];
     private readonly SimulatedDatabase database;
     private readonly Turns turns;
     private readonly Func<Guid> newId;
     private readonly ApprovalCommandService approvals;
+    private readonly CreateApprovalHandler creates;
 
     /// <summary>As this node read them last.</summary>
     private PolicySet policies;
@@ -36,7 +40,7 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
     /// <summary>By how much this node misjudges the time of the database, until a rejected entry corrects it.</summary>
     private TimeSpan offset;
 
-    public SimulatedNode(SimulatedDatabase database, Turns turns, Func<Guid> newId, TimeSpan offset, MinimumPolicy? minimum = null)
+    public SimulatedNode(SimulatedDatabase database, Turns turns, Func<Guid> newId, TimeSpan offset, MinimumPolicy? minimum = null, CreateLimit? limit = null, ICollectedDecisions? collected = null)
     {
         minimum ??= MinimumPolicy.None;
         (this.database, this.turns, this.newId, this.offset) = (database, turns, newId, offset);
@@ -44,7 +48,11 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
         var people = new PersonDirectory(new MemoryPersonStore(() => database.Now), new NoSignals());
         var allowances = new AllowanceService(this, this, this, this, people, minimum);
         var waiting = new WaitingRequestApprover(this, allowances, this, this, this);
-        approvals = new ApprovalCommandService(this, this, this, null!, null!, allowances, people, minimum, this, new DatabaseClock(TimeProvider.System), waiting);
+        var clock = new DatabaseClock(TimeProvider.System);
+        approvals = new ApprovalCommandService(this, this, null!, collected!, people, minimum, clock, waiting);
+        creates = new CreateApprovalHandler(
+            this, this, new AdmissionService(this, people, null!, new RequestDefaults(), new AdmissionOptions()), limit!, new InFlightRequests(),
+            new AgentGuard(null!, null!, allowances, this, TimeProvider.System), allowances, new IdempotentRetries(this, this, collected!, clock), minimum);
     }
 
     /// <summary>If set, <see cref="AppendAsync"/> throws this exception.</summary>
@@ -52,6 +60,9 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
 
     /// <summary>Throws by default, so that a failed assertion inside a commit fails the test.</summary>
     public Action<Exception> OnFailure { get; set; } = failure => throw new InvalidOperationException("Approving waiting requests failed.", failure);
+
+    /// <summary>Called with the id of each command, before its entity receives it.</summary>
+    public Action<Guid> OnCommand { get; set; } = _ => { };
 
     public Guid NewId() => newId();
 
@@ -64,24 +75,22 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
         return policies = database.PolicySet;
     }
 
-    /// <summary>Judges the request by what this node knows, and again when the database knows better, as <see cref="AdmissionService"/> does.</summary>
-    public async Task<CommandResult> CreateAsync(Caller caller, CreateApprovalRequest draft, IdempotencyKey? key, CancellationToken cancellationToken = default)
-    {
-        while (true)
-        {
-            var result = await approvals.CreateAsync(caller, Admission.Of(draft, caller, policies, new RequestDefaults()), key, untilCollected: false, null, cancellationToken);
-            if (result.Refusal != Refusal.JudgedBefore)
-                return result;
-            await turns.NextAsync(this);
-            ReadPolicies();
-        }
-    }
+    public Task<PolicySet> KnownAsync() => Task.FromResult(policies);
+
+    public Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task<CommandResult> CreateAsync(CreateApprovalCommand command) => creates.HandleAsync(command, default);
+
+    /// <summary>Passes the key as <see cref="CreateApprovalCommand.KeyForPolicy"/>, so that concurrent retries race in the database instead of being refused by this node.</summary>
+    public Task<CommandResult> CreateAsync(Caller caller, CreateApprovalRequest draft, IdempotencyKey? key, CancellationToken cancellationToken = default) =>
+        creates.HandleAsync(new CreateApprovalCommand(caller, draft) { KeyForPolicy = key is null ? null : _ => key }, cancellationToken);
 
     public Task<CommandResult> SendAsync(Guid id, ApprovalCommand command) => approvals.SendAsync(id, command, default);
 
     public async Task<CommandResult> AskAsync(Guid id, ApprovalCommand command, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
+        OnCommand(id);
         var commandId = Guid.NewGuid();
         if (!memory.TryGetValue(id, out var state))
         {
@@ -103,7 +112,7 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
                     memory[id] = entry.After;
                     return new CommandResult(entry.After, result.Refusal, result.Refusal is null && result.Changed);
                 case Rejection.Judgement:
-                    return new CommandResult(null, Refusal.JudgedBefore, Changed: false);
+                    return new CommandResult(null, Refusal.StaleCreate, Changed: false);
                 case Rejection.Key when database.Store.AnswerFromHolder(id, command) is { } answer:
                     return answer;
                 case Rejection.Time:

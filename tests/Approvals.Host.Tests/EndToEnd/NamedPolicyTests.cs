@@ -140,7 +140,7 @@ public abstract class NamedPolicyTests(SharedServices services)
         var create = new ApprovalCommand.Create(new Caller(request.Requester, [], Roles.Requester), request, MinimumPolicy.None) { PolicyChanges = judgedBy.Changes };
         var gateway = services.Two.Services.GetRequiredService<IApprovalGateway>();
         var id = gateway.NewId();
-        (await gateway.AskAsync(id, create, default)).Refusal.ShouldBe(Refusal.JudgedBefore);
+        (await gateway.AskAsync(id, create, default)).Refusal.ShouldBe(Refusal.StaleCreate);
         (await new Approval(services.One, id.ToString()).Get(Root)).ExpectProblem(404, "not-found");
     }
 

@@ -1,7 +1,10 @@
 using System.Data.Common;
 using Approvals.Application.Cluster;
+using Approvals.Application.Commands;
+using Approvals.Application.Creation;
 using Approvals.Application.Journal;
 using Approvals.Domain;
+using Approvals.Host.Operations;
 using Microsoft.AspNetCore.Antiforgery;
 
 namespace Approvals.Host.Api.Errors;
@@ -19,6 +22,10 @@ public static class Problems
     public static Problem Of(Exception failure) => failure switch
     {
         ProblemException refused => refused.Problem,
+        RateLimitException limited =>
+            new(ErrorKind.RateLimited, limited.Message) { RetryAfter = limited.RetryAfterSeconds, Limit = limited.PerMinute is { } permits ? RateLimitPolicy.ForCreates(permits) : null },
+        RequestInFlightException => new(ErrorKind.InFlight, failure.Message) { RetryAfter = 1 },
+        RevokedKeyException => new(ErrorKind.Unauthenticated, failure.Message),
         _ when IsOutOfTime(failure) =>
             new(ErrorKind.Unavailable, "The database timed out. Retry the request. For a list or report, add filters or choose a shorter time range.") { RetryAfter = 2 },
         JournalUnavailableException => new(ErrorKind.Unavailable, "The database is not responding, so the request may or may not have taken effect. Retry the same request.") { RetryAfter = 2 },

@@ -1,6 +1,6 @@
 using Approvals.Application.Reading;
 
-namespace Approvals.Host.Operations;
+namespace Approvals.Application.Creation;
 
 /// <summary>What the database has counted of the creates of one requester, and what this node has let through since.</summary>
 public sealed class CreateCount(Task<RecentCreates> inDatabase)

@@ -1,9 +1,7 @@
 using System.Globalization;
 using Approvals.Domain.Principals;
-using Approvals.Host.Api.Errors;
-using Approvals.Host.Operations;
 
-namespace Approvals.Host.Agents;
+namespace Approvals.Application.Creation;
 
 /// <summary>The place of one request in a limit of an agent. It is taken before the create, so that requests at the same time count, and given back at the end unless it is kept.</summary>
 /// <param name="what">What is limited, in the plural.</param>
@@ -16,7 +14,7 @@ internal sealed class HourlyLimit(Principal agent, int most, string what, Create
 
     /// <summary>Takes the place, unless this request has it.</summary>
     /// <returns>Null if there is one; otherwise when to try again.</returns>
-    public async Task<Problem?> TakeAsync()
+    public async Task<RateLimitException?> TakeAsync()
     {
         if (isTaken)
             return null;
@@ -29,7 +27,7 @@ internal sealed class HourlyLimit(Principal agent, int most, string what, Create
         var minutes = (seconds + 59) / 60;
         // An agent reads only the text, and has no sense of time but a clock.
         var then = string.Create(CultureInfo.InvariantCulture, $"{time.GetUtcNow().AddMinutes(minutes):HH:mm}");
-        return new Problem(ErrorKind.RateLimited, $"{agent.Text} has reached its limit of {most} {what} per hour. Try again in {minutes} min, at {then} UTC.") { RetryAfter = seconds };
+        return new RateLimitException($"{agent.Text} has reached its limit of {most} {what} per hour. Try again in {minutes} min, at {then} UTC.", seconds);
     }
 
     public void Keep() => isKept = true;

@@ -1,8 +1,7 @@
 using System.Collections.Concurrent;
 using Approvals.Domain;
-using Approvals.Host.Api.Errors;
 
-namespace Approvals.Host.Api.Binding;
+namespace Approvals.Application.Commands;
 
 /// <summary>The idempotency keys whose first request is still running on this node.</summary>
 public sealed class InFlightRequests
@@ -10,14 +9,14 @@ public sealed class InFlightRequests
     private readonly ConcurrentDictionary<(string Scope, Guid Id), bool> keys = new();
 
     /// <param name="id">The approval; <see cref="Guid.Empty"/> when the request does not act on one existing approval.</param>
-    /// <exception cref="ProblemException">The first request with this key has no answer yet (409).</exception>
+    /// <exception cref="RequestInFlightException">The first request with this key has no answer yet.</exception>
     public IDisposable? Enter(IdempotencyKey? key, Guid id)
     {
         if (key is null)
             return null;
         return keys.TryAdd((key.Scope, id), value: true)
             ? new Registration(keys, (key.Scope, id))
-            : throw new ProblemException(new Problem(ErrorKind.InFlight, "Another request with this Idempotency-Key is still in progress. Try again shortly.") { RetryAfter = 1 });
+            : throw new RequestInFlightException();
     }
 
     private sealed class Registration(ConcurrentDictionary<(string Scope, Guid Id), bool> keys, (string Scope, Guid Id) key) : IDisposable

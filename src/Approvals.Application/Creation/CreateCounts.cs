@@ -2,7 +2,7 @@ using Approvals.Application.Reading;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.Caching.Memory;
 
-namespace Approvals.Host.Operations;
+namespace Approvals.Application.Creation;
 
 /// <summary>
 /// Counts what a requester creates on all nodes together. The database counts. Each node asks it once a second at most for each requester, and adds what it has let through since. So a limit

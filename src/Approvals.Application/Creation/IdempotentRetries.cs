@@ -1,0 +1,62 @@
+using Approvals.Application.Gateway;
+using Approvals.Application.Journal;
+using Approvals.Application.Keys;
+using Approvals.Application.Reading;
+using Approvals.Application.Timers;
+using Approvals.Domain;
+using Approvals.Domain.People;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Application.Creation;
+
+/// <summary>Finds the approval that an idempotency key leads to, and decides whether a retried create may return it.</summary>
+public sealed class IdempotentRetries(IJournal journal, IApprovalReader reader, ICollectedDecisions collected, DatabaseClock clock)
+{
+    private static readonly Refusal KeyOfPreviousOwner = new(RefusalCode.IdempotencyKeyReused, "This Idempotency-Key was already used by a previous owner of your user name. Use a new key.");
+
+    /// <summary>Finds what the caller created earlier with the same key and body. The caller may have missed the first response, so later policy changes do not matter.</summary>
+    /// <returns>Null if the command is not a retry.</returns>
+    internal async Task<CommandResult?> FindAsync(CreateApprovalCommand command, MintedId minted, CancellationToken cancellationToken)
+    {
+        var caller = command.Caller;
+        if (command.Key is not { } key || !caller.Is(Roles.Requester))
+            return null;
+        Guid? id;
+        if (command.UntilCollected)
+            (id, key) = await ReserveUntilCollectedAsync(key, minted, cancellationToken);
+        else
+            id = (await journal.FindByKeyAsync(caller.Name.Text, key.Text, cancellationToken))?.Id;
+        return id is { } known && await reader.FindAsync(known, caller, cancellationToken) is { } approval
+            && !IsOfPreviousOwner(approval, caller) && approval.Keys.Contains(new IdempotencyRecord(key.Scope, key.BodyHash))
+            ? await VerifyAsync(command, new CommandResult(approval, null, Changed: false), cancellationToken)
+            : null;
+    }
+
+    /// <summary>Maps the caller's key to the minted id, unless the key already leads to an approval whose decision is not collected.</summary>
+    /// <returns>The approval's id and a key derived from that id. The caller's key is not stored with the approval, because it could then never be reused.</returns>
+    internal async Task<(Guid Id, IdempotencyKey Key)> ReserveUntilCollectedAsync(IdempotencyKey key, MintedId minted, CancellationToken cancellationToken)
+    {
+        var id = minted.IsReserved ? minted.Value : await collected.FindOpenAsync(key.Scope, minted.Value, cancellationToken);
+        minted.IsReserved = id == minted.Value;
+        var scope = $"{id:N}";
+        return (id, new IdempotencyKey(scope, scope, key.BodyHash));
+    }
+
+    /// <summary>Replaces the result with a refusal if the key led to another person's approval or to an expired approval.</summary>
+    internal async ValueTask<CommandResult> VerifyAsync(CreateApprovalCommand command, CommandResult result, CancellationToken cancellationToken)
+    {
+        if (result is not { Changed: false, Approval: { } earlier })
+            return result;
+        if (IsOfPreviousOwner(earlier, command.Caller))
+            return new CommandResult(null, KeyOfPreviousOwner, Changed: false);
+        if (earlier is not Approval.Decided decided || !clock.HasReached(decided.ValidUntil))
+            return result;
+        // An expired decision cannot be collected, so the key is released here.
+        if (command.UntilCollected)
+            await collected.CollectAsync(decided.Id, "expired", cancellationToken);
+        return new CommandResult(null, Refusal.Expired(decided), Changed: false);
+    }
+
+    /// <summary>Keys belong to user names, and a name can pass to another person.</summary>
+    private static bool IsOfPreviousOwner(Approval approval, Caller caller) => caller.Person is not null && !approval.IsRequester(caller);
+}
