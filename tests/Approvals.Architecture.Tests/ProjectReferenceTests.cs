@@ -13,8 +13,9 @@ public sealed class ProjectReferenceTests
         ["Approvals.Storage"] = ["Approvals.Domain", "Approvals.Application"],
         ["Approvals.Channels"] = ["Approvals.Domain", "Approvals.Application", "Approvals.Actors"],
         ["Approvals.Client"] = [],
-        ["Approvals.Host"] = ["Approvals.Domain", "Approvals.Application", "Approvals.Actors", "Approvals.Storage", "Approvals.Channels", "Approvals.Client"],
-        ["Approvals.Cli"] = ["Approvals.Client"],
+        ["Approvals.Agents"] = ["Approvals.Client"],
+        ["Approvals.Host"] = ["Approvals.Domain", "Approvals.Application", "Approvals.Actors", "Approvals.Storage", "Approvals.Channels", "Approvals.Client", "Approvals.Agents"],
+        ["Approvals.Cli"] = ["Approvals.Client", "Approvals.Agents"],
     };
 
     public static TheoryData<string> Projects => [.. Source.Projects];

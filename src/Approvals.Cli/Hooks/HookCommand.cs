@@ -1,11 +1,11 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Text.Json;
+using Approvals.Agents.Hooks;
+using Approvals.Agents.Requests;
 using Approvals.Cli.Arguments;
-using Approvals.Cli.Hooks.Calls;
 using Approvals.Cli.Hooks.Settings;
 using Approvals.Cli.Mcp;
-using Approvals.Cli.Mcp.Tools;
 using Approvals.Cli.Output;
 
 namespace Approvals.Cli.Hooks;

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Approvals.Cli.Mcp.Tools;
+using Approvals.Agents.ToolCalls;
 
 namespace Approvals.Cli.Mcp;
 

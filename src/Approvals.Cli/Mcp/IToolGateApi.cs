@@ -1,4 +1,4 @@
-using Approvals.Cli.Mcp.Tools;
+using Approvals.Agents.Requests;
 
 namespace Approvals.Cli.Mcp;
 

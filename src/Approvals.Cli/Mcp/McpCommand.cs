@@ -1,12 +1,10 @@
 using System.CommandLine;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Approvals.Agents.Mcp;
+using Approvals.Agents.Requests;
 using Approvals.Cli.Arguments;
-using Approvals.Cli.Mcp.Tools;
 using Approvals.Cli.Output;
-using Approvals.Cli.Service;
-using Approvals.Client;
-using Approvals.Client.Contracts;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
 
@@ -90,67 +88,5 @@ internal static class McpCommand
         await using var server = McpServer.Create(new StreamServerTransport(input.Stream, Console.OpenStandardOutput(), "approvals"), options);
         _ = input.PassAsync(cancellationToken);
         await server.RunAsync(cancellationToken);
-    }
-}
-
-/// <summary>Calls the service over HTTP, with the token of the command line.</summary>
-/// <param name="service">The same service, for the calls that the client does not have.</param>
-/// <param name="address">The root of the service, with a slash at the end.</param>
-internal sealed class ClientApi(ApprovalsClient client, ServiceApi service, Uri address) : IToolGateApi
-{
-    public Task<JsonElement> CreateAsync(JsonObject body, string idempotencyKey, CancellationToken cancellationToken) =>
-        CallAsync(() => service.CreateUntilCollectedAsync(body.Deserialize(ClientJson.Default.CreateApproval)!, idempotencyKey, cancellationToken));
-
-    public async Task<bool> CollectAsync(Guid id, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await CallAsync(() => service.PostAsync($"api/approvals/{id:D}/collect", ClientJson.Default.Approval, cancellationToken)).ConfigureAwait(false);
-            return true;
-        }
-        catch (RefusedException refused) when (refused.Code is "already-collected" or ErrorCodes.Forbidden)
-        {
-            return false;
-        }
-    }
-
-    public Task<JsonElement> GetAsync(Guid id, CancellationToken cancellationToken) => CallAsync(() => client.GetAsync(id, cancellationToken));
-
-    public async Task<JsonElement> WaitAsync(Guid id, TimeSpan limit, CancellationToken cancellationToken)
-    {
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        end.CancelAfter(limit);
-        try
-        {
-            return await CallAsync(() => client.WaitForDecisionAsync(id, end.Token)).ConfigureAwait(false);
-        }
-        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
-        {
-            return await GetAsync(id, cancellationToken).ConfigureAwait(false);
-        }
-    }
-
-    public Task<JsonElement> CancelAsync(Guid id, string? reason, CancellationToken cancellationToken) => CallAsync(() => client.CancelAsync(id, reason, cancellationToken));
-
-    public Task CommentAsync(Guid id, string text, CancellationToken cancellationToken) =>
-        CallAsync(() => client.CommentAsync(id, text, Guid.NewGuid().ToString("N"), cancellationToken));
-
-    public string PageOf(Guid id) => new Uri(address, $"approvals/{id:D}").AbsoluteUri;
-
-    private static async Task<JsonElement> CallAsync(Func<Task<Approval>> call)
-    {
-        try
-        {
-            return JsonSerializer.SerializeToElement(await call().ConfigureAwait(false), ClientJson.Default.Approval);
-        }
-        catch (ApprovalsException refused)
-        {
-            throw new RefusedException(refused.Code, refused.Problem?.Detail ?? refused.Message, refused.Problem?.Errors) { IsOutcomeUnknown = refused.OutcomeUnknown, Approval = refused.Problem?.Approval is { } known ? JsonSerializer.SerializeToElement(known, ClientJson.Default.Approval) : null };
-        }
-        catch (JsonException unknown)
-        {
-            // The only texts of a request that the client cannot send are those outside a fixed list, such as an unknown priority.
-            throw new RefusedException("invalid-request", $"{unknown.Path?.TrimStart('$', '.')} has an invalid value.");
-        }
     }
 }

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 
 namespace Approvals.Cli.Mcp;
@@ -25,5 +24,5 @@ internal sealed record Question(string Title, string Refused, JsonObject Context
     /// Hears once that people are asked. True: the client goes on with other work, so the question waits until they have decided, and ends when it is cancelled.
     /// Null: like false.
     /// </summary>
-    public Func<JsonElement, Task<bool>>? Asked { get; init; }
+    public Func<Task<bool>>? Asked { get; init; }
 }

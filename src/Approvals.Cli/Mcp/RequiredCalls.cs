@@ -1,7 +1,8 @@
 using System.Collections.Frozen;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Approvals.Cli.Mcp.Tools;
+using Approvals.Agents.Mcp;
+using Approvals.Agents.ToolCalls;
 using ModelContextProtocol;
 using ModelContextProtocol.Protocol;
 
@@ -80,7 +81,7 @@ internal sealed class RequiredCalls(
             }
         }
 
-        async Task<bool> WaitAsync(JsonElement approval)
+        async Task<bool> WaitAsync()
         {
             if (task is null && CallTasks.Understands(request))
                 task = await tasks.BeginAsync(request, end);

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Approvals.Cli.Mcp.Tools;
+using Approvals.Agents.ToolCalls;
 using ModelContextProtocol.Protocol;
 
 namespace Approvals.Cli.Mcp;

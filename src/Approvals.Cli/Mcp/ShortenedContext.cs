@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Approvals.Cli.Mcp.Tools;
+using Approvals.Agents.ToolCalls;
 using Approvals.Domain.Json;
 
 namespace Approvals.Cli.Mcp;

@@ -1,9 +1,10 @@
 using System.Collections.Concurrent;
 using System.IO.Enumeration;
-using System.Text.Json;
 using System.Text.Json.Nodes;
-using Approvals.Cli.Mcp.Tools;
-using Approvals.Domain.Json;
+using Approvals.Agents.Mcp;
+using Approvals.Agents.Requests;
+using Approvals.Agents.ToolCalls;
+using Approvals.Client.Contracts;
 using Approvals.Domain.Text;
 using ModelContextProtocol;
 
@@ -15,24 +16,16 @@ namespace Approvals.Cli.Mcp;
 /// </summary>
 internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimeProvider time)
 {
-    // Released versions store this reason and compare it, so its wording must not change.
-    private const string WithdrawalReason = "The agent that asked has ended.";
-
     /// <summary>Of a workflow and of a job.</summary>
     private const int LongestName = 200;
 
     /// <summary>A client that ends this process waits only for some seconds.</summary>
     private static readonly TimeSpan LongestEnd = TimeSpan.FromSeconds(4);
 
-    private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(10);
-
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
+    private readonly ApprovalLoop loop = new(api, GatedProxyCall.WithdrawalReason, Timeout.InfiniteTimeSpan, time);
 
     /// <summary>The keys of the requests for which a call waits at the moment.</summary>
     private readonly ConcurrentDictionary<string, bool> waiting = new(StringComparer.Ordinal);
-
-    /// <summary>The requests whose decision no call has heard, by their keys.</summary>
-    private readonly ConcurrentDictionary<string, Task<JsonElement>> open = new(StringComparer.Ordinal);
 
     /// <summary>The comments that are on their way, by their approvals.</summary>
     private readonly ConcurrentDictionary<Guid, Task> comments = new();
@@ -57,7 +50,8 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
             // The agent may give its reason in other words when it makes the call again.
             key = Reserve(HashOf(new JsonObject(body.Where(member => member.Key is not ("title" or "description")).Select(member => KeyValuePair.Create(member.Key, member.Value?.DeepClone())))));
             var contextHash = "sha256:" + HashOf(body["context"]!.AsObject());
-            return Judge(question.Refused, contextHash, await DecideAsync(question, body, key, contextHash, report, cancellationToken).ConfigureAwait(false));
+            var call = new GatedProxyCall(question, new RequestDraft(body, key, contextHash), new WaitStrategy.Once(options.Wait, report), time);
+            return Judge(question.Refused, contextHash, await loop.RunAsync(call, cancellationToken).ConfigureAwait(false));
         }
         catch (RefusedException failure)
         {
@@ -77,7 +71,7 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
     public async Task EndAsync()
     {
         using var end = new CancellationTokenSource(LongestEnd, time);
-        await Task.WhenAll([.. open.Values.Select(request => WithdrawAsync(request, end.Token)), .. comments.Values.Select(comment => TryAsync(() => comment.WaitAsync(end.Token)))])
+        await Task.WhenAll([loop.WithdrawOpenRequestsAsync(end.Token), .. comments.Values.Select(comment => TryAsync(() => comment.WaitAsync(end.Token)))])
             .ConfigureAwait(false);
     }
 
@@ -107,12 +101,6 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
     public static bool IsName(string? text) =>
         text is { Length: <= LongestName } && HiddenCharacters.HasVisible(text) && HiddenCharacters.MarkLine(text) == text && text.Trim() == text;
 
-    private Task WithdrawAsync(Task<JsonElement> request, CancellationToken cancellationToken) => TryAsync(async () =>
-    {
-        var approval = await request.WaitAsync(cancellationToken).ConfigureAwait(false);
-        await api.CancelAsync(IdOf(approval), WithdrawalReason, cancellationToken).ConfigureAwait(false);
-    });
-
     private static async Task TryAsync(Func<Task> call)
     {
         try
@@ -121,7 +109,7 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
         }
         catch (Exception failure) when (failure is RefusedException or OperationCanceledException)
         {
-            // It was decided at this moment, or the service does not answer: then its deadline ends a request, and a comment is missing.
+            // A comment is optional, so a failure is ignored.
         }
     }
 
@@ -135,82 +123,9 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
         }
     }
 
-    /// <returns>The request, which is still pending when the time is over. An approval is for this call alone.</returns>
-    private async Task<JsonElement> DecideAsync(
-        Question question, JsonObject body, string key, string contextHash, Func<ProgressNotificationValue, Task>? report, CancellationToken cancellationToken)
+    private Verdict Judge(string refused, string contextHash, Approval approval)
     {
-        var goesOn = question.GoesOn;
-        while (true)
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-            var isKnown = open.ContainsKey(key);
-            // It is not cancelled with the call, because only its answer tells what to withdraw.
-            var request = open[key] = api.AskAsync(body, key, contextHash, CancellationToken.None);
-            JsonElement found, approval;
-            bool isCollected;
-            try
-            {
-                found = await request.WaitAsync(cancellationToken).ConfigureAwait(false);
-                if (StatusOf(found) == "pending")
-                    goesOn = goesOn || (question.Asked is { } asked && await asked(found).ConfigureAwait(false));
-                approval = StatusOf(found) == "pending" ? await WaitAsync(found, goesOn, report, cancellationToken).ConfigureAwait(false) : found;
-                if (StatusOf(approval) == "pending")
-                    return approval;
-                isCollected = await api.CollectAsync(IdOf(approval), cancellationToken).ConfigureAwait(false);
-            }
-            catch (RefusedException late) when (late.Code == "expired" && request.IsCompletedSuccessfully)
-            {
-                // It was approved, and expired before this process was told. Created again, the request finds that out and asks anew.
-                continue;
-            }
-            catch (OperationCanceledException) when (goesOn)
-            {
-                await WithdrawAsync(request, CancellationToken.None).ConfigureAwait(false);
-                open.TryRemove(key, out _);
-                throw;
-            }
-
-            open.TryRemove(key, out _);
-            // Another process may have asked for the same call. It takes an approval away, and when it ends it withdraws the request.
-            var isForOther = StatusOf(approval) == "approved" ? !isCollected : StatusOf(approval) == "cancelled" && ReasonOf(approval) == WithdrawalReason;
-            if (!isForOther && !(StatusOf(found) != "pending" && IsOutdated(found, isKnown)))
-                return approval;
-        }
-    }
-
-    /// <summary>Whether a decision was made for an earlier call that never heard it, and counts no more.</summary>
-    /// <param name="isKnown">Whether this process has asked for it.</param>
-    private bool IsOutdated(JsonElement approval, bool isKnown)
-    {
-        var isOver = approval.GetProperty("deadline") is { ValueKind: JsonValueKind.String } deadline && deadline.GetDateTimeOffset() <= time.GetUtcNow();
-        return isOver && (StatusOf(approval) == "approved" || !isKnown);
-    }
-
-    /// <param name="goesOn">Whether the client goes on with other work, so that nothing limits the wait and nobody reads of its progress.</param>
-    private async Task<JsonElement> WaitAsync(JsonElement approval, bool goesOn, Func<ProgressNotificationValue, Task>? report, CancellationToken cancellationToken)
-    {
-        while (goesOn && StatusOf(approval) == "pending")
-        {
-            try
-            {
-                approval = await api.WaitAsync(IdOf(approval), LongestWait, cancellationToken).ConfigureAwait(false);
-            }
-            catch (RefusedException away) when (away.IsOutcomeUnknown)
-            {
-                // The service restarts, and people may take hours.
-                await Task.Delay(Pause, time, cancellationToken).ConfigureAwait(false);
-            }
-        }
-
-        if (goesOn)
-            return approval;
-        var wait = api.WaitAsync(IdOf(approval), options.Wait, cancellationToken);
-        return await (report is null ? wait : WaitProgress.ReportAsync(wait, approval, options.Wait, time, report, cancellationToken)).ConfigureAwait(false);
-    }
-
-    private Verdict Judge(string refused, string contextHash, JsonElement approval)
-    {
-        var page = api.PageOf(IdOf(approval));
+        var page = api.PageOf(approval.Id);
         var state = ApprovalState.Of(approval, null, page, time.GetUtcNow());
         var refusal = state switch
         {
@@ -218,7 +133,7 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
             { Status: "approved" } => $"{page} is for a different call.",
             { Status: "pending" } => $"the request is still pending. Call the tool again with exactly the same arguments to keep waiting. Approvers can decide at {page}",
             { Decision.ByPeople: true } => $"{state.Status} by a person. Feedback: {WordsIn(state) ?? "none."} Do not retry with these arguments unless the approvers or the user ask you to.",
-            _ => $"{state.Status} automatically ({state.Decision?.Cause}), not by a person. Reason: {ReasonOf(approval) ?? "none given."} Do not retry with these arguments unless the user asks you to.",
+            _ => $"{state.Status} automatically ({state.Decision?.Cause}), not by a person. Reason: {state.Decision?.Reason ?? "none given."} Do not retry with these arguments unless the user asks you to.",
         };
         return refusal is null ? new Verdict(null, state) : new Verdict($"{refused}: {refusal}", state with { MayProceed = false, Next = $"{refused}: {refusal}" });
     }
@@ -236,18 +151,11 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
     {
         try
         {
-            return CanonicalJson.Hash(JsonSerializer.SerializeToElement(value, ToolJson.Options));
+            return ToolJson.Hash(value);
         }
         catch (FormatException)
         {
             throw new RefusedException("invalid-request", "The arguments contain a string or number that cannot be represented in canonical JSON.");
         }
     }
-
-    private static Guid IdOf(JsonElement approval) => approval.GetProperty("id").GetGuid();
-
-    private static string? ReasonOf(JsonElement decided) =>
-        decided.GetProperty("decision").TryGetProperty("reason", out var reason) && reason.ValueKind == JsonValueKind.String ? reason.GetString() : null;
-
-    private static string StatusOf(JsonElement approval) => approval.GetProperty("status").GetString()!;
 }

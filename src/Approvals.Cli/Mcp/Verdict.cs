@@ -1,4 +1,4 @@
-using Approvals.Cli.Mcp.Tools;
+using Approvals.Agents.Mcp;
 
 namespace Approvals.Cli.Mcp;
 

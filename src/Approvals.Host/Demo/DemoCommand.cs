@@ -1,3 +1,5 @@
+extern alias AgentsLibrary;
+
 using System.Globalization;
 using System.Net.Http.Headers;
 using System.Text;
@@ -5,9 +7,9 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using Approvals.Cli.Mcp.Tools;
 using Approvals.Host.Auth.Tokens;
 using Approvals.Host.Configuration;
+using AgentsLibrary::Approvals.Agents.ToolCalls;
 
 namespace Approvals.Host.Demo;
 

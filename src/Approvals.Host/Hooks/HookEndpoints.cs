@@ -1,5 +1,6 @@
+extern alias AgentsLibrary;
+
 using System.Globalization;
-using Approvals.Cli.Hooks.Calls;
 using Approvals.Host.Api;
 using Approvals.Host.Api.Binding;
 using Approvals.Host.Api.Errors;
@@ -8,6 +9,7 @@ using Approvals.Host.Api.Queries;
 using Approvals.Host.Auth;
 using Approvals.Host.Mcp;
 using Approvals.Host.Operations;
+using AgentsLibrary::Approvals.Agents.Hooks;
 
 namespace Approvals.Host.Hooks;
 

@@ -1,10 +1,11 @@
+extern alias AgentsLibrary;
+
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Application.Commands;
 using Approvals.Application.Gateway;
 using Approvals.Application.Reading;
-using Approvals.Cli.Mcp.Tools;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -16,6 +17,10 @@ using Approvals.Host.Api.Errors;
 using Approvals.Host.Auth;
 using Approvals.Host.Operations;
 using ModelContextProtocol.Protocol;
+using AgentsLibrary::Approvals.Agents.Mcp;
+using AgentsLibrary::Approvals.Agents.Requests;
+using AgentsLibrary::Approvals.Agents.ToolCalls;
+using ApprovalContract = Approvals.Client.Contracts.Approval;
 
 namespace Approvals.Host.Mcp;
 
@@ -69,7 +74,7 @@ internal sealed class ApprovalApi(HttpContext context) : IApprovalApi
 
     private Caller Caller => context.GetRequiredCaller();
 
-    public Task<JsonElement> CreateAsync(JsonObject body, string idempotencyKey, CancellationToken cancellationToken) => AnswerAsync(async () =>
+    public Task<ApprovalContract> CreateAsync(JsonObject body, string idempotencyKey, CancellationToken cancellationToken) => AnswerAsync(async () =>
     {
         var json = StrictJson.Parse(JsonSerializer.SerializeToUtf8Bytes(body, ToolJson.Options));
         var key = IdempotencyKeyHeader.Scope(idempotencyKey, Caller, CreateRoute, BodyReader.Hash(json));
@@ -77,10 +82,10 @@ internal sealed class ApprovalApi(HttpContext context) : IApprovalApi
         return ApprovalIn(await services.GetRequiredService<HttpCommands>().CreateAsync(request, headers: null, cancellationToken));
     });
 
-    public Task<JsonElement> GetAsync(Guid id, CancellationToken cancellationToken) => AnswerAsync(async () =>
+    public Task<ApprovalContract> GetAsync(Guid id, CancellationToken cancellationToken) => AnswerAsync(async () =>
         await services.GetRequiredService<IApprovalReader>().FindAsync(id, Caller, cancellationToken) ?? throw new ProblemException(Problems.NotFound));
 
-    public async Task<JsonElement> WaitAsync(Guid id, TimeSpan limit, CancellationToken cancellationToken)
+    public async Task<ApprovalContract> WaitAsync(Guid id, TimeSpan limit, CancellationToken cancellationToken)
     {
         // No longer than a long poll, because proxies end a request that is silent for more than that.
         var seen = await services.GetRequiredService<DecisionWait>().ForAsync(id, context, limit < DecisionWait.Longest ? limit : DecisionWait.Longest);
@@ -90,7 +95,7 @@ internal sealed class ApprovalApi(HttpContext context) : IApprovalApi
         return seen.IsPending ? await GetAsync(id, cancellationToken) : await AnswerAsync(() => Task.FromResult<Approval>(seen.Decided ?? throw new ProblemException(Problems.NotFound)));
     }
 
-    public Task<JsonElement> CancelAsync(Guid id, string? reason, CancellationToken cancellationToken) => AnswerAsync(async () =>
+    public Task<ApprovalContract> CancelAsync(Guid id, string? reason, CancellationToken cancellationToken) => AnswerAsync(async () =>
     {
         var (body, errors) = (new CancelBody(reason, null), new ValidationErrors());
         body.Check(errors);
@@ -122,11 +127,11 @@ internal sealed class ApprovalApi(HttpContext context) : IApprovalApi
     private static Approval ApprovalIn(CommandResult result) =>
         result.Refusal is { } refusal ? throw new ProblemException(Problems.Of(refusal, result.Approval)) : result.Approval!;
 
-    private async Task<JsonElement> AnswerAsync(Func<Task<Approval>> call)
+    private async Task<ApprovalContract> AnswerAsync(Func<Task<Approval>> call)
     {
         try
         {
-            return JsonSerializer.SerializeToElement(ApprovalView.Of(await call()), ApiJson.TypeInfo<ApprovalView>());
+            return ApprovalJson.Parse(JsonSerializer.SerializeToUtf8Bytes(ApprovalView.Of(await call()), ApiJson.TypeInfo<ApprovalView>()));
         }
         catch (Exception failure) when (failure is not OperationCanceledException && Problems.Of(failure) is { Kind: var kind } problem && kind != ErrorKind.Internal)
         {

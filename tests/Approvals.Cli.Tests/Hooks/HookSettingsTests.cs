@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Approvals.Cli.Hooks.Calls;
+using Approvals.Agents.Hooks;
 using Approvals.Cli.Hooks.Settings;
 using Approvals.Cli.Tests.Support;
 

@@ -1,5 +1,5 @@
+using Approvals.Agents.ToolCalls;
 using Approvals.Cli.Mcp;
-using Approvals.Cli.Mcp.Tools;
 using ModelContextProtocol;
 
 namespace Approvals.Cli.Tests.Mcp;

@@ -1,7 +1,7 @@
 using System.IO.Pipelines;
 using System.Text.Json;
+using Approvals.Agents.Tests.Support;
 using Approvals.Cli.Mcp;
-using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 using ModelContextProtocol.Client;
 using ModelContextProtocol.Protocol;

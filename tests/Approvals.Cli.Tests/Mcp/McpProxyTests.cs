@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using System.Threading.Channels;
+using Approvals.Agents.Tests.Support;
 using Approvals.Cli.Mcp;
-using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 using ModelContextProtocol.Protocol;
 

@@ -2,9 +2,10 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Approvals.Agents.Requests;
+using Approvals.Agents.Tests.Support;
+using Approvals.Agents.ToolCalls;
 using Approvals.Cli.Mcp;
-using Approvals.Cli.Mcp.Tools;
-using Approvals.Cli.Tests.Support;
 
 namespace Approvals.Cli.Tests.Mcp;
 
@@ -29,6 +30,14 @@ public sealed class ToolGateTests
         api.Decide("approved");
         (await gate.AskAsync(Call)).ShouldBeNull();
         api.Approvals.Count.ShouldBe(1);
+    }
+
+    /// <summary>A call that was pending before an upgrade must find its request again.</summary>
+    [Fact]
+    public async Task Idempotency_key_is_stable_across_versions()
+    {
+        await Gate().AskAsync(Call);
+        api.Keys.ShouldBe(["mcp-proxy-543a1f6ceb419568e36373d6d782e94c8b943a242da288aa2375a2a0a30dca54-1"]);
     }
 
     [Fact]

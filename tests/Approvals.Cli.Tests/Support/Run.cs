@@ -1,3 +1,5 @@
+using Approvals.Agents.Tests.Support;
+
 namespace Approvals.Cli.Tests.Support;
 
 /// <summary>What one call of the tool has printed, and its exit code.</summary>

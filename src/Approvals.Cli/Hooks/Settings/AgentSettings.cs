@@ -1,4 +1,4 @@
-using Approvals.Cli.Hooks.Calls;
+using Approvals.Agents.Hooks;
 
 namespace Approvals.Cli.Hooks.Settings;
 

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Text.Json;
+using Approvals.Agents.Hooks;
+using Approvals.Agents.ToolCalls;
 using Approvals.Cli.Arguments;
-using Approvals.Cli.Hooks.Calls;
-using Approvals.Cli.Mcp.Tools;
 
 namespace Approvals.Cli.Hooks.Settings;
 

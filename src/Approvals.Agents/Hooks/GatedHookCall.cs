@@ -1,0 +1,59 @@
+using System.Text.Json.Nodes;
+using Approvals.Agents.Requests;
+using Approvals.Agents.ToolCalls;
+using Approvals.Client.Contracts;
+
+namespace Approvals.Agents.Hooks;
+
+/// <summary>The rules of <see cref="ApprovalLoop"/> for a hook. The request stays open only while the hook waits, and approvers see that deadline.</summary>
+/// <param name="body">The request body. Each attempt sets its <c>waitsForMs</c>.</param>
+/// <param name="wait">How long approvers have to decide.</param>
+/// <param name="onPending">Called with the ID of a request before the hook waits for it.</param>
+internal sealed class GatedHookCall(HookCall call, JsonObject body, TimeSpan wait, Action<Guid> onPending, TimeProvider time) : IGatedCall
+{
+    // Released versions store these reasons and compare them, so their wording must not change.
+    public const string HookEndedReason = "The agent no longer waits for an answer.";
+    private const string DeadlineReason = "Nobody decided while the agent waited.";
+
+    /// <summary>How long the server has to time the request out before the hook withdraws it.</summary>
+    private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(1);
+
+    /// <summary>A monotonic timestamp. After a change of the system clock, the hook could outwait its agent, which then runs the tool.</summary>
+    private readonly long startedAt = time.GetTimestamp();
+
+    public WaitStrategy WaitStrategy => new WaitStrategy.UntilDeadline(startedAt, wait + GracePeriod, DeadlineReason);
+
+    public bool RetriesExpiredApproval => false;
+
+    /// <summary>Whether the request ended only because a hook stopped waiting for it.</summary>
+    public static bool IsUnanswered(Approval decided) =>
+        IsTimedOut(decided) || decided is { Status: ApprovalStatus.Cancelled, Decision.Reason: HookEndedReason or DeadlineReason };
+
+    public RequestDraft NextDraft(CancellationToken cancellationToken)
+    {
+        // Whole seconds give a retried call the same key.
+        body["waitsForMs"] = 1000 * (long)Math.Max(1, Math.Ceiling((wait - time.GetElapsedTime(startedAt)).TotalSeconds));
+        return new RequestDraft(body, "hook-" + ToolJson.Hash(new JsonObject { ["body"] = body.DeepClone(), ["session"] = call.Session, ["id"] = call.Id }));
+    }
+
+    public Task OnPendingAsync(Approval pending)
+    {
+        onPending(pending.Id);
+        return Task.CompletedTask;
+    }
+
+    /// <remarks>A call with an ID can find its decision again. Without an ID, the next identical call needs a new approval.</remarks>
+    public bool ShouldCollect(Approval decided) => call.Id is null || IsUnanswered(decided);
+
+    public bool Accepts(RequestOutcome outcome)
+    {
+        var isFromEarlierHook = !outcome.WasPending && outcome.Decided.Decision?.Cause is not (DecisionCauses.Auto or DecisionCauses.Allowance);
+        // If another hook for the same call gave up, this hook asks again while it has time left.
+        if (IsUnanswered(outcome.Decided))
+            return (IsTimedOut(outcome.Decided) && !isFromEarlierHook) || time.GetElapsedTime(startedAt) >= wait;
+        // Without an ID, an existing decision belongs to an earlier call whose hook was killed.
+        return call.Id is not null || !isFromEarlierHook;
+    }
+
+    private static bool IsTimedOut(Approval decided) => decided is { Status: ApprovalStatus.Rejected, Decision.Cause: DecisionCauses.Timeout };
+}

@@ -1,0 +1,15 @@
+namespace Approvals.Agents.Hooks;
+
+/// <param name="Wait">How long people have to decide.</param>
+/// <param name="WhenLate">What the agent is told after that: <see cref="HookVerdict.Refuse"/> or <see cref="HookVerdict.AskThere"/>.</param>
+public sealed record HookOptions(TimeSpan Wait, HookVerdict WhenLate)
+{
+    /// <summary>The named policy to ask under; null: the only one that is meant for this key, if there is one.</summary>
+    public string? Policy { get; init; }
+
+    /// <summary>Principals; empty: every approver of the service.</summary>
+    public IReadOnlyList<string> Approvers { get; init; } = [];
+
+    /// <summary>Whether tools that are known to be read-only are left to the agent's own permissions.</summary>
+    public bool SkipsReadOnly { get; init; }
+}

@@ -1,0 +1,138 @@
+using System.ComponentModel;
+using System.Text.Json;
+using Approvals.Agents.Requests;
+using Approvals.Agents.ToolCalls;
+using Approvals.Client.Contracts;
+
+namespace Approvals.Agents.Mcp;
+
+/// <summary>What every tool returns: the part of an approval that an agent needs. The descriptions are part of the output schema.</summary>
+public sealed record ApprovalState
+{
+    [Description("The request ID. Pass it to the other tools.")]
+    public required Guid Id { get; init; }
+
+    [Description("pending, approved, rejected or cancelled.")]
+    public required string Status { get; init; }
+
+    [Description("True only if the request is approved and, for a tool call, the call you passed matches the approved call. It is true in only one response, so proceed when you see it.")]
+    public bool MayProceed { get; init; }
+
+    [Description("What to do next.")]
+    public string Next { get; init; } = "";
+
+    public required string Title { get; init; }
+
+    [Description("The SHA-256 hash of the context in canonical JSON (RFC 8785), prefixed with sha256:. The context includes the tool call, if any.")]
+    public required string ContextHash { get; init; }
+
+    [Description("The URL of the page where approvers decide.")]
+    public string Url { get; init; } = "";
+
+    public ApprovalProgress? Progress { get; init; }
+
+    [Description("The request is rejected if it is still pending at this time.")]
+    public DateTimeOffset? Deadline { get; init; }
+
+    [Description("When the approval expires. Omitted if it never expires or the request is not approved.")]
+    public DateTimeOffset? ValidUntil { get; init; }
+
+    [Description("Omitted while the request is pending.")]
+    public ApprovalDecision? Decision { get; init; }
+
+    [Description("The approvers' votes and comments.")]
+    public IReadOnlyList<ApprovalVote> Votes { get; init; } = [];
+
+    /// <summary>Returns the state of an approval as an agent sees it.</summary>
+    /// <param name="call">The call that the agent is about to make; null when it named none.</param>
+    /// <param name="now">By the clock of this machine.</param>
+    /// <exception cref="RefusedException">The call is not the one in the approval.</exception>
+    /// <remarks>An approval counts once, so who shows this state has to collect the decision.</remarks>
+    public static ApprovalState Of(Approval approval, ToolCall? call, string url, DateTimeOffset now)
+    {
+        var state = new ApprovalState
+        {
+            Id = approval.Id,
+            Status = ApprovalJson.NameOf(approval.Status),
+            Title = approval.Title,
+            ContextHash = approval.ContextHash ?? "",
+            Url = url,
+            Progress = approval.Progress is { } progress ? new ApprovalProgress(progress.Approved, progress.Required, progress.WaitingOn) : null,
+            Deadline = approval.Deadline,
+            ValidUntil = approval.ValidUntil,
+            Decision = approval.Decision is { } decision ? DecisionOf(decision) : null,
+            Votes = [.. approval.Votes.Select(VoteOf)],
+        };
+        if (call is not null && !call.IsFrozenIn(approval))
+            throw new RefusedException("tool-call-changed", $"This tool call does not match the call in request {state.Id}. Do not make it. Make exactly the call you submitted, or call request_approval for the new call.");
+        var isUnchecked = call is null && ToolCall.IsPartOf(approval);
+        var hasExpired = state.ValidUntil <= now;
+        return state with
+        {
+            MayProceed = state.Status == "approved" && !isUnchecked && !hasExpired,
+            Next = state.Status switch
+            {
+                "pending" => "Still pending: call wait_for_approval with this id until the status is no longer pending. Do not proceed yet.",
+                "approved" when hasExpired => "Approved, but the approval has expired: call request_approval again.",
+                "approved" when isUnchecked => "Approved for one exact tool call: pass that call as toolCall to get_approval before you make it.",
+                "approved" => "Approved: perform exactly the approved action, once.",
+                "cancelled" when state.Decision?.SupersededBy is { } newer => $"Superseded by the newer request {newer}: do not proceed.",
+                "cancelled" => "Cancelled: do not proceed.",
+                _ when state.Decision?.ByPeople == true => "Rejected by a person: do not proceed. Follow the feedback in the reason and comments, and tell the user.",
+                _ => "Rejected automatically, not by a person: do not proceed, and tell the user the cause.",
+            },
+        };
+    }
+
+    private static ApprovalDecision DecisionOf(Decision decision) => new()
+    {
+        Outcome = ApprovalJson.NameOf(decision.Outcome),
+        Cause = decision.Cause,
+        By = decision.By,
+        Reason = decision.Reason,
+        Inputs = decision.Inputs is { ValueKind: JsonValueKind.Object } inputs
+            ? inputs.EnumerateObject().ToDictionary(input => input.Name, input => input.Value, StringComparer.Ordinal)
+            : null,
+        At = decision.At,
+        SupersededBy = decision.SupersededBy,
+    };
+
+    private static ApprovalVote VoteOf(Vote vote) => new() { By = vote.By, Verdict = ApprovalJson.NameOf(vote.Verdict), Reason = vote.Reason, Comment = vote.Comment };
+}
+
+public sealed record ApprovalProgress(int Approved, int Required, [property: Description("The approvers who have not voted yet.")] IReadOnlyList<string> WaitingOn);
+
+public sealed record ApprovalDecision
+{
+    public required string Outcome { get; init; }
+
+    [Description("votes, timeout, auto, allowance (pre-approved with an earlier, similar request), cancel, superseded (by a newer request), override or unreachable.")]
+    public required string Cause { get; init; }
+
+    public IReadOnlyList<string> By { get; init; } = [];
+
+    [Description("True if a person decided, in which case the reason and comments are feedback for you. False if the decision was automatic, such as a timeout.")]
+    public bool ByPeople => By.Any(name => name.StartsWith("user:", StringComparison.Ordinal));
+
+    public string? Reason { get; init; }
+
+    [Description("The input values that the approver provided.")]
+    public IReadOnlyDictionary<string, JsonElement>? Inputs { get; init; }
+
+    public required DateTimeOffset At { get; init; }
+
+    [Description("The newer request that replaced this one.")]
+    public Guid? SupersededBy { get; init; }
+}
+
+public sealed record ApprovalVote
+{
+    public required string By { get; init; }
+
+    [Description("approve or reject.")]
+    public required string Verdict { get; init; }
+
+    public string? Reason { get; init; }
+
+    public string? Comment { get; init; }
+}

@@ -1,0 +1,258 @@
+using System.Collections.Concurrent;
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Approvals.Agents.Requests;
+using Approvals.Agents.ToolCalls;
+using Approvals.Client.Contracts;
+using ModelContextProtocol;
+using ModelContextProtocol.Protocol;
+using ModelContextProtocol.Server;
+
+namespace Approvals.Agents.Mcp;
+
+/// <summary>
+/// The tools with which an agent asks people for approval. None of them decides, and no argument does: an automatic approval, an approval by timeout
+/// and a vote on an own request cannot be asked for here.
+/// </summary>
+public sealed class ApprovalTools(IApprovalApi api, TimeProvider time)
+{
+    public const string Instructions =
+        "Request approval before any action that needs a human decision: call request_approval, then call wait_for_approval until the status is no longer pending. "
+        + "Proceed only when mayProceed is true. It is true only once: each approval covers one run, and the next run needs a new request. You cannot approve requests yourself.";
+
+    /// <summary>Some agents ask once more before they act, and would otherwise take this for a refusal.</summary>
+    private const string ToldBefore =
+        "Approved, but already reported: mayProceed is true only once. If you received that earlier response and have not performed the action yet, perform it now, once. Otherwise, call request_approval again.";
+
+    private static readonly Tool Request = Define<RequestArguments>(
+        "request_approval", "Request approval", new ToolAnnotations { ReadOnlyHint = false, DestructiveHint = false, IdempotentHint = false, OpenWorldHint = true },
+        "Requests human approval for an action before you perform it. Returns immediately. While the status is pending, call wait_for_approval with the id. To request approval for a tool call, pass the exact call as toolCall. "
+        + "Approvers see the call, and the approval covers only that call. The request is rejected if it times out. Each approval is single-use: create a new request before you repeat the action.");
+
+    private static readonly Tool Get = Define<GetArguments>(
+        "get_approval", "Get approval", new ToolAnnotations { ReadOnlyHint = true, OpenWorldHint = true },
+        "Returns the current state of a request without waiting. Pass the tool call you are about to make as toolCall. Returns an error if it differs from the call you submitted.");
+
+    private static readonly Tool Wait = Define<WaitArguments>(
+        "wait_for_approval", "Wait for approval", new ToolAnnotations { ReadOnlyHint = true, OpenWorldHint = true },
+        "Waits for a decision and returns the request. If waitSeconds elapses first, the status is pending and you should call this tool again. Pass the tool call you are about to "
+        + "make as toolCall. Returns an error if it differs from the call you submitted.");
+
+    private static readonly Tool Cancel = Define<CancelArguments>(
+        "cancel_approval", "Cancel approval", new ToolAnnotations { ReadOnlyHint = false, DestructiveHint = true, IdempotentHint = true, OpenWorldHint = true },
+        "Cancels one of your pending requests that you no longer need.");
+
+    /// <summary>The keys of requests that may exist although no answer came, by the request.</summary>
+    private readonly ConcurrentDictionary<string, string> lost = new(StringComparer.Ordinal);
+
+    public IEnumerable<McpServerTool> All =>
+    [
+        new ApprovalTool<RequestArguments>(Request, RequestAsync),
+        new ApprovalTool<GetArguments>(Get, GetAsync),
+        new ApprovalTool<WaitArguments>(Wait, WaitAsync),
+        new ApprovalTool<CancelArguments>(Cancel, CancelAsync),
+    ];
+
+    private async Task<ApprovalState> RequestAsync(RequestArguments arguments, RequestContext<CallToolRequestParams> request, CancellationToken cancellationToken)
+    {
+        if (arguments.IdempotencyKey is { } key && (key.Length is 0 or > 255 || key.AsSpan().ContainsAnyExceptInRange('!', '~')))
+            throw new RefusedException("invalid-request", "idempotencyKey must be 1 to 255 visible ASCII characters.");
+        var body = JsonSerializer.SerializeToNode(arguments with { ToolCall = null, IdempotencyKey = null }, ToolJson.Options)!.AsObject();
+        if (arguments.ToolCall is { } call)
+            body["context"] = call.AddTo(body["context"]?.DeepClone().AsObject() ?? []);
+        // The service's default may be to approve, and an agent could choose a short timeout.
+        body["timeoutAction"] = "reject";
+        var approval = await CreateAsync(body, arguments.IdempotencyKey, cancellationToken).ConfigureAwait(false);
+        var state = await ShowAsync(approval, arguments.ToolCall, cancellationToken).ConfigureAwait(false);
+        // Because another process with this key was told the approval after we had found it, the key asks anew.
+        return arguments.IdempotencyKey is not null && WasToldBefore(state)
+            ? await ShowAsync(await CreateAsync(body, arguments.IdempotencyKey, cancellationToken).ConfigureAwait(false), arguments.ToolCall, cancellationToken).ConfigureAwait(false)
+            : state;
+    }
+
+    /// <summary>Without a key of the model each call asks anew, but the repeat of a call whose answer was lost.</summary>
+    private async Task<Approval> CreateAsync(JsonObject body, string? idempotencyKey, CancellationToken cancellationToken)
+    {
+        var text = body.ToJsonString(ToolJson.Options);
+        var key = idempotencyKey ?? (lost.TryRemove(text, out var earlier) ? earlier : Guid.NewGuid().ToString("N"));
+        try
+        {
+            return await api.AskAsync(body, key, contextHash: null, cancellationToken).ConfigureAwait(false);
+        }
+        catch (RefusedException unknown) when (unknown.IsOutcomeUnknown)
+        {
+            lost[text] = key;
+            // It is told too, because over HTTP the repeat can reach another node.
+            throw new RefusedException(unknown.Code, $"{unknown.Message} The request may have been created. Retry with the idempotencyKey {key} to avoid creating a duplicate.");
+        }
+        catch
+        {
+            // Also after a refusal, such as of too many requests: the attempt before it may have got no answer.
+            lost[text] = key;
+            throw;
+        }
+    }
+
+    private async Task<ApprovalState> GetAsync(GetArguments arguments, RequestContext<CallToolRequestParams> request, CancellationToken cancellationToken) =>
+        await ShowAsync(await api.GetAsync(arguments.Id, cancellationToken).ConfigureAwait(false), arguments.ToolCall, cancellationToken).ConfigureAwait(false);
+
+    private async Task<ApprovalState> WaitAsync(WaitArguments arguments, RequestContext<CallToolRequestParams> request, CancellationToken cancellationToken)
+    {
+        var limit = TimeSpan.FromSeconds(Math.Clamp(arguments.WaitSeconds ?? WaitArguments.Default, 0, WaitArguments.Longest));
+        // Read first, because a changed call is refused at once and not after the wait.
+        var approval = await api.GetAsync(arguments.Id, cancellationToken).ConfigureAwait(false);
+        var state = await ShowAsync(approval, arguments.ToolCall, cancellationToken).ConfigureAwait(false);
+        if (state.Status != "pending" || limit == TimeSpan.Zero)
+            return state;
+        Func<ProgressNotificationValue, Task>? report = request.Params?.ProgressToken is { } token
+            ? value => request.Server.NotifyProgressAsync(token, value, cancellationToken: cancellationToken)
+            : null;
+        var latest = await new WaitStrategy.Once(limit, report).WaitAsync(api, approval, time, cancellationToken).ConfigureAwait(false);
+        return await ShowAsync(latest, arguments.ToolCall, cancellationToken).ConfigureAwait(false);
+    }
+
+    private async Task<ApprovalState> CancelAsync(CancelArguments arguments, RequestContext<CallToolRequestParams> request, CancellationToken cancellationToken) =>
+        await ShowAsync(await api.CancelAsync(arguments.Id, arguments.Reason, cancellationToken).ConfigureAwait(false), null, cancellationToken).ConfigureAwait(false);
+
+    private async Task<ApprovalState> ShowAsync(Approval approval, ToolCall? call, CancellationToken cancellationToken)
+    {
+        var state = ApprovalState.Of(approval, call, api.PageOf(approval.Id), time.GetUtcNow());
+        // An approval that may not be used yet is not told yet. Any other decision is, so that the key of its request asks anew.
+        if (state is { Status: "pending" } or { Status: "approved", MayProceed: false } || await api.CollectAsync(state.Id, cancellationToken).ConfigureAwait(false) || !state.MayProceed)
+            return state;
+        return state with { MayProceed = false, Next = ToldBefore };
+    }
+
+    private static bool WasToldBefore(ApprovalState state) => ReferenceEquals(state.Next, ToldBefore);
+
+    private static Tool Define<TArguments>(string name, string title, ToolAnnotations annotations, string description) => new()
+    {
+        Name = name,
+        Title = title,
+        Description = description,
+        Annotations = annotations,
+        InputSchema = ToolSchema.Of<TArguments>(),
+        OutputSchema = ToolSchema.Of<ApprovalState>(),
+    };
+}
+
+/// <summary>The arguments of <c>request_approval</c>. Their names and limits are those of <c>POST /api/approvals</c>.</summary>
+internal sealed record RequestArguments
+{
+    [Description("A one-line summary of what you want to do.")]
+    [MaxLength(200)]
+    public required string Title { get; init; }
+
+    [Description("Why the action is needed, what it affects, and how to undo it, in Markdown.")]
+    public string? Description { get; init; }
+
+    [Description("Data for approvers to review, such as the environment, amount or version.")]
+    public IReadOnlyDictionary<string, JsonElement>? Context { get; init; }
+
+    [Description("The exact tool call you will make once it is approved.")]
+    public ToolCall? ToolCall { get; init; }
+
+    [Description("The named policy to use. It sets the approvers and the deadline, so omit the fields it sets. Default: the policy assigned to you, if there is exactly one.")]
+    public string? Policy { get; init; }
+
+    [Description("Who can approve: user:NAME, group:NAME or service:NAME. Default: any approver.")]
+    public IReadOnlyList<string>? Approvers { get; init; }
+
+    [Description("The number of approvals required. Default: 1.")]
+    [Range(1, 500)]
+    public int? RequireMinApprovers { get; init; }
+
+    [Description("The timeout in milliseconds, after which a pending request is rejected. Default: the server setting.")]
+    [Range(1, 315_360_000_000)]
+    public long? TimeoutMs { get; init; }
+
+    [Description("Up to 50 fields for approvers to fill in, such as a ticket number. The values are returned in decision.inputs.")]
+    public IReadOnlyList<RequestedInput>? Inputs { get; init; }
+
+    [Description("low, normal, high or critical.")]
+    public string? Priority { get; init; }
+
+    [Description("The workflow or project that the request belongs to.")]
+    public string? WorkflowId { get; init; }
+
+    [Description("The step in the workflow.")]
+    public string? JobId { get; init; }
+
+    public IReadOnlyDictionary<string, string>? Tags { get; init; }
+
+    [Description("Additional email addresses to notify.")]
+    public IReadOnlyList<string>? NotifyUsers { get; init; }
+
+    [Description("slack, email, webhook, in-app, teams or discord. Default: the server setting.")]
+    public IReadOnlyList<string>? NotifyChannels { get; init; }
+
+    [Description("Identifies this run of the task, such as pay-invoice-17. Retrying with the same key and arguments returns the same request, even after a restart, until you receive its decision. After that, the key creates a new request.")]
+    [MaxLength(255)]
+    public string? IdempotencyKey { get; init; }
+}
+
+/// <summary>A value that people fill in. The names are those of <c>inputs</c> in <c>POST /api/approvals</c>.</summary>
+internal sealed record RequestedInput
+{
+    [Description("The name of the value in decision.inputs.")]
+    [MaxLength(200)]
+    public required string Name { get; init; }
+
+    [Description("The label shown next to the field. Default: the name.")]
+    [MaxLength(200)]
+    public string? Label { get; init; }
+
+    [Description("string, number, boolean or choice. Default: string.")]
+    public string? Type { get; init; }
+
+    [Description("The options to choose from. Applies only to the choice type.")]
+    public IReadOnlyList<string>? Choices { get; init; }
+
+    [Description("A regular expression that a string must match.")]
+    [MaxLength(500)]
+    public string? Pattern { get; init; }
+
+    [Description("The initial value of the field.")]
+    public string? Default { get; init; }
+
+    [Description("If true, approvers must provide this value to approve.")]
+    public bool? Required { get; init; }
+}
+
+internal sealed record GetArguments
+{
+    [Description("The id that request_approval returned.")]
+    public required Guid Id { get; init; }
+
+    [Description("The tool call that you are about to make.")]
+    public ToolCall? ToolCall { get; init; }
+}
+
+internal sealed record WaitArguments
+{
+    /// <summary>Shorter than the 60 seconds after which many clients give a tool up.</summary>
+    public const int Default = 45;
+
+    public const int Longest = 300;
+
+    [Description("The id that request_approval returned.")]
+    public required Guid Id { get; init; }
+
+    [Description("The tool call that you are about to make.")]
+    public ToolCall? ToolCall { get; init; }
+
+    [Description("The maximum time to wait, in seconds. Default: 45, which is below the timeout of most clients.")]
+    [Range(0, Longest)]
+    public int? WaitSeconds { get; init; }
+}
+
+internal sealed record CancelArguments
+{
+    [Description("The id that request_approval returned.")]
+    public required Guid Id { get; init; }
+
+    [Description("Why the request is no longer needed.")]
+    public string? Reason { get; init; }
+}

@@ -1,0 +1,79 @@
+using System.Collections.Concurrent;
+using Approvals.Client;
+using Approvals.Client.Contracts;
+
+namespace Approvals.Agents.Requests;
+
+/// <summary>
+/// The ask-and-wait loop. It creates a request, waits for the decision and collects it. It asks again if the decision does not apply to the call.
+/// One instance can serve concurrent calls that use different keys.
+/// </summary>
+/// <param name="withdrawalReason">The reason recorded on a request that is withdrawn because the agent stopped waiting.</param>
+/// <param name="withdrawalTimeout">How long a canceled call tries to withdraw its request.</param>
+public sealed class ApprovalLoop(IApprovalApi api, string withdrawalReason, TimeSpan withdrawalTimeout, TimeProvider time)
+{
+    /// <summary>The requests whose decision no call has received, by idempotency key.</summary>
+    private readonly ConcurrentDictionary<string, Task<Approval>> openRequests = new(StringComparer.Ordinal);
+
+    /// <returns>A decided request that applies to the call, or a pending request if the wait strategy leaves it open.</returns>
+    /// <exception cref="RefusedException">The server refused an operation or did not respond.</exception>
+    public async Task<Approval> RunAsync(IGatedCall call, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            var draft = call.NextDraft(cancellationToken);
+            var isResumed = openRequests.ContainsKey(draft.IdempotencyKey);
+            // The create is not canceled with the call, because only its response identifies the request to withdraw.
+            var creation = openRequests[draft.IdempotencyKey] = api.AskAsync(draft.Body, draft.IdempotencyKey, draft.ContextHash, CancellationToken.None);
+            try
+            {
+                var initial = await creation.WaitAsync(cancellationToken).ConfigureAwait(false);
+                var latest = initial.Status == ApprovalStatus.Pending ? await WaitAsync(call, initial, cancellationToken).ConfigureAwait(false) : initial;
+                if (latest.Status == ApprovalStatus.Pending)
+                    return latest;
+
+                var isTaken = call.ShouldCollect(latest) && !await api.CollectAsync(latest.Id, cancellationToken).ConfigureAwait(false);
+                openRequests.TryRemove(draft.IdempotencyKey, out _);
+                // An approval covers one call, and another process can wait for the same request.
+                if (isTaken && latest.Status == ApprovalStatus.Approved)
+                    continue;
+                if (call.Accepts(new RequestOutcome(latest, initial.Status == ApprovalStatus.Pending, isResumed)))
+                    return latest;
+            }
+            catch (RefusedException refused) when (refused.Code == ErrorCodes.Expired && creation.IsCompletedSuccessfully && call.RetriesExpiredApproval)
+            {
+                // The approval expired before the call received it. The next create detects that and starts a new request.
+            }
+            catch (OperationCanceledException) when (call.WaitStrategy.WithdrawsOnCancellation)
+            {
+                using var timeout = new CancellationTokenSource(withdrawalTimeout, time);
+                await TryWithdrawAsync(creation, timeout.Token).ConfigureAwait(false);
+                openRequests.TryRemove(draft.IdempotencyKey, out _);
+                throw;
+            }
+        }
+    }
+
+    /// <summary>Withdraws the requests that calls have left open. Failures are ignored.</summary>
+    public Task WithdrawOpenRequestsAsync(CancellationToken cancellationToken) =>
+        Task.WhenAll(openRequests.Values.Select(creation => TryWithdrawAsync(creation, cancellationToken)));
+
+    private async Task<Approval> WaitAsync(IGatedCall call, Approval pending, CancellationToken cancellationToken)
+    {
+        await call.OnPendingAsync(pending).ConfigureAwait(false);
+        return await call.WaitStrategy.WaitAsync(api, pending, time, cancellationToken).ConfigureAwait(false);
+    }
+
+    private async Task TryWithdrawAsync(Task<Approval> creation, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var approval = await creation.WaitAsync(cancellationToken).ConfigureAwait(false);
+            await api.CancelAsync(approval.Id, withdrawalReason, cancellationToken).ConfigureAwait(false);
+        }
+        catch (Exception failure) when (failure is RefusedException or OperationCanceledException)
+        {
+            // Either the request is already decided, or the server is unavailable and the request ends at its deadline.
+        }
+    }
+}

@@ -1,0 +1,25 @@
+using Approvals.Client.Contracts;
+
+namespace Approvals.Agents.Requests;
+
+/// <summary>A tool call that needs approval. It supplies the rules that differ between the callers of <see cref="ApprovalLoop"/>.</summary>
+public interface IGatedCall
+{
+    /// <summary>How the call waits. <see cref="OnPendingAsync"/> can change the value.</summary>
+    WaitStrategy WaitStrategy { get; }
+
+    /// <summary>Whether the loop asks again if the approval expires before the call receives it. If false, the loop throws.</summary>
+    bool RetriesExpiredApproval { get; }
+
+    /// <summary>Returns the request to create or find. The loop calls this method before each attempt.</summary>
+    RequestDraft NextDraft(CancellationToken cancellationToken);
+
+    /// <summary>Called before the loop waits for a pending request.</summary>
+    Task OnPendingAsync(Approval pending);
+
+    /// <summary>Whether to collect the decision. After that, the same key creates a new request.</summary>
+    bool ShouldCollect(Approval decided);
+
+    /// <summary>Whether the decision applies to this call. If it does not, the loop asks again.</summary>
+    bool Accepts(RequestOutcome outcome);
+}

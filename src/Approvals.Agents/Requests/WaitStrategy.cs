@@ -1,0 +1,94 @@
+using Approvals.Client;
+using Approvals.Client.Contracts;
+using ModelContextProtocol;
+
+namespace Approvals.Agents.Requests;
+
+/// <summary>How long a call waits for a pending request, and what happens to the request afterward.</summary>
+public abstract class WaitStrategy
+{
+    private WaitStrategy()
+    {
+    }
+
+    /// <summary>Whether canceling the call withdraws its request. If false, a retry of the call finds the request again.</summary>
+    public abstract bool WithdrawsOnCancellation { get; }
+
+    public abstract Task<Approval> WaitAsync(IApprovalApi api, Approval pending, TimeProvider time, CancellationToken cancellationToken);
+
+    /// <summary>Waits once and leaves an undecided request open, so that the agent can retry the call.</summary>
+    /// <param name="report">Sends a progress notification. Null if the client did not ask for progress.</param>
+    public sealed class Once(TimeSpan limit, Func<ProgressNotificationValue, Task>? report) : WaitStrategy
+    {
+        public override bool WithdrawsOnCancellation => false;
+
+        public override Task<Approval> WaitAsync(IApprovalApi api, Approval pending, TimeProvider time, CancellationToken cancellationToken)
+        {
+            var wait = api.WaitAsync(pending.Id, limit, cancellationToken);
+            return report is null ? wait : WaitProgress.ReportAsync(wait, pending, limit, time, report, cancellationToken);
+        }
+    }
+
+    /// <summary>Waits without a time limit, even while the server restarts.</summary>
+    public sealed class UntilDecided : WaitStrategy
+    {
+        private static readonly TimeSpan PollLimit = TimeSpan.FromMinutes(10);
+        private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(5);
+
+        public override bool WithdrawsOnCancellation => true;
+
+        public override async Task<Approval> WaitAsync(IApprovalApi api, Approval pending, TimeProvider time, CancellationToken cancellationToken)
+        {
+            var approval = pending;
+            while (approval.Status == ApprovalStatus.Pending)
+            {
+                try
+                {
+                    approval = await api.WaitAsync(approval.Id, PollLimit, cancellationToken).ConfigureAwait(false);
+                }
+                catch (RefusedException refused) when (refused.IsOutcomeUnknown)
+                {
+                    await Task.Delay(RetryDelay, time, cancellationToken).ConfigureAwait(false);
+                }
+            }
+
+            return approval;
+        }
+    }
+
+    /// <summary>Waits until a deadline, and then withdraws the request. The result is never pending.</summary>
+    /// <param name="startedAt">The timestamp from which <paramref name="limit"/> is measured.</param>
+    /// <param name="reason">The reason recorded on a request that is withdrawn at the deadline.</param>
+    public sealed class UntilDeadline(long startedAt, TimeSpan limit, string reason) : WaitStrategy
+    {
+        public override bool WithdrawsOnCancellation => true;
+
+        public override async Task<Approval> WaitAsync(IApprovalApi api, Approval pending, TimeProvider time, CancellationToken cancellationToken)
+        {
+            var approval = pending;
+            while (approval.Status == ApprovalStatus.Pending)
+            {
+                // A node that is shutting down returns the pending request immediately.
+                cancellationToken.ThrowIfCancellationRequested();
+                var remaining = limit - time.GetElapsedTime(startedAt);
+                approval = remaining > TimeSpan.Zero
+                    ? await api.WaitAsync(approval.Id, remaining, cancellationToken).ConfigureAwait(false)
+                    : await WithdrawAsync(api, approval.Id, cancellationToken).ConfigureAwait(false);
+            }
+
+            return approval;
+        }
+
+        private async Task<Approval> WithdrawAsync(IApprovalApi api, Guid id, CancellationToken cancellationToken)
+        {
+            try
+            {
+                return await api.CancelAsync(id, reason, cancellationToken).ConfigureAwait(false);
+            }
+            catch (RefusedException refused) when (refused.Code == ErrorCodes.AlreadyDecided)
+            {
+                return await api.GetAsync(id, cancellationToken).ConfigureAwait(false);
+            }
+        }
+    }
+}

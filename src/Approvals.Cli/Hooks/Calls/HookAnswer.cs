@@ -1,8 +1,0 @@
-namespace Approvals.Cli.Hooks.Calls;
-
-/// <param name="Reason">For the model and for people.</param>
-internal sealed record HookAnswer(HookVerdict Verdict, string Reason)
-{
-    /// <summary>The comments of the approvers, for agents that do not show the model the reason for an allowed call. Null if there are none.</summary>
-    public string? Comment { get; init; }
-}

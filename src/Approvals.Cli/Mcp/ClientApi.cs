@@ -1,0 +1,70 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Approvals.Agents.Requests;
+using Approvals.Cli.Service;
+using Approvals.Client;
+using Approvals.Client.Contracts;
+
+namespace Approvals.Cli.Mcp;
+
+/// <summary>Calls the service over HTTP, with the token of the command line.</summary>
+/// <param name="service">The same service, for the calls that the client does not have.</param>
+/// <param name="address">The root of the service, with a slash at the end.</param>
+internal sealed class ClientApi(ApprovalsClient client, ServiceApi service, Uri address) : IToolGateApi
+{
+    public Task<Approval> CreateAsync(JsonObject body, string idempotencyKey, CancellationToken cancellationToken) =>
+        CallAsync(() => service.CreateUntilCollectedAsync(body.Deserialize(ClientJson.Default.CreateApproval)!, idempotencyKey, cancellationToken));
+
+    public async Task<bool> CollectAsync(Guid id, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await CallAsync(() => service.PostAsync($"api/approvals/{id:D}/collect", ClientJson.Default.Approval, cancellationToken)).ConfigureAwait(false);
+            return true;
+        }
+        catch (RefusedException refused) when (refused.Code is "already-collected" or ErrorCodes.Forbidden)
+        {
+            return false;
+        }
+    }
+
+    public Task<Approval> GetAsync(Guid id, CancellationToken cancellationToken) => CallAsync(() => client.GetAsync(id, cancellationToken));
+
+    public async Task<Approval> WaitAsync(Guid id, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        end.CancelAfter(limit);
+        try
+        {
+            return await CallAsync(() => client.WaitForDecisionAsync(id, end.Token)).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return await GetAsync(id, cancellationToken).ConfigureAwait(false);
+        }
+    }
+
+    public Task<Approval> CancelAsync(Guid id, string? reason, CancellationToken cancellationToken) => CallAsync(() => client.CancelAsync(id, reason, cancellationToken));
+
+    public Task CommentAsync(Guid id, string text, CancellationToken cancellationToken) =>
+        CallAsync(() => client.CommentAsync(id, text, Guid.NewGuid().ToString("N"), cancellationToken));
+
+    public string PageOf(Guid id) => new Uri(address, $"approvals/{id:D}").AbsoluteUri;
+
+    private static async Task<Approval> CallAsync(Func<Task<Approval>> call)
+    {
+        try
+        {
+            return await call().ConfigureAwait(false);
+        }
+        catch (ApprovalsException refused)
+        {
+            throw new RefusedException(refused.Code, refused.Problem?.Detail ?? refused.Message, refused.Problem?.Errors) { IsOutcomeUnknown = refused.OutcomeUnknown, Approval = refused.Problem?.Approval };
+        }
+        catch (JsonException unknown)
+        {
+            // The only texts of a request that the client cannot send are those outside a fixed list, such as an unknown priority.
+            throw new RefusedException("invalid-request", $"{unknown.Path?.TrimStart('$', '.')} has an invalid value.");
+        }
+    }
+}

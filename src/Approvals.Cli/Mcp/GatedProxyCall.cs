@@ -1,0 +1,42 @@
+using Approvals.Agents.Requests;
+using Approvals.Client.Contracts;
+
+namespace Approvals.Cli.Mcp;
+
+/// <summary>The rules of <see cref="ApprovalLoop"/> for the MCP proxy.</summary>
+/// <param name="foregroundWait">The wait strategy unless the client runs the call as a background task.</param>
+internal sealed class GatedProxyCall(Question question, RequestDraft draft, WaitStrategy foregroundWait, TimeProvider time) : IGatedCall
+{
+    // Released versions store this reason and compare it, so its wording must not change.
+    public const string WithdrawalReason = "The agent that asked has ended.";
+
+    private bool isInBackground = question.GoesOn;
+
+    public WaitStrategy WaitStrategy => isInBackground ? new WaitStrategy.UntilDecided() : foregroundWait;
+
+    public bool RetriesExpiredApproval => true;
+
+    public RequestDraft NextDraft(CancellationToken cancellationToken)
+    {
+        // A canceled foreground call would leave a new request open.
+        cancellationToken.ThrowIfCancellationRequested();
+        return draft;
+    }
+
+    public async Task OnPendingAsync(Approval pending)
+    {
+        if (!isInBackground && question.Asked is { } asked)
+            isInBackground = await asked().ConfigureAwait(false);
+    }
+
+    public bool ShouldCollect(Approval decided) => true;
+
+    public bool Accepts(RequestOutcome outcome) => !IsWithdrawnByProxy(outcome.Decided) && !IsStale(outcome);
+
+    /// <summary>Another proxy process can wait for the same request, and withdraws the request when it exits.</summary>
+    private static bool IsWithdrawnByProxy(Approval decided) => decided is { Status: ApprovalStatus.Cancelled, Decision.Reason: WithdrawalReason };
+
+    /// <summary>A decision that no call received by the deadline is stale, except that the process that asked still reports a refusal.</summary>
+    private bool IsStale(RequestOutcome outcome) =>
+        !outcome.WasPending && outcome.Decided.Deadline <= time.GetUtcNow() && (outcome.Decided.Status == ApprovalStatus.Approved || !outcome.IsResumed);
+}

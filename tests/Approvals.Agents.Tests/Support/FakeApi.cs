@@ -1,0 +1,175 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Approvals.Agents.Requests;
+using Approvals.Client.Contracts;
+using Approvals.Domain.Json;
+
+namespace Approvals.Agents.Tests.Support;
+
+/// <summary>Keeps approvals in memory. A short wait returns at once, as if its time were over; one of minutes ends with the decision.</summary>
+internal sealed partial class FakeApi : IApprovalApi
+{
+    private readonly Lock gate = new();
+    private readonly Dictionary<string, JsonObject> keys = new(StringComparer.Ordinal);
+    private readonly HashSet<Guid> collected = [];
+
+    private readonly Dictionary<string, string> sent = new(StringComparer.Ordinal);
+    private TaskCompletionSource decided = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    public List<JsonObject> Approvals { get; } = [];
+
+    /// <summary>The bodies that were sent, also those that were refused.</summary>
+    public List<JsonObject> Bodies { get; } = [];
+
+    /// <summary>The idempotency keys that were sent, in the order of <see cref="Bodies"/>.</summary>
+    public List<string> Keys { get; } = [];
+
+    /// <summary>The exceptions that the next waits throw.</summary>
+    public Queue<RefusedException> WaitFailures { get; } = new();
+
+    public DateTimeOffset? Deadline { get; set; }
+
+    /// <summary>Until when approvals count. After that a request that is made again is refused as expired.</summary>
+    public DateTimeOffset? ValidUntil { get; set; }
+
+    /// <summary>Whether a policy sets what happens at the time-out.</summary>
+    public bool SetsTimeoutAction { get; set; }
+
+    public RefusedException? Refusal { get; set; }
+
+    /// <summary>How many more requests get the <see cref="Refusal"/>.</summary>
+    public int Refusals { get; set; } = int.MaxValue;
+
+    /// <summary>What people decide during a wait, by the context; null: nothing.</summary>
+    public Func<string, string?> Decision { get; set; } = _ => null;
+
+    /// <summary>The answer to a create waits for it.</summary>
+    public Task CreateAnswered { get; set; } = Task.CompletedTask;
+
+    /// <summary>What decides.</summary>
+    public string Cause { get; set; } = "votes";
+
+    /// <summary>Whether another process is told the next decision first.</summary>
+    public bool IsOvertaken { get; set; }
+
+    /// <summary>Decides all pending approvals so far.</summary>
+    public void Decide(string outcome, Action<JsonObject>? change = null)
+    {
+        lock (gate)
+        {
+            foreach (var approval in Approvals.Where(approval => approval["status"]!.GetValue<string>() == "pending"))
+                Decide(approval, outcome, change);
+        }
+    }
+
+    public async Task<Approval> CreateAsync(JsonObject body, string idempotencyKey, CancellationToken cancellationToken)
+    {
+        var approval = Create(body, idempotencyKey);
+        await CreateAnswered;
+        return approval;
+    }
+
+    private Approval Create(JsonObject body, string idempotencyKey)
+    {
+        lock (gate)
+        {
+            Bodies.Add(body.DeepClone().AsObject());
+            Keys.Add(idempotencyKey);
+            if (SetsTimeoutAction && body.ContainsKey("timeoutAction"))
+                throw new RefusedException("policy-violation", "The policy sets this.", new Dictionary<string, string[]>(StringComparer.Ordinal) { ["timeoutAction"] = ["Set by the policy."] });
+            if (keys.TryGetValue(idempotencyKey, out var found) && found["status"]!.GetValue<string>() == "approved" && ValidUntil <= TimeProvider.System.GetUtcNow())
+                throw new RefusedException("expired", "The approval has expired.");
+            if (!keys.TryGetValue(idempotencyKey, out var approval) || collected.Contains(IdOf(approval)))
+            {
+                keys[idempotencyKey] = approval = new JsonObject
+                {
+                    ["id"] = Guid.NewGuid(),
+                    ["version"] = 1,
+                    ["revision"] = 1,
+                    ["status"] = "pending",
+                    ["requester"] = "service:agent",
+                    ["title"] = body["title"]!.DeepClone(),
+                    ["context"] = body["context"]?.DeepClone(),
+                    ["contextHash"] = HashOf(body["context"]),
+                    ["deadline"] = Deadline,
+                    ["progress"] = new JsonObject { ["approved"] = 0, ["required"] = 1, ["waitingOn"] = new JsonArray() },
+                    ["votes"] = new JsonArray(),
+                };
+                Approvals.Add(approval);
+                sent[idempotencyKey] = body.ToJsonString();
+            }
+            else if (sent[idempotencyKey] != body.ToJsonString())
+            {
+                throw new RefusedException("idempotency-key-reused", "Used with another body.") { Approval = Read(approval) };
+            }
+
+            // The request was stored, and only its answer is lost.
+            return Refusal is null || Refusals-- <= 0 ? Read(approval) : throw Refusal;
+        }
+    }
+
+    public Task<Approval> GetAsync(Guid id, CancellationToken cancellationToken)
+    {
+        lock (gate)
+            return Task.FromResult(Read(Find(id)));
+    }
+
+    public async Task<Approval> WaitAsync(Guid id, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        var change = decided.Task;
+        lock (gate)
+        {
+            if (WaitFailures.TryDequeue(out var failure))
+                throw failure;
+            if (Find(id) is var approval && Decision(approval["context"]?.ToJsonString() ?? "") is { } outcome)
+                Decide(approval, outcome, null);
+        }
+
+        if (limit >= TimeSpan.FromMinutes(1) && (await GetAsync(id, cancellationToken)).Status == ApprovalStatus.Pending)
+            await change.WaitAsync(cancellationToken);
+        return await GetAsync(id, cancellationToken);
+    }
+
+    public Task<Approval> CancelAsync(Guid id, string? reason, CancellationToken cancellationToken)
+    {
+        lock (gate)
+        {
+            if (Find(id)["status"]!.GetValue<string>() != "pending")
+                throw new RefusedException("already-decided", "The request is already decided.");
+            Decide(Find(id), "cancelled", approval => approval["decision"]!["reason"] = reason);
+        }
+
+        return GetAsync(id, cancellationToken);
+    }
+
+    public Task<bool> CollectAsync(Guid id, CancellationToken cancellationToken)
+    {
+        lock (gate)
+        {
+            var isOvertaken = IsOvertaken;
+            IsOvertaken = false;
+            return Task.FromResult(collected.Add(id) && !isOvertaken);
+        }
+    }
+
+    public string PageOf(Guid id) => $"http://service/approvals/{id}";
+
+    private void Decide(JsonObject approval, string outcome, Action<JsonObject>? change)
+    {
+        approval["status"] = outcome;
+        approval["validUntil"] = outcome == "approved" ? ValidUntil : null;
+        approval["decision"] = new JsonObject { ["outcome"] = outcome, ["cause"] = Cause, ["by"] = new JsonArray("user:ann"), ["reason"] = null, ["at"] = DateTimeOffset.UnixEpoch };
+        change?.Invoke(approval);
+        approval["contextHash"] = HashOf(approval["context"]);
+        decided.SetResult();
+        decided = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+    }
+
+    private static Approval Read(JsonObject approval) => ApprovalJson.Parse(JsonSerializer.SerializeToUtf8Bytes(approval));
+
+    private JsonObject Find(Guid id) => Approvals.Single(approval => IdOf(approval) == id);
+
+    private static Guid IdOf(JsonObject approval) => approval["id"]!.GetValue<Guid>();
+
+    private static string HashOf(JsonNode? context) => "sha256:" + CanonicalJson.Hash(JsonSerializer.SerializeToElement(context ?? new JsonObject()));
+}
