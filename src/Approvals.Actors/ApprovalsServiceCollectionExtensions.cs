@@ -6,11 +6,13 @@ using Approvals.Actors.Entities;
 using Approvals.Actors.Gateway;
 using Approvals.Actors.Notifications;
 using Approvals.Actors.Timers;
+using Approvals.Application;
 using Approvals.Application.Allowances;
 using Approvals.Application.Callers;
 using Approvals.Application.Changes;
 using Approvals.Application.Cluster;
 using Approvals.Application.Gateway;
+using Approvals.Application.Notifications;
 using Approvals.Application.Preferences;
 using Approvals.Application.Reading;
 using Approvals.Application.Timers;
@@ -34,8 +36,10 @@ public static class ApprovalsServiceCollectionExtensions
     public static IServiceCollection AddApprovals(this IServiceCollection services, ActorOptions options, Node self, ApprovalsClusterSettings? cluster)
     {
         services.TryAddSingleton(TimeProvider.System);
-        services.AddSingleton(options);
+        services.AddSingleton(options).AddSingleton<ILocalNode>(self);
         _ = cluster is null ? services.AddLocalNode(self) : services.AddClusterNode(self);
+        if (cluster is not null)
+            services.AddSingleton<IReachability>(provider => provider.GetRequiredService<ClusterMembers>());
         // For components that are created before the actor system and use it only after the start.
         services.AddSingleton<Func<ActorSystem>>(provider => provider.GetRequiredService<ActorSystem>);
         services.AddSingleton<BackgroundLoop>();
@@ -60,8 +64,8 @@ public static class ApprovalsServiceCollectionExtensions
         services.AddSingleton<ChangeFeed>();
         services.AddSingleton<IChangeFeed>(provider => provider.GetRequiredService<ChangeFeed>());
         services.AddSingleton<DeliveryTrigger>();
-        services.AddSingleton<NotificationSubscriptions>();
-        services.AddSingleton<EventStreamReader>();
+        services.AddSingleton<NotificationSubscriptions>().AddSingleton<INotificationSignals>(provider => provider.GetRequiredService<NotificationSubscriptions>());
+        services.AddSingleton<EventStreamReader>().AddSingleton<IEventStream>(provider => provider.GetRequiredService<EventStreamReader>());
         services.AddHostedService(provider => provider.GetRequiredService<EventStreamReader>());
         services.AddSingleton<IReconciler, ChangeReconciler>();
         services.AddSingleton<IReconciler, NotificationReconciler>();

@@ -4,7 +4,7 @@ using Approvals.Domain.Principals;
 namespace Approvals.Domain;
 
 /// <summary>The working state of one decision. Each event that is raised is applied at once, so that the next step sees its effect.</summary>
-internal sealed class DecisionContext(Guid id, Approval? approval, DateTimeOffset now, Guid commandId)
+public sealed class DecisionContext(Guid id, Approval? approval, DateTimeOffset now, Guid commandId)
 {
     private readonly List<RecordedEvent> events = [];
 

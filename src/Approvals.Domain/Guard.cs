@@ -5,7 +5,7 @@ using Approvals.Domain.Principals;
 namespace Approvals.Domain;
 
 /// <summary>Checks that several commands share. The order in which a command calls its checks is part of the API contract.</summary>
-internal static class Guard
+public static class Guard
 {
     /// <summary>A caller who may not see an approval gets the same answer as for one that does not exist.</summary>
     public static GuardResult? MustBeVisible(DecisionContext context, Caller caller) =>

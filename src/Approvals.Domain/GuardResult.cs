@@ -4,7 +4,7 @@ namespace Approvals.Domain;
 /// The end of a decision: the command was carried out, now or before (<see cref="Done"/>), or it was refused. In a chain of checks, null means that
 /// the next check follows.
 /// </summary>
-internal sealed record GuardResult(Refusal? Refusal)
+public sealed record GuardResult(Refusal? Refusal)
 {
     public static GuardResult Done { get; } = new((Refusal?)null);
 

@@ -1,28 +1,31 @@
 using Approvals.Actors;
 using Approvals.Actors.Cluster;
-using Approvals.Host.Addresses;
-using Approvals.Host.Agents;
-using Approvals.Host.Api;
-using Approvals.Host.Audit;
+using Approvals.Api;
+using Approvals.Api.Agents;
+using Approvals.Api.Embedding;
+using Approvals.Api.Hooks;
+using Approvals.Api.Mcp;
+using Approvals.Api.Receipts;
+using Approvals.Api.Redeeming;
+using Approvals.Api.Scim;
+using Approvals.Application.Audit;
+using Approvals.Application.PersonalData;
 using Approvals.Host.Auth;
 using Approvals.Host.Auth.Sessions;
-using Approvals.Host.Auth.SignIn;
-using Approvals.Host.Auth.Tokens;
 using Approvals.Host.Configuration;
 using Approvals.Host.Demo;
-using Approvals.Host.Embed;
-using Approvals.Host.Hooks;
 using Approvals.Host.Logging;
-using Approvals.Host.Mcp;
 using Approvals.Host.Operations;
 using Approvals.Host.Operations.Commands;
-using Approvals.Host.PersonalData;
-using Approvals.Host.Receipts;
-using Approvals.Host.Redeeming;
-using Approvals.Host.Scim;
-using Approvals.Host.Ui;
-using Approvals.Host.Ui.Embedding;
+using Approvals.Http.Addresses;
+using Approvals.Http.Authentication;
+using Approvals.Http.Authentication.Sessions;
+using Approvals.Http.Requests;
 using Approvals.Storage;
+using Approvals.Web;
+using Approvals.Web.ConfirmLinks;
+using Approvals.Web.Embedding;
+using Approvals.Web.SignIn;
 
 try
 {
@@ -45,21 +48,22 @@ try
 
     builder.AddStructuredLogging(settings.Logging);
     builder.AddOperations(settings);
-    builder.Services.AddLinks(settings);
+    builder.Services.AddLinks(settings.PublicUrl);
     builder.Services.AddAuth(settings.Auth, settings.RateLimits);
-    builder.Services.AddSessions(settings);
+    builder.Services.AddKeyProtection(settings);
+    builder.Services.AddSessions(settings.Auth.Oidc, settings.PublicUrl, settings.Cors.Origins);
     builder.Services.AddStorage(settings.Database);
     builder.Services.AddApprovals(
         new ActorOptions(settings.TimeLimits) { ScanInterval = settings.Approvals.TimeoutCheckInterval }, ClusterLifecycle.NodeOf(settings.Cluster, settings.TimeLimits), settings.Nodes);
     builder.Services.AddChannels(settings);
-    builder.Services.AddApi(settings);
+    builder.Services.AddRequestRules(settings);
+    builder.Services.AddApi();
     builder.Services.AddScim(settings.Auth.Scim);
     builder.Services.AddMcp();
-    builder.Services.AddAgents();
     builder.Services.AddReceipts();
-    builder.Services.AddRedeeming(settings);
+    builder.Services.AddRedeeming(settings.Tokens);
     builder.Services.AddAuditRoots(settings.Audit);
-    builder.Services.AddPersonalData(settings.Retention);
+    builder.Services.AddRetention(settings.Retention);
     builder.Services.AddUi();
 
     var app = builder.Build();
@@ -85,6 +89,7 @@ try
     app.MapHooks();
     app.MapAgents();
     app.MapInbound();
+    app.MapConfirmations();
     app.MapReceipts();
     app.MapRedeeming();
     app.MapUi();

@@ -1,4 +1,5 @@
 using Approvals.Actors.Tests.Support;
+using Approvals.Application;
 using Approvals.Testing;
 using Microsoft.Extensions.Time.Testing;
 

@@ -14,7 +14,14 @@ public sealed class ProjectReferenceTests
         ["Approvals.Channels"] = ["Approvals.Domain", "Approvals.Application", "Approvals.Actors"],
         ["Approvals.Client"] = [],
         ["Approvals.Agents"] = ["Approvals.Client"],
-        ["Approvals.Host"] = ["Approvals.Domain", "Approvals.Application", "Approvals.Actors", "Approvals.Storage", "Approvals.Channels", "Approvals.Client", "Approvals.Agents"],
+        ["Approvals.Http"] = ["Approvals.Domain", "Approvals.Application"],
+        ["Approvals.Api"] = ["Approvals.Domain", "Approvals.Application", "Approvals.Http", "Approvals.Channels", "Approvals.Client", "Approvals.Agents"],
+        ["Approvals.Web"] = ["Approvals.Domain", "Approvals.Application", "Approvals.Http", "Approvals.Channels", "Approvals.Api"],
+        ["Approvals.Host"] =
+        [
+            "Approvals.Domain", "Approvals.Application", "Approvals.Actors", "Approvals.Storage", "Approvals.Channels", "Approvals.Client", "Approvals.Agents",
+            "Approvals.Http", "Approvals.Api", "Approvals.Web",
+        ],
         ["Approvals.Cli"] = ["Approvals.Client", "Approvals.Agents"],
     };
 
@@ -37,9 +44,9 @@ public sealed class ProjectReferenceTests
         Source.References("Approvals.Domain").ShouldAllBe(name => !Regex.IsMatch(name, @"^System\.(Net|IO|Data|Threading\.(Tasks|Channels|Thread)|Diagnostics\.Process)", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(60)));
 
     [Fact]
-    public void Application_refers_only_to_the_domain_to_abstractions_and_to_the_parsers_of_artifacts() =>
+    public void Application_refers_only_to_the_domain_to_abstractions_to_the_retry_library_and_to_the_parsers_of_artifacts() =>
         Source.References("Approvals.Application").ShouldAllBe(name =>
-            Regex.IsMatch(name, @"^System\.|^Approvals\.Domain$|^Microsoft\.Extensions\..+\.Abstractions$|^DiffPlex$|^YamlDotNet$", RegexOptions.None, TimeSpan.FromSeconds(60)));
+            Regex.IsMatch(name, @"^System\.|^Approvals\.Domain$|^Microsoft\.(Extensions\..+|AspNetCore\.DataProtection)\.Abstractions$|^Polly\.Core$|^DiffPlex$|^YamlDotNet$", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(60)));
 
     [Fact]
     public void Actors_do_not_refer_to_a_database_or_web_server() =>

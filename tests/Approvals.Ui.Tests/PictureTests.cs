@@ -1,5 +1,5 @@
-using Approvals.Host.Configuration;
 using Approvals.Host.Demo;
+using Approvals.Http.Authentication.Tokens;
 using Approvals.Testing;
 using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;

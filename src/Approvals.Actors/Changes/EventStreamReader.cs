@@ -9,7 +9,7 @@ namespace Approvals.Actors.Changes;
 /// (<see cref="ActorOptions.PollInterval"/>) without one. Without subscribers it reads nothing, except for 30 s after a call of
 /// <see cref="GetPositionAsync"/>.
 /// </summary>
-public sealed class EventStreamReader(IEventLog eventLog, ChangeFeed feed, ActorOptions options, BackgroundLoop loop, TimeProvider time) : BackgroundService
+public sealed class EventStreamReader(IEventLog eventLog, ChangeFeed feed, ActorOptions options, BackgroundLoop loop, TimeProvider time) : BackgroundService, IEventStream
 {
     private const int PageSize = 1_000;
 

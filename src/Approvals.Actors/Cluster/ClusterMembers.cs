@@ -8,7 +8,7 @@ namespace Approvals.Actors.Cluster;
 /// The members of the cluster as this node sees them, and which of them hosts which shard. While they are changing, a command may wait for a shard that
 /// has no host at the moment. Load alone never counts as a change.
 /// </summary>
-public sealed class ClusterMembers(TimeProvider time)
+public sealed class ClusterMembers(TimeProvider time) : IReachability
 {
     /// <summary>The members count as changing for this long after the last event, because shards move and are located in this time.</summary>
     public static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(10);

@@ -1,9 +1,10 @@
 using System.Security.Cryptography;
+using Approvals.Application.Cluster;
 
 namespace Approvals.Actors.Cluster;
 
 /// <summary>This process as a node of the cluster, and its heartbeat settings.</summary>
-public sealed class Node
+public sealed class Node : ILocalNode
 {
     public static TimeSpan DefaultUpLimit => ClusterDiscovery.UpLimit;
 

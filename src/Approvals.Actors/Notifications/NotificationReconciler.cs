@@ -1,4 +1,3 @@
-using Approvals.Actors.Changes;
 using Approvals.Application.Changes;
 using Approvals.Application.Notifications;
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Approvals.Actors.Changes;
+using Approvals.Application.Notifications;
 
 namespace Approvals.Actors.Notifications;
 
@@ -7,7 +8,7 @@ namespace Approvals.Actors.Notifications;
 /// Notifies subscribers when a recipient has a new in-app notification, after its commit: on this node directly, and on the other nodes through
 /// <see cref="PendingSignals"/>. A signal may be lost, so subscribers read the notifications from the database.
 /// </summary>
-public sealed class NotificationSubscriptions(PendingSignals? pendingSignals = null)
+public sealed class NotificationSubscriptions(PendingSignals? pendingSignals = null) : INotificationSignals
 {
     private readonly ConcurrentDictionary<Subscription, Action<string>> listeners = new();
     private ConcurrentDictionary<string, int> received = new(StringComparer.Ordinal);

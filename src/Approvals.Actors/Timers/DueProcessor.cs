@@ -1,3 +1,4 @@
+using Approvals.Application;
 using Approvals.Application.Gateway;
 using Approvals.Application.Timers;
 using Approvals.Domain;

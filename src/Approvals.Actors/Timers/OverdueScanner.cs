@@ -1,3 +1,4 @@
+using Approvals.Application;
 using Approvals.Application.Cluster;
 using Approvals.Application.Timers;
 using Microsoft.Extensions.Hosting;

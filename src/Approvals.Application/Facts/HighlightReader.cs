@@ -22,7 +22,7 @@ public static class HighlightReader
         Read(highlights, context.Parse(), [], cancellationToken);
 
     /// <param name="found">The artifacts that have already been read.</param>
-    internal static IReadOnlyList<BriefItem> Read(IReadOnlyList<Highlight> highlights, JsonElement context, IReadOnlyList<ArtifactFact> found, CancellationToken cancellationToken)
+    public static IReadOnlyList<BriefItem> Read(IReadOnlyList<Highlight> highlights, JsonElement context, IReadOnlyList<ArtifactFact> found, CancellationToken cancellationToken)
     {
         return [.. highlights.Select(highlight =>
             new BriefItem(highlight.Label ?? NameOf(highlight.Path ?? highlight.After ?? ""), ValueOf(highlight), highlight.Path) { Pair = (highlight.Before, highlight.After) })];

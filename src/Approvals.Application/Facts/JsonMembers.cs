@@ -4,7 +4,7 @@ using System.Text.Json;
 namespace Approvals.Application.Facts;
 
 /// <summary>Reads JSON of unknown shape. A missing member is an undefined element, so lookups can be chained.</summary>
-internal static class JsonMembers
+public static class JsonMembers
 {
     public static JsonElement Member(this JsonElement value, string name) =>
         value.ValueKind == JsonValueKind.Object && value.TryGetProperty(name, out var member) ? member : default;

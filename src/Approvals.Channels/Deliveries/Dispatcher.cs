@@ -2,6 +2,7 @@ using Akka.Actor;
 using Approvals.Actors;
 using Approvals.Actors.Notifications;
 using Approvals.Actors.Timers;
+using Approvals.Application;
 using Approvals.Application.Cluster;
 using Approvals.Application.Deliveries;
 using Approvals.Application.Timers;

@@ -1,4 +1,4 @@
-using Approvals.Actors;
+using Approvals.Application;
 using Approvals.Application.Deliveries;
 using Microsoft.Extensions.Hosting;
 

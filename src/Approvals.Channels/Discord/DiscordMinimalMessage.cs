@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using Approvals.Channels.Formatting;
 using Approvals.Channels.Minimal;
-using Approvals.Channels.Templates;
 
 namespace Approvals.Channels.Discord;
 

@@ -3,7 +3,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Text;
 using Approvals.Application;
-using Approvals.Channels.Templates;
+using Approvals.Channels.Formatting;
 using MailKit.Net.Smtp;
 using MailKit.Security;
 

@@ -1,6 +1,6 @@
 namespace Approvals.Channels.Formatting;
 
-internal enum FormattedKind
+public enum FormattedKind
 {
     Paragraph,
     Bullet,

@@ -2,4 +2,4 @@ namespace Approvals.Channels.Formatting;
 
 /// <summary>Text in one style.</summary>
 /// <param name="Url">The web address of a link; null for other text.</param>
-internal sealed record FormattedRun(string Text, FormattedStyle Style, string? Url);
+public sealed record FormattedRun(string Text, FormattedStyle Style, string? Url);

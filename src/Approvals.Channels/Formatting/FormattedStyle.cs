@@ -1,7 +1,7 @@
 namespace Approvals.Channels.Formatting;
 
 [Flags]
-internal enum FormattedStyle
+public enum FormattedStyle
 {
     None = 0,
     Bold = 1,

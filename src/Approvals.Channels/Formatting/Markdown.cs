@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Text;
-using Approvals.Channels.Discord;
-using Approvals.Channels.Templates;
 using Approvals.Domain.Text;
 using Markdig;
 using Markdig.Extensions.Tables;

@@ -1,4 +1,3 @@
-using Approvals.Channels.Templates;
 using Markdig.Extensions.Tables;
 using Markdig.Helpers;
 using Markdig.Syntax;

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Approvals.Channels.Templates;
+using Approvals.Channels.Formatting;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Approvals.Channels.Templates;
+using Approvals.Channels.Formatting;
 using Approvals.Domain;
 using Approvals.Domain.Json;
 using Approvals.Domain.Principals;

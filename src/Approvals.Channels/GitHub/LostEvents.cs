@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Approvals.Actors;
+using Approvals.Application;
 using Approvals.Application.Cluster;
 using Approvals.Application.Journal;
 using Approvals.Application.Timers;

@@ -1,4 +1,4 @@
-using Approvals.Channels.Templates;
+using Approvals.Channels.Formatting;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Text;

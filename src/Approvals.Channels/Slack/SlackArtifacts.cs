@@ -1,26 +1,11 @@
 using System.Text.Json.Nodes;
-using Approvals.Channels.Formatting;
 using Approvals.Channels.Templates;
 
 namespace Approvals.Channels.Slack;
 
-/// <summary>Puts artifacts into a Slack message, and checks that a message offers Approve only if it shows them.</summary>
+/// <summary>Checks that a Slack message offers Approve only if it shows every artifact.</summary>
 internal static class SlackArtifacts
 {
-    /// <summary>Slack accepts at most 3,000 characters in one text element.</summary>
-    private const int MaxRun = 2_900;
-
-    public static IEnumerable<FormattedBlock> BlocksOf(IEnumerable<ArtifactVariables> artifacts)
-    {
-        foreach (var artifact in artifacts)
-        {
-            var notes = (artifact.Summary is null ? "" : $": {artifact.Summary}") + string.Concat(artifact.Warnings.Select(warning => $"\n⚠️ {warning}"));
-            yield return new FormattedBlock(FormattedKind.Paragraph, 0, 0, [new FormattedRun(artifact.Label, FormattedStyle.Bold, null), .. RunsOf(notes)]);
-            if (artifact.Text is { } text)
-                yield return new FormattedBlock(FormattedKind.Code, 0, 0, [.. RunsOf(text)]);
-        }
-    }
-
     /// <summary>Returns the message without its Approve button unless it shows every artifact in full. A custom template can leave artifacts out.</summary>
     /// <param name="model">The variables with which the message was rendered.</param>
     public static string RequireForApprove(string json, IReadOnlyDictionary<string, object?> model)
@@ -65,16 +50,4 @@ internal static class SlackArtifacts
         JsonObject members => members.SelectMany(member => member is { Key: "text", Value: JsonValue text } ? [text.ToString()] : TextsIn(member.Value)),
         _ => [],
     };
-
-    private static IEnumerable<FormattedRun> RunsOf(string text)
-    {
-        for (var start = 0; start < text.Length;)
-        {
-            var end = Math.Min(text.Length, start + MaxRun);
-            if (end < text.Length && char.IsLowSurrogate(text[end]))
-                end++;
-            yield return new FormattedRun(text[start..end], FormattedStyle.None, null);
-            start = end;
-        }
-    }
 }

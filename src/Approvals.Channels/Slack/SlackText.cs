@@ -1,4 +1,4 @@
-using Approvals.Channels.Templates;
+using Approvals.Channels.Formatting;
 
 namespace Approvals.Channels.Slack;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Approvals.Channels.Templates;
+using Approvals.Channels.Formatting;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.Caching.Memory;
 

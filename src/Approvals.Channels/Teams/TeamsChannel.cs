@@ -1,6 +1,7 @@
 using System.Text;
 using Approvals.Channels.Minimal;
 using Approvals.Channels.Templates;
+using Approvals.Channels.Templates.Markup;
 using Approvals.Channels.Templates.Model;
 
 namespace Approvals.Channels.Teams;

@@ -1,4 +1,5 @@
 using System.Collections;
+using Approvals.Channels.Formatting;
 
 namespace Approvals.Channels.Templates;
 

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Approvals.Channels.Formatting;
 using Approvals.Domain.Notifications;
 
 namespace Approvals.Channels.Templates;

@@ -1,10 +1,8 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Approvals.Channels.Discord;
 using Approvals.Channels.Formatting;
-using Approvals.Channels.Slack;
-using Approvals.Channels.Teams;
+using Approvals.Channels.Templates.Markup;
 using Approvals.Domain.Notifications;
 using HandlebarsDotNet;
 
@@ -15,7 +13,7 @@ namespace Approvals.Channels.Templates;
 /// mails use
 /// <c>email/_layout.html.hbs</c> as <c>layout</c>.
 /// </summary>
-internal sealed partial class TemplateSet
+public sealed partial class TemplateSet
 {
     private readonly ConcurrentDictionary<string, HandlebarsTemplate<object, object>> compiled = new(StringComparer.Ordinal);
     private readonly IReadOnlyDictionary<string, string> sources;
@@ -96,7 +94,7 @@ internal sealed partial class TemplateSet
         {
             handlebars.RegisterHelper("formatted", (output, _, arguments) => output.WriteSafeString(SlackRichText.Of(
             [
-                .. SlackArtifacts.BlocksOf(ArtifactVariables.ListOf(arguments.Length > 2 ? arguments[2] : null)),
+                .. SlackArtifactBlocks.BlocksOf(ArtifactVariables.ListOf(arguments.Length > 2 ? arguments[2] : null)),
                 .. arguments.Length > 2 && arguments[0] is null ? [] : Markdown.ToBlocks(TextOf(arguments[0]), NumberOf(arguments[1])),
             ])));
             // Slack reads no markup in rich text, so it would show the escapes of other values.

@@ -1,4 +1,5 @@
 using Approvals.Application.Timers;
+using Approvals.Channels.Formatting;
 using Microsoft.Extensions.Logging;
 
 namespace Approvals.Channels.Templates;

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using Approvals.Channels.Discord;
+using Approvals.Channels.Formatting;
 using HandlebarsDotNet;
 
 namespace Approvals.Channels.Templates;

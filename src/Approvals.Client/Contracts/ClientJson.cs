@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Approvals.Client.Transport;
 
 namespace Approvals.Client.Contracts;
 

@@ -1,9 +1,14 @@
 using Approvals.Actors.Cluster;
+using Approvals.Api.Redeeming;
 using Approvals.Application;
+using Approvals.Application.Audit;
+using Approvals.Application.PersonalData;
 using Approvals.Channels;
 using Approvals.Channels.Email;
 using Approvals.Channels.GitHub;
-using Approvals.Host.Addresses;
+using Approvals.Http.Addresses;
+using Approvals.Http.Authentication;
+using Approvals.Http.RateLimiting;
 using Approvals.Storage;
 
 namespace Approvals.Host.Configuration;
@@ -74,6 +79,9 @@ public sealed class ServiceSettings
     /// <summary>Warnings for the log about settings that have no effect, or that are probably a mistake.</summary>
     public IReadOnlyList<string> Notices { get; private set; } = [];
 
+    /// <summary>The options of the tokens for which approvals are redeemed.</summary>
+    public TokenOptions Tokens => new(PublicUrl?.AbsoluteUri.TrimEnd('/') ?? "", Receipts.TokenLifetime, RedeemingObstacle);
+
     /// <exception cref="ConfigurationException">The configuration is invalid. The exception names every error, not only the first.</exception>
     public static ServiceSettings Read(IConfigurationRoot configuration, bool development)
     {
@@ -83,7 +91,7 @@ public sealed class ServiceSettings
         var timeLimits = new TimeLimits(new SectionReader(configuration, "Testing", errors).Integer("TimeLimitFactor", 1, TimeLimits.MaxFactor) ?? 1);
         var database = DatabaseSection.Read(root.Section(nameof(Database)), timeLimits);
         var cluster = ClusterOptions.Read(root.Section(nameof(Cluster)), alone: development || database.Provider == DatabaseOptions.Sqlite, timeLimits);
-        var auth = AuthOptions.Read(root.Section(nameof(Auth)), development);
+        var auth = AuthSection.Read(root.Section(nameof(Auth)), development);
         var hocon = HoconConfigurationProvider.TextIn(configuration);
         var settings = new ServiceSettings
         {
@@ -94,15 +102,15 @@ public sealed class ServiceSettings
             GitHub = GitHubSection.Read(root.Section("Integrations").Section(nameof(GitHub))),
             Cluster = cluster,
             Nodes = database.Provider == DatabaseOptions.Postgres ? new ApprovalsClusterSettings { Remoting = cluster.Remoting, Hocon = hocon } : null,
-            RateLimits = RateLimitOptions.Read(root.Section(nameof(RateLimits))),
+            RateLimits = RateLimitSection.Read(root.Section(nameof(RateLimits))),
             Connections = ConnectionOptions.Read(root.Section(nameof(Connections))),
             Cors = CorsOptions.Read(root.Section(nameof(Cors))),
             Proxies = ProxyOptions.Read(root.Section(nameof(Proxies))),
             Templates = TemplateOptions.Read(root.Section(nameof(Templates))),
             Logging = LoggingOptions.Read(root.Section(nameof(Logging)), development),
             DataProtection = DataProtectionSection.Read(root.Section(nameof(DataProtection)), development),
-            Audit = AuditOptions.Read(root.Section(nameof(Audit))),
-            Retention = RetentionOptions.Read(root.Section(nameof(Retention))),
+            Audit = new AuditOptions { RootsDirectory = root.Section(nameof(Audit)).Text(nameof(AuditOptions.RootsDirectory)) },
+            Retention = RetentionSection.Read(root.Section(nameof(Retention))),
             Receipts = ReceiptOptions.Read(root.Section(nameof(Receipts))),
             PublicUrl = ReadPublicUrl(root),
             OtlpEndpoint = root.Url("OTEL_EXPORTER_OTLP_ENDPOINT"),

@@ -7,8 +7,9 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using Approvals.Host.Auth.Tokens;
+using Approvals.Host.Auth;
 using Approvals.Host.Configuration;
+using Approvals.Http.Authentication.Tokens;
 using AgentsLibrary::Approvals.Agents.ToolCalls;
 
 namespace Approvals.Host.Demo;

@@ -1,3 +1,5 @@
+using Approvals.Application.Lifecycle;
+
 namespace Approvals.Host.Operations;
 
 public static class ConnectionDraining

@@ -1,5 +1,6 @@
 using Approvals.Application;
 using Approvals.Host.Configuration;
+using Approvals.Http.Requests;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 
 namespace Approvals.Host.Operations;
@@ -15,7 +16,7 @@ public static class ConnectionLimits
         var limits = server.Limits;
         var timeLimits = TimeLimits.From(server.ApplicationServices);
         var slowestTransfer = new MinDataRate(SlowestTransfer.BytesPerSecond, timeLimits.Scale(SlowestTransfer.GracePeriod));
-        limits.MaxRequestBodySize = OperationsSetup.MaxBodyBytes;
+        limits.MaxRequestBodySize = RequestBodies.MaxBytes;
         limits.MaxRequestHeadersTotalSize = 32 * 1024;
         limits.MaxRequestLineSize = 8 * 1024;
         limits.MaxRequestHeaderCount = 64;

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Threading.RateLimiting;
+using Approvals.Http.RateLimiting;
 using Microsoft.AspNetCore.Connections;
 
 namespace Approvals.Host.Operations;

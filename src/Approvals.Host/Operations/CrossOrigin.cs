@@ -1,4 +1,5 @@
-using Approvals.Host.Auth;
+using Approvals.Http.Authentication;
+using Approvals.Http.Requests;
 using Microsoft.AspNetCore.Cors.Infrastructure;
 
 namespace Approvals.Host.Operations;

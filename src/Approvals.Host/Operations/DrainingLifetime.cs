@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Approvals.Actors.Cluster;
+using Approvals.Application.Lifecycle;
 
 namespace Approvals.Host.Operations;
 

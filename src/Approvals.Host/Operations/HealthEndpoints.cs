@@ -1,4 +1,5 @@
 using Approvals.Actors;
+using Approvals.Application.Lifecycle;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Approvals.Host.Operations;

@@ -1,13 +1,13 @@
 using System.Globalization;
 using Approvals.Actors.Cluster;
+using Approvals.Application.Lifecycle;
+using Approvals.Host.Auth;
 using Approvals.Host.Configuration;
 
 namespace Approvals.Host.Operations;
 
 public static class OperationsSetup
 {
-    public const long MaxBodyBytes = 256 * 1024;
-
     /// <summary>With the default drain delay of 5 s, a stop takes less than the 30 s that orchestrators usually allow.</summary>
     internal static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(20);
 
@@ -28,6 +28,7 @@ public static class OperationsSetup
         builder.Services.AddSingleton<PipelineAccessor>();
         builder.Services.AddSingleton<IStartupFilter>(provider => provider.GetRequiredService<PipelineAccessor>());
         builder.Services.AddHostedService<WarmUp>();
+        builder.Services.AddHostedService(provider => ActivatorUtilities.CreateInstance<BootstrapKey>(provider, Console.Out));
         builder.Services.AddSingleton<IHostLifetime, DrainingLifetime>();
         builder.Services.AddSingleton<INodeShutdown, HostShutdown>();
         builder.Services.AddHostedService<ClusterLifecycle>();

@@ -1,8 +1,9 @@
 using System.Globalization;
 using System.Threading.RateLimiting;
-using Approvals.Host.Api.Errors;
-using Approvals.Host.Auth;
-using Approvals.Host.Configuration;
+using Approvals.Http.Authentication;
+using Approvals.Http.Errors;
+using Approvals.Http.RateLimiting;
+using Approvals.Http.Requests;
 using Microsoft.AspNetCore.RateLimiting;
 
 namespace Approvals.Host.Operations;

@@ -1,6 +1,6 @@
-using Approvals.Host.Api;
-using Approvals.Host.Auth;
+using Approvals.Api.Decisions;
 using Approvals.Host.Configuration;
+using Approvals.Http.Authentication;
 using Serilog;
 using Serilog.AspNetCore;
 using Serilog.Events;

@@ -2,6 +2,7 @@ using System.Data.Common;
 using System.Net.Sockets;
 using Approvals.Application;
 using Approvals.Application.Journal;
+using Approvals.Application.Lifecycle;
 using Polly;
 using Polly.Retry;
 

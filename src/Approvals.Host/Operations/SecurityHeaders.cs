@@ -1,3 +1,5 @@
+using Approvals.Http.Requests;
+
 namespace Approvals.Host.Operations;
 
 /// <summary>Adds the headers that restrict what a browser does with an answer.</summary>

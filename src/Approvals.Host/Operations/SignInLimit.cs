@@ -1,7 +1,9 @@
 using System.Globalization;
 using System.Threading.RateLimiting;
-using Approvals.Host.Auth.SignIn;
-using Approvals.Host.Configuration;
+using Approvals.Http.Authentication.SignIn;
+using Approvals.Http.RateLimiting;
+using Approvals.Http.Requests;
+using Approvals.Web.SignIn;
 using Microsoft.AspNetCore.RateLimiting;
 
 namespace Approvals.Host.Operations;

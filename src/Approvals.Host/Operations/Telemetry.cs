@@ -1,13 +1,14 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
-using Approvals.Actors;
 using Approvals.Actors.Changes;
 using Approvals.Actors.Cluster;
+using Approvals.Application;
 using Approvals.Application.Cluster;
+using Approvals.Application.Lifecycle;
 using Approvals.Application.People;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Requests;
 using Approvals.Host.Configuration;
+using Approvals.Http.Requests;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using OpenTelemetry;
@@ -70,17 +71,6 @@ public static class Telemetry
             var isForMetrics = context.Request.Path.Value?.TrimEnd('/').EndsWith("/metrics", StringComparison.OrdinalIgnoreCase) == true;
             return isForMetrics == (context.Connection.LocalPort == port) ? next(context) : RefuseAsync(context);
         });
-    }
-
-    /// <summary>The <c>traceparent</c> to keep with a new approval: the one that the requester sent, or that of this request if it is recorded.</summary>
-    public static string? TraceOfRequester =>
-        Activity.Current is { } current && (current.ParentId ?? (current.Recorded ? current.Id : null)) is { } sent && ActivityContext.TryParse(sent, null, out _) ? sent : null;
-
-    /// <summary>Links the trace of a request that waits for a decision with the trace of the requester.</summary>
-    public static void LinkRequester(ApprovalRequest request)
-    {
-        if (Activity.Current is { IsAllDataRequested: true } waiting && ActivityContext.TryParse(request.TraceParent, null, isRemote: true, out var requester))
-            waiting.AddLink(new ActivityLink(requester));
     }
 
     private static Task RefuseAsync(HttpContext context)

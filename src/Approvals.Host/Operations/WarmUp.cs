@@ -1,12 +1,12 @@
 using System.Text;
+using Approvals.Api.Commands;
 using Approvals.Application;
 using Approvals.Application.Gateway;
+using Approvals.Application.Lifecycle;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Host.Api.Answers;
 using Approvals.Host.Auth;
-using Approvals.Host.Auth.Tokens;
-using Approvals.Host.Configuration;
+using Approvals.Http.Authentication;
 
 namespace Approvals.Host.Operations;
 

@@ -2,7 +2,6 @@ using System.Data.Common;
 using Approvals.Application.Access;
 using Approvals.Application.People;
 using Approvals.Domain.People;
-using Approvals.Storage.Scim;
 
 namespace Approvals.Storage.People;
 

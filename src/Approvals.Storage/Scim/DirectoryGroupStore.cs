@@ -2,6 +2,7 @@ using System.Data;
 using System.Data.Common;
 using Approvals.Application.Scim;
 using Approvals.Domain.Principals;
+using Approvals.Storage.People;
 
 namespace Approvals.Storage.Scim;
 

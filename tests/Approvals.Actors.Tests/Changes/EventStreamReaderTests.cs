@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Approvals.Actors.Changes;
 using Approvals.Actors.Tests.Support;
+using Approvals.Application;
 using Approvals.Application.Changes;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;

@@ -4,6 +4,7 @@ using Approvals.Actors.Entities;
 using Approvals.Actors.Gateway;
 using Approvals.Actors.Notifications;
 using Approvals.Actors.Timers;
+using Approvals.Application;
 using Approvals.Application.Access;
 using Approvals.Application.Cluster;
 using Approvals.Application.Gateway;

@@ -1,4 +1,5 @@
 using Approvals.Channels.Email;
+using Approvals.Channels.Formatting;
 using Approvals.Channels.Templates;
 using Approvals.Channels.Tests.Support;
 using Approvals.Domain.Notifications;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography;
-using Approvals.Actors;
+using Approvals.Application;
 using Approvals.Application.Cluster;
 using Approvals.Channels.GitHub;
 using Approvals.Channels.Tests.Support;

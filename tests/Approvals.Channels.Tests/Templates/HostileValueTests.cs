@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Approvals.Channels.Formatting;
 using Approvals.Channels.Templates;
 using Approvals.Channels.Tests.Discord;
 using Approvals.Channels.Tests.Slack;

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Approvals.Channels.Formatting;
 using Approvals.Channels.Templates;
 using Approvals.Channels.Templates.Model;
 using Approvals.Channels.Tests.Support;

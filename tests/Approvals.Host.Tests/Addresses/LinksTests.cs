@@ -1,5 +1,5 @@
-using Approvals.Host.Addresses;
 using Approvals.Host.Tests.Support;
+using Approvals.Http.Addresses;
 
 namespace Approvals.Host.Tests.Addresses;
 

@@ -13,7 +13,7 @@ public sealed class CommandTests : IDisposable
     [Fact]
     public async Task Create_returns_201_with_Location_ETag_and_the_whole_approval()
     {
-        using var response = await host.As("ci").PostAsync("/api/approvals", Approvals.Host.Api.OpenApi.Examples.Create);
+        using var response = await host.As("ci").PostAsync("/api/approvals", Approvals.Api.OpenApi.Examples.Create);
 
         response.StatusCode.ShouldBe(HttpStatusCode.Created);
         var approval = await response.JsonAsync();

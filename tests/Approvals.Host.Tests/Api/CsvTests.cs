@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
-using Approvals.Host.Api.Queries;
+using Approvals.Api.Reading;
 
 namespace Approvals.Host.Tests.Api;
 

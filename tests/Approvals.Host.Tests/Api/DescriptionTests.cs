@@ -1,14 +1,21 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
+using Approvals.Api;
+using Approvals.Api.Comments;
+using Approvals.Api.Delegations;
+using Approvals.Api.Keys;
+using Approvals.Api.OpenApi;
+using Approvals.Api.Requests;
+using Approvals.Api.Voting;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Host.Api;
-using Approvals.Host.Api.Binding;
-using Approvals.Host.Api.OpenApi;
 using Approvals.Host.Tests.Api.Support;
 using Approvals.Host.Tests.Support;
+using Approvals.Http.Binding;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Host.Tests.Api;
 
@@ -166,7 +173,8 @@ public sealed class DescriptionTests(ApiHost host) : IClassFixture<ApiHost>
     }
 
     private static T Read<T>(string example)
-        where T : class => BodyReader.Parse<T>(JsonElement.Parse(example));
+        where T : class => BodyReader.Parse<T>(
+            new DefaultHttpContext { RequestServices = new ServiceCollection().AddSingleton(ApiJson.Types).BuildServiceProvider() }, JsonElement.Parse(example));
 
     private async Task<JsonElement> DocumentAsync()
     {

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
+using Approvals.Api.Audit;
 using Approvals.Domain.Principals;
-using Approvals.Host.Api;
-using Approvals.Host.Auth;
 using Approvals.Host.Tests.Api.Support;
+using Approvals.Http.Authentication;
 using Microsoft.AspNetCore.Http;
 
 namespace Approvals.Host.Tests.Api;

@@ -2,10 +2,10 @@ using System.Net.Http.Headers;
 using System.Text;
 using Approvals.Application.Reading;
 using Approvals.Domain.Requests;
-using Approvals.Host.Api.Binding;
-using Approvals.Host.Api.Errors;
-using Approvals.Host.Api.Queries;
 using Approvals.Host.Tests.Api.Support;
+using Approvals.Http.Binding;
+using Approvals.Http.Errors;
+using Approvals.Http.Queries;
 
 namespace Approvals.Host.Tests.Api;
 

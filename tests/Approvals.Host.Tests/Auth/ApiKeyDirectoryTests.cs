@@ -6,10 +6,10 @@ using Approvals.Application.Journal;
 using Approvals.Application.Keys;
 using Approvals.Application.Timers;
 using Approvals.Domain.Principals;
-using Approvals.Host.Api.Errors;
-using Approvals.Host.Auth.ApiKeys;
-using Approvals.Host.Configuration;
 using Approvals.Host.Tests.Support;
+using Approvals.Http.Authentication.ApiKeys;
+using Approvals.Http.Errors;
+using Approvals.Http.RateLimiting;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -1,7 +1,7 @@
 using Approvals.Domain.Principals;
-using Approvals.Host.Auth;
-using Approvals.Host.Auth.Tokens;
 using Approvals.Host.Tests.Support;
+using Approvals.Http.Authentication;
+using Approvals.Http.Authentication.Tokens;
 using Microsoft.IdentityModel.Tokens;
 
 namespace Approvals.Host.Tests.Auth;

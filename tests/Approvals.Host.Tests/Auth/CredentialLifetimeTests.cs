@@ -1,9 +1,9 @@
 using System.Collections.Frozen;
 using Approvals.Application.Access;
 using Approvals.Domain.Principals;
-using Approvals.Host.Auth;
-using Approvals.Host.Auth.Sessions;
 using Approvals.Host.Tests.Support;
+using Approvals.Http.Authentication;
+using Approvals.Http.Authentication.Sessions;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using ManualTime = Approvals.Host.Tests.Api.Support.ManualTime;

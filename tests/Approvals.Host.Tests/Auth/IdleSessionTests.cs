@@ -1,7 +1,7 @@
 using System.Security.Claims;
-using Approvals.Host.Auth.Sessions;
-using Approvals.Host.Configuration;
 using Approvals.Host.Tests.Support;
+using Approvals.Http.Authentication;
+using Approvals.Http.Authentication.Sessions;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,9 +1,8 @@
 using System.Collections.Frozen;
 using System.Text.Json;
 using Approvals.Domain.Principals;
-using Approvals.Host.Auth;
-using Approvals.Host.Auth.Tokens;
-using Approvals.Host.Configuration;
+using Approvals.Http.Authentication;
+using Approvals.Http.Authentication.Tokens;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Logging;
 

@@ -59,7 +59,7 @@ public sealed class KeyProtectionTests : IDisposable
     private static ServiceProvider SessionsWith(string database, params (string Key, string Value)[] settings)
     {
         var read = Support.Settings.Read([("Database:ConnectionString", database), .. settings]);
-        return new ServiceCollection().AddLogging().AddStorage(read.Database).AddSessions(read).BuildServiceProvider();
+        return new ServiceCollection().AddLogging().AddStorage(read.Database).AddKeyProtection(read).BuildServiceProvider();
     }
 
     private string Written(string name, byte[] content)

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
-using Approvals.Host.Auth.Tokens;
-using Approvals.Host.Configuration;
 using Approvals.Host.Tests.Support;
+using Approvals.Http.Authentication;
+using Approvals.Http.Authentication.Tokens;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,8 +1,8 @@
 using System.Text;
 using Approvals.Domain.Principals;
-using Approvals.Host.Auth;
-using Approvals.Host.Configuration;
 using Approvals.Host.Tests.Support;
+using Approvals.Http.Authentication;
+using Approvals.Http.Authentication.Tokens;
 using Microsoft.IdentityModel.Tokens;
 
 namespace Approvals.Host.Tests.Auth;

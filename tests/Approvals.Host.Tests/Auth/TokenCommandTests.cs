@@ -1,7 +1,7 @@
 using Approvals.Domain.Principals;
-using Approvals.Host.Auth.Tokens;
-using Approvals.Host.Configuration;
+using Approvals.Host.Auth;
 using Approvals.Host.Tests.Support;
+using Approvals.Http.Authentication.Tokens;
 
 namespace Approvals.Host.Tests.Auth;
 

@@ -1,6 +1,6 @@
-using Approvals.Host.Configuration;
 using Approvals.Host.Demo;
 using Approvals.Host.Tests.Browser.Support;
+using Approvals.Http.Authentication.Tokens;
 
 namespace Approvals.Host.Tests.Browser;
 

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.WebSockets;
 using Approvals.Channels.Tests.Support;
-using Approvals.Host.Api.Binding;
 using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.EndToEnd;
+using Approvals.Http.Binding;
 
 namespace Approvals.Host.Tests.Browser;
 

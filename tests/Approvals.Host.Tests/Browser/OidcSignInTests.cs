@@ -2,10 +2,9 @@ using System.Web;
 using Approvals.Application.Callers;
 using Approvals.Application.People;
 using Approvals.Domain.Principals;
-using Approvals.Host.Auth.Tokens;
-using Approvals.Host.Configuration;
 using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Support;
+using Approvals.Http.Authentication.Tokens;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Host.Tests.Browser;
@@ -305,7 +304,7 @@ public sealed class OidcSignInTests(OidcSignInTests.SharedSite shared) : IClassF
     public void Userinfo_of_another_subject_identifies_nobody(string user, bool named)
     {
         var token = Microsoft.IdentityModel.Tokens.Base64UrlEncoder.Encode("""{"sub":"Ann"}""");
-        var claims = Approvals.Host.Auth.SignIn.OidcSignIn.ClaimsOf(token, System.Text.Json.JsonElement.Parse(user));
+        var claims = Approvals.Http.Authentication.SignIn.OidcSignIn.ClaimsOf(token, System.Text.Json.JsonElement.Parse(user));
         (claims is { } known && new ClaimReader(new JwtOptions { NameClaim = "email" }).Read(known) is not null).ShouldBe(named);
     }
 

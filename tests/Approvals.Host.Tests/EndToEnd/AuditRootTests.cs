@@ -1,5 +1,4 @@
 using Approvals.Application.Audit;
-using Approvals.Host.Audit;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.Support;
 using Approvals.Testing;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Approvals.Host.Api.OpenApi;
+using Approvals.Api.OpenApi;
 using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 

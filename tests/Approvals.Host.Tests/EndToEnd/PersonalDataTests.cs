@@ -1,7 +1,5 @@
 using System.Text.Json;
 using Approvals.Application.PersonalData;
-using Approvals.Host.Configuration;
-using Approvals.Host.PersonalData;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 

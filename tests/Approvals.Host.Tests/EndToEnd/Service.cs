@@ -1,7 +1,7 @@
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using Approvals.Actors.Cluster;
-using Approvals.Host.Operations;
+using Approvals.Application.Lifecycle;
 using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using Microsoft.AspNetCore.Hosting;

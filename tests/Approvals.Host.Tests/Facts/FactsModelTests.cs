@@ -8,8 +8,8 @@ using Approvals.Domain.Json;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Host.Ui.Facts;
-using Approvals.Host.Ui.Rendering;
+using Approvals.Web.Facts;
+using Approvals.Web.Rendering;
 
 namespace Approvals.Host.Tests.Facts;
 

@@ -1,4 +1,5 @@
 using Approvals.Actors.Cluster;
+using Approvals.Application.Lifecycle;
 using Approvals.Host.Configuration;
 using Approvals.Host.Operations;
 using Approvals.Host.Tests.Support;

@@ -1,6 +1,7 @@
 using System.Net;
 using Approvals.Actors;
 using Approvals.Application.Journal;
+using Approvals.Application.Lifecycle;
 using Approvals.Application.Reading;
 using Approvals.Host.Operations;
 using Approvals.Host.Tests.Support;

@@ -1,4 +1,5 @@
 using Approvals.Application.Journal;
+using Approvals.Application.Lifecycle;
 using Approvals.Host.Operations;
 using Approvals.Host.Tests.Support;
 using Approvals.Testing;

@@ -1,8 +1,9 @@
 using Approvals.Application.Gateway;
-using Approvals.Host.Configuration;
+using Approvals.Application.Lifecycle;
 using Approvals.Host.Operations;
 using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
+using Approvals.Http.Authentication;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;

@@ -1,7 +1,7 @@
 using Approvals.Domain;
-using Approvals.Host.Addresses;
-using Approvals.Host.Ui.Inbox;
+using Approvals.Http.Addresses;
 using Approvals.Testing;
+using Approvals.Web.Inbox;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
 using Microsoft.Extensions.DependencyInjection;

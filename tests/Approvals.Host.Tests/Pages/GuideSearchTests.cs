@@ -1,4 +1,4 @@
-using Approvals.Host.Ui.Guide;
+using Approvals.Web.Guide;
 
 namespace Approvals.Host.Tests.Pages;
 

@@ -1,12 +1,12 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Approvals.Host.Addresses;
 using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Deploy;
 using Approvals.Host.Tests.EndToEnd;
-using Approvals.Host.Ui.Guide;
+using Approvals.Http.Addresses;
 using Approvals.Storage;
 using Approvals.Testing;
+using Approvals.Web.Guide;
 
 namespace Approvals.Host.Tests.Pages;
 

@@ -1,8 +1,8 @@
 using System.Net;
+using Approvals.Api.Cluster;
 using Approvals.Channels.Deliveries;
-using Approvals.Host.Api;
 using Approvals.Host.Tests.Browser.Support;
-using Approvals.Host.Ui.Cluster;
+using Approvals.Web.Cluster;
 
 namespace Approvals.Host.Tests.Pages;
 

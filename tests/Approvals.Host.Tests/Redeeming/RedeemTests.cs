@@ -1,6 +1,6 @@
 using System.Text.Json;
+using Approvals.Api.OpenApi;
 using Approvals.Domain.NamedPolicies;
-using Approvals.Host.Api.OpenApi;
 using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
 using Approvals.Testing;

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Approvals.Host.Scim;
+using Approvals.Api.Scim;
 
 namespace Approvals.Host.Tests.Scim;
 

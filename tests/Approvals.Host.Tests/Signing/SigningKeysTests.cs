@@ -1,12 +1,11 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Approvals.Api.Redeeming;
 using Approvals.Application.Journal;
 using Approvals.Application.Keys;
+using Approvals.Application.Signing;
 using Approvals.Host.Auth.Sessions;
-using Approvals.Host.Receipts;
-using Approvals.Host.Redeeming;
-using Approvals.Host.Signing;
 using Approvals.Host.Tests.Support;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;

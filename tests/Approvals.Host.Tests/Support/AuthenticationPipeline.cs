@@ -1,7 +1,8 @@
-using Approvals.Host.Addresses;
-using Approvals.Host.Auth;
-using Approvals.Host.Auth.Sessions;
-using Approvals.Host.Configuration;
+using Approvals.Api;
+using Approvals.Http.Addresses;
+using Approvals.Http.Authentication;
+using Approvals.Http.Authentication.Sessions;
+using Approvals.Http.RateLimiting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.Http;
@@ -23,7 +24,8 @@ internal sealed class AuthenticationPipeline : IAsyncDisposable
             .AddSingleton(time)
             .AddSingleton(new Links(null, () => []))
             .AddAuth(options, new RateLimitOptions())
-            .AddSessions(Settings.Read())
+            .AddSessions(oidc: null, publicUrl: null, corsOrigins: [])
+            .AddSingleton(ApiJson.Types)
             .AddSingleton<IDataProtectionProvider, EphemeralDataProtectionProvider>();
         Services = services.BuildServiceProvider();
         var app = new ApplicationBuilder(Services);

@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 namespace Approvals.Application.Facts.Secrets;
 
 /// <summary>Reads mutable JSON of unknown shape.</summary>
-internal static class JsonNodes
+public static class JsonNodes
 {
     public static JsonNode? Member(this JsonNode? node, string name) => (node as JsonObject)?[name];
 

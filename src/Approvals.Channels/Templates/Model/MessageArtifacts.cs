@@ -1,5 +1,6 @@
 using Approvals.Application.Facts;
 using Approvals.Application.Facts.Artifacts;
+using Approvals.Channels.Formatting;
 using Approvals.Domain.Text;
 
 namespace Approvals.Channels.Templates.Model;
@@ -7,7 +8,7 @@ namespace Approvals.Channels.Templates.Model;
 /// <summary>The artifacts of a request as a message includes them: verbatim, as far as they fit.</summary>
 /// <param name="Items">The template variables of each included artifact.</param>
 /// <param name="NotShown">A sentence that says how much is missing; null if nothing is.</param>
-internal sealed record MessageArtifacts(List<object?> Items, string? NotShown)
+public sealed record MessageArtifacts(List<object?> Items, string? NotShown)
 {
     private const int MaxName = 80;
 

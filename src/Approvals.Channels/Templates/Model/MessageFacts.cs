@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Approvals.Application.Facts;
 using Approvals.Application.Facts.Artifacts;
+using Approvals.Channels.Formatting;
 using Approvals.Domain.Context;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Text;

@@ -9,7 +9,7 @@ namespace Approvals.Host.Auth.Sessions;
 /// Encrypts the framework's data-protection keys with AES-256-GCM and the key of a file, because outside Windows the framework itself can do so only with a
 /// certificate.
 /// </summary>
-public sealed class KeyFileEncryption(ReadOnlyMemory<byte> secret) : IXmlEncryptor
+public sealed class KeyFileEncryption(ReadOnlyMemory<byte> secret) : IXmlEncryptor, IXmlDecryptor
 {
     private const string NonceName = "nonce";
     private const string TagName = "tag";

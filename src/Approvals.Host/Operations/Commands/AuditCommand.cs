@@ -5,8 +5,7 @@ using Approvals.Application.Audit;
 using Approvals.Application.Changes;
 using Approvals.Application.Journal;
 using Approvals.Application.Keys;
-using Approvals.Host.Audit;
-using Approvals.Host.Signing;
+using Approvals.Application.Signing;
 using Approvals.Storage;
 
 namespace Approvals.Host.Operations.Commands;

@@ -16,7 +16,8 @@ using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Host.Configuration;
-using Approvals.Host.Redeeming;
+using Approvals.Http.Authentication;
+using Approvals.Http.Authentication.ApiKeys;
 using Approvals.Storage;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Caching.Memory;
@@ -236,7 +237,7 @@ internal static class DoctorChecks
     {
         { RedeemingObstacle: { } obstacle } => Finding.Notice("tokens", $"approvals cannot be redeemed for tokens because {obstacle}", "fix this if you want approved runs to exchange their approval for a token"),
         { PublicUrl: { Scheme: "http", IsLoopback: false } issuer } => Finding.Notice("tokens", $"the token issuer is {issuer}, but other systems trust only HTTPS issuers", "set PublicUrl to an HTTPS URL"),
-        _ => Finding.Ok("tokens", $"approvals can be redeemed for tokens issued by {TokenOptions.Of(settings).Issuer}"),
+        _ => Finding.Ok("tokens", $"approvals can be redeemed for tokens issued by {settings.Tokens.Issuer}"),
     };
 
     private static async Task<IReadOnlyList<Finding>> DatabaseAsync(ServiceSettings settings, CancellationToken cancellationToken)

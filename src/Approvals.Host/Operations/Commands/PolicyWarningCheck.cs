@@ -1,7 +1,7 @@
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.Scim;
 using Approvals.Domain.NamedPolicies;
-using Approvals.Host.Configuration;
+using Approvals.Http.Authentication;
 
 namespace Approvals.Host.Operations.Commands;
 

@@ -1,7 +1,7 @@
+using Approvals.Api.Changes;
 using Approvals.Application.Reading;
 using Approvals.Domain.Inbox;
 using Approvals.Domain.Principals;
-using Approvals.Host.Api.Streaming;
 using Some = Approvals.Testing.Some;
 
 namespace Approvals.Host.Tests.Api.Streaming;

@@ -1,11 +1,12 @@
 using Approvals.Actors;
 using Approvals.Actors.Changes;
 using Approvals.Actors.Notifications;
+using Approvals.Api.Changes;
+using Approvals.Application;
 using Approvals.Application.Changes;
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Domain.Principals;
-using Approvals.Host.Api.Streaming;
 using Approvals.Host.Tests.Api.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,0 +1,76 @@
+using Approvals.Api.Keys;
+using Approvals.Application.Allowances;
+using Approvals.Application.Commands;
+using Approvals.Application.Creation;
+using Approvals.Application.Keys;
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.Principals;
+using Approvals.Http.Authentication.ApiKeys;
+using Approvals.Http.Errors;
+
+namespace Approvals.Api.Agents;
+
+/// <summary>
+/// Stops an agent, or another program with API keys: revokes its keys, withdraws its questions and ends its allowances. The keys come first, so that nothing new appears behind the search, and
+/// each step looks for what is left, so that a repeat finishes what a crash has interrupted.
+/// </summary>
+public sealed class AgentStop(
+    IApiKeyStore store, ApiKeyService keys, ConfiguredApiKeys configured, IApprovalReader reader, ApprovalCommandService approvals, AllowanceService allowances, ILogger<AgentStop> log)
+{
+    public const string Reason = AgentGuard.StopReason;
+
+    private const int AtOnce = 100;
+
+    /// <param name="agent">A <c>service:</c>.</param>
+    /// <returns>Null if no key has or had this name.</returns>
+    /// <exception cref="ProblemException">The caller is neither an operator nor the owner (403).</exception>
+    public async Task<StoppedAgentView?> RunAsync(Principal agent, Caller caller, CancellationToken cancellationToken)
+    {
+        var known = await store.OfServiceAsync(agent.Name, cancellationToken);
+        if (!caller.Is(Roles.Operator) && !IsOwner(caller, known))
+            throw new ProblemException(new Problem(ErrorKind.Forbidden, "Only the agent's owner or an operator can stop it."));
+        var hasConfiguredKey = configured.Has(agent);
+        if (known.Count == 0 && !hasConfiguredKey)
+            return null;
+        // The approvals know only that operators may end what others have asked. That the owner may is decided here.
+        var stopping = caller with { Roles = caller.Roles | Roles.Operator };
+        var live = known.Where(key => key.Status == ApiKeyStatus.Valid).ToList();
+        foreach (var key in live)
+            await keys.RevokeAsync(key.Key.Id, caller, cancellationToken);
+        var stopped = new StoppedAgentView
+        {
+            Name = agent.Name,
+            Keys = live.Count,
+            Questions = await WithdrawAsync(agent, stopping, cancellationToken),
+            Allowances = await allowances.EndAllOfAsync(agent, stopping, cancellationToken),
+            HasConfiguredKey = hasConfiguredKey,
+        };
+        log.LogInformation("{Person} stopped {Agent}: revoked {Keys} keys, cancelled {Questions} requests, revoked {Allowances} allowances", caller.Name.Text, agent.Text, stopped.Keys, stopped.Questions, stopped.Allowances);
+        return stopped;
+    }
+
+    /// <summary>Whether every key that works is the caller's, or else the last one that did.</summary>
+    public static bool IsOwner(Caller caller, IReadOnlyList<FoundApiKey> keys)
+    {
+        var live = keys.Where(key => key.Status == ApiKeyStatus.Valid).ToList();
+        return keys.Count > 0 && (live.Count > 0 ? live : [.. keys.Take(1)]).TrueForAll(key => IsOwner(caller, key.Key.Agent));
+    }
+
+    public static bool IsOwner(Caller caller, AgentProfile? agent) => Principal.TryParse(agent?.Owner, out var owner) && caller.Is(owner);
+
+    private async Task<int> WithdrawAsync(Principal agent, Caller caller, CancellationToken cancellationToken)
+    {
+        var filter = new PendingFilter { Requester = agent, Sort = PendingSort.Created, Limit = AtOnce };
+        for (var count = 0; ;)
+        {
+            var found = await reader.PendingAsync(caller, filter, cancellationToken);
+            var results = await Task.WhenAll(found.Items.Select(approval => approvals.SendAsync(approval.Id, new ApprovalCommand.Cancel(caller, Reason), cancellationToken)));
+            count += results.Count(result => result.Changed);
+            // What this version cannot read it cannot withdraw either, so the next page is asked for and not the first one again.
+            if (found.Next is not { } next)
+                return count;
+            filter = filter with { After = next };
+        }
+    }
+}

@@ -1,0 +1,3 @@
+namespace Approvals.Api.Allowances;
+
+public sealed record AllowanceList(IReadOnlyList<AllowanceItem> Items);

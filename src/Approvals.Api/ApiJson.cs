@@ -1,0 +1,98 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Approvals.Api.Agents;
+using Approvals.Api.Allowances;
+using Approvals.Api.Audit;
+using Approvals.Api.Cluster;
+using Approvals.Api.Commands;
+using Approvals.Api.Comments;
+using Approvals.Api.Delegations;
+using Approvals.Api.Deliveries;
+using Approvals.Api.Embedding;
+using Approvals.Api.GitHub;
+using Approvals.Api.Keys;
+using Approvals.Api.NamedPolicies;
+using Approvals.Api.Notifications;
+using Approvals.Api.PersonalData;
+using Approvals.Api.Reading;
+using Approvals.Api.Redeeming;
+using Approvals.Api.Requests;
+using Approvals.Api.Voting;
+using Approvals.Application.Signing;
+using Approvals.Application.Statistics;
+using Approvals.Domain;
+using Approvals.Domain.Json;
+using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
+using Approvals.Domain.Requests;
+using Approvals.Http.Answers;
+using Approvals.Http.Binding;
+using Approvals.Http.Errors;
+
+namespace Approvals.Api;
+
+/// <summary>The JSON rules of the API. A request body with an unknown field, or with a number that is not a JSON number, is refused.</summary>
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    UseStringEnumConverter = true,
+    UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
+    NumberHandling = JsonNumberHandling.Strict,
+    MaxDepth = StrictJson.MaxDepth,
+    Converters = [typeof(UtcJsonConverter), typeof(WholeInt32JsonConverter), typeof(WholeInt64JsonConverter), typeof(DeliveryStatusJsonConverter)])]
+[JsonSerializable(typeof(CreateApprovalRequest))]
+[JsonSerializable(typeof(ApproveBody))]
+[JsonSerializable(typeof(RejectBody))]
+[JsonSerializable(typeof(RevisionBody))]
+[JsonSerializable(typeof(DelegateBody))]
+[JsonSerializable(typeof(ReplaceBody))]
+[JsonSerializable(typeof(CancelBody))]
+[JsonSerializable(typeof(OverrideBody))]
+[JsonSerializable(typeof(CommentBody))]
+[JsonSerializable(typeof(EraseBody))]
+[JsonSerializable(typeof(RedeemBody))]
+[JsonSerializable(typeof(ErasePersonBody))]
+[JsonSerializable(typeof(BatchBody))]
+[JsonSerializable(typeof(PreviewBody))]
+[JsonSerializable(typeof(DrainBody))]
+[JsonSerializable(typeof(KeyBody))]
+[JsonSerializable(typeof(EmbedTokenBody))]
+[JsonSerializable(typeof(PersonalPreferences))]
+[JsonSerializable(typeof(PolicyDocument))]
+[JsonSerializable(typeof(PolicyList))]
+[JsonSerializable(typeof(ApprovalView))]
+[JsonSerializable(typeof(ApprovalPage))]
+[JsonSerializable(typeof(AllowanceList))]
+[JsonSerializable(typeof(AuditPage))]
+[JsonSerializable(typeof(BatchResults))]
+[JsonSerializable(typeof(StatisticsReport))]
+[JsonSerializable(typeof(NotificationPage))]
+[JsonSerializable(typeof(UnreadCount))]
+[JsonSerializable(typeof(DeliveryPage))]
+[JsonSerializable(typeof(ClusterView))]
+[JsonSerializable(typeof(DrainView))]
+[JsonSerializable(typeof(GitHubAppView))]
+[JsonSerializable(typeof(CreatedKeyView))]
+[JsonSerializable(typeof(KeyList))]
+[JsonSerializable(typeof(StoppedAgentView))]
+[JsonSerializable(typeof(PersonExportView))]
+[JsonSerializable(typeof(PersonErasureView))]
+[JsonSerializable(typeof(PersonSignOutView))]
+[JsonSerializable(typeof(PreviewView))]
+[JsonSerializable(typeof(WebhookTestView))]
+[JsonSerializable(typeof(EmbedTokenView))]
+[JsonSerializable(typeof(JsonWebKeySet))]
+[JsonSerializable(typeof(TokenView))]
+[JsonSerializable(typeof(ProblemDocument))]
+public sealed partial class ApiJson : JsonSerializerContext
+{
+    public static BodyTypes Types => Holder.Instance;
+
+    // A separate class, because C# does not define the order of static initialisers across the generated parts of this class.
+    private static class Holder
+    {
+        public static readonly BodyTypes Instance = new(Default.Options);
+    }
+}
+
+internal sealed class DeliveryStatusJsonConverter() : JsonStringEnumConverter<DeliveryStatus>(JsonNamingPolicy.CamelCase);

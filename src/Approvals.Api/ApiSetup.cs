@@ -1,0 +1,115 @@
+using Approvals.Api.Agents;
+using Approvals.Api.Allowances;
+using Approvals.Api.Audit;
+using Approvals.Api.Changes;
+using Approvals.Api.Cluster;
+using Approvals.Api.Commands;
+using Approvals.Api.Comments;
+using Approvals.Api.Creation;
+using Approvals.Api.Decisions;
+using Approvals.Api.Delegations;
+using Approvals.Api.Deliveries;
+using Approvals.Api.GitHub;
+using Approvals.Api.Keys;
+using Approvals.Api.NamedPolicies;
+using Approvals.Api.Notifications;
+using Approvals.Api.OpenApi;
+using Approvals.Api.PersonalData;
+using Approvals.Api.Preferences;
+using Approvals.Api.Reading;
+using Approvals.Api.Requests;
+using Approvals.Api.Slack;
+using Approvals.Api.Statistics;
+using Approvals.Api.Voting;
+using Approvals.Application.Lifecycle;
+using Approvals.Application.NamedPolicies;
+using Approvals.Application.Timers;
+using Approvals.Channels.Templates;
+using Approvals.Domain.Policy;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+using Approvals.Http.Authentication;
+using Approvals.Http.Binding;
+using Approvals.Http.RateLimiting;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+
+namespace Approvals.Api;
+
+/// <summary>Registers the services of the HTTP API and maps its routes.</summary>
+public static class ApiSetup
+{
+    /// <summary>
+    /// Stores, readers and the gateway are registered elsewhere. <see cref="RequestDefaults"/>, <see cref="MinimumPolicy"/> and
+    /// <see cref="RateLimitOptions"/> keep an earlier registration.
+    /// </summary>
+    public static IServiceCollection AddApi(this IServiceCollection services)
+    {
+        services.TryAddSingleton(TimeProvider.System);
+        services.TryAddSingleton(new RequestDefaults());
+        services.TryAddSingleton(MinimumPolicy.None);
+        services.TryAddSingleton(new AdmissionOptions());
+        services.TryAddSingleton<DatabaseClock>();
+        services.TryAddSingleton(new RateLimitOptions());
+        services.TryAddSingleton<DrainState>();
+        CallerAuthorization.AddTo(services);
+        return services.AddSingleton(ApiJson.Types).AddSingleton<CredentialLifetimes>()
+            .AddCommands()
+            .AddCreation()
+            .AddNamedPolicies()
+            .AddAllowances()
+            .AddDecisions()
+            .AddAudit()
+            .AddChanges()
+            .AddCluster()
+            .AddKeys()
+            .AddAgents()
+            .AddPersonalData()
+            .AddOpenApiDescription();
+    }
+
+    /// <summary>Must come after authentication.</summary>
+    public static void MapApi(this WebApplication app)
+    {
+        app.UseMiddleware<ProblemMiddleware>();
+        app.UseAuthorization();
+        app.MapOpenApiDescription();
+        app.UseWebSockets();
+        var approvals = app.MapGroup("/api/approvals").WithTags("Approvals").RequireCaller();
+        approvals.MapApprovals();
+        approvals.MapVoting();
+        approvals.MapDelegation();
+        approvals.MapComments();
+        approvals.MapDecisions();
+        approvals.MapPending();
+        approvals.MapHistory();
+        approvals.MapAudit();
+        approvals.MapStatistics();
+        var api = app.MapGroup("/api").WithTags("Approvals").RequireCaller();
+        api.MapDeliveries();
+        api.MapNotifications();
+        api.MapPreferences();
+        api.MapNamedPolicies();
+        api.MapAllowances();
+        api.MapCluster();
+        api.MapStream();
+    }
+
+    /// <summary>Maps the routes for operators that concern the service itself and not one approval.</summary>
+    public static void MapOperatorApi(this WebApplication app)
+    {
+        // The store is created now, so that an invalid template stops the start.
+        app.Services.GetRequiredService<TemplateStore>();
+        var operators = app.MapGroup("/api").WithTags("Approvals").RequireCaller().RequireRole(Roles.Operator, "operator");
+        operators.MapKeys();
+        operators.MapPeople();
+        operators.MapTemplates();
+        operators.MapWebhooks();
+    }
+
+    /// <summary>Maps the endpoints that Slack and GitHub call.</summary>
+    public static void MapInbound(this WebApplication app)
+    {
+        app.MapSlack();
+        app.MapGitHub();
+    }
+}

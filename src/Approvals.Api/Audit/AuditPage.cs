@@ -1,0 +1,3 @@
+namespace Approvals.Api.Audit;
+
+public sealed record AuditPage(IReadOnlyList<AuditEntry> Items);

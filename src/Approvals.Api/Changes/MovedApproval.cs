@@ -1,0 +1,3 @@
+namespace Approvals.Api.Changes;
+
+public sealed record MovedApproval(Guid Id, int Version, IReadOnlyList<string> Types);

@@ -1,0 +1,3 @@
+namespace Approvals.Api.Cluster;
+
+public sealed record DrainView(string Node);

@@ -1,0 +1,22 @@
+using Approvals.Domain;
+using Approvals.Domain.Requests;
+using Approvals.Http.Binding;
+using Approvals.Http.Queries;
+
+namespace Approvals.Api.Creation;
+
+/// <summary>A create request as it was sent.</summary>
+/// <param name="UntilCollected">Whether <paramref name="Key"/>, which is then there, asks anew once the decision was collected.</param>
+public sealed record CreateRequest(HttpContext Context, CreateApprovalRequest Draft, IdempotencyKey? Key, bool UntilCollected)
+{
+    public static async ValueTask<CreateRequest> BindAsync(HttpContext context)
+    {
+        var body = await BodyReader.ReadAsync<CreateApprovalRequest>(context);
+        var query = new QueryReader(context.Request);
+        var untilCollected = query.Flag("untilCollected");
+        if (untilCollected && body.Key is null)
+            query.Fail("untilCollected", "Requires an Idempotency-Key header.");
+        query.ThrowIfInvalid();
+        return new CreateRequest(context, body.Value, body.Key, untilCollected);
+    }
+}

@@ -1,0 +1,142 @@
+using Approvals.Api.Commands;
+using Approvals.Application.Reading;
+using Approvals.Application.Timers;
+using Approvals.Domain;
+using Approvals.Http.Binding;
+using Approvals.Http.Errors;
+using Approvals.Http.OpenApi;
+using Approvals.Http.Queries;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Approvals.Api.Decisions;
+
+/// <summary>Endpoints with which programs wait for the decision.</summary>
+public static class DecisionEndpoints
+{
+    public const string StatusHeader = "Approval-Status";
+
+    private static readonly string[] GateStatuses = ["200", "403", "404", "410", "default"];
+
+    public static IServiceCollection AddDecisions(this IServiceCollection services) => services.AddSingleton<DecisionWait>();
+
+    public static void MapDecisions(this RouteGroupBuilder approvals)
+    {
+        approvals.MapGet("/{id}/decision", Decision).WithName("AwaitDecision").WithSummary("Waits for the decision (long polling). Returns 204 if the request is still pending.")
+            .ProducesProblem(ErrorKind.Expired).WithResponseHeader("410", StatusHeader, "The value is expired.")
+            .Produces(204, "The request is still pending. Poll again.").WithResponseHeader("204", "ETag", ResponseHeader.Version)
+            .WithQuery("wait", "How long to wait for a decision, in seconds, from 0 to 60. Defaults to 0.");
+        approvals.MapGet("/{id}/gate", Gate).WithName("Gate").WithSummary("Waits for the decision and reports it as an HTTP status code, for workflow engines "
+            + "that cannot read the body. An unknown approval returns 410 without an Approval-Status header.")
+            .Produces<ApprovalView>(403).Produces<ApprovalView>(404).Produces<ApprovalView>(410)
+            .WithMetadata(new FurtherContent("403", "", Problem.ContentType, nameof(ProblemDocument)), new FurtherContent("410", "", Problem.ContentType, nameof(ProblemDocument)))
+            .WithMetadata(new FurtherContent("default", "The custom status code set in the query string.", "application/json", nameof(ApprovalView)))
+            .WithMetadata([.. GateStatuses.Select(status => new ResponseHeader(status, StatusHeader, "The status of the approval: pending, approved, rejected, cancelled, or expired."))])
+            .WithResponseHeader("default", "ETag", ResponseHeader.Version)
+            .WithQuery("wait", "How long to wait for a decision, in seconds, from 0 to 60. Defaults to 0.")
+            .WithQuery("approved", "The status code to return if the request is approved. Defaults to 200.")
+            .WithQuery("pending", "The status code to return if the request is pending. Defaults to 404.")
+            .WithQuery("rejected", "The status code to return if the request is rejected. Defaults to 403.")
+            .WithQuery("cancelled", "The status code to return if the request is cancelled. Defaults to 410.");
+    }
+
+    private static async Task<Results<ApprovalAnswer, NoContent, Problem>> Decision(DecisionRequest request, DecisionWait waiting, DatabaseClock clock)
+    {
+        var seen = await waiting.ForAsync(request.Id, request.Context, request.Wait);
+        if (!seen.IsKnown)
+            return Problems.NotFound;
+        if (ExpiredIn(seen, clock, request.Context) is { } expired)
+            return expired;
+        if (seen.Decided is { } decided)
+            return new ApprovalAnswer(decided);
+        request.Context.Response.Headers.ETag = EntityTags.Of(seen.Version);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<Results<ApprovalAnswer, Problem>> Gate(GateRequest request, DecisionWait waiting, IApprovalReader reader, DatabaseClock clock)
+    {
+        var seen = await waiting.ForAsync(request.Id, request.Context, request.Wait);
+        if (ExpiredIn(seen, clock, request.Context) is { } expired)
+            return expired;
+        if (seen is { IsPending: true, HasExpired: true })
+            return Problems.Unauthenticated;
+        // A pending approval is read once more for the body. If it was decided in the meantime, that decision is the answer.
+        var approval = seen.IsPending ? await reader.FindAsync(request.Id, request.Context.GetRequiredCaller(), request.Context.RequestAborted) : seen.Decided;
+        if (approval is null)
+            return Problems.NotFound with { OtherStatus = StatusCodes.Status410Gone };
+        var status = ApprovalView.StatusOf(approval);
+        request.Context.Response.Headers[StatusHeader] = status.ToString().ToLowerInvariant();
+        return new ApprovalAnswer(approval, request.CodeOf(status));
+    }
+
+    /// <summary>An approval that counts no more must open no gate, whatever codes the caller chose.</summary>
+    private static Problem? ExpiredIn(DecisionWaitResult seen, DatabaseClock clock, HttpContext context)
+    {
+        if (seen.Decided is not { } decided || !clock.HasReached(decided.ValidUntil))
+            return null;
+        context.Response.Headers[StatusHeader] = "expired";
+        return Problems.Of(Refusal.Expired(decided), null);
+    }
+}
+
+public sealed record DecisionRequest(HttpContext Context, Guid Id, TimeSpan Wait)
+{
+    public static ValueTask<DecisionRequest> BindAsync(HttpContext context)
+    {
+        var id = context.GetRequiredId();
+        var query = new QueryReader(context.Request);
+        var wait = ReadWait(query);
+        query.ThrowIfInvalid();
+        return ValueTask.FromResult(new DecisionRequest(context, id, wait));
+    }
+
+    public static TimeSpan ReadWait(QueryReader query) => TimeSpan.FromSeconds(query.Number("wait", 0, (int)DecisionWait.Longest.TotalSeconds, 0));
+}
+
+/// <summary>
+/// For workflow engines that read only the status code. By default only an approval gives a success code, so that an engine does not continue without
+/// one.
+/// </summary>
+public sealed record GateRequest
+{
+    public required HttpContext Context { get; init; }
+
+    public required Guid Id { get; init; }
+
+    public required TimeSpan Wait { get; init; }
+
+    public required int Approved { get; init; }
+
+    public required int Pending { get; init; }
+
+    public required int Rejected { get; init; }
+
+    public required int Cancelled { get; init; }
+
+    public static ValueTask<GateRequest> BindAsync(HttpContext context)
+    {
+        var id = context.GetRequiredId();
+        var query = new QueryReader(context.Request);
+        var request = new GateRequest
+        {
+            Context = context,
+            Id = id,
+            Wait = DecisionRequest.ReadWait(query),
+            Approved = Code("approved", 200),
+            Pending = Code("pending", 404),
+            Rejected = Code("rejected", 403),
+            Cancelled = Code("cancelled", 410),
+        };
+        query.ThrowIfInvalid();
+        return ValueTask.FromResult(request);
+
+        int Code(string status, int absent) => query.Number(status, 200, 599, absent);
+    }
+
+    public int CodeOf(ApprovalStatus status) => status switch
+    {
+        ApprovalStatus.Approved => Approved,
+        ApprovalStatus.Rejected => Rejected,
+        ApprovalStatus.Cancelled => Cancelled,
+        _ => Pending,
+    };
+}

@@ -1,0 +1,72 @@
+using Approvals.Application.Changes;
+using Approvals.Application.Lifecycle;
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.Policy;
+using Approvals.Domain.Principals;
+using Approvals.Http.Authentication;
+using Approvals.Http.Binding;
+using Approvals.Http.Requests;
+
+namespace Approvals.Api.Decisions;
+
+/// <summary>
+/// Waits for a decision. While it waits, it holds a subscription and keeps no approval in memory. The caller's right to read the approval is checked
+/// again with the answer: a wait ends with the credential, and a group that was taken away in the meantime does not count.
+/// </summary>
+public sealed class DecisionWait(IApprovalReader reader, IChangeFeed feed, CredentialLifetimes lifetimes, DrainState drain, TimeProvider time)
+{
+    public static readonly TimeSpan Longest = TimeSpan.FromSeconds(60);
+
+    public async Task<DecisionWaitResult> ForAsync(Guid id, HttpContext context, TimeSpan wait)
+    {
+        var seen = await WaitAsync(id, context, wait);
+        if (seen.Decided is { } decided)
+            RequesterTrace.Link(decided.Request);
+        return seen;
+    }
+
+    private async Task<DecisionWaitResult> WaitAsync(Guid id, HttpContext context, TimeSpan wait)
+    {
+        var aborted = context.RequestAborted;
+        if (wait == TimeSpan.Zero || drain.IsEnding)
+            return await ReadAsync(id, context.GetRequiredCaller(), aborted);
+        using var lifetime = lifetimes.Begin(context);
+        using var subscription = feed.Subscribe(id);
+        var seen = await ReadAsync(id, lifetime.Caller, aborted);
+        if (!seen.IsPending)
+            return seen;
+        using var timeout = new CancellationTokenSource(wait, time);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(aborted, timeout.Token, lifetime.Over, drain.Ending);
+        try
+        {
+            while (seen.IsPending)
+                seen = await FollowAsync(seen, await subscription.NextAsync(stop.Token), lifetime, aborted);
+        }
+        catch (OperationCanceledException) when (!aborted.IsCancellationRequested)
+        {
+            // The time is up, the credential ends, or this node leaves. The approval is still pending, and the client has to ask again.
+        }
+
+        return lifetime.HasLost && !lifetime.HasExpired ? await ReadAsync(id, lifetime.Caller, aborted) : seen with { HasExpired = lifetime.HasExpired };
+    }
+
+    private async Task<DecisionWaitResult> FollowAsync(DecisionWaitResult seen, Change change, CredentialLifetime lifetime, CancellationToken aborted)
+    {
+        await lifetime.CheckAsync();
+        if (lifetime.HasExpired)
+            throw new OperationCanceledException();
+        if (change.Decided is { } decided)
+            return Visibility.MayRead(decided, lifetime.Caller) ? new DecisionWaitResult(decided.Version, decided) : DecisionWaitResult.Unknown;
+        if (change.IsPending && change.Version > seen.Version)
+            return new DecisionWaitResult(change.Version, null);
+        return change.Version > seen.Version ? await ReadAsync(change.Id, lifetime.Caller, aborted) : seen;
+    }
+
+    private async Task<DecisionWaitResult> ReadAsync(Guid id, Caller caller, CancellationToken aborted)
+    {
+        return await reader.FindAsync(id, caller, aborted) is { } approval
+            ? new DecisionWaitResult(approval.Version, approval as Approval.Decided)
+            : DecisionWaitResult.Unknown;
+    }
+}

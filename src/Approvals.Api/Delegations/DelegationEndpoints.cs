@@ -1,0 +1,32 @@
+using Approvals.Api.Commands;
+using Approvals.Domain;
+using Approvals.Http.Binding;
+using Approvals.Http.Errors;
+using Approvals.Http.OpenApi;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Approvals.Api.Delegations;
+
+internal static class DelegationEndpoints
+{
+    public static void MapDelegation(this RouteGroupBuilder approvals)
+    {
+        approvals.MapPost("/{id}/delegate", Delegate).WithName("Delegate").WithSummary("Delegates your vote to another user.")
+            .ProducesProblem(HttpCommands.Refusals)
+            .ProducesProblem(ErrorKind.NotAnApprover, ErrorKind.SelfApproval, ErrorKind.AlreadyVoted, ErrorKind.DelegationRefused, ErrorKind.TooMany);
+        approvals.MapDelete("/{id}/delegate", Revoke).WithName("RevokeDelegation").WithSummary("Revokes the delegation of your vote.")
+            .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.AlreadyVoted);
+        approvals.MapPost("/{id}/replace", Replace).WithName("Replace")
+            .WithSummary("Replaces an approver who has left with another user. Available to operators, and to the requester if the approver's name no longer belongs to any user.")
+            .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.PolicyViolation, ErrorKind.AlreadyVoted, ErrorKind.DelegationRefused, ErrorKind.TooMany);
+    }
+
+    private static Task<Results<ApprovalAnswer, Problem>> Delegate(CommandRequest<DelegateBody> request, HttpCommands commands) =>
+        commands.SendAsync(request, request.Body.CommandOf(request.Caller));
+
+    private static Task<Results<ApprovalAnswer, Problem>> Replace(CommandRequest<ReplaceBody> request, HttpCommands commands) =>
+        commands.SendAsync(request, request.Body.CommandOf(request.Caller));
+
+    private static Task<Results<ApprovalAnswer, Problem>> Revoke(CommandRequest<RevisionBody> request, HttpCommands commands) =>
+        commands.SendAsync(request, new ApprovalCommand.RevokeDelegation(request.Caller));
+}

@@ -1,0 +1,5 @@
+using Approvals.Application.Deliveries;
+
+namespace Approvals.Api.Deliveries;
+
+public sealed record DeliveryPage(IReadOnlyList<DeliveryRecord> Items);

@@ -1,0 +1,3 @@
+namespace Approvals.Api.Embedding;
+
+public sealed record EmbedTokenView(string Token, DateTime ExpiresAt);

@@ -1,0 +1,3 @@
+namespace Approvals.Api.Keys;
+
+public sealed record KeyList(IReadOnlyList<KeyView> Items);

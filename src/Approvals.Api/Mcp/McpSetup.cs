@@ -1,0 +1,144 @@
+extern alias AgentsLibrary;
+
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Approvals.Api.Commands;
+using Approvals.Api.Creation;
+using Approvals.Api.Decisions;
+using Approvals.Api.Requests;
+using Approvals.Application.Commands;
+using Approvals.Application.Gateway;
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+using Approvals.Http.Addresses;
+using Approvals.Http.Authentication;
+using Approvals.Http.Binding;
+using Approvals.Http.Errors;
+using ModelContextProtocol.Protocol;
+using AgentsLibrary::Approvals.Agents.Mcp;
+using AgentsLibrary::Approvals.Agents.Requests;
+using AgentsLibrary::Approvals.Agents.ToolCalls;
+using ApprovalContract = Approvals.Client.Contracts.Approval;
+
+namespace Approvals.Api.Mcp;
+
+/// <summary>
+/// The Model Context Protocol over streamable HTTP, at <c>/mcp</c>. No session is kept, so that each request can go to another node.
+/// </summary>
+public static class McpSetup
+{
+    public static IServiceCollection AddMcp(this IServiceCollection services)
+    {
+        services.AddMcpServer(server =>
+        {
+            server.ServerInfo = new Implementation { Name = "approvals", Title = "Approvals", Version = typeof(McpSetup).Assembly.GetName().Version!.ToString(3) };
+            server.ServerInstructions = ApprovalTools.Instructions;
+        }).WithHttpTransport(http => http.ConfigureSessionOptions = (context, server, _) =>
+        {
+            server.ToolCollection = [.. new ApprovalTools(ApiOf(context), context.RequestServices.GetRequiredService<TimeProvider>()).All];
+            return Task.CompletedTask;
+        });
+        return services;
+    }
+
+    /// <summary>The calls of the API with the rights of the caller of this request, as the tools and the hooks need them.</summary>
+    internal static IApprovalApi ApiOf(HttpContext context) => new ApprovalApi(context);
+
+    public static void MapMcpEndpoint(this IEndpointRouteBuilder app) => app.MapMcp("/mcp").ExcludeFromDescription().Add(endpoint =>
+    {
+        var serve = endpoint.RequestDelegate!;
+        endpoint.RequestDelegate = context => RefusalOf(context) is { } refusal ? refusal.ExecuteAsync(context) : serve(context);
+    });
+
+    /// <summary>The library throws for a body that is not JSON, so such a request does not reach it.</summary>
+    private static Problem? RefusalOf(HttpContext context) =>
+        !IsProgram(context) ? Problems.Unauthenticated
+        : HttpMethods.IsPost(context.Request.Method) && !BodyReader.IsJson(context.Request.ContentType) ? Problems.UnsupportedMediaType
+        : null;
+
+    /// <summary>Only a token counts here, because a page of another origin could use the cookie of a browser.</summary>
+    private static bool IsProgram(HttpContext context) => context.GetCaller() is not null && context.Request.Headers.Authorization.Count > 0;
+}
+
+/// <summary>
+/// What the tools do for the caller of one HTTP request. It sends the same commands to the same service as the HTTP API, so that the caller has the same
+/// rights here.
+/// </summary>
+internal sealed class ApprovalApi(HttpContext context) : IApprovalApi
+{
+    private const string CreateRoute = "POST /api/approvals";
+
+    private readonly IServiceProvider services = context.RequestServices;
+
+    private Caller Caller => context.GetRequiredCaller();
+
+    public Task<ApprovalContract> CreateAsync(JsonObject body, string idempotencyKey, CancellationToken cancellationToken) => AnswerAsync(async () =>
+    {
+        var json = StrictJson.Parse(JsonSerializer.SerializeToUtf8Bytes(body, ToolJson.Options));
+        var key = IdempotencyKeyHeader.Scope(idempotencyKey, Caller, CreateRoute, BodyReader.Hash(json));
+        var request = new CreateRequest(context, BodyReader.Parse<CreateApprovalRequest>(context, json), key, UntilCollected: true);
+        return ApprovalIn(await services.GetRequiredService<HttpCommands>().CreateAsync(request, headers: null, cancellationToken));
+    });
+
+    public Task<ApprovalContract> GetAsync(Guid id, CancellationToken cancellationToken) => AnswerAsync(async () =>
+        await services.GetRequiredService<IApprovalReader>().FindAsync(id, Caller, cancellationToken) ?? throw new ProblemException(Problems.NotFound));
+
+    public async Task<ApprovalContract> WaitAsync(Guid id, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        // No longer than a long poll, because proxies end a request that is silent for more than that.
+        var seen = await services.GetRequiredService<DecisionWait>().ForAsync(id, context, limit < DecisionWait.Longest ? limit : DecisionWait.Longest);
+        if (seen is { IsPending: true, HasExpired: true })
+            return await AnswerAsync(() => throw new ProblemException(Problems.Unauthenticated));
+        // The right to read may have ended during the wait.
+        return seen.IsPending ? await GetAsync(id, cancellationToken) : await AnswerAsync(() => Task.FromResult<Approval>(seen.Decided ?? throw new ProblemException(Problems.NotFound)));
+    }
+
+    public Task<ApprovalContract> CancelAsync(Guid id, string? reason, CancellationToken cancellationToken) => AnswerAsync(async () =>
+    {
+        var (body, errors) = (new CancelBody(reason, null), new ValidationErrors());
+        body.Check(errors);
+        ProblemException.ThrowIfAny(errors);
+        return ApprovalIn(await Commands.SendAsync(id, body.CommandOf(Caller), cancellationToken));
+    });
+
+    public async Task<bool> CollectAsync(Guid id, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await AnswerAsync(async () => ApprovalIn(await Commands.CollectAsync(id, Caller, null, cancellationToken)));
+            return true;
+        }
+        catch (RefusedException refused) when (refused.Code == ErrorKind.AlreadyCollected.Code || refused.Code == ErrorKind.Forbidden.Code)
+        {
+            return false;
+        }
+    }
+
+    public string PageOf(Guid id)
+    {
+        var root = context.Links().Server;
+        return $"{(root == "/" ? $"{context.Request.Scheme}://{context.Request.Host}" : root)}/approvals/{id:D}";
+    }
+
+    private ApprovalCommandService Commands => services.GetRequiredService<ApprovalCommandService>();
+
+    private static Approval ApprovalIn(CommandResult result) =>
+        result.Refusal is { } refusal ? throw new ProblemException(Problems.Of(refusal, result.Approval)) : result.Approval!;
+
+    private async Task<ApprovalContract> AnswerAsync(Func<Task<Approval>> call)
+    {
+        try
+        {
+            return ApprovalJson.Parse(JsonSerializer.SerializeToUtf8Bytes(ApprovalView.Of(await call()), ApiJson.Types.Of<ApprovalView>()));
+        }
+        catch (Exception failure) when (failure is not OperationCanceledException && Problems.Of(failure) is { Kind: var kind } problem && kind != ErrorKind.Internal)
+        {
+            if (problem.RetryAfter is { } seconds && !context.Response.HasStarted)
+                context.Response.Headers.RetryAfter = seconds.ToString(CultureInfo.InvariantCulture);
+            throw new RefusedException(kind.Code, problem.Detail, problem.Errors) { IsOutcomeUnknown = kind.Status >= 500 };
+        }
+    }
+}

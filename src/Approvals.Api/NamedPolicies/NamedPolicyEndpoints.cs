@@ -1,0 +1,145 @@
+using Approvals.Api.Audit;
+using Approvals.Api.Reading;
+using Approvals.Application.Allowances;
+using Approvals.Application.NamedPolicies;
+using Approvals.Domain;
+using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Principals;
+using Approvals.Http.Answers;
+using Approvals.Http.Binding;
+using Approvals.Http.Errors;
+using Approvals.Http.OpenApi;
+using Approvals.Http.Queries;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Approvals.Api.NamedPolicies;
+
+/// <summary>The named policies. Whoever may ask under a policy reads it, operators and auditors read all, and operators change them.</summary>
+internal static class NamedPolicyEndpoints
+{
+    private const string Tag = "The version of the policy, in quotes.";
+
+    public static IServiceCollection AddNamedPolicies(this IServiceCollection services) => services
+        .AddSingleton<NamedPolicyService>().AddSingleton<ICurrentPolicies>(provider => provider.GetRequiredService<NamedPolicyService>()).AddSingleton<AdmissionService>();
+
+    public static void MapNamedPolicies(this RouteGroupBuilder api)
+    {
+        var policies = api.MapGroup("/policies");
+        policies.MapGet("", List).WithName("Policies").WithSummary("Lists the policies that you can use, sorted by name. Operators and auditors see all policies.");
+        policies.MapGet("/{name}", Get).WithName("GetPolicy").WithSummary("Retrieves a policy.")
+            .WithQuery("version", "The version to retrieve. Defaults to the latest version.")
+            .WithHeader("If-None-Match", "ETags of the versions that you already have. Returns 304 if one of them is current.")
+            .Produces(304, "Not modified. The current version matches If-None-Match.").WithResponseHeader("200", "ETag", Tag).WithResponseHeader("304", "ETag", Tag)
+            .ProducesProblem(ErrorKind.NotFound);
+        policies.MapGet("/{name}/audit", Audit).WithName("PolicyAudit").WithSummary("Lists the audit log of a policy, with the hash chain entry for each change.")
+            .ProducesProblem(ErrorKind.NotFound);
+        var changes = policies.MapGroup("").RequireRole(Roles.Operator, "operator").RequireRecentSignIn();
+        changes.MapPut("/{name}", Put).WithName("PutPolicy")
+            .WithSummary("Creates or updates a policy. The new version applies to requests created afterward. Requires the operator role.")
+            .WithQuery("dryRun", "If true, returns the policy as it would be stored, without saving it.")
+            .Accepts<PolicyDocument>(JsonAnswer.ContentType).Produces<PolicyDocument>(201)
+            .WithResponseHeader("200", "ETag", Tag).WithResponseHeader("201", "ETag", Tag)
+            .WithHeader("If-Match", "Returns 412 unless the policy's current ETag is one of these.")
+            .WithHeader("If-None-Match", "Set to * to create the policy only if it does not already exist.").ProducesProblem(ErrorKind.VersionMismatch);
+        changes.MapDelete("/{name}", Delete).WithName("DeletePolicy")
+            .WithSummary("Deletes a policy. Its requesters remain bound to it, and pending requests keep their rules. Requires the operator role.")
+            .Produces(204, "The policy was deleted.")
+            .WithHeader("If-Match", "Returns 412 unless the policy's current ETag is one of these.").ProducesProblem(ErrorKind.NotFound, ErrorKind.VersionMismatch);
+    }
+
+    private static async Task<JsonAnswer<PolicyList>> List(HttpContext context, NamedPolicyService policies) =>
+        JsonAnswer.Of(new PolicyList([.. (await policies.VisibleAsync(context.GetRequiredCaller())).Select(policy => policy.ToDocument())]));
+
+    private static async Task<Results<JsonAnswer<PolicyDocument>, StatusCodeHttpResult, Problem>> Get(PolicyRequest request, NamedPolicyService policies)
+    {
+        if (await policies.FindAsync(request.Name, request.Version, request.Caller, request.Context.RequestAborted) is not { } policy)
+            return NotFound;
+        request.Context.Response.Headers.ETag = EntityTags.Of(policy.Version);
+        return EntityTags.IfNoneMatch(request.Context.Request, policy.Version) ? TypedResults.StatusCode(StatusCodes.Status304NotModified) : JsonAnswer.Of(policy.ToDocument());
+    }
+
+    private static async Task<Results<JsonAnswer<AuditPage>, Problem>> Audit(PolicyRequest request, NamedPolicyService policies)
+    {
+        var changes = await policies.ChangesAsync(request.Name, request.Caller, request.Context.RequestAborted);
+        return changes.Count == 0 ? NotFound : JsonAnswer.Of(new AuditPage([.. changes.Select(change => AuditEntry.Of(change.Row, withAddress: request.Caller.ReadsEverything))]));
+    }
+
+    private static async Task<Results<JsonAnswer<PolicyDocument>, Problem>> Put(PutPolicyRequest request, NamedPolicyService policies, AllowanceService allowances, ILogger<NamedPolicyService> log)
+    {
+        var result = await policies.PutAsync(request.Name, request.Document, request.Caller, request.Versions, request.IsDryRun, request.Context.RequestAborted);
+        if (result.Errors is { } errors)
+            throw ProblemException.Invalid(errors);
+        if (result.Refusal is { } refusal)
+            return Problems.Of(refusal, null);
+        var policy = result.Policy!;
+        if (request.IsDryRun)
+            return JsonAnswer.Of(policy.ToDocument());
+        log.LogInformation("{Operator} saved version {Version} of policy {Policy}", request.Caller.Name.Text, policy.Version, policy.Name);
+        await allowances.EndOutdatedAsync(policy.Name, request.Caller, request.Context.RequestAborted);
+        request.Context.Response.Headers.ETag = EntityTags.Of(policy.Version);
+        return JsonAnswer.Of(policy.ToDocument(), result.IsNew ? StatusCodes.Status201Created : StatusCodes.Status200OK);
+    }
+
+    private static async Task<Results<NoContent, Problem>> Delete(DeletePolicyRequest request, NamedPolicyService policies, AllowanceService allowances, ILogger<NamedPolicyService> log)
+    {
+        if (await policies.DeleteAsync(request.Name, request.Caller, request.Versions, request.Key, request.Context.RequestAborted) is { } refusal)
+            return Problems.Of(refusal, null);
+        log.LogInformation("{Operator} deleted policy {Policy}", request.Caller.Name.Text, request.Name);
+        await allowances.EndOutdatedAsync(request.Name, request.Caller, request.Context.RequestAborted);
+        return TypedResults.NoContent();
+    }
+
+    private static Problem NotFound { get; } = new(ErrorKind.NotFound, "The policy does not exist or is not available to you.");
+}
+
+/// <param name="Version">The version that the caller wants; null: the newest.</param>
+public sealed record PolicyRequest(HttpContext Context, string Name, int? Version)
+{
+    public Caller Caller => Context.GetRequiredCaller();
+
+    public static ValueTask<PolicyRequest> BindAsync(HttpContext context)
+    {
+        EntityTags.Check(context.Request);
+        var (name, query) = (NameIn(context), new QueryReader(context.Request));
+        var version = query.Number("version", 1, int.MaxValue, absent: 0);
+        query.ThrowIfInvalid();
+        return ValueTask.FromResult(new PolicyRequest(context, name, version == 0 ? null : version));
+    }
+
+    /// <exception cref="ProblemException">No policy can have the name in the path (400).</exception>
+    public static string NameIn(HttpContext context) => context.Request.RouteValues["name"] is string name && PolicyValidator.IsName(name)
+        ? name
+        : throw ProblemException.Invalid("name", $"A policy name must have 1 to {PolicyValidator.MaxName} lowercase letters, digits, periods, underscores, or hyphens.");
+}
+
+public sealed record PutPolicyRequest(HttpContext Context, string Name, PolicyDocument Document)
+{
+    /// <summary>The versions of which the policy must have one, 0 for no such policy; null: any.</summary>
+    public required IReadOnlyList<int>? Versions { get; init; }
+
+    public required bool IsDryRun { get; init; }
+
+    public Caller Caller => Context.GetRequiredCaller();
+
+    public static async ValueTask<PutPolicyRequest> BindAsync(HttpContext context)
+    {
+        var name = PolicyRequest.NameIn(context);
+        var body = await BodyReader.ReadAsync<PolicyDocument>(context);
+        var query = new QueryReader(context.Request);
+        var isDryRun = query.Flag("dryRun");
+        query.ThrowIfInvalid();
+        return new PutPolicyRequest(context, name, body.Value) { Versions = EntityTags.IfNoneMatch(context.Request, 0) ? [0] : EntityTags.IfMatch(context.Request), IsDryRun = isDryRun };
+    }
+}
+
+/// <param name="Versions">The versions of which the policy must have one; null: any.</param>
+public sealed record DeletePolicyRequest(HttpContext Context, string Name, IReadOnlyList<int>? Versions, IdempotencyKey? Key)
+{
+    public Caller Caller => Context.GetRequiredCaller();
+
+    public static async ValueTask<DeletePolicyRequest> BindAsync(HttpContext context)
+    {
+        var body = await BodyReader.ReadAsync(context);
+        return new DeletePolicyRequest(context, PolicyRequest.NameIn(context), EntityTags.IfMatch(context.Request), IdempotencyKeyHeader.Read(context, body));
+    }
+}

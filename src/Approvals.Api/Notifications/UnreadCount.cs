@@ -1,0 +1,3 @@
+namespace Approvals.Api.Notifications;
+
+public sealed record UnreadCount(long Unread);

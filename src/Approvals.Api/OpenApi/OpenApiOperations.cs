@@ -1,0 +1,174 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Approvals.Api.Reading;
+using Approvals.Domain;
+using Approvals.Http.Errors;
+using Approvals.Http.OpenApi;
+using Microsoft.AspNetCore.Http.Metadata;
+using Microsoft.AspNetCore.OpenApi;
+using Microsoft.OpenApi;
+
+namespace Approvals.Api.OpenApi;
+
+/// <summary>
+/// Adds to the generated description of each operation the metadata of its route, and the headers and errors that all operations of its kind have.
+/// </summary>
+internal static class OpenApiOperations
+{
+    public static Task Describe(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken cancellationToken)
+    {
+        var metadata = context.Description.ActionDescriptor.EndpointMetadata;
+        var route = "/" + context.Description.RelativePath;
+        var method = context.Description.HttpMethod;
+        operation.Parameters ??= [];
+        if (route.Contains("{id}", StringComparison.Ordinal))
+            operation.Parameters.Add(Parameter("id", ParameterLocation.Path, DescriptionOfId(route), QueryValues.Id));
+        if (route.Contains("/policies/{name}", StringComparison.Ordinal))
+            operation.Parameters.Add(Parameter("name", ParameterLocation.Path, "The name of the policy: 1 to 100 lowercase letters, digits, periods, underscores, or hyphens."));
+        if (route.Contains("/agents/{name}", StringComparison.Ordinal))
+            operation.Parameters.Add(Parameter("name", ParameterLocation.Path, "The name of the agent's API key, with or without the service: prefix."));
+        foreach (var query in metadata.OfType<QueryParameter>())
+            operation.Parameters.Add(Parameter(query.Name, ParameterLocation.Query, query.Description, QueryValues.Of(query)));
+        foreach (var header in HeadersOf(route, method).Concat(metadata.OfType<HeaderParameter>()))
+            operation.Parameters.Add(Parameter(header.Name, ParameterLocation.Header, header.Description));
+        if (Examples.Of(operation.OperationId) is { } example && operation.RequestBody?.Content is { } contents && contents.TryGetValue("application/json", out var body))
+            body.Example = JsonNode.Parse(example);
+        operation.Responses ??= [];
+        foreach (var empty in metadata.OfType<EmptyResponse>())
+            operation.Responses[Text(empty.Status)] = new OpenApiResponse { Description = empty.Description };
+        // The generator adds 200 to every handler that does not say what it returns.
+        if (operation.Responses.ContainsKey("101"))
+            operation.Responses.Remove("200");
+        // A reference, because the generator would repeat the whole schema at every error. The component exists, because the answer to a batch
+        // contains problems.
+        var problem = new OpenApiSchemaReference(nameof(ProblemDocument), context.Document);
+        foreach (var kinds in KindsOf(route, method).Concat(metadata.OfType<RefusalMetadata>().Select(refused => refused.Kind)).Distinct().GroupBy(kind => kind.Status))
+            operation.Responses.TryAdd(Text(kinds.Key), Refusal([.. kinds], problem));
+        foreach (var further in metadata.OfType<FurtherContent>())
+            Add(operation.Responses, further, context.Document);
+        foreach (var header in ResponseHeadersOf(metadata, method).Concat(metadata.OfType<ResponseHeader>()))
+            Add(operation.Responses, header);
+        return Task.CompletedTask;
+    }
+
+    private static void Add(OpenApiResponses responses, FurtherContent further, OpenApiDocument? document)
+    {
+        if (!responses.TryGetValue(further.Status, out var response))
+            responses[further.Status] = response = new OpenApiResponse { Description = further.Description, Content = new Dictionary<string, OpenApiMediaType>(StringComparer.Ordinal) };
+        response.Content?.TryAdd(further.ContentType, new OpenApiMediaType { Schema = further.Schema is { } name ? new OpenApiSchemaReference(name, document) : QueryValues.Text });
+    }
+
+    private static void Add(OpenApiResponses responses, ResponseHeader header)
+    {
+        if (!responses.TryGetValue(header.Status, out var found) || found is not OpenApiResponse response)
+            return;
+        response.Headers ??= new Dictionary<string, IOpenApiHeader>(StringComparer.Ordinal);
+        response.Headers.TryAdd(header.Name, new OpenApiHeader
+        {
+            Description = header.Description,
+            Schema = header.Name == "Retry-After" ? new OpenApiSchema { Type = JsonSchemaType.Integer } : QueryValues.Text,
+        });
+    }
+
+    private static IEnumerable<ResponseHeader> ResponseHeadersOf(IEnumerable<object> metadata, string? method)
+    {
+        yield return new ResponseHeader("401", "WWW-Authenticate", "Always Bearer.");
+        if (method is "POST" or "DELETE")
+            yield return new ResponseHeader("409", "Retry-After", "In seconds (in-flight only).");
+        yield return new ResponseHeader("429", "Retry-After", "In seconds.");
+        yield return new ResponseHeader("503", "Retry-After", "In seconds.");
+        foreach (var approval in metadata.OfType<IProducesResponseTypeMetadata>().Where(produced => produced.Type == typeof(ApprovalView)))
+            yield return new ResponseHeader(Text(approval.StatusCode), "ETag", ResponseHeader.Version);
+    }
+
+    private static string DescriptionOfId(string route) => route.Split('/')[2] switch
+    {
+        "approvals" => "The ID of the approval.",
+        "keys" => "The ID of the API key.",
+        "notifications" => "The ID of the notification.",
+        _ => "The ID of the delivery.",
+    };
+
+    private static IEnumerable<HeaderParameter> HeadersOf(string route, string? method)
+    {
+        if (method is not ("POST" or "DELETE"))
+            yield break;
+        yield return new HeaderParameter("Idempotency-Key", "1 to 255 visible ASCII characters. Retries with the same key take effect once.");
+        if (route.StartsWith("/api/approvals/{id}", StringComparison.Ordinal))
+            yield return new HeaderParameter("If-Match", "The expected version of the approval, in quotes.");
+    }
+
+    private static IEnumerable<ErrorKind> KindsOf(string route, string? method)
+    {
+        yield return ErrorKind.InvalidRequest;
+        yield return ErrorKind.Unauthenticated;
+        // At every address, because a token for embedded cards is good for a few calls only.
+        yield return ErrorKind.Forbidden;
+        if (route.Contains("{id}", StringComparison.Ordinal))
+            yield return ErrorKind.NotFound;
+        if (method is "POST" or "DELETE")
+        {
+            yield return ErrorKind.InFlight;
+            yield return ErrorKind.IdempotencyKeyReused;
+        }
+
+        if (method is "POST" or "DELETE" or "PUT")
+        {
+            yield return ErrorKind.TooLarge;
+            yield return ErrorKind.UnsupportedMediaType;
+        }
+
+        yield return ErrorKind.RateLimited;
+        yield return ErrorKind.Unavailable;
+    }
+
+    private static OpenApiResponse Refusal(IReadOnlyList<ErrorKind> kinds, IOpenApiSchema problem) => new()
+    {
+        Description = string.Join("; ", kinds.Select(kind => $"{kind.Code}: {kind.Title}")),
+        Content = new Dictionary<string, OpenApiMediaType>(StringComparer.Ordinal) { [Problem.ContentType] = new OpenApiMediaType { Schema = problem } },
+    };
+
+    private static OpenApiParameter Parameter(string name, ParameterLocation place, string description, OpenApiSchema? schema = null) => new()
+    {
+        Name = name,
+        In = place,
+        Required = place == ParameterLocation.Path,
+        Description = description,
+        Schema = schema ?? QueryValues.Text,
+    };
+
+    private static string Text(int status) => status.ToString(CultureInfo.InvariantCulture);
+}
+
+/// <summary>The schemas of path and query parameters.</summary>
+internal static class QueryValues
+{
+    public static OpenApiSchema Text => new() { Type = JsonSchemaType.String };
+
+    public static OpenApiSchema Id => new() { Type = JsonSchemaType.String, Format = "uuid" };
+
+    public static OpenApiSchema Of(QueryParameter query) => query.Words is { } words ? Words(words) : query.Name switch
+    {
+        "version" => new OpenApiSchema { Type = JsonSchemaType.Integer, Minimum = "1" },
+        "limit" => Number(1, Lists.MaxLimit, Lists.DefaultLimit),
+        "wait" => Number(0, 60, 0),
+        "approved" => Number(200, 599, 200),
+        "pending" => Number(200, 599, 404),
+        "rejected" => Number(200, 599, 403),
+        "cancelled" => Number(200, 599, 410),
+        "mine" or "unread" or "dryRun" => new OpenApiSchema { Type = JsonSchemaType.Boolean, Default = JsonValue.Create(false) },
+        "from" or "to" => new OpenApiSchema { Type = JsonSchemaType.String, Format = "date-time" },
+        "since" => new OpenApiSchema { Type = JsonSchemaType.Integer, Format = "int64", Minimum = "0" },
+        _ => Text,
+    };
+
+    private static OpenApiSchema Number(int least, int most, int absent) => new()
+    {
+        Type = JsonSchemaType.Integer,
+        Minimum = least.ToString(CultureInfo.InvariantCulture),
+        Maximum = most.ToString(CultureInfo.InvariantCulture),
+        Default = JsonValue.Create(absent),
+    };
+
+    private static OpenApiSchema Words(IEnumerable<string> words) => new() { Type = JsonSchemaType.String, Enum = [.. words.Select(word => (JsonNode)JsonValue.Create(word))] };
+}

@@ -1,0 +1,45 @@
+using Approvals.Application.PersonalData;
+using Approvals.Domain.Json;
+using Approvals.Domain.Principals;
+using Approvals.Http.Answers;
+using Approvals.Http.Binding;
+using Approvals.Http.OpenApi;
+
+namespace Approvals.Api.PersonalData;
+
+/// <summary>Exports and erases everything about one person, for operators.</summary>
+internal static class PeopleEndpoints
+{
+    private const string CursorDescription = "The nextCursor value from the previous response.";
+
+    public static IServiceCollection AddPersonalData(this IServiceCollection services) => services.AddSingleton<PersonalDataService>().AddSingleton<PersonSignOut>();
+
+    public static void MapPeople(this RouteGroupBuilder operators)
+    {
+        var people = operators.MapGroup("/people/{name}");
+        people.MapGet("/export", Export).WithName("ExportPerson").WithSummary("Exports all data about a person, one page at a time. Requires the operator role.")
+            .WithQuery("cursor", CursorDescription);
+        people.MapPost("/erase", Erase).WithName("ErasePerson")
+            .WithSummary("Erases a person's data, one batch at a time. Pending approvals are not changed. Requires the operator role.")
+            .WithQuery("cursor", CursorDescription);
+        people.MapPersonSignOut();
+    }
+
+    private static async Task<JsonAnswer<PersonExportView>> Export(string name, HttpContext context, PersonalDataService data)
+    {
+        var request = PersonRequest.Read(name, context.Request);
+        var export = await data.ExportAsync(request.Person, request.After, context.RequestAborted);
+        return JsonAnswer.Of(new PersonExportView
+        {
+            Person = request.Person,
+            Preferences = export.Profile.Preferences,
+            Groups = [.. export.Profile.Known?.Rights.Groups.OrderBy(group => group.Text, StringComparer.Ordinal) ?? Enumerable.Empty<Principal>()],
+            Approvals = [.. export.Approvals.Select(approval => PersonApprovalView.Of(approval, request.Person))],
+            Directory = export.Profile.Directory is { } user ? new RawJson(user.Attributes) : null,
+            NextCursor = request.CursorAfter(export.Next),
+        });
+    }
+
+    private static async Task<JsonAnswer<PersonErasureView>> Erase(string name, JsonBody<ErasePersonBody> body, PersonalDataService data) =>
+        JsonAnswer.Of(await PersonRequest.Read(name, body.Context.Request).EraseAsync(data, body.Caller, body.Value, body.Context.RequestAborted));
+}

@@ -1,0 +1,24 @@
+using Approvals.Domain.Json;
+using Approvals.Domain.Preferences;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Api.PersonalData;
+
+public sealed record PersonExportView
+{
+    public required Principal Person { get; init; }
+
+    public required PersonalPreferences Preferences { get; init; }
+
+    /// <summary>Those that the newest credential of the person showed.</summary>
+    public required IReadOnlyList<Principal> Groups { get; init; }
+
+    /// <summary>Those in which the person occurs, the oldest first.</summary>
+    public required IReadOnlyList<PersonApprovalView> Approvals { get; init; }
+
+    /// <summary>What the company's directory wrote; null if it does not know the name.</summary>
+    public required RawJson? Directory { get; init; }
+
+    /// <summary>Null in the last portion.</summary>
+    public required string? NextCursor { get; init; }
+}

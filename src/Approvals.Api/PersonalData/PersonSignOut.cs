@@ -1,0 +1,18 @@
+using Approvals.Api.Keys;
+using Approvals.Application.Callers;
+using Approvals.Application.Keys;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Api.PersonalData;
+
+/// <summary>Signs a user out everywhere for an operator, and lists the user's API keys, which stay valid.</summary>
+public sealed class PersonSignOut(SignOuts signOuts, IApiKeyStore keys, ILogger<PersonSignOut> log)
+{
+    /// <param name="key">The scope of the idempotency key. A repeat with the same key ends nothing more. Null: without a key.</param>
+    public async Task<PersonSignOutView> RunAsync(Principal person, Caller caller, string? key, CancellationToken cancellationToken)
+    {
+        var until = await signOuts.SignOutAsync(person, key, cancellationToken);
+        log.LogInformation("{Operator} signed {Person} out of all sessions", caller.Name.Text, person.Text);
+        return new PersonSignOutView(person, until, [.. (await keys.CreatedByAsync(person, cancellationToken)).Select(KeyView.Of)]);
+    }
+}

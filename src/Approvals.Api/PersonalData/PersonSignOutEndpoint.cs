@@ -1,0 +1,17 @@
+using Approvals.Http.Answers;
+using Approvals.Http.Binding;
+
+namespace Approvals.Api.PersonalData;
+
+internal static class PersonSignOutEndpoint
+{
+    public static void MapPersonSignOut(this RouteGroupBuilder people) =>
+        people.MapPost("/sign-out", SignOut).WithName("SignOutPerson")
+            .WithSummary("Revokes all of a person's sessions and tokens. Takes effect immediately on this node and within 5 seconds on other nodes. Requires the operator role.");
+
+    private static async Task<JsonAnswer<PersonSignOutView>> SignOut(string name, HttpContext context, PersonSignOut signOut)
+    {
+        var key = IdempotencyKeyHeader.Read(context, await BodyReader.ReadAsync(context));
+        return JsonAnswer.Of(await signOut.RunAsync(PersonRequest.Read(name, cursor: null).Person, context.GetRequiredCaller(), key?.Scope, context.RequestAborted));
+    }
+}

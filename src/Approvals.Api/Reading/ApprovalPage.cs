@@ -1,0 +1,12 @@
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Http.Queries;
+
+namespace Approvals.Api.Reading;
+
+/// <param name="Unreadable">Approvals of this page that are not among the items, because this version cannot read their state.</param>
+public sealed record ApprovalPage(IReadOnlyList<ApprovalView> Items, string? NextCursor, IReadOnlyList<UnreadableApproval> Unreadable)
+{
+    internal static ApprovalPage Of(ApprovalList found, byte[] digest) =>
+        new([.. found.Items.Select(ApprovalView.InList)], found.Next is { } next ? Cursor.Write(digest, next) : null, found.Unreadable);
+}

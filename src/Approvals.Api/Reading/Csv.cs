@@ -1,0 +1,58 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.Json;
+using Approvals.Domain.Text;
+using Approvals.Domain.Voting;
+
+namespace Approvals.Api.Reading;
+
+/// <summary>
+/// Writes the history as CSV (RFC 4180) in which no spreadsheet program finds a formula. Every field is quoted. An apostrophe is put before each text
+/// that could begin a formula: at the beginning of a field, and after a comma, a semicolon, a bar, a tab or a line end in it, because spreadsheet
+/// programs separate fields by another character where the comma is the decimal separator.
+/// </summary>
+public static partial class Csv
+{
+    public const string ContentType = "text/csv; charset=utf-8; header=present";
+
+    public const string Header =
+        "id,title,status,cause,requester,workflowId,jobId,priority,createdAt,decidedAt,timeToDecisionMs,decidedBy,reason,approvals,rejections,tags\r\n";
+
+    /// <summary>Comes first in the file, because without it spreadsheet programs read UTF-8 in the old encoding of their locale.</summary>
+    public const string ByteOrderMark = "\ufeff";
+
+    public static string Row(Approval approval)
+    {
+        var request = approval.Request;
+        var decision = ((Approval.Decided)approval).Decision;
+        return Row(
+            approval.Id.ToString(), request.Title, Word(ApprovalView.StatusOf(approval)), Word(decision.Cause), request.Requester.Text,
+            request.WorkflowId, request.JobId, Word(request.Priority), UtcJsonConverter.Text(approval.CreatedAt), UtcJsonConverter.Text(decision.At),
+            ((long)(decision.At - approval.CreatedAt).TotalMilliseconds).ToString(CultureInfo.InvariantCulture),
+            string.Join('\n', decision.By), decision.Reason, Count(Verdict.Approve), Count(Verdict.Reject),
+            string.Join('\n', request.Tags.Select(tag => $"{tag.Key}:{tag.Value}")));
+
+        string Count(Verdict verdict) => approval.Votes.Count(vote => vote.Verdict == verdict).ToString(CultureInfo.InvariantCulture);
+    }
+
+    /// <summary>The row of an approval whose state cannot be read. The reason says so, and what is not known is empty.</summary>
+    public static string Row(UnreadableApproval approval) => Row(
+        approval.Id.ToString(), approval.Title, approval.Status, null, approval.Requester, null, null, null, UtcJsonConverter.Text(approval.CreatedAt),
+        null, null, null, "(this server version cannot read this approval)", null, null, null);
+
+    private static string Row(params IEnumerable<string?> fields) => string.Join(',', fields.Select(HiddenCharacters.Mark).Select(Field)) + "\r\n";
+
+    public static string Field(string? text) => $"\"{FormulaStart().Replace(text ?? "", "'").Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
+
+    /// <summary>
+    /// Finds the place before a formula. Spreadsheet programs skip white space, quotes and invisible characters there, and accept the wide and small
+    /// forms of the signs. A tab or a line end at the very beginning counts as a formula too.
+    /// </summary>
+    [GeneratedRegex(@"(?<=^|[,;|\t\r\n\u2028\u2029])(?=([^\S\t\r\n\u2028\u2029]|[\p{Cf}""\u201c\u201d])*[=+\-@\uff1d\uff0b\uff0d\uff20\ufe62\ufe63\ufe66\ufe6b\u2212])|^(?=[\t\r\n])", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex FormulaStart();
+
+    private static string Word<T>(T value)
+        where T : struct, Enum => value.ToString().ToLowerInvariant();
+}

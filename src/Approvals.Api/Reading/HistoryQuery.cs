@@ -1,0 +1,41 @@
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Http.Queries;
+
+namespace Approvals.Api.Reading;
+
+public sealed record HistoryQuery(HistoryFilter Filter, byte[] Digest)
+{
+    public static ValueTask<HistoryQuery> BindAsync(HttpContext context)
+    {
+        var query = new QueryReader(context.Request);
+        var (from, to) = query.Span();
+        var filter = new HistoryFilter
+        {
+            Status = query.Word("status", Statuses, null),
+            From = from,
+            To = to,
+            Requester = query.Principal("requester"),
+            Approver = query.Principal("approver"),
+            WorkflowId = query.Text("workflowId"),
+            Tag = query.Tag("tag"),
+            Priority = query.Word("priority", Lists.Priorities, null),
+            Words = query.Words("q"),
+            Limit = query.Number("limit", 1, Lists.MaxLimit, Lists.DefaultLimit),
+            Sort = query.Word("sort", Lists.HistorySorts, HistorySort.Newest),
+        };
+        var cursor = query.Text("cursor");
+        query.ThrowIfInvalid();
+        var digest = Cursor.DigestOf(
+            "history", filter.Status, from?.UtcTicks, to?.UtcTicks, filter.Requester, filter.Approver, filter.WorkflowId, filter.Tag,
+            filter.Priority, string.Join(' ', filter.Words), filter.Sort);
+        return ValueTask.FromResult(new HistoryQuery(filter with { After = Cursor.Read(cursor, digest) }, digest));
+    }
+
+    public static Dictionary<string, ApprovalStatus?> Statuses { get; } = new(StringComparer.Ordinal)
+    {
+        ["approved"] = ApprovalStatus.Approved,
+        ["rejected"] = ApprovalStatus.Rejected,
+        ["cancelled"] = ApprovalStatus.Cancelled,
+    };
+}

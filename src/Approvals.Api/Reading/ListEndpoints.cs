@@ -1,0 +1,51 @@
+using Approvals.Application.Reading;
+using Approvals.Http.Answers;
+using Approvals.Http.Binding;
+using Approvals.Http.OpenApi;
+
+namespace Approvals.Api.Reading;
+
+/// <summary>Lists the approvals that the caller may read: the pending ones, and the decided ones.</summary>
+internal static class ListEndpoints
+{
+    private const string Limit = "The maximum number of items to return, from 1 to 200. Defaults to 50. Pages are limited to about 2 MiB, so a page may have fewer items, but always at least one.";
+
+    private const string Words = "Search terms. Each term matches the start of a word in the title or description. Only the first 10 terms are used.";
+
+    public static void MapPending(this RouteGroupBuilder approvals) =>
+        approvals.MapGet("/pending", Pending).WithName("ListPending")
+            .WithSummary("Lists the pending approvals that you can read. Set mine=true to list only those awaiting your vote.")
+            .WithQuery("mine", "If true, returns only approvals awaiting your vote.").WithQuery("q", Words)
+            .WithQuery("priority", "Filters by priority.", Lists.Priorities.Keys).WithQuery("workflowId", "Filters by workflow ID.")
+            .WithQuery("requester", "Filters by requester, such as service:ci.")
+            .WithQuery("tag", "Filters by tag, in the format key:value. The key and the value can contain colons.")
+            .WithQuery("sort", "The sort order. Defaults to deadline. Approvals without a deadline come last.", Lists.Sorts.Keys)
+            .WithQuery("limit", Limit).WithQuery("cursor", "The nextCursor value from the previous page.");
+
+    private static async Task<JsonAnswer<ApprovalPage>> Pending(PendingQuery query, IApprovalReader reader, HttpContext context)
+    {
+        var found = await reader.PendingAsync(context.GetRequiredCaller(), query.Filter, context.RequestAborted);
+        return JsonAnswer.Of(ApprovalPage.Of(found, query.Digest));
+    }
+
+    public static void MapHistory(this RouteGroupBuilder approvals) =>
+        approvals.MapGet("/history", History).WithName("ListHistory")
+            .WithSummary("Lists the decided approvals that you can read, ordered by decision time. Send Accept: text/csv to export all matches as CSV.")
+            .Produces<ApprovalPage>().WithMetadata(new FurtherContent("200", "", "text/csv", null))
+            .WithQuery("status", "Filters by outcome.", HistoryQuery.Statuses.Keys).WithQuery("from", "Returns only approvals decided at or after this time.")
+            .WithQuery("to", "Returns only approvals decided before this time.")
+            .WithQuery("requester", "Filters by requester, such as service:ci.").WithQuery("approver", "Filters by an approver who voted.")
+            .WithQuery("workflowId", "Filters by workflow ID.").WithQuery("tag", "Filters by tag, in the format key:value. The key and the value can contain colons.")
+            .WithQuery("priority", "Filters by priority.", Lists.Priorities.Keys).WithQuery("q", Words)
+            .WithQuery("sort", "The sort order. Defaults to newest.", Lists.HistorySorts.Keys)
+            .WithQuery("limit", Limit).WithQuery("cursor", "The nextCursor value from the previous page.");
+
+    private static async Task<IResult> History(HistoryQuery query, IApprovalReader reader, HttpContext context)
+    {
+        var (filter, caller) = (query.Filter, context.GetRequiredCaller());
+        context.Response.Headers.Vary = "Accept";
+        if (CsvAnswer.IsWanted(context.Request))
+            return new CsvAnswer(reader, caller, filter);
+        return JsonAnswer.Of(ApprovalPage.Of(await reader.HistoryAsync(caller, filter, context.RequestAborted), query.Digest));
+    }
+}

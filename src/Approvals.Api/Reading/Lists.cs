@@ -1,0 +1,27 @@
+using Approvals.Application.Reading;
+using Approvals.Domain.Requests;
+
+namespace Approvals.Api.Reading;
+
+/// <summary>The limits and sort orders of the lists.</summary>
+public static class Lists
+{
+    public const int DefaultLimit = 50;
+    public const int MaxLimit = 200;
+
+    public static Dictionary<string, Priority?> Priorities { get; } =
+        EnumParser.Priorities.ToDictionary(word => word.Key, word => (Priority?)word.Value, StringComparer.Ordinal);
+
+    public static Dictionary<string, PendingSort> Sorts { get; } = new(StringComparer.Ordinal)
+    {
+        ["deadline"] = PendingSort.Deadline,
+        ["created"] = PendingSort.Created,
+        ["priority"] = PendingSort.Priority,
+    };
+
+    public static Dictionary<string, HistorySort> HistorySorts { get; } = new(StringComparer.Ordinal)
+    {
+        ["newest"] = HistorySort.Newest,
+        ["oldest"] = HistorySort.Oldest,
+    };
+}

@@ -1,0 +1,72 @@
+using Approvals.Api.Commands;
+using Approvals.Api.Creation;
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+using Approvals.Http.Answers;
+using Approvals.Http.Binding;
+using Approvals.Http.Errors;
+using Approvals.Http.OpenApi;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Approvals.Api.Requests;
+
+/// <summary>Creates, reads, reminds, cancels, overrides and erases an approval. Votes, delegations and comments have their own endpoints.</summary>
+internal static class ApprovalEndpoints
+{
+    public static void MapApprovals(this RouteGroupBuilder approvals)
+    {
+        approvals.MapPost("", Create).WithName("Create").WithSummary("Creates an approval request.")
+            .Accepts<CreateApprovalRequest>(JsonAnswer.ContentType).Produces<ApprovalView>(201).ProducesProblem(ErrorKind.Forbidden, ErrorKind.PolicyViolation, ErrorKind.ExpiredByKey)
+            .WithResponseHeader("201", "Location", "The URL of the approval.").WithResponseHeader("200", "Location", "The URL of the approval.")
+            .WithQuery("untilCollected", "If true, the Idempotency-Key returns the same request until its decision is collected. After that, the key creates a new request.");
+        approvals.MapGet("/{id}", Get).WithName("Get").WithSummary("Retrieves an approval.")
+            .Produces(304, "Not modified. The current version matches If-None-Match.").WithResponseHeader("304", "ETag", ResponseHeader.Version)
+            .ProducesProblem(ErrorKind.VersionMismatch)
+            .WithHeader("If-None-Match", "ETags of the versions that you already have. Returns 304 if one of them is current.")
+            .WithHeader("If-Match", "Returns 412 unless the approval's current ETag is one of these.");
+        approvals.MapPost("/{id}/remind", Remind).WithName("Remind").WithSummary("Sends a reminder to approvers who have not voted. Limited to once per minute.")
+            .Produces<ApprovalView>(202).ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.TooMany);
+        approvals.MapPost("/{id}/collect", Collect).WithName("Collect").WithSummary("Collects the decision for a single run of the requester. Only the first call succeeds.")
+            .ProducesProblem(ErrorKind.Forbidden, ErrorKind.NotDecided, ErrorKind.AlreadyCollected, ErrorKind.Expired);
+        approvals.MapPost("/{id}/cancel", Cancel).WithName("Cancel").WithSummary("Cancels a pending request.")
+            .ProducesProblem(HttpCommands.Refusals);
+        approvals.MapPost("/{id}/override", Override).WithName("Override")
+            .WithSummary("Approves or rejects a request without votes (break-glass override). Requires the operator role.")
+            .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.SelfApproval);
+        approvals.MapPost("/{id}/erase", Erase).WithName("Erase")
+            .WithSummary("Erases user-provided content from a decided approval and its audit log. Hashes, votes, and the decision are kept. Requires the operator role.")
+            .ProducesProblem(ErrorKind.Forbidden, ErrorKind.VersionMismatch, ErrorKind.NotDecided);
+    }
+
+    private static Task<Results<ApprovalAnswer, Problem>> Create(CreateRequest request, HttpCommands commands) => commands.CreateAsync(request);
+
+    private static async Task<Results<ApprovalAnswer, StatusCodeHttpResult, Problem>> Get(ReadRequest request, IApprovalReader reader)
+    {
+        if (await request.FindAsync(reader) is not { } approval)
+            return Problems.NotFound;
+        if (EntityTags.IfMatch(request.Context.Request) is { } wanted && !wanted.Contains(approval.Version))
+            return Problems.Of(Refusal.OtherVersion(approval), approval);
+        if (!EntityTags.IfNoneMatch(request.Context.Request, approval.Version))
+            return new ApprovalAnswer(approval);
+        request.Context.Response.Headers.ETag = EntityTags.Of(approval.Version);
+        return TypedResults.StatusCode(StatusCodes.Status304NotModified);
+    }
+
+    // Without a key the answer is 202 even when the last reminder was less than a minute ago, because the approvers were notified then. With a key, a
+    // command that changes nothing is answered 200.
+    private static Task<Results<ApprovalAnswer, Problem>> Remind(CommandRequest<RevisionBody> request, HttpCommands commands) =>
+        commands.SendAsync(request, new ApprovalCommand.Remind(request.Caller), whenChanged: 202, whenRepeated: request.Key is null ? 202 : 200);
+
+    private static Task<Results<ApprovalAnswer, Problem>> Collect(ChangeRequest request, HttpCommands commands) => commands.CollectAsync(request);
+
+    private static Task<Results<ApprovalAnswer, Problem>> Cancel(CommandRequest<CancelBody> request, HttpCommands commands) =>
+        commands.SendAsync(request, request.Body.CommandOf(request.Caller));
+
+    private static Task<Results<ApprovalAnswer, Problem>> Override(CommandRequest<OverrideBody> request, HttpCommands commands) =>
+        commands.SendAsync(request, request.Body.CommandOf(request.Caller));
+
+    private static Task<Results<ApprovalAnswer, Problem>> Erase(CommandRequest<EraseBody> request, HttpCommands commands) =>
+        commands.SendAsync(request, request.Body.CommandOf(request.Caller));
+}

@@ -1,0 +1,3 @@
+namespace Approvals.Api.Voting;
+
+public sealed record BatchResults(IReadOnlyList<BatchResult> Results);

@@ -1,0 +1,54 @@
+using Approvals.Api.Commands;
+using Approvals.Application.Commands;
+using Approvals.Domain;
+using Approvals.Http.Answers;
+using Approvals.Http.Binding;
+using Approvals.Http.Errors;
+using Approvals.Http.OpenApi;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Approvals.Api.Voting;
+
+/// <summary>Votes on one approval, or on many with one call.</summary>
+internal static class VotingEndpoints
+{
+    public static void MapVoting(this RouteGroupBuilder approvals)
+    {
+        approvals.MapPost("/{id}/approve", Approve).WithName("Approve").WithSummary("Votes to approve a request.").ProducesProblem(Refusals);
+        approvals.MapPost("/{id}/reject", Reject).WithName("Reject").WithSummary("Votes to reject a request. A reason is required.").ProducesProblem(Refusals);
+        approvals.MapDelete("/{id}/vote", Retract).WithName("RetractVote").WithSummary("Retracts your vote while its stage is still open.")
+            .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.NotAnApprover, ErrorKind.StageNotOpen, ErrorKind.TooMany);
+        approvals.MapPost("/batch", Batch).WithName("Batch")
+            .WithSummary("Votes on up to 100 requests in one call. Each result has its own status code and, if the vote failed, its own error.");
+    }
+
+    private static readonly ErrorKind[] Refusals =
+    [
+        .. HttpCommands.Refusals, ErrorKind.NotAnApprover, ErrorKind.SelfApproval, ErrorKind.AlreadyVoted, ErrorKind.StageNotOpen,
+        ErrorKind.CommentRequired, ErrorKind.InvalidInputs,
+    ];
+
+    private static Task<Results<ApprovalAnswer, Problem>> Approve(CommandRequest<ApproveBody> request, HttpCommands commands) =>
+        commands.SendAsync(request, request.Body.CommandOf(request.Caller));
+
+    private static Task<Results<ApprovalAnswer, Problem>> Reject(CommandRequest<RejectBody> request, HttpCommands commands) =>
+        commands.SendAsync(request, request.Body.CommandOf(request.Caller));
+
+    private static Task<Results<ApprovalAnswer, Problem>> Retract(CommandRequest<RevisionBody> request, HttpCommands commands) =>
+        commands.SendAsync(request, new ApprovalCommand.RetractVote(request.Caller));
+
+    private static async Task<JsonAnswer<BatchResults>> Batch(JsonBody<BatchBody> body, ApprovalCommandService approvals, InFlightRequests inFlight)
+    {
+        using var entered = inFlight.Enter(body.Key, Guid.Empty);
+        var votes = await approvals.SendAllAsync(body.Value.VotesOf(body.Caller, body.Key), body.Context.RequestAborted);
+        return JsonAnswer.Of(new BatchResults([.. votes.Zip(body.Value.Decisions!, (vote, entry) => ResultOf(vote, entry!.Id!, body.Context))]));
+    }
+
+    private static BatchResult ResultOf(BatchedVote vote, string id, HttpContext context)
+    {
+        var problem = vote.Failure is { } failure ? Problems.Of(failure) : vote.Result!.Refusal is { } refusal ? Problems.Of(refusal, vote.Result.Approval) : null;
+        return problem is null
+            ? new BatchResult(id, StatusCodes.Status200OK, ApprovalView.Of(vote.Result!.Approval!), null)
+            : new BatchResult(id, problem.Status, null, problem.Document(context));
+    }
+}

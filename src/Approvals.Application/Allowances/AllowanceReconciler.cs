@@ -1,0 +1,30 @@
+using Approvals.Application.Changes;
+using Approvals.Application.Reading;
+using Approvals.Domain;
+
+namespace Approvals.Application.Allowances;
+
+/// <summary>
+/// Records the end of allowances whose granters have lost the say, so that they stay ended when the rights come back. Because rights are lost in many ways (a newer credential, a sign-out, the
+/// company's directory), we look regularly instead of being told by each.
+/// </summary>
+public sealed class AllowanceReconciler(IAllowances store, IApprovalReader reader, AllowanceService allowances) : IReconciler
+{
+    /// <summary>Each is read once, because the votes of a decided approval do not change.</summary>
+    private Dictionary<Guid, Approval> known = [];
+
+    public string Name => "allowances";
+
+    public async Task ReconcileAsync(CancellationToken cancellationToken)
+    {
+        var open = new Dictionary<Guid, Approval>();
+        foreach (var id in await store.OpenAsync(cancellationToken))
+        {
+            if ((known.GetValueOrDefault(id) ?? await reader.FindAsync(id, cancellationToken)) is Approval.Decided approval)
+                open[id] = approval;
+        }
+
+        known = open;
+        await allowances.EndWithoutSayAsync(open.Values, cancellationToken);
+    }
+}

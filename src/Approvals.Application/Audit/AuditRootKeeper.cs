@@ -1,0 +1,132 @@
+using Approvals.Application.Cluster;
+using Approvals.Application.Lifecycle;
+using Approvals.Application.Signing;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace Approvals.Application.Audit;
+
+/// <summary>
+/// Signs a root of the whole journal on each day (UTC), on the node that hosts shard 0. Every node that has a directory for roots writes each root
+/// there, with the hashes of the rows that it adds.
+/// </summary>
+public sealed class AuditRootKeeper(
+    IAuditRootStore store, ReceiptKeys keys, IShards shards, AuditOptions options, Readiness readiness, BackgroundLoop loop, TimeProvider time, ILogger<AuditRootKeeper> log)
+    : BackgroundService
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
+
+    /// <summary>Long, because an attempt reads the whole journal, and that of ten million approvals is larger than the memory of most servers.</summary>
+    private static readonly TimeSpan AttemptTimeout = TimeSpan.FromHours(12);
+
+    /// <summary>How long an attempt waits for the transactions of the server, because other applications may have forgotten theirs.</summary>
+    private static readonly TimeSpan SettlingTimeout = TimeSpan.FromHours(1);
+
+    /// <summary>Long, because each attempt reads the whole journal, and may have filled a disk.</summary>
+    private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromHours(1);
+
+    private int written;
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        await readiness.WhenSchemaPrepared.WaitAsync(stoppingToken);
+        await readiness.WhenWarm.WaitAsync(stoppingToken);
+        await loop.RunAsync(nameof(AuditRootKeeper), KeepAsync, stoppingToken);
+    }
+
+    private async Task KeepAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            var pause = Interval;
+            try
+            {
+                using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+                limit.CancelAfter(AttemptTimeout);
+                if (shards.Hosted.Contains((short)0))
+                    await SignAsync(limit.Token);
+                if (options.RootsDirectory is { } directory)
+                    await WriteAsync(directory, limit.Token);
+            }
+            catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
+            {
+                log.LogError(failure, "Could not sign or write an audit root; retrying in one hour");
+                pause = PauseAfterFailure;
+            }
+
+            await Task.Delay(pause, time, cancellationToken);
+        }
+    }
+
+    /// <summary>Signs the root of this day if there is none yet.</summary>
+    public async Task SignAsync(CancellationToken cancellationToken)
+    {
+        var newest = await store.NewestAsync(cancellationToken);
+        var before = newest is null ? null : SignedRoots.Read(newest.Text, await keys.PublicAsync(cancellationToken));
+        var now = time.GetUtcNow();
+        if (before is not null && before.At.UtcDateTime.Date >= now.UtcDateTime.Date)
+            return;
+        var signer = await keys.SignerAsync(cancellationToken);
+        using var settling = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        settling.CancelAfter(SettlingTimeout);
+        var position = await store.SettledPositionAsync(settling.Token);
+        var roots = await store.ComputeAsync(before is null ? [position] : [before.Position, position], _ => { }, cancellationToken);
+        // An error, because nothing but a change of the database from outside leads here.
+        if (newest is not null && (before is null || roots[before.Position] != (before.Approvals, before.Root)))
+            log.LogError("The audit log does not match audit root {Number}. Run 'audit verify' with the exported roots", newest.Number);
+        var (approvals, root) = roots[position];
+        var next = new AuditRoot
+        {
+            Number = (newest?.Number ?? 0) + 1,
+            At = now,
+            Position = position,
+            Approvals = approvals,
+            Root = root,
+            Previous = newest is null ? null : SignedRoots.DigestOf(newest.Text),
+        };
+        await store.AddAsync(SignedRoots.Sign(next, signer), cancellationToken);
+    }
+
+    /// <summary>Writes the roots that are not in the directory.</summary>
+    public async Task WriteAsync(string directory, CancellationToken cancellationToken)
+    {
+        if (await store.NewestAsync(cancellationToken) is not { } newest || newest.Number == written)
+            return;
+        Directory.CreateDirectory(directory);
+        var (known, after) = (await keys.PublicAsync(cancellationToken), 0L);
+        foreach (var signed in await store.AllAsync(cancellationToken))
+        {
+            if (SignedRoots.Read(signed.Text, known) is not { } root)
+                continue;
+            // The digest is in the name, because a database that was restored signs other roots with the same numbers.
+            var path = Path.Combine(directory, $"root-{root.Number:000000}-{SignedRoots.DigestOf(signed.Text)[..8]}.jsonl");
+            if (!File.Exists(path))
+                await WriteAsync(path, signed, after, root.Position, cancellationToken);
+            after = root.Position;
+        }
+
+        written = newest.Number;
+    }
+
+    /// <summary>Renames the file when it is complete, because somebody may copy the directory at any time.</summary>
+    private async Task WriteAsync(string path, SignedRoot signed, long after, long upTo, CancellationToken cancellationToken)
+    {
+        var unfinished = $"{path}.{Guid.NewGuid():N}";
+        try
+        {
+            await using (var file = new StreamWriter(unfinished) { NewLine = "\n" })
+            {
+                await store.ReadRowsAsync(after, upTo, row => file.WriteLine(AuditFile.LineOf(row)), cancellationToken);
+                await file.WriteLineAsync(AuditFile.LineOf(signed));
+                await file.FlushAsync(cancellationToken);
+                ((FileStream)file.BaseStream).Flush(flushToDisk: true);
+            }
+
+            File.Move(unfinished, path, overwrite: true);
+        }
+        finally
+        {
+            File.Delete(unfinished);
+        }
+    }
+}

@@ -1,0 +1,55 @@
+using Approvals.Application.Journal;
+using Approvals.Application.Reading;
+
+namespace Approvals.Application.Lifecycle;
+
+/// <summary>
+/// Says whether this node should get requests: the schema is prepared, the node is warm, the database answers, and the node is not leaving.
+/// </summary>
+public sealed class Readiness(IApprovalReader reader, DrainState drain, TimeLimits? timeLimits = null)
+{
+    /// <summary>Short, so that a probe gets the answer "not ready" before its own timeout.</summary>
+    private static readonly TimeSpan PingTimeout = TimeSpan.FromSeconds(2);
+
+    private readonly TaskCompletionSource schemaPrepared = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource warm = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    public bool SchemaPrepared => schemaPrepared.Task.IsCompleted;
+
+    public Task WhenSchemaPrepared => schemaPrepared.Task;
+
+    public void MarkSchemaPrepared() => schemaPrepared.TrySetResult();
+
+    public Task WhenWarm => warm.Task;
+
+    public void MarkWarm() => warm.TrySetResult();
+
+    public async Task<ReadinessReport> CheckAsync(CancellationToken cancellationToken) =>
+        new(SchemaPrepared, SchemaPrepared && await AnswersAsync(cancellationToken), warm.Task.IsCompleted, drain.IsDraining);
+
+    private async Task<bool> AnswersAsync(CancellationToken cancellationToken)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        limit.CancelAfter((timeLimits ?? TimeLimits.Standard).Scale(PingTimeout));
+        try
+        {
+            // WaitAsync is needed too, because a database driver that ignores its token must not block the probe.
+            await reader.PingAsync(limit.Token).WaitAsync(limit.Token);
+            return true;
+        }
+        catch (JournalOverloadedException)
+        {
+            // The database is busy. That is no reason to send all requests to the other nodes too.
+            return true;
+        }
+        catch (Exception)
+        {
+            return false;
+        }
+    }
+}
+
+public sealed record ReadinessReport(bool Schema, bool Database, bool Warm, bool Draining)
+{
+    public bool IsReady => Schema && Database && Warm && !Draining;
+}

@@ -1,9 +1,0 @@
-using Approvals.Domain.Requests;
-
-namespace Approvals.Host.Api.Binding;
-
-/// <summary>A body that is validated before it is used.</summary>
-public interface IRequestBody
-{
-    void Check(ValidationErrors errors);
-}

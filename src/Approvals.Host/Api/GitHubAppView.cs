@@ -1,4 +1,0 @@
-namespace Approvals.Host.Api;
-
-/// <param name="Slug">The short name at GitHub of the app that the service is.</param>
-public sealed record GitHubAppView(string? Slug);

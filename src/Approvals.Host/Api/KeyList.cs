@@ -1,3 +1,0 @@
-namespace Approvals.Host.Api;
-
-public sealed record KeyList(IReadOnlyList<KeyView> Items);

@@ -1,3 +1,0 @@
-namespace Approvals.Host.Api.OpenApi;
-
-public sealed record EmptyResponse(int Status, string Description);

@@ -1,3 +1,0 @@
-namespace Approvals.Host.Api.OpenApi;
-
-public sealed record HeaderParameter(string Name, string Description);

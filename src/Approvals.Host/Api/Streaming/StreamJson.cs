@@ -1,8 +1,0 @@
-using System.Text.Json.Serialization;
-
-namespace Approvals.Host.Api.Streaming;
-
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
-[JsonSerializable(typeof(StreamFrame))]
-[JsonSerializable(typeof(StreamChanges))]
-internal sealed partial class StreamJson : JsonSerializerContext;

@@ -1,3 +1,0 @@
-namespace Approvals.Host.Api;
-
-public sealed record UnreadCount(long Unread);

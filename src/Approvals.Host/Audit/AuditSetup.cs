@@ -1,9 +1,0 @@
-using Approvals.Host.Configuration;
-
-namespace Approvals.Host.Audit;
-
-public static class AuditSetup
-{
-    public static IServiceCollection AddAuditRoots(this IServiceCollection services, AuditOptions options) =>
-        services.AddSingleton(options).AddSingleton<AuditRootKeeper>().AddHostedService(provider => provider.GetRequiredService<AuditRootKeeper>());
-}

@@ -1,8 +1,0 @@
-using Approvals.Domain.Principals;
-using Approvals.Host.Api;
-
-namespace Approvals.Host.Auth.Sessions;
-
-/// <param name="SignedOutAt">What was issued to the person until then is refused.</param>
-/// <param name="Keys">The API keys that the person made. They still work, because programs may depend on them.</param>
-public sealed record PersonSignOutView(Principal Person, DateTimeOffset SignedOutAt, IReadOnlyList<KeyView> Keys);

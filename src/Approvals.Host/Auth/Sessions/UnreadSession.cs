@@ -1,4 +1,0 @@
-namespace Approvals.Host.Auth.Sessions;
-
-/// <summary>Marks a request whose session could not be read, so that nobody knows who sent it.</summary>
-public sealed record UnreadSession(Exception Failure);

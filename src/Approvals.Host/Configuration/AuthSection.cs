@@ -1,0 +1,62 @@
+using Approvals.Application.Access;
+using Approvals.Domain.Principals;
+using Approvals.Http.Authentication;
+using Approvals.Http.Authentication.ApiKeys;
+
+namespace Approvals.Host.Configuration;
+
+/// <summary>Reads the section <c>Auth</c>.</summary>
+internal static class AuthSection
+{
+    public static AuthOptions Read(SectionReader section, bool development)
+    {
+        var options = new AuthOptions
+        {
+            ApiKeys = ReadKeys(section),
+            Jwt = JwtSection.Read(section.Section(nameof(AuthOptions.Jwt)), section, development),
+            Oidc = OidcSection.Read(section.Section(nameof(AuthOptions.Oidc))),
+            Scim = ScimSection.Read(section.Section(nameof(AuthOptions.Scim))),
+            Roles = ReadGrants(section.Section(nameof(AuthOptions.Roles))),
+            DevSignIn = section.Flag(nameof(AuthOptions.DevSignIn)) ?? development,
+            IdleTimeout = section.PositiveDuration(nameof(AuthOptions.IdleTimeout)),
+            MembershipTrust = section.PositiveDuration(nameof(AuthOptions.MembershipTrust)) ?? AccessOptions.DefaultMembershipTrust,
+        };
+        if (options.DevSignIn && !development)
+            section.AddError(nameof(AuthOptions.DevSignIn), "is allowed only in the Development environment. Remove it and set up single sign-on with Auth:Oidc");
+        return options;
+    }
+
+    private static RoleGrants ReadGrants(SectionReader section)
+    {
+        var grants = new List<(PrincipalPattern, Roles)>();
+        foreach (var role in Enum.GetValues<Roles>().Where(role => role != Roles.None))
+        {
+            var name = role.ToString().ToLowerInvariant();
+            foreach (var text in section.List(name))
+            {
+                // A service has an API key, whose roles are its own.
+                if (!text.StartsWith("service:", StringComparison.OrdinalIgnoreCase) && PrincipalPattern.TryParse(text, out var who))
+                    grants.Add((who, role));
+                else
+                    section.AddInvalidValue(name, text, "group:NAME or user:NAME");
+            }
+        }
+
+        return new RoleGrants(grants);
+    }
+
+    private static List<ApiKeyOptions> ReadKeys(SectionReader section)
+    {
+        var keys = new List<ApiKeyOptions>();
+        foreach (var child in section.Children(nameof(AuthOptions.ApiKeys)))
+        {
+            if (ApiKeySection.Read(child) is not { } key)
+                continue;
+            if (keys.Exists(other => other.Digest.AsSpan().SequenceEqual(key.Digest)))
+                child.AddError("Key", $"is already used by {keys.Find(other => other.Digest.AsSpan().SequenceEqual(key.Digest))!.Self}. Give each entry a unique key");
+            keys.Add(key);
+        }
+
+        return keys;
+    }
+}

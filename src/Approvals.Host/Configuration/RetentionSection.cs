@@ -1,0 +1,30 @@
+using Approvals.Application.PersonalData;
+
+namespace Approvals.Host.Configuration;
+
+/// <summary>Reads the section <c>Retention</c>.</summary>
+internal static class RetentionSection
+{
+    public static RetentionOptions Read(SectionReader section)
+    {
+        if (section.Text(nameof(RetentionOptions.Approvals)) is not null)
+            section.AddError(nameof(RetentionOptions.Approvals), "is a section and cannot have a value. Set Approved, Rejected, TimedOut or Cancelled inside it");
+        var approvals = section.Section(nameof(RetentionOptions.Approvals));
+        return new()
+        {
+            Approvals = [.. from ending in Enum.GetValues<DecidedAs>()
+                let age = AgeOf(approvals, ending.ToString())
+                where age > TimeSpan.Zero
+                select new ApprovalRetentionRule(ending, age.Value)],
+        };
+    }
+
+    /// <summary>Because an erasure cannot be undone, an age that can only be a mistake stops the start.</summary>
+    private static TimeSpan? AgeOf(SectionReader section, string key)
+    {
+        var age = section.Duration(key, Duration.LongestRetention);
+        if (age > TimeSpan.Zero && age < TimeSpan.FromDays(1))
+            section.AddError(key, "must be at least 1d, or 0 to keep data indefinitely. A number without a unit is read as milliseconds, and m means minutes");
+        return age;
+    }
+}

@@ -1,3 +1,0 @@
-namespace Approvals.Host.Embed;
-
-public sealed record EmbedTokenView(string Token, DateTime ExpiresAt);

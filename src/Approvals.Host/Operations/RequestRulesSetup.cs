@@ -1,0 +1,21 @@
+using Approvals.Application.NamedPolicies;
+using Approvals.Domain.Requests;
+using Approvals.Host.Configuration;
+
+namespace Approvals.Host.Operations;
+
+public static class RequestRulesSetup
+{
+    /// <summary>Registers the minimum policies and the defaults that apply to new requests.</summary>
+    public static IServiceCollection AddRequestRules(this IServiceCollection services, ServiceSettings settings)
+    {
+        services.AddSingleton(settings.Approvals.Policies).AddSingleton(new AdmissionOptions(settings.Approvals.PolicyRequired));
+        services.AddSingleton(new RequestDefaults
+        {
+            DefaultTimeoutMs = (long)settings.Approvals.DefaultTimeout.TotalMilliseconds,
+            DefaultTimeoutAction = settings.Approvals.DefaultTimeoutAction,
+            DefaultChannels = settings.Channels.Default,
+        });
+        return services;
+    }
+}

@@ -1,6 +1,0 @@
-using Approvals.Domain;
-
-namespace Approvals.Host.Ui.Allowances;
-
-/// <param name="InForce">The one that ends first at the beginning.</param>
-public sealed record AllowancesModel(IReadOnlyList<Approval.Decided> InForce, DateTimeOffset Now);

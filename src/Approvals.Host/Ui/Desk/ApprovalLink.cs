@@ -1,4 +1,0 @@
-namespace Approvals.Host.Ui.Desk;
-
-/// <param name="Address">Begins at the service's own root.</param>
-public sealed record ApprovalLink(string Title, string Address);

@@ -1,4 +1,0 @@
-namespace Approvals.Host.Ui.Guide;
-
-/// <param name="Page">Null when there is no page of this name.</param>
-public sealed record DocumentModel(IReadOnlyList<GuideGroup> Groups, GuidePage? Page);

@@ -1,8 +1,0 @@
-namespace Approvals.Host.Ui.Inbox;
-
-public enum InboxTab
-{
-    Mine,
-    Asked,
-    All,
-}

@@ -1,8 +1,0 @@
-using Approvals.Application.PersonalData;
-using Approvals.Domain.Principals;
-
-namespace Approvals.Host.Ui.PersonalData;
-
-/// <param name="Reason">As typed.</param>
-/// <param name="Error">What is wrong with the reason; null at first.</param>
-public sealed record ErasePersonModel(Principal Person, PersonSummary Summary, string Reason, string? Error);

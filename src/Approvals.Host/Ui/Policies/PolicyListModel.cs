@@ -1,6 +1,0 @@
-using Approvals.Domain.NamedPolicies;
-
-namespace Approvals.Host.Ui.Policies;
-
-/// <param name="ReadsEverything">False if the reader sees only the policies under which they may ask.</param>
-public sealed record PolicyListModel(IReadOnlyList<NamedPolicy> Policies, bool ReadsEverything);

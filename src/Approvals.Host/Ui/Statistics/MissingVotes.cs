@@ -1,8 +1,0 @@
-using Approvals.Domain.Principals;
-
-namespace Approvals.Host.Ui.Statistics;
-
-/// <summary>How many requests wait for the vote of one principal.</summary>
-/// <param name="Principal">Null: any approver.</param>
-/// <param name="Since">When the oldest of these requests was created.</param>
-public sealed record MissingVotes(Principal? Principal, int Requests, DateTimeOffset Since);

@@ -1,0 +1,29 @@
+using System.Collections.Frozen;
+using Approvals.Domain.Principals;
+using Approvals.Http.Authentication.Tokens;
+
+namespace Approvals.Http.Authentication.ApiKeys;
+
+/// <summary>The API keys of the configuration, kept as digests.</summary>
+public sealed class ConfiguredApiKeys(IEnumerable<ApiKeyOptions> keys)
+{
+    private readonly (TokenDigest Digest, Identity Identity)[] entries =
+        [.. keys.Select(key => (TokenDigest.From(key.Digest), new Identity(key.Self, key.Groups.ToFrozenSet(), key.Roles) { MayEmbed = key.Embeds }))];
+
+    /// <summary>Whether a key has this name.</summary>
+    public bool Has(Principal service) => Array.Exists(entries, entry => entry.Identity.Self == service);
+
+    /// <summary>Compares with every key, even after a match, so that the duration does not depend on the key.</summary>
+    public Identity? Find(ReadOnlySpan<char> key)
+    {
+        var digest = TokenDigest.Of(key);
+        Identity? found = null;
+        foreach (var entry in entries)
+        {
+            if (entry.Digest.Matches(digest))
+                found = entry.Identity;
+        }
+
+        return found;
+    }
+}

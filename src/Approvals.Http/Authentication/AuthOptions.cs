@@ -1,0 +1,35 @@
+using Approvals.Application.Access;
+using Approvals.Domain.Principals;
+using Approvals.Http.Authentication.ApiKeys;
+using Approvals.Http.Authentication.Scim;
+using Approvals.Http.Authentication.SignIn;
+using Approvals.Http.Authentication.Tokens;
+
+namespace Approvals.Http.Authentication;
+
+/// <summary>The section <c>Auth</c>.</summary>
+public sealed class AuthOptions
+{
+    public IReadOnlyList<ApiKeyOptions> ApiKeys { get; init; } = [];
+
+    public JwtOptions Jwt { get; init; } = new();
+
+    public OidcOptions? Oidc { get; init; }
+
+    /// <summary>The company's directory; null when none is connected.</summary>
+    public ScimOptions? Scim { get; init; }
+
+    /// <summary>Who has a role without a token that says so.</summary>
+    public RoleGrants Roles { get; init; } = RoleGrants.None;
+
+    /// <summary>Enables the sign-in form that accepts every name. Only allowed in Development.</summary>
+    public bool DevSignIn { get; init; }
+
+    /// <summary>A session that is not used for this long ends. Null: only with its lifetime.</summary>
+    public TimeSpan? IdleTimeout { get; init; }
+
+    /// <summary>
+    /// How long the groups in a person's newest credential are trusted in channels where the person shows none, such as Slack and mail links.
+    /// </summary>
+    public TimeSpan MembershipTrust { get; init; } = AccessOptions.DefaultMembershipTrust;
+}

@@ -1,0 +1,38 @@
+using System.Collections.Frozen;
+using Approvals.Application.Callers;
+using Approvals.Application.Keys;
+using Approvals.Domain.Principals;
+using Approvals.Http.Authentication.Embedding;
+
+namespace Approvals.Http.Authentication;
+
+/// <summary>The credential of an HTTP request, as it was presented. For the caller's current groups and roles, use the <see cref="Caller"/>.</summary>
+public sealed record Identity(Principal Self, FrozenSet<Principal> Groups, Roles Roles) : Credential(Self, Groups, Roles)
+{
+    /// <summary>When the credential expires; null: never.</summary>
+    public DateTimeOffset? Expires { get; init; }
+
+    /// <summary>Whether the identity comes from a session cookie.</summary>
+    public bool IsSession { get; init; }
+
+    /// <summary>Groups in the credential that are ignored, because no principal can have such a name.</summary>
+    public IReadOnlyList<string> DroppedGroups { get; init; } = [];
+
+    /// <summary>Set when the credential allows only a few calls.</summary>
+    public EmbedScope? Scope { get; init; }
+
+    public override bool IsEmbedToken => Scope is not null;
+
+    /// <summary>The id of the API key in the database, which may be revoked; null for all other credentials.</summary>
+    public Guid? KeyId { get; init; }
+
+    /// <summary>What the key says about the agent that uses it; null for all other callers.</summary>
+    public AgentProfile? Agent { get; init; }
+
+    /// <summary>Whether the operator trusts the holder to say which person uses its pages.</summary>
+    public bool MayEmbed { get; init; }
+
+    /// <summary>For a credential that omits its groups because there are too many: adds the trusted groups of an earlier credential.</summary>
+    public async Task<Identity> WithKnownGroupsAsync(CallerResolver callers, CancellationToken cancellationToken) =>
+        this with { Groups = (await callers.FindRightsAsync(Self, cancellationToken)).Groups.ToFrozenSet() };
+}

@@ -1,0 +1,158 @@
+using Approvals.Application.Access;
+using Approvals.Application.Journal;
+using Approvals.Application.Keys;
+using Approvals.Domain.Principals;
+using Approvals.Http.Authentication.SignIn;
+using Approvals.Http.Authentication.Tokens;
+using Approvals.Http.Requests;
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Authentication.Cookies;
+using Microsoft.AspNetCore.DataProtection;
+using Microsoft.Extensions.Caching.Memory;
+using Microsoft.Extensions.Options;
+
+namespace Approvals.Http.Authentication.Sessions;
+
+/// <summary>
+/// Keeps what is known of signed-in people in the database, where every node reads it. The cookie has only the id of the session, because groups and tokens
+/// of the provider may be larger than the headers that a proxy accepts.
+/// </summary>
+public sealed class SessionTickets(
+    ISessionStore store, SessionDirectory sessions, AccessCache cache, IDataProtectionProvider protection, IMemoryCache memory, AuthOptions auth, TimeProvider time,
+    ILogger<SessionTickets> log) : ITicketStore
+{
+    /// <summary>The claim in which the framework writes the key of a ticket into the cookie.</summary>
+    public const string KeyClaim = "Microsoft.AspNetCore.Authentication.Cookies-SessionId";
+
+    private static readonly MemoryCacheEntryOptions ForTenMinutes = new() { AbsoluteExpirationRelativeToNow = TimeSpan.FromMinutes(10), Size = 1 };
+    private static readonly TimeSpan BetweenUses = TimeSpan.FromMinutes(1);
+
+    private readonly TicketDataFormat format = new(protection.CreateProtector("session-ticket.v1"));
+
+    public async Task<string> StoreAsync(AuthenticationTicket ticket)
+    {
+        var session = Session.IdOf(ticket.Properties) ?? throw new InvalidOperationException("The session has no ID.");
+        await PutAsync(session, ticket);
+        return session.ToString();
+    }
+
+    /// <summary>The framework calls the method with the request instead.</summary>
+    public Task RenewAsync(string key, AuthenticationTicket ticket) => throw new NotSupportedException();
+
+    /// <summary>
+    /// Because the person may have been signed out or erased while the provider was asked, we do not store a session again that was removed. Only one of the
+    /// release before, which has no row yet, is added.
+    /// </summary>
+    public async Task RenewAsync(string key, AuthenticationTicket ticket, HttpContext httpContext, CancellationToken cancellationToken)
+    {
+        var session = Guid.Parse(key);
+        if (CookieOfEarlierVersion(httpContext) is not null)
+        {
+            await PutAsync(session, ticket);
+            return;
+        }
+
+        // Not cancelled with the request, because a refresh token that is used up must be replaced.
+        await store.RenewAsync(session, format.Protect(ticket), ticket.Properties.ExpiresUtc!.Value, CancellationToken.None);
+        await cache.CommittedAsync();
+    }
+
+    /// <summary>The framework calls the method with the request instead.</summary>
+    public Task<AuthenticationTicket?> RetrieveAsync(string key) => throw new NotSupportedException();
+
+    public async Task<AuthenticationTicket?> RetrieveAsync(string key, HttpContext httpContext, CancellationToken cancellationToken)
+    {
+        // Who signs in gets a new session. With the old one the framework would go on, and copies of its cookie would be the new person's.
+        if (httpContext.Features.Get<NewSession>() is not null || httpContext.Request.Path.Equals(OidcSignIn.CallbackPath, StringComparison.OrdinalIgnoreCase) || !Guid.TryParse(key, out var session))
+            return null;
+        try
+        {
+            var found = Open(session, await sessions.GetAsync(session));
+            // The session may have been used on another node, so only the database can say that it has timed out.
+            if (found is not null && IdleTimeOf(found) >= auth.IdleTimeout)
+                found = Open(session, await sessions.ReadAsync(session));
+            if (found is null)
+                return CookieOfEarlierVersion(httpContext);
+            if (IdleTimeOf(found) >= auth.IdleTimeout)
+            {
+                await sessions.EndAsync(session);
+                return null;
+            }
+
+            if (IdleTimeOf(found) >= BetweenUses && !httpContext.Request.IsInBackground())
+                await MarkUsedAsync(session, found, cancellationToken);
+            // A copy, because the check at the provider changes it.
+            return found.Ticket.Clone();
+        }
+        catch (JournalException failure)
+        {
+            httpContext.Features.Set(new UnreadSession(failure));
+            return null;
+        }
+    }
+
+    /// <summary><see cref="SessionDirectory.EndAsync"/> removes sessions.</summary>
+    public Task RemoveAsync(string key) => Task.CompletedTask;
+
+    /// <summary>The sessions of the caller under any of their names, the last used first.</summary>
+    public async Task<IReadOnlyList<SessionView>> OfCallerAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        var found = new List<StoredSession>();
+        foreach (var name in caller.Person?.NamesNow ?? [caller.Self])
+            found.AddRange(await store.OfPersonAsync(DigestOf(name.Text), cancellationToken));
+        // The end of a session may not be stored yet.
+        found.RemoveAll(stored => sessions.IsEnding(stored.Id));
+        return [.. found.OrderByDescending(stored => stored.UsedAt).Select(stored => format.Unprotect(stored.Ticket) is { } ticket ? SessionView.Of(stored, ticket.Properties) : null).OfType<SessionView>()];
+    }
+
+    private static string DigestOf(string person) => TokenDigest.Of(person).ToHex();
+
+    private static object KeyOf(Guid session) => (nameof(SessionTickets), session);
+
+    /// <summary>The cookie of the release before has all that is known of the person. It counts until it expires.</summary>
+    private static AuthenticationTicket? CookieOfEarlierVersion(HttpContext context)
+    {
+        var options = context.RequestServices.GetRequiredService<IOptionsMonitor<CookieAuthenticationOptions>>().Get(Session.Scheme);
+        var ticket = options.TicketDataFormat.Unprotect(options.CookieManager.GetRequestCookie(context, options.Cookie.Name!));
+        return Session.IdOf(ticket?.Properties) is null ? null : ticket;
+    }
+
+    private async Task PutAsync(Guid session, AuthenticationTicket ticket)
+    {
+        var person = ticket.Principal.FindFirst(SessionClaims.Self)!.Value;
+        // Not cancelled with the request, because a refresh token that is used up must be replaced.
+        await store.PutAsync(session, DigestOf(person), format.Protect(ticket), ticket.Properties.ExpiresUtc!.Value, CancellationToken.None);
+        await cache.CommittedAsync();
+    }
+
+    /// <summary>Decrypts the stored ticket, or reuses the result of the last call if the ticket is unchanged.</summary>
+    private OpenedSession? Open(Guid session, SessionState state)
+    {
+        if (state.Stored is not { } stored)
+            return null;
+        var (before, usedAt) = (memory.Get<OpenedSession>(KeyOf(session)), state.ReadAt - stored.Idle);
+        if (before is not null && before.Encrypted == stored.Ticket)
+            return before.UsedAt >= usedAt ? before : Remember(session, before with { UsedAt = usedAt });
+        return format.Unprotect(stored.Ticket) is { } ticket ? Remember(session, new OpenedSession(stored.Ticket, ticket, usedAt)) : null;
+    }
+
+    private OpenedSession Remember(Guid session, OpenedSession opened) => memory.Set(KeyOf(session), opened, ForTenMinutes);
+
+    private TimeSpan IdleTimeOf(OpenedSession opened) => time.GetUtcNow() - opened.UsedAt;
+
+    private async Task MarkUsedAsync(Guid session, OpenedSession opened, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await store.MarkUsedAsync(session, cancellationToken);
+            Remember(session, opened with { UsedAt = time.GetUtcNow() });
+        }
+        catch (JournalException failure)
+        {
+            log.LogDebug("Could not record session activity: {Reason}", failure.Message);
+        }
+    }
+
+    /// <param name="UsedAt">The latest recorded use that this node knows of, by this node's clock.</param>
+    private sealed record OpenedSession(string Encrypted, AuthenticationTicket Ticket, DateTimeOffset UsedAt);
+}

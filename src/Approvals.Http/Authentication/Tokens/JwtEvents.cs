@@ -1,0 +1,109 @@
+using Approvals.Application.Callers;
+using Approvals.Domain.Principals;
+using Microsoft.AspNetCore.Authentication.JwtBearer;
+using Microsoft.Extensions.Caching.Memory;
+using Microsoft.IdentityModel.JsonWebTokens;
+
+namespace Approvals.Http.Authentication.Tokens;
+
+/// <summary>
+/// What happens before and after the JwtBearer handler validates a token: a token that was valid within the last minute is not validated again, and a
+/// valid one must also name a person and have a header that this service understands.
+/// </summary>
+public sealed class JwtEvents(
+    ClaimReader claims, IMemoryCache cache, CallerResolver callers, IgnoredGroupLog ignored, ClaimLog incomplete, TimeProvider time, ILogger<JwtEvents> log, AuthorityKeys? authority = null) : JwtBearerEvents
+{
+    private const string Refused = "Token rejected: {Reason}";
+
+    /// <summary>A token that is valid for longer counts as one that ends then, so that the caches can add to its end.</summary>
+    private static readonly TimeSpan LongestLifetime = TimeSpan.FromDays(3650);
+
+    private static readonly string[] Types = ["JWT", "at+jwt", "application/jwt", "application/at+jwt"];
+
+    /// <summary>Because the check of a signature costs more than the rest of the authentication.</summary>
+    private static readonly MemoryCacheEntryOptions ForAMinute = new() { AbsoluteExpirationRelativeToNow = TimeSpan.FromMinutes(1), Size = 1 };
+
+    public override async Task MessageReceived(MessageReceivedContext context)
+    {
+        if (cache.TryGetValue(TokenDigest.Of(BearerToken.Of(context.Request)), out Identity? identity) && identity!.Expires > time.GetUtcNow())
+        {
+            context.Principal = new IdentityPrincipal(identity);
+            context.Success();
+        }
+        else if (authority is not null && Read(BearerToken.Of(context.Request).ToString()) is { } token && JwtAuthentication.IsAsymmetric(token))
+        {
+            // The handler would ask for new keys only after it has refused the token.
+            await authority.RefreshAsync(string.IsNullOrEmpty(token.Kid) ? null : token.Kid);
+        }
+    }
+
+    public override async Task TokenValidated(TokenValidatedContext context)
+    {
+        var token = (JsonWebToken)context.SecurityToken;
+        var now = time.GetUtcNow();
+        if (!IsUnderstood(token) || claims.Read(token) is not { } identity || identity.AsOf > now + JwtAuthentication.ClockSkew)
+        {
+            const string reason = "The token has no user name, was issued in the future, or has an unsupported header.";
+            log.LogDebug(Refused, reason);
+            context.Fail(reason);
+            return;
+        }
+
+        var left = token.ValidTo - now.UtcDateTime;
+        var expires = now + (left < LongestLifetime ? left : LongestLifetime);
+        // A token may be dated up to 30 s in the future. It counts as issued now, so that it is not newer than a token that is issued later.
+        identity = identity with { Expires = expires, AsOf = identity.AsOf > now ? now : identity.AsOf };
+        var digest = TokenDigest.Of(token.EncodedToken);
+        if (identity.AsOf is null)
+            identity = identity with { FirstSeenAt = FirstSeenAt(digest, expires) };
+        if (identity.ShownGroups == ShownGroups.LeftOut)
+        {
+            incomplete.GroupsLeftOut();
+            identity = await identity.WithKnownGroupsAsync(callers, context.HttpContext.RequestAborted);
+        }
+
+        cache.Set(digest, identity, ForAMinute);
+        ignored.LogNewGroups(identity);
+        context.Principal = new IdentityPrincipal(identity);
+    }
+
+    /// <summary>Callers are not told why, so an operator who looks for it needs the log. Any stranger can cause these entries, so they are for Debug only.</summary>
+    public override Task AuthenticationFailed(AuthenticationFailedContext context)
+    {
+        log.LogDebug(Refused, context.Exception.Message);
+        return Task.CompletedTask;
+    }
+
+    /// <summary>
+    /// Refuses every token with a <c>crit</c> header, because it names header parameters that must be understood, and this service knows none (RFC
+    /// 7515, 4.1.11). Refuses a <c>typ</c> that is no access or identity token, such as a logout token (RFC 8725, 3.11).
+    /// </summary>
+    private static bool IsUnderstood(JsonWebToken token)
+    {
+        if (token.TryGetHeaderValue<object>("crit", out _))
+            return false;
+        return !token.TryGetHeaderValue<object>("typ", out var type) || (type is string name && Types.Contains(name, StringComparer.OrdinalIgnoreCase));
+    }
+
+    private static JsonWebToken? Read(string text)
+    {
+        try
+        {
+            return new JsonWebToken(text);
+        }
+        catch (ArgumentException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>A token without an issue time counts from when this node first saw it, so that it does not seem newer each time it is sent.</summary>
+    private DateTimeOffset FirstSeenAt(TokenDigest digest, DateTimeOffset expires)
+    {
+        var key = (nameof(FirstSeenAt), digest);
+        if (cache.TryGetValue(key, out DateTimeOffset at))
+            return at;
+        var now = DateTimeOffset.FromUnixTimeMilliseconds(time.GetUtcNow().ToUnixTimeMilliseconds());
+        return cache.Set(key, now, new MemoryCacheEntryOptions { AbsoluteExpirationRelativeToNow = expires - now + JwtAuthentication.ClockSkew + JwtAuthentication.ClockSkew, Size = 1, Priority = CacheItemPriority.High });
+    }
+}

@@ -1,0 +1,63 @@
+using System.Diagnostics;
+using System.Globalization;
+using Approvals.Domain;
+using Approvals.Http.Addresses;
+using Approvals.Http.Answers;
+using Approvals.Http.RateLimiting;
+
+namespace Approvals.Http.Errors;
+
+/// <summary>
+/// An error answer as a problem document (RFC 9457). ProblemDetails of the framework is not used, because our members <c>code</c> and <c>approval</c> would
+/// have no schema.
+/// </summary>
+/// <param name="Approval">The approval with its decision, with <c>already-decided</c>; what the key did before, with <c>idempotency-key-reused</c>, if the service knows it.</param>
+public sealed record Problem(ErrorKind Kind, string Detail, IReadOnlyDictionary<string, string[]>? Errors = null, Approval? Approval = null) : IResult
+{
+    public const string ContentType = "application/problem+json";
+
+    /// <summary>Seconds.</summary>
+    public int? RetryAfter { get; init; }
+
+    /// <summary>Replaces the status of the error kind. A gate answers 410 instead of 404 for an unknown approval.</summary>
+    public int? OtherStatus { get; init; }
+
+    /// <summary>The limit that the caller has used up; null for errors that are not about one.</summary>
+    public RateLimitPolicy? Limit { get; init; }
+
+    public int Status => OtherStatus ?? Kind.Status;
+
+    public Task ExecuteAsync(HttpContext httpContext)
+    {
+        if (httpContext.GetEndpoint()?.Metadata.GetMetadata<ProblemForm>() is { } other)
+            return other.AnswerTo(httpContext, this).ExecuteAsync(httpContext);
+        var response = httpContext.Response;
+        response.StatusCode = Status;
+        if (Kind == ErrorKind.Unauthenticated)
+            response.Headers.WWWAuthenticate = "Bearer";
+        // The rest of the body is not read, so the next request needs another connection.
+        if (Kind == ErrorKind.TooLarge && HttpProtocol.IsHttp11(httpContext.Request.Protocol))
+            response.Headers.Connection = "close";
+        if (RetryAfter is { } seconds)
+            response.Headers.RetryAfter = seconds.ToString(CultureInfo.InvariantCulture);
+        Limit?.AddTo(response.Headers, left: 0, RetryAfter);
+        return JsonAnswer.WriteAsync(httpContext, ContentType, Document(httpContext));
+    }
+
+    /// <summary>The body of the answer to this request.</summary>
+    public ProblemDocument Document(HttpContext httpContext) => new()
+    {
+        Type = httpContext.Links().To(Kind.Type),
+        Title = Kind.Title,
+        Status = Status,
+        Detail = DetailFor(httpContext),
+        Code = Kind.Code,
+        TraceId = TraceIdOf(httpContext),
+        Errors = Errors is { Count: > 0 } ? Errors : null,
+        Approval = Approval is null ? null : ApprovalView.Of(Approval),
+    };
+
+    private string DetailFor(HttpContext context) => ReferenceEquals(this, Problems.Unauthenticated) && context.Features.Get<RefusedApiKey>() is { } key ? key.Detail : Detail;
+
+    public static string TraceIdOf(HttpContext context) => Activity.Current?.TraceId.ToHexString() ?? context.TraceIdentifier;
+}

@@ -1,0 +1,3 @@
+namespace Approvals.Http.OpenApi;
+
+public sealed record EmptyResponse(int Status, string Description);

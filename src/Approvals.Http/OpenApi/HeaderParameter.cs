@@ -1,0 +1,3 @@
+namespace Approvals.Http.OpenApi;
+
+public sealed record HeaderParameter(string Name, string Description);

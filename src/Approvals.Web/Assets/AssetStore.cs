@@ -1,0 +1,78 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.RegularExpressions;
+using Microsoft.AspNetCore.StaticFiles;
+
+namespace Approvals.Web.Assets;
+
+/// <summary>
+/// The style sheet, the scripts and the icon, embedded in the assembly. The URL of each file contains a digest of its content, so that
+/// browsers may cache the file for ever. Not the framework's static assets, because their import map is a script inside the page, which the
+/// Content-Security-Policy forbids, and their addresses depend on the path below which the service is served.
+/// </summary>
+public sealed partial class AssetStore
+{
+    private const string Prefix = "ui/";
+
+    private static readonly FileExtensionContentTypeProvider Types = new();
+
+    private readonly Dictionary<string, string> pathByName = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Asset> byPath = new(StringComparer.Ordinal);
+
+    public AssetStore()
+    {
+        var assembly = typeof(AssetStore).Assembly;
+        var sources = assembly.GetManifestResourceNames().Where(name => name.StartsWith(Prefix, StringComparison.Ordinal)).ToDictionary(name => name[Prefix.Length..], name =>
+        {
+            using var reader = new StreamReader(assembly.GetManifestResourceStream(name)!);
+            return reader.ReadToEnd();
+        }, StringComparer.Ordinal);
+        // All style sheets are joined into one file, because a page then needs only one request for them. Comments are a tenth of it, so they are left out.
+        var styles = string.Concat(sources.Where(source => IsStyle(source.Key)).OrderBy(source => source.Key, StringComparer.Ordinal).Select(source => source.Value));
+        Add("app.css", StyleComment().Replace(styles, ""));
+        foreach (var (name, text) in sources.Where(source => !IsStyle(source.Key)))
+            AddAfterImports(name, text, sources);
+    }
+
+    /// <summary>
+    /// The names of the scripts. A page preloads them, because the browser otherwise finds an import only after it has read the script that imports
+    /// it.
+    /// </summary>
+    public IEnumerable<string> Modules => pathByName.Keys.Where(name => name.EndsWith(".js", StringComparison.Ordinal)).Order(StringComparer.Ordinal);
+
+    public string Url(string name) => pathByName[name];
+
+    internal Asset? Find(string path) => byPath.GetValueOrDefault(path);
+
+    /// <summary>
+    /// Adds the imports of a script before the script, because the script contains their names with digests. These names are relative to the script,
+    /// because the service may be served below a path.
+    /// </summary>
+    private void AddAfterImports(string name, string text, Dictionary<string, string> sources)
+    {
+        if (pathByName.ContainsKey(name))
+            return;
+        foreach (var import in sources.Keys.Where(other => text.Contains($"\"./{other}\"", StringComparison.Ordinal)))
+        {
+            AddAfterImports(import, sources[import], sources);
+            text = text.Replace($"\"./{import}\"", $"\"./{Path.GetFileName(Url(import))}\"", StringComparison.Ordinal);
+        }
+
+        Add(name, text);
+    }
+
+    private void Add(string name, string text)
+    {
+        var content = Encoding.UTF8.GetBytes(text);
+        var path = $"/assets/{Path.GetFileNameWithoutExtension(name)}.{Convert.ToHexStringLower(SHA256.HashData(content))[..12]}{Path.GetExtension(name)}";
+        pathByName[name] = path;
+        byPath[path] = new(content, Types.Mappings[Path.GetExtension(name)] + "; charset=utf-8");
+    }
+
+    [GeneratedRegex(@"/\*.*?\*/", RegexOptions.Singleline, Timeout.Infinite)]
+    private static partial Regex StyleComment();
+
+    private static bool IsStyle(string name) => name.EndsWith(".css", StringComparison.Ordinal);
+}
+
+internal sealed record Asset(byte[] Content, string MediaType);

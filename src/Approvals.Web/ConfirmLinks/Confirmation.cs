@@ -1,0 +1,145 @@
+using System.Security.Cryptography;
+using System.Text;
+using Approvals.Application.Callers;
+using Approvals.Application.Commands;
+using Approvals.Application.Keys;
+using Approvals.Application.Reading;
+using Approvals.Channels.Email;
+using Approvals.Domain;
+using Approvals.Domain.Json;
+using Approvals.Domain.Policy;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+using Approvals.Domain.Voting;
+using Approvals.Http.Addresses;
+using Approvals.Http.Authentication;
+using Approvals.Http.Binding;
+
+namespace Approvals.Web.ConfirmLinks;
+
+/// <summary>
+/// Casts a vote with the link of a mail: once, for the person to whom the mail was sent, on the revision that was shown. The person has to be signed
+/// in, unless the operator allows these links without sign-in for requests of this priority. Until then the page says nothing about the request, not
+/// even whether it exists. All other rules are checked as for every vote.
+/// </summary>
+public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, ApprovalCommandService approvals, CallerResolver callers, EmailOptions options, TimeProvider time)
+{
+    private const int MaxToken = 100;
+
+    /// <summary>Returns what the page shows; null when the visitor has to sign in first.</summary>
+    public async Task<ConfirmLinkView?> ShowAsync(HttpContext context, string text, string? verdict)
+    {
+        var link = await FindAsync(context, text);
+        return link is null ? null : link.View ?? Ask(link, leansToReject: verdict == "reject");
+    }
+
+    /// <summary>Votes and returns what the page shows; null when the visitor has to sign in first.</summary>
+    public async Task<ConfirmLinkView?> DecideAsync(HttpContext context, string text, ConfirmForm form)
+    {
+        var link = await FindAsync(context, text);
+        if (link is null or { View: not null })
+            return link?.View;
+        if (ErrorIn(form, link.Approval!) is not { } error)
+            return await VoteAsync(link.Token!, link.Approval!, link.Caller!, form, ConfirmLinkIssuer.DigestOf(text));
+        var again = Ask(link, leansToReject: form.Verdict == "reject");
+        return again.ShowsForm ? again with { Status = StatusCodes.Status400BadRequest, Fault = error } : again;
+    }
+
+    public static string SignInFor(HttpContext context) => ReturnUrl.SignInFor(context, context.Request.Path + context.Request.QueryString);
+
+    /// <summary>
+    /// Checks in this order: who calls, whether the link belongs to that person, whether the person may see the request, and whether the link was used.
+    /// Returns null when the visitor has to sign in first, whether the link is valid or not. When sign-in is always required, the link is not
+    /// even looked up before it.
+    /// </summary>
+    private async Task<Link?> FindAsync(HttpContext context, string text)
+    {
+        var signedIn = context.GetCaller();
+        if (signedIn is null && !options.ConfirmWithoutSignIn)
+            return null;
+        var token = text.Length > MaxToken ? null : await tokens.FindAsync(ConfirmLinkIssuer.DigestOf(text), context.RequestAborted);
+        if (signedIn is not null && token is not null && !signedIn.Is(token.Person))
+            return new Link(ConfirmLinkView.SomebodyElse);
+        var approval = token is null ? null : await reader.FindAsync(token.ApprovalId, context.RequestAborted);
+        if (signedIn is null && (approval is null || !ConfirmLinkIssuer.MayConfirmWithoutSignIn(options, approval)))
+            return null;
+        if (token is null || approval is null)
+            return new Link(ConfirmLinkView.Unknown);
+        var caller = await CallerAsync(context, token, approval);
+        if (!Visibility.MayRead(approval, caller))
+            return new Link(ConfirmLinkView.NotAsked);
+        return token.Used ? new Link(ConfirmLinkView.Used(approval)) : new Link(null, token, approval, caller);
+    }
+
+    /// <summary>Asks the question, unless no answer to it would count any more.</summary>
+    private ConfirmLinkView Ask(Link link, bool leansToReject)
+    {
+        var (approval, caller, now) = (link.Approval!, link.Caller!, time.GetUtcNow());
+        if (approval.Revision != link.Token!.Revision)
+            return ConfirmLinkView.Refused(approval, Refusal.OtherRevision(approval));
+        return approval is Approval.Decided decided
+            ? ConfirmLinkView.Refused(approval, Refusal.AlreadyDecided(decided))
+            : ConfirmLinkView.Ask(approval, caller, now, leansToReject);
+    }
+
+    private async Task<Caller> CallerAsync(HttpContext context, ConfirmToken token, Approval approval)
+    {
+        if (context.GetCaller() is { } signedIn)
+            return signedIn with { Channel = Channel.Email };
+        var known = await callers.FindRightsAsync(token.Person, context.RequestAborted);
+        return NamedCaller.For(approval, token.Person, known.Groups, known.HasLostRole, Channel.Email, AddressOf(context), identity: known.Person);
+    }
+
+    private async Task<ConfirmLinkView> VoteAsync(ConfirmToken token, Approval approval, Caller caller, ConfirmForm form, string digest)
+    {
+        // The vote is cast before the link is marked as used, because a link that is used without a vote would be lost. The idempotency key lets the
+        // vote count only once.
+        var result = await approvals.SendAsync(token.ApprovalId, VoteOf(token, caller, form, form.InputsFor(approval.Request.Inputs), digest), CancellationToken.None);
+        if (result.Refusal is { } refusal)
+            return refusal.Code == RefusalCode.IdempotencyKeyReused ? ConfirmLinkView.Used(approval) : ConfirmLinkView.Refused(approval, refusal);
+        return await tokens.RedeemAsync(digest, CancellationToken.None) || result.Changed ? ConfirmLinkView.Done(result.Approval!, form.Verdict == "reject") : ConfirmLinkView.Used(approval);
+    }
+
+    private static ApprovalCommand.CastVote VoteOf(ConfirmToken token, Caller caller, ConfirmForm form, RawJson? inputs, string digest)
+    {
+        var rejects = form.Verdict == "reject";
+        return new ApprovalCommand.CastVote(caller, rejects ? Verdict.Reject : Verdict.Approve)
+        {
+            Reason = rejects ? Blank(form.Reason) : null,
+            Comment = Blank(form.Comment),
+            Inputs = inputs,
+            Revision = token.Revision,
+            Key = KeyOf(digest, form, inputs),
+        };
+    }
+
+    private static string? ErrorIn(ConfirmForm form, Approval approval)
+    {
+        if (form.Repeated is { } repeated)
+            return RepeatedFields.Describe(repeated);
+        if (form.Verdict is not ("approve" or "reject"))
+            return "Choose Approve or Reject.";
+        if (form.FindUnanswered(approval.Request.Inputs) is { } input)
+            return $"Choose Yes or No for “{input.Label ?? input.Name}”.";
+        return TextRules.ErrorInRemark(form.Reason, isRejection: form.Verdict == "reject") ?? TextRules.ErrorInRemark(form.Comment, isRejection: false);
+    }
+
+    /// <summary>
+    /// This key is stored with the vote for as long as the approval exists. So the same token never counts twice, even when its own row is gone.
+    /// </summary>
+    private static IdempotencyKey KeyOf(string digest, ConfirmForm form, RawJson? inputs)
+    {
+        var scope = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes("confirm|" + digest)))[..32];
+        var body = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{form.Verdict}|{form.Reason}|{form.Comment}{inputs?.Text}")));
+        return new IdempotencyKey(digest, scope, body);
+    }
+
+    private static string? Blank(string? text) => string.IsNullOrWhiteSpace(text) ? null : text;
+
+    private static string? AddressOf(HttpContext context) => context.Connection.RemoteIpAddress is { } address
+        ? (address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address).ToString()
+        : null;
+
+    /// <param name="View">Shown instead of the question; null: the question is shown.</param>
+    private sealed record Link(ConfirmLinkView? View, ConfirmToken? Token = null, Approval? Approval = null, Caller? Caller = null);
+}

@@ -1,0 +1,85 @@
+using Approvals.Api.Voting;
+using Approvals.Application.Commands;
+using Approvals.Application.Journal;
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.Requests;
+using Approvals.Http.Binding;
+using Approvals.Http.Errors;
+using Approvals.Web.Errors;
+using Approvals.Web.Facts;
+using Approvals.Web.Guards;
+using Approvals.Web.Inbox;
+using Approvals.Web.Rendering;
+
+namespace Approvals.Web.Desk;
+
+/// <summary>
+/// One verdict on several requests. A confirmation page first lists their titles and facts. After the confirmation each approval gets a vote of its own, which
+/// its actor accepts or refuses.
+/// </summary>
+internal static class BatchForms
+{
+    public static void MapBatch(this RouteGroupBuilder pages) => pages.MapForms().MapPost("/approvals/batch", Submit).WithListFields(field => field == "ids");
+
+    private static async Task<IResult> Submit(HttpContext context, IApprovalReader reader, DeskReader desk, ApprovalCommandService approvals, TimeProvider time)
+    {
+        var form = await BodyReader.ReadFormAsync(context);
+        var entries = Entries(form);
+        if (entries.Count == 0)
+            return Page.Of<ErrorPage>(new ErrorModel(null, "No requests selected", "Go back and select at least one request."), StatusCodes.Status400BadRequest);
+        if (form["confirmed"] != "yes")
+            return await desk.ShowAsync(context, await ReadQuestionAsync(context, reader, time, entries, form));
+        var (body, errors) = (new BatchBody(entries), new ValidationErrors());
+        body.Check(errors);
+        if (errors.Any)
+        {
+            var again = await ReadQuestionAsync(context, reader, time, entries, form) with { Fault = "Enter a reason for the rejection." };
+            return await desk.ShowAsync(context, again, StatusCodes.Status422UnprocessableEntity);
+        }
+
+        var votes = await approvals.SendAllAsync(body.VotesOf(context.Person(), key: null), context.RequestAborted);
+        var results = await Task.WhenAll(votes.Select(vote => ResultOfAsync(vote, context, reader)));
+        return await desk.ShowAsync(context, results, ViewOf(form));
+    }
+
+    private static List<BatchEntry> Entries(IFormCollection form) =>
+    [
+        .. form["ids"].OfType<string>().Distinct(StringComparer.Ordinal).Select(ticket => ticket.Split(':')).Where(parts => parts.Length == 2).Take(BatchBody.MaxDecisions).Select(parts => new BatchEntry(parts[0], form["verdict"])
+        {
+            Reason = form["reason"].ToString().ReplaceLineEndings("\n").Trim() is { Length: > 0 } reason ? reason : null,
+            Revision = int.TryParse(parts[1], System.Globalization.CultureInfo.InvariantCulture, out var revision) ? revision : null,
+        }),
+    ];
+
+    /// <summary>The query of the list in which the requests were selected. Other texts are dropped, because a form can contain any.</summary>
+    private static string ViewOf(IFormCollection form) => form["view"].ToString() is ['?', ..] view ? InboxQuery.Of(view).Address()[1..] : "";
+
+    private static async Task<BatchModel> ReadQuestionAsync(
+        HttpContext context, IApprovalReader reader, TimeProvider time, List<BatchEntry> entries, IFormCollection form)
+    {
+        var isRejection = form["verdict"] == "reject";
+        var found = new List<BatchItem>();
+        foreach (var entry in entries)
+        {
+            if (Guid.TryParseExact(entry.Id, "D", out var id) && await reader.FindAsync(id, context.Person(), context.RequestAborted) is { } approval)
+            {
+                var warning = isRejection ? null : AvailableActions.Of(approval, context.Person(), time.GetUtcNow()).Approve.Warning;
+                var view = ApprovalView.Of(approval);
+                found.Add(new BatchItem(view, $"{entry.Id}:{entry.Revision}", warning) { Facts = BriefLine.Of(approval.Request), Obstacle = isRejection ? null : BatchItem.ObstacleOf(view) });
+            }
+        }
+
+        return new BatchModel(isRejection ? "reject" : "approve", found, form["reason"]) { View = ViewOf(form) };
+    }
+
+    private static async Task<BatchEntryResult> ResultOfAsync(BatchedVote vote, HttpContext context, IApprovalReader reader)
+    {
+        if (vote.Result is { } result)
+            return new BatchEntryResult(vote.Id.ToString(), result.Approval, result.Refusal?.Detail);
+        // By now the database may answer again. The title tells people more than the id.
+        var now = (await Part.TryAsync(reader.FindAsync(vote.Id, context.Person(), context.RequestAborted))).Value;
+        var isUnknown = vote.Failure is JournalUnavailableException;
+        return new BatchEntryResult(vote.Id.ToString(), now, isUnknown ? null : Problems.Of(vote.Failure!).Detail) { IsUnknown = isUnknown };
+    }
+}

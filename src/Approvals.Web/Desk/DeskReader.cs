@@ -1,0 +1,37 @@
+using Approvals.Application.Reading;
+using Approvals.Web.Guards;
+using Approvals.Web.Inbox;
+using Approvals.Web.Rendering;
+using Approvals.Web.Review;
+
+namespace Approvals.Web.Desk;
+
+/// <summary>Answers with the desk: reads the queue beside a request, unless a script asks, which has the queue already.</summary>
+internal sealed class DeskReader(IApprovalReader approvals, ReviewReader review, TimeProvider time)
+{
+    /// <summary>The queue with the filters of the address, and on a whole page the first request that waits in it.</summary>
+    public async Task<IResult> ShowQueueAsync(HttpContext context)
+    {
+        var queue = await InboxPages.ReadAsync(context, approvals, time);
+        var desk = new DeskModel(new Part<InboxModel>(queue, IsThere: true)) { IsAtQueue = true };
+        if (Page.IsFragment(context) || queue.After(null) is not { } first || await approvals.FindAsync(first.Id, context.Person(), context.RequestAborted) is not { } approval)
+            return Page.Of<DeskPage>(desk);
+        return Page.Of<DeskPage>(desk with { Request = await review.ReadAsync(context, approval, null) });
+    }
+
+    public async Task<IResult> ShowAsync(HttpContext context, Task<ReviewModel> request, int status = StatusCodes.Status200OK)
+    {
+        var queue = QueueAsync(context);
+        return Page.Of<DeskPage>(new DeskModel(await queue) { Request = await request }, status);
+    }
+
+    public async Task<IResult> ShowAsync(HttpContext context, BatchModel batch, int status = StatusCodes.Status200OK) =>
+        Page.Of<DeskPage>(new DeskModel(await QueueAsync(context, batch.View)) { Batch = batch }, status);
+
+    /// <param name="view">The query of the list in which the requests were selected.</param>
+    public async Task<IResult> ShowAsync(HttpContext context, IReadOnlyList<BatchEntryResult> results, string view) =>
+        Page.Of<DeskPage>(new DeskModel(await Part.TryAsync(InboxPages.ReadAsync(context, approvals, time, view))) { Results = results });
+
+    private async Task<Part<InboxModel>?> QueueAsync(HttpContext context, string? view = null) =>
+        Page.IsFragment(context) ? null : await Part.TryAsync(InboxPages.ReadAsync(context, approvals, time, view));
+}

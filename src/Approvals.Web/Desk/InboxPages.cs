@@ -1,0 +1,100 @@
+using Approvals.Application.Keys;
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.Principals;
+using Approvals.Http.Errors;
+using Approvals.Http.Queries;
+using Approvals.Web.Guards;
+using Approvals.Web.Inbox;
+using Approvals.Web.Rendering;
+
+namespace Approvals.Web.Desk;
+
+/// <summary>The inbox. A page that stays open can also request single cards of the list by id.</summary>
+internal static class InboxPages
+{
+    public static void MapInbox(this RouteGroupBuilder pages) => pages.MapGet("/", Show);
+
+    private static async Task<IResult> Show(HttpContext context, IApprovalReader reader, DeskReader desk, TimeProvider time) => NamedRows.Ids(context.Request) is { } ids
+        ? Page.Of<NamedCards>(await NamedAsync(context, ids, reader, time))
+        : await desk.ShowQueueAsync(context);
+
+    /// <param name="view">The query of the view to show; null for the query of the request itself.</param>
+    public static async Task<InboxModel> ReadAsync(HttpContext context, IApprovalReader reader, TimeProvider time, string? view = null)
+    {
+        var query = WithValidCursor(view is null ? InboxQuery.Read(context.Request) : InboxQuery.Of(view));
+        var (person, digest, aborted) = (context.Person(), DigestOf(query), context.RequestAborted);
+        var found = query.Status == ApprovalStatus.Pending
+            ? await reader.PendingAsync(person, PendingOf(query, person, PositionOf(query, digest)), aborted)
+            : await reader.HistoryAsync(person, DecidedOf(query, person, PositionOf(query, digest)), aborted);
+        var next = found.Next is { } end ? (query with { Cursor = Cursor.Write(digest, end) }).Address() : null;
+        var now = time.GetUtcNow();
+        var groups = query is { Status: ApprovalStatus.Pending, Sort: PendingSort.Deadline }
+            ? QueueGroup.Of(found.Items, now, await ReaderTimeZone.FindAsync(context) ?? TimeZoneInfo.Utc, await context.RequestServices.GetRequiredService<AgentDirectory>().AllAsync())
+            : [new QueueGroup(null, found.Items)];
+        // Who goes on to the next request goes down the page.
+        return new InboxModel(query, found with { Items = [.. groups.SelectMany(group => group.Items)] }, next, now) { Groups = groups };
+    }
+
+    private static async Task<NamedCardsModel> NamedAsync(HttpContext context, IReadOnlyList<Guid> ids, IApprovalReader reader, TimeProvider time)
+    {
+        var (query, person, aborted) = (InboxQuery.Read(context.Request) with { Cursor = null }, context.Person(), context.RequestAborted);
+        var rows = await NamedRows.ReadAsync(
+            reader, person, ids,
+            () => query.Status == ApprovalStatus.Pending
+                ? reader.PendingAsync(person, PendingOf(query, person, null) with { Only = ids }, aborted)
+                : reader.HistoryAsync(person, DecidedOf(query, person, null) with { Only = ids }, aborted),
+            time.GetUtcNow(), aborted);
+        return new NamedCardsModel(rows, query);
+    }
+
+    private static PendingFilter PendingOf(InboxQuery query, Caller caller, PageKey? after) => new()
+    {
+        Mine = query.Tab == InboxTab.Mine,
+        Words = query.Words,
+        Priority = query.Priority,
+        WorkflowId = query.WorkflowId,
+        Requester = query.Tab == InboxTab.Asked ? caller.Name : query.Requester,
+        Tag = query.Tag,
+        Sort = query.Sort,
+        Limit = InboxQuery.PageSize,
+        After = after,
+    };
+
+    /// <summary>For decided approvals, the tab "For me" contains those on which the person voted.</summary>
+    private static HistoryFilter DecidedOf(InboxQuery query, Caller caller, PageKey? after) => new()
+    {
+        Status = query.Status,
+        Requester = query.Tab == InboxTab.Asked ? caller.Name : query.Requester,
+        Approver = query.Tab == InboxTab.Mine ? caller.Name : null,
+        WorkflowId = query.WorkflowId,
+        Tag = query.Tag,
+        Priority = query.Priority,
+        Words = query.Words,
+        Limit = InboxQuery.PageSize,
+        After = after,
+    };
+
+    /// <summary>
+    /// The position in the cursor; null without a cursor. In the order of deadlines a position may have no time, because an approval may have no
+    /// deadline. In the order of priorities a position always has a priority.
+    /// </summary>
+    private static PageKey? PositionOf(InboxQuery query, byte[] digest) => query.Status == ApprovalStatus.Pending
+        ? Cursor.Read(query.Cursor, digest, timeless: query.Sort == PendingSort.Deadline, ranked: query.Sort == PendingSort.Priority)
+        : Cursor.Read(query.Cursor, digest);
+
+    private static InboxQuery WithValidCursor(InboxQuery query)
+    {
+        try
+        {
+            PositionOf(query, DigestOf(query));
+            return query;
+        }
+        catch (ProblemException)
+        {
+            return query.FromTheStart("That page doesn't exist for these filters. Showing the first page instead.");
+        }
+    }
+
+    private static byte[] DigestOf(InboxQuery query) => Cursor.DigestOf("inbox", (query with { Cursor = null }).Address());
+}

@@ -1,0 +1,5 @@
+using Approvals.Application.Reading;
+
+namespace Approvals.Web.Embedding;
+
+public sealed record EmbeddedInboxModel(ApprovalList Found);

@@ -1,0 +1,120 @@
+using Approvals.Application.Facts;
+using Approvals.Application.Facts.Artifacts;
+using Approvals.Application.Facts.Secrets;
+using Approvals.Domain;
+using Approvals.Domain.Context;
+using Approvals.Domain.Json;
+using Approvals.Web.Rendering;
+using Approvals.Web.Review;
+
+namespace Approvals.Web.Facts;
+
+/// <summary>What a request says, for <see cref="Brief"/>, <see cref="Changes"/> and the details section. A page makes it once for all three.</summary>
+public sealed record FactsModel
+{
+    /// <summary>So many values are read at a glance.</summary>
+    private const int MostInBrief = 6;
+
+    /// <summary>With fewer changes, however large their share is, people see at once what each of them means.</summary>
+    private const int FewestOfOther = 3;
+
+    /// <summary>Longer pointers are too long for an address.</summary>
+    private const int LongestPointer = 400;
+
+    private FactsModel(Approval approval, Part<Approval?> earlier, DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        Approval = approval;
+        Earlier = earlier;
+        Now = now;
+        var masker = new SecretMasker(cancellationToken);
+        var (masked, maskedEarlier) = (masker.Mask(approval), masker.Mask(earlier.Value));
+        var facts = RequestFacts.OfMasked(masked.Request, cancellationToken);
+        MaskedContext = masked.Request.Context;
+        Context = ContextFacts.Of(masked, maskedEarlier);
+        Artifacts = facts.Artifacts;
+        var inArtifacts = new PointerSet(facts.AllArtifacts.Where(found => found.Artifact.Kind != ArtifactKind.Change).Select(found => found.Pointer));
+        Details = [.. Context.All.Where(fact => !inArtifacts.Covers(fact.Pointer))];
+
+        var inActions = new PointerSet(facts.AllArtifacts.Where(found => DescribesAction(found.Artifact))
+            .SelectMany(found => found.Artifact.Kind == ArtifactKind.TerraformPlan ? found.Includes.Append(found.Pointer) : [found.Pointer]));
+        Changed = [.. Context.All.Take(Context.Changed).Where(fact => !inActions.Covers(fact.Pointer))];
+        ChangesInArtifacts = Context.Changed - Changed.Count;
+        Comparison = Context.Since switch
+        {
+            ContextChange.Unchanged => Comparison.Unchanged,
+            ContextChange.Changed => Changed.Count >= FewestOfOther && Changed.Count * 2 > Context.All.Count(fact => !inActions.Covers(fact.Pointer)) ? Comparison.Other : Comparison.Changed,
+            _ => Comparison.None,
+        };
+        ShowsChanges = facts.Highlights.Count == 0 && Comparison == Comparison.Changed && Changed.Count is > 0 and <= MostInBrief;
+        Brief = facts.Highlights.Count > 0 || ShowsChanges ? facts.Highlights : [.. facts.Values.Take(MostInBrief).Select(BriefItem.Of)];
+        Former = Comparison == Comparison.Changed && masked.Request.Highlights is { Count: > 0 } highlights
+            ? [.. Brief.Zip(HighlightReader.Read(highlights, maskedEarlier!.Request.Context, cancellationToken), FormerOf)]
+            : new BriefValue?[Brief.Count];
+        var withFormer = new PointerSet(Brief.Where((_, number) => Former[number] is not null).SelectMany(item => item.Pointers));
+        ChangedBelow = [.. Changed.Where(fact => !withFormer.Covers(fact.Pointer))];
+
+        var shown = new PointerSet(Brief.SelectMany(item => item.Pointers).Concat(ShowsChanges ? Changed.Select(fact => fact.Pointer) : []));
+        More = facts.Values.Count(fact => !shown.Covers(fact.Pointer)) is > 0 and var rest ? $"{Quantity.Of(rest, "more value")} not shown here." : null;
+    }
+
+    public Approval Approval { get; }
+
+    /// <summary>The last approved request of the same workflow, job and concurrency that the reader may see.</summary>
+    public Part<Approval?> Earlier { get; }
+
+    public DateTimeOffset Now { get; }
+
+    /// <summary>The context with its secrets masked. Every value of this model comes from it.</summary>
+    public RawJson MaskedContext { get; }
+
+    /// <summary>Every value of the context, compared with the earlier one.</summary>
+    public ContextFacts Context { get; }
+
+    /// <summary>The artifacts that no highlight displays.</summary>
+    public IReadOnlyList<ArtifactFact> Artifacts { get; }
+
+    /// <summary>The values of <see cref="Context"/> that are not part of an artifact.</summary>
+    public IReadOnlyList<Fact> Details { get; }
+
+    public Comparison Comparison { get; }
+
+    /// <summary>The values that changed since the earlier request, without <see cref="ChangesInArtifacts"/>.</summary>
+    public IReadOnlyList<Fact> Changed { get; }
+
+    /// <summary>The number of changed values inside artifacts that describe an action. The difference between two plans or two emails says nothing.</summary>
+    public int ChangesInArtifacts { get; }
+
+    /// <summary>What people see first, beside the changes if <see cref="ShowsChanges"/> is true.</summary>
+    public IReadOnlyList<BriefItem> Brief { get; }
+
+    /// <summary>For each of <see cref="Brief"/> its value in the earlier request; null if it was the same or cannot be compared at a glance.</summary>
+    public IReadOnlyList<BriefValue?> Former { get; }
+
+    /// <summary><see cref="Changed"/> without what <see cref="Former"/> shows.</summary>
+    public IReadOnlyList<Fact> ChangedBelow { get; }
+
+    /// <summary>True if the changes are what people see first.</summary>
+    public bool ShowsChanges { get; }
+
+    /// <summary>False where the reader cannot open the pages of the service, such as in another application.</summary>
+    public bool HasPages { get; init; } = true;
+
+    /// <summary>Says how many values <see cref="Brief"/> leaves out; null if it shows all of them.</summary>
+    public string? More { get; }
+
+    /// <summary>The address of the approval's page.</summary>
+    public string Address => $"/approvals/{Approval.Id}";
+
+    public static FactsModel Of(Approval approval, Part<Approval?> earlier, DateTimeOffset now, CancellationToken cancellationToken) => new(approval, earlier, now, cancellationToken);
+
+    /// <summary>The address of the page with a value of the context.</summary>
+    /// <param name="pointer">Null if the page of all values is meant.</param>
+    public string AddressOf(string? pointer) => pointer is { Length: > 0 and <= LongestPointer } ? $"{Address}/context?at={Uri.EscapeDataString(pointer)}" : Address + "/context";
+
+    private static bool DescribesAction(Artifact artifact) =>
+        artifact.Kind is ArtifactKind.ToolCall or ArtifactKind.Sql or ArtifactKind.Diff or ArtifactKind.TerraformPlan or ArtifactKind.Message;
+
+    private static BriefValue? FormerOf(BriefItem now, BriefItem before) => IsShort(now.Value) && IsShort(before.Value) && now.Value != before.Value ? before.Value : null;
+
+    private static bool IsShort(BriefValue value) => value is BriefValue.Plain or BriefValue.Moment or BriefValue.Replaced { Before: not null, Now: not null };
+}

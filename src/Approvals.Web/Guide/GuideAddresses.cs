@@ -1,0 +1,60 @@
+using Approvals.Http.Addresses;
+
+namespace Approvals.Web.Guide;
+
+/// <summary>Finds the addresses of what the documents link to. Their links are relative to their files, as GitHub wants them.</summary>
+internal sealed class GuideAddresses(Links links)
+{
+    /// <summary>The address of the table of contents, from the service's own root.</summary>
+    public const string Root = "/docs/guide";
+
+    private static readonly Dictionary<string, string> Names = GuideFiles.Documents.ToDictionary(document => document, NameOf, StringComparer.Ordinal);
+
+    /// <summary>The pages that took over the content of removed pages, so that bookmarks and links from earlier releases keep working.</summary>
+    public static IReadOnlyDictionary<string, string> Moved { get; } = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase)
+    {
+        ["browsers"] = "reverse-proxy",
+        ["glossary"] = "concepts",
+        ["keys-and-receipts"] = "api-keys",
+        ["messages"] = "slack",
+        ["notifications"] = "delivery",
+        ["pages"] = "user-guide",
+        ["reliability"] = "guarantees",
+        ["text-and-names"] = "identity",
+        ["unusual"] = "architecture",
+    };
+
+    /// <summary>
+    /// The last part of the address of a page: <c>api</c> for <c>docs/api.md</c>, <c>samples-shell</c> for <c>samples/shell/README.md</c>.
+    /// </summary>
+    public static string NameOf(string document)
+    {
+        // Metrics:Port and the proxy configurations in deploy/ block every path that ends in /metrics.
+        if (document == "docs/metrics.md")
+            return "metrics-reference";
+        var path = document[..^".md".Length];
+        if (path.EndsWith("/README", StringComparison.Ordinal))
+            path = path[..^"/README".Length];
+        return (path.StartsWith("docs/", StringComparison.Ordinal) ? path["docs/".Length..] : path).Replace('/', '-').ToLowerInvariant();
+    }
+
+    /// <summary>The path in the repository that a document links to, with the fragment; null for a link to another site.</summary>
+    public static (string Path, string Fragment)? Resolve(string document, string link)
+    {
+        var target = new Uri(new Uri("file:///" + document), link);
+        return target.IsFile ? (Uri.UnescapeDataString(target.AbsolutePath)[1..], target.Fragment) : null;
+    }
+
+    /// <summary>The address for a link of a document; null when it leads to a file that only the repository has, such as source code.</summary>
+    public string? Find(string document, string link)
+    {
+        if (link.StartsWith('#') || Resolve(document, link) is not var (path, fragment))
+            return link;
+        if (Names.TryGetValue(path, out var name))
+            return links.To($"{Root}/{name}{fragment}");
+        if (GuideFiles.PictureName(path) is { } picture)
+            return links.To($"{Root}/images/{picture}");
+        // A folder of documents has no page of its own. The table of contents lists them.
+        return path.EndsWith('/') && Names.Keys.Any(other => other.StartsWith(path, StringComparison.Ordinal)) ? links.To(Root) : null;
+    }
+}

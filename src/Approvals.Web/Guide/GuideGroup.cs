@@ -1,0 +1,3 @@
+namespace Approvals.Web.Guide;
+
+public sealed record GuideGroup(string Title, IReadOnlyList<GuidePage> Pages);

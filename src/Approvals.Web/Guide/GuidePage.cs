@@ -1,0 +1,18 @@
+namespace Approvals.Web.Guide;
+
+public sealed record GuidePage
+{
+    /// <summary>The last part of its address, such as <c>user-guide</c>.</summary>
+    public required string Name { get; init; }
+
+    /// <summary>A short title for the table of contents.</summary>
+    public required string Title { get; init; }
+
+    /// <summary>A sentence for the table of contents.</summary>
+    public required string Summary { get; init; }
+
+    /// <summary>The document, with addresses that are right below the path of <c>PublicUrl</c>.</summary>
+    public required string Html { get; init; }
+
+    public required IReadOnlyList<GuideSection> Sections { get; init; }
+}

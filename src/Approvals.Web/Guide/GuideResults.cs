@@ -1,0 +1,5 @@
+namespace Approvals.Web.Guide;
+
+/// <param name="Query">The query as it was searched: trimmed, and truncated if it was too long.</param>
+/// <param name="Hits">The best matches first.</param>
+public sealed record GuideResults(string Query, IReadOnlyList<GuideHit> Hits);

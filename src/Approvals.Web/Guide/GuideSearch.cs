@@ -1,0 +1,99 @@
+using System.Collections.Frozen;
+
+namespace Approvals.Web.Guide;
+
+/// <summary>
+/// Ranks the guide's sections for a few keywords or a whole question. No word is required: a section ranks higher the more of the words it contains, the rarer they
+/// are, and when they appear in its heading or its page's title.
+/// </summary>
+public sealed class GuideSearch : IDisposable
+{
+    /// <summary>Longer queries are truncated, because searching needs no sign-in. In characters.</summary>
+    public const int MaxQuery = 100;
+
+    private const int MaxWords = 7;
+    private const int MaxHits = 15;
+    private const int MaxHitsPerPage = 3;
+
+    /// <summary>A shorter word is the prefix of too many others.</summary>
+    private const int MinPrefixLength = 3;
+
+    private const double TitleWeight = 1.2;
+    private const double HeadingWeight = 1.5;
+
+    /// <summary>A section also gets this share of the scores of its page's other hits, because a page that returns to a topic is more likely to be about it.</summary>
+    private const double PageWeight = 0.2;
+
+    /// <summary>Sections below this share of the best score are not shown.</summary>
+    private const double MinShareOfBest = 0.15;
+
+    private static readonly FrozenSet<string> StopWords = FrozenSet.ToFrozenSet(
+        ("a about am an and any are as at be been but by can can't could did do does doesn't don't for from get had has have how i i'm if in into is isn't it its me my need of on "
+            + "or our should so that the their them there these they this to up us want was way we were what what's when where which who why will with won't would you your").Split(' '),
+        StringComparer.OrdinalIgnoreCase);
+
+    private readonly (GuidePage Page, GuideSection Section)[] sections;
+    private readonly GuideIndex index;
+    private readonly Lock searching = new();
+
+    public GuideSearch(IEnumerable<GuidePage> pages)
+    {
+        sections = [.. pages.SelectMany(page => page.Sections.Select(section => (page, section)))];
+        index = new GuideIndex(sections);
+    }
+
+    public GuideResults Find(string query)
+    {
+        var text = string.Concat(query.Take(MaxQuery).Select(character => char.IsControl(character) ? ' ' : character));
+        var typed = text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
+        lock (searching)
+            return new GuideResults(string.Join(' ', typed), Rank(KeywordsOf(typed)));
+    }
+
+    public void Dispose() => index.Dispose();
+
+    private static List<string> KeywordsOf(string[] typed) =>
+    [
+        .. typed.Select(word => word.Replace('’', '\'').TrimEnd('?', '!', '.', ',', ';', ':'))
+            .Where(word => word.Length > 1 && !StopWords.Contains(word)).Distinct(StringComparer.OrdinalIgnoreCase).Take(MaxWords),
+    ];
+
+    /// <summary>The changelog and the architecture decision records mention every topic, but the manual has the answers, so they come last.</summary>
+    private static bool IsHistory(GuidePage page) => page.Name == "changelog" || page.Name.StartsWith("adr-", StringComparison.Ordinal);
+
+    private List<GuideHit> Rank(List<string> keywords)
+    {
+        var terms = new List<string>();
+        var (bonuses, rarities) = (new double[sections.Length], new double[sections.Length]);
+        foreach (var word in keywords)
+        {
+            var term = GuideIndex.TermOf(word);
+            var found = index.Find(term);
+            if (found.Count == 0 && word.Length >= MinPrefixLength)
+            {
+                term = GuideIndex.TermOf(word, isPrefix: true);
+                found = index.Find(term);
+            }
+
+            if (found.Count == 0)
+                continue;
+            terms.Add(term);
+            var rarity = Math.Log(1 + ((double)sections.Length / found.Count));
+            found.ForEach(id => rarities[id] += rarity);
+            index.Find(term, "title").ForEach(id => bonuses[id] += rarity * TitleWeight);
+            index.Find(term, "heading").ForEach(id => bonuses[id] += rarity * HeadingWeight);
+        }
+
+        if (terms.Count == 0)
+            return [];
+        // The second factor favors a section that covers the whole question over one that repeats a single word.
+        var ranked = index.ScoreBodies(terms).Select(section => (section.Id, Score: (section.Score + bonuses[section.Id]) * rarities[section.Id]))
+            .OrderByDescending(section => section.Score).ToList();
+        var best = ranked.TakeWhile(section => section.Score >= ranked[0].Score * MinShareOfBest)
+            .GroupBy(section => sections[section.Id].Page.Name, StringComparer.Ordinal).Select(page => page.Take(MaxHitsPerPage).ToList())
+            .SelectMany(page => page.Select(section => (section.Id, Score: section.Score + (PageWeight * (page.Sum(other => other.Score) - section.Score)))))
+            .OrderBy(section => IsHistory(sections[section.Id].Page)).ThenByDescending(section => section.Score).Take(MaxHits).Select(section => section.Id).ToList();
+        var excerpts = index.ExcerptsOf(best, terms);
+        return [.. best.Select(id => new GuideHit(sections[id].Page, sections[id].Section, excerpts[id]))];
+    }
+}

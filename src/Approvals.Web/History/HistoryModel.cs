@@ -1,0 +1,14 @@
+using Approvals.Application.Reading;
+
+namespace Approvals.Web.History;
+
+public sealed record HistoryModel(HistoryView View, ApprovalList Found)
+{
+    /// <summary>The address of the next page; null on the last page.</summary>
+    public required string? Next { get; init; }
+
+    public required DateTimeOffset Now { get; init; }
+
+    /// <summary>Whether days are those of the reader, and not of UTC.</summary>
+    public required bool IsZoneKnown { get; init; }
+}

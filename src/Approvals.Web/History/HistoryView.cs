@@ -1,0 +1,136 @@
+using System.Globalization;
+using Approvals.Api.Reading;
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.Preferences;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+using Approvals.Http.Queries;
+using Approvals.Web.Components;
+using Microsoft.AspNetCore.WebUtilities;
+
+namespace Approvals.Web.History;
+
+/// <summary>The filters and the order in the address of the history page. Days are whole days in the time zone of the reader; the last day is included.</summary>
+public sealed record HistoryView
+{
+    public ApprovalStatus? Status { get; init; }
+
+    public DateOnly? From { get; init; }
+
+    public DateOnly? To { get; init; }
+
+    public Principal? Requester { get; init; }
+
+    public Principal? Approver { get; init; }
+
+    public string? WorkflowId { get; init; }
+
+    public string? Tag { get; init; }
+
+    public Priority? Priority { get; init; }
+
+    public string? Text { get; init; }
+
+    public HistorySort Sort { get; init; }
+
+    public string? Cursor { get; init; }
+
+    /// <summary>Values in the address that cannot be read. The list ignores them, and the page shows them.</summary>
+    public IReadOnlyList<InvalidQueryValue> Unread { get; init; } = [];
+
+    /// <summary>The filter for the database. Only the position of the page is missing.</summary>
+    public required HistoryFilter Filter { get; init; }
+
+    public bool IsFiltered => (this with { Sort = HistorySort.Newest }).Address() != "/history";
+
+    /// <param name="zone">The time zone of the reader.</param>
+    public static HistoryView Read(HttpRequest request, int limit, TimeZoneInfo zone)
+    {
+        var query = new QueryReader(request);
+        var (from, to) = (DayOf(query.Time("from")), DayOf(query.Time("to")));
+        if (to < from)
+        {
+            query.Fail("from", "The start date is after the end date, so both were ignored.");
+            query.Fail("to", "The end date is before the start date, so both were ignored.");
+            (from, to) = (null, null);
+        }
+
+        var view = new HistoryView
+        {
+            Status = query.Word("status", HistoryQuery.Statuses, null),
+            From = from,
+            To = to,
+            Requester = query.Principal("requester"),
+            Approver = query.Principal("approver"),
+            WorkflowId = query.Text("workflow"),
+            Tag = query.Tag("tag"),
+            Priority = query.Word("priority", Lists.Priorities, null),
+            Text = query.Text("q"),
+            Sort = query.Word("sort", Lists.HistorySorts, HistorySort.Newest),
+            Cursor = query.Text("cursor"),
+            Filter = null!,
+        };
+        var words = query.Words("q");
+        view = view with
+        {
+            Unread = query.InvalidValues,
+            Text = Readable("q", view.Text),
+            WorkflowId = Readable("workflow", view.WorkflowId),
+            Tag = Readable("tag", view.Tag),
+            Cursor = Readable("cursor", view.Cursor),
+        };
+        return view with
+        {
+            Filter = new HistoryFilter
+            {
+                Status = view.Status,
+                From = StartOf(from, zone),
+                To = to < DateOnly.MaxValue ? StartOf(to.Value.AddDays(1), zone) : null,
+                Requester = view.Requester,
+                Approver = view.Approver,
+                WorkflowId = view.WorkflowId,
+                Tag = view.Tag,
+                Priority = view.Priority,
+                Words = Readable("q", words) ?? [],
+                Limit = limit,
+                Sort = view.Sort,
+            },
+        };
+
+        T? Readable<T>(string name, T? value) => query.InvalidValues.Any(unread => unread.Name == name) ? default : value;
+    }
+
+    /// <summary>The same list from its start, for a cursor that does not belong to this list.</summary>
+    public HistoryView FromTheStart() =>
+        this with { Cursor = null, Unread = [.. Unread, new InvalidQueryValue("cursor", Cursor ?? "", "That page doesn't exist for these filters. Showing the first page instead.")] };
+
+    public string Address() => QueryHelpers.AddQueryString("/history", Parts("workflow", Day(From), Day(To)).Where(part => part.Value is not null));
+
+    /// <summary>The address of the CSV file with the same selection. It has the parameters of the API, where times are instants and <c>to</c> is exclusive.</summary>
+    public string CsvAddress() => QueryHelpers.AddQueryString("/history.csv", Parts("workflowId", Instant(Filter.From), Instant(Filter.To)).Where(part => part.Value is not null && part.Key != "cursor"));
+
+    public static string? Day(DateOnly? day) => day?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+
+    private static DateOnly? DayOf(DateTimeOffset? at) => at is { } time ? DateOnly.FromDateTime(time.UtcDateTime) : null;
+
+    /// <summary>Null without a day, and for a day that begins outside the range of <see cref="DateTimeOffset"/>.</summary>
+    private static DateTimeOffset? StartOf(DateOnly? day, TimeZoneInfo zone) => day is { } date ? LocalTime.Instant(date.ToDateTime(TimeOnly.MinValue), zone, last: false) : null;
+
+    private static string? Instant(DateTimeOffset? at) => at is { } time ? DisplayText.Iso(time) : null;
+
+    private IEnumerable<KeyValuePair<string, string?>> Parts(string workflow, string? from, string? to) =>
+    [
+        new("q", Text),
+        new("status", Status is { } status ? DisplayText.Lower(status) : null),
+        new("from", from),
+        new("to", to),
+        new("requester", Requester?.Text),
+        new("approver", Approver?.Text),
+        new(workflow, WorkflowId),
+        new("tag", Tag),
+        new("priority", Priority is { } priority ? DisplayText.Lower(priority) : null),
+        new("sort", Sort == HistorySort.Newest ? null : DisplayText.Lower(Sort)),
+        new("cursor", Cursor),
+    ];
+}

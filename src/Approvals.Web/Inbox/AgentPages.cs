@@ -1,0 +1,18 @@
+using Approvals.Api.Agents;
+using Approvals.Http.Addresses;
+using Approvals.Web.Errors;
+using Approvals.Web.Guards;
+using Approvals.Web.Rendering;
+
+namespace Approvals.Web.Inbox;
+
+/// <summary>The button that stops an agent. It asks for no new sign-in, because a stop has no time.</summary>
+internal static class AgentPages
+{
+    public static void MapAgentForms(this RouteGroupBuilder pages) => pages.MapForms().MapPost("/agents/{name}/stop", Stop);
+
+    private static async Task<IResult> Stop(HttpContext context, string name, AgentStop agents) =>
+        await agents.RunAsync(AgentRequest.Read(name), context.Person(), context.RequestAborted) is null
+            ? Page.Of<ErrorPage>(ErrorModel.Unknown, StatusCodes.Status404NotFound)
+            : new SeeOther("/");
+}

@@ -1,0 +1,23 @@
+using Approvals.Domain;
+
+namespace Approvals.Web.Inbox;
+
+/// <summary>A request that was selected.</summary>
+/// <param name="Ticket">The id and the revision that the person saw when they selected it: <c>id:revision</c>.</param>
+/// <param name="Warning">Said when an approval would end the request as rejected; otherwise null.</param>
+public sealed record BatchItem(ApprovalView View, string Ticket, string? Warning)
+{
+    /// <summary>The most important facts of the request in one line; null if there are none.</summary>
+    public string? Facts { get; init; }
+
+    /// <summary>Why the request has to be decided by itself; null when it can be decided with the others.</summary>
+    public string? Obstacle { get; init; }
+
+    public bool IsIncluded => View.Status == ApprovalStatus.Pending && Obstacle is null;
+
+    /// <summary>Why somebody cannot approve this request together with others; null when they can.</summary>
+    public static string? ObstacleOf(ApprovalView view) =>
+        view.Inputs.Where(input => input.Required).Select(input => input.Label ?? input.Name).ToList() is { Count: > 0 } names ? $"Requires {string.Join(", ", names)}. Review this request individually."
+        : view.RequireComment ? "Requires a comment. Review this request individually."
+        : null;
+}

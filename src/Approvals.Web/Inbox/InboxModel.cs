@@ -1,0 +1,26 @@
+using Approvals.Application.Reading;
+using Approvals.Domain;
+
+namespace Approvals.Web.Inbox;
+
+/// <param name="Next">The address of the next page; null on the last page.</param>
+public sealed record InboxModel(InboxQuery Query, ApprovalList Found, string? Next, DateTimeOffset Now)
+{
+    /// <summary>The parts of the list; the requests in <see cref="Found"/> have the same order.</summary>
+    public required IReadOnlyList<QueueGroup> Groups { get; init; }
+
+    public string Heading => Query.Tab switch
+    {
+        InboxTab.Mine => "Waiting for you",
+        InboxTab.Asked => "Requested by you",
+        _ => "All requests",
+    };
+
+    /// <summary>The address of a request. It keeps the filters of the queue, so that the same queue stands beside the request.</summary>
+    public string AddressOf(Guid id) => $"/approvals/{id}{(Query with { Cursor = null }).Address()[1..]}";
+
+    /// <summary>The request that follows another one in the queue, or else the first one; null when there is no other.</summary>
+    /// <param name="id">Null for the first one.</param>
+    public Approval? After(Guid? id) =>
+        Found.Items.SkipWhile(approval => approval.Id != id).Skip(1).FirstOrDefault() ?? Found.Items.FirstOrDefault(approval => approval.Id != id);
+}

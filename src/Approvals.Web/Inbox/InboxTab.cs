@@ -1,0 +1,8 @@
+namespace Approvals.Web.Inbox;
+
+public enum InboxTab
+{
+    Mine,
+    Asked,
+    All,
+}

@@ -1,0 +1,5 @@
+using Approvals.Web.Rendering;
+
+namespace Approvals.Web.Inbox;
+
+public sealed record NamedCardsModel(NamedRows Rows, InboxQuery Query);

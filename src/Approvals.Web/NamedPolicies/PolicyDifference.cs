@@ -1,0 +1,60 @@
+using System.Text.Json;
+using Approvals.Domain.Json;
+using Approvals.Domain.NamedPolicies;
+
+namespace Approvals.Web.NamedPolicies;
+
+/// <summary>A field that has another value than in the version before.</summary>
+/// <param name="Field">As in the JSON of the API.</param>
+/// <param name="Now">The new value; of a list what was added and removed, one below the other, because a name can have a comma.</param>
+/// <param name="Before">The value before; null where <paramref name="Now"/> says it.</param>
+public sealed record PolicyDifference(string Field, string Now, string? Before)
+{
+    private const string NoValue = "not set";
+
+    /// <summary>The differences between two versions, in the order of the fields.</summary>
+    public static IReadOnlyList<PolicyDifference> Between(NamedPolicy before, NamedPolicy after)
+    {
+        var (old, terms, oldTerms) = (JsonOf(before), after.Terms(), before.Terms());
+        return [.. JsonOf(after).EnumerateObject()
+            .Where(field => !JsonElement.DeepEquals(field.Value, old.GetProperty(field.Name)))
+            .Select(field => Between(field.Name, old.GetProperty(field.Name), field.Value, PolicyText.Field(field.Name, oldTerms), PolicyText.Field(field.Name, terms)))];
+    }
+
+    /// <summary>In words where both values have some that differ. Otherwise the JSON shows what is different, such as the name of a stage.</summary>
+    private static PolicyDifference Between(string field, JsonElement before, JsonElement after, string? oldWords, string? words) => oldWords == words
+        ? Between(field, before, after)
+        : new PolicyDifference(field, IsSet(after) ? words ?? TextOf(field, after) : NoValue, IsSet(before) ? oldWords ?? TextOf(field, before) : NoValue);
+
+    private static PolicyDifference Between(string field, JsonElement before, JsonElement after)
+    {
+        if (ItemsOf(before) is { } old && ItemsOf(after) is { } now)
+        {
+            string[] changes = [.. now.Except(old, StringComparer.Ordinal).Select(item => $"{item} added"), .. old.Except(now, StringComparer.Ordinal).Select(item => $"{item} removed")];
+            // Without any, the same items have another order.
+            if (changes.Length > 0)
+                return new PolicyDifference(field, string.Join('\n', changes), null);
+        }
+
+        return new PolicyDifference(field, TextOf(field, after), TextOf(field, before));
+    }
+
+    private static JsonElement JsonOf(NamedPolicy policy) => JsonSerializer.SerializeToElement(policy.Document, DomainJson.Compact.PolicyDocument);
+
+    private static bool IsSet(JsonElement value) => value.ValueKind != JsonValueKind.Null && ItemsOf(value) is not { Count: 0 };
+
+    /// <summary>The items of a list of texts; null if it is something else.</summary>
+    private static List<string>? ItemsOf(JsonElement value) =>
+        value.ValueKind == JsonValueKind.Array && value.EnumerateArray().All(item => item.ValueKind == JsonValueKind.String) ? [.. value.EnumerateArray().Select(item => item.GetString()!)] : null;
+
+    private static string TextOf(string field, JsonElement value) => value.ValueKind switch
+    {
+        JsonValueKind.Null => field == "timeoutMs" ? "never" : NoValue,
+        JsonValueKind.True => "yes",
+        JsonValueKind.False => "no",
+        JsonValueKind.String => value.GetString()!,
+        JsonValueKind.Number when field.EndsWith("Ms", StringComparison.Ordinal) => PolicyText.Duration(value.GetInt64()),
+        JsonValueKind.Array when ItemsOf(value) is { Count: > 0 } items => string.Join('\n', items),
+        _ => value.GetRawText(),
+    };
+}

@@ -1,0 +1,140 @@
+using System.Globalization;
+using Approvals.Domain.Allowances;
+using Approvals.Domain.Conditions;
+using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Policy;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+
+namespace Approvals.Web.NamedPolicies;
+
+/// <summary>A named policy in sentences, each of which says one thing that holds.</summary>
+internal static class PolicyText
+{
+    private static readonly string[] Numbers = ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve"];
+
+    private static readonly Dictionary<string, string> Operators = new(StringComparer.Ordinal)
+    {
+        ["eq"] = "is",
+        ["ne"] = "is not",
+        ["lt"] = "is less than",
+        ["le"] = "is at most",
+        ["gt"] = "is greater than",
+        ["ge"] = "is at least",
+        ["in"] = "is one of",
+        ["contains"] = "contains",
+        ["startsWith"] = "starts with",
+        ["matches"] = "matches",
+    };
+
+    /// <summary>Who decides and until when: "two of security (group) and one of legal (group), within 30 min, else rejected".</summary>
+    public static string Decides(ApprovalRequest terms) => $"{Stages(terms)}, {Deadline(terms)}";
+
+    /// <summary>Everything else that the policy says.</summary>
+    public static IEnumerable<string> Further(NamedPolicy policy, ApprovalRequest terms)
+    {
+        if (terms.AutoApprove is { } condition)
+            yield return $"Approved automatically when {Of(condition)}.";
+        foreach (var level in Levels(terms))
+            yield return $"Escalation {level}.";
+        if (terms.RequireMinRejections > 1)
+            yield return $"Rejecting a request requires {Number(terms.RequireMinRejections)} rejections.";
+        if (terms.AllowSelfApproval)
+            yield return "Requesters and initiators can approve their own requests.";
+        if (terms.RequireComment)
+            yield return "Every vote requires a comment.";
+        if (policy.Document.RequireInitiator == true)
+            yield return "Requests must specify an initiator.";
+        if (terms.RemindBeforeMs.Count > 0)
+            yield return $"Reminders are sent {All(terms.RemindBeforeMs.Select(Duration))} before the deadline.";
+        if (terms.Inputs.Count > 0)
+            yield return $"Approvers fill in {All(terms.Inputs.Select(input => input.Label ?? input.Name))}.";
+        if (terms.Highlights is { Count: > 0 } highlights)
+            yield return $"Highlighted fields: {All(highlights.Select(highlight => highlight.Label ?? highlight.Path ?? highlight.After!))}.";
+        if (terms.Allowance is { } offer)
+            yield return $"Approvers can allow {Allowance(offer)}.";
+        if (terms.ValidForMs is { } valid)
+            yield return $"An approval is valid for {Duration(valid)}.";
+        if (policy.Document.Audiences is { Count: > 0 } audiences)
+            yield return $"An approval can be redeemed for {All(audiences)}.";
+        if (policy.Document.RedeemCauses is { } causes)
+            yield return $"An approval can be redeemed only if its cause is {All(causes, "or")}.";
+        if (policy.Document.NotifyUsers is { Count: > 0 } told)
+            yield return $"Also notified: {All(told)}.";
+        if (policy.Document.NotifyChannels is { Count: > 0 } channels)
+            yield return $"Notifications are sent via {All(channels)}.";
+        if (policy.Document.Callback is { } callback)
+            yield return $"The webhook {callback} is also notified.";
+        yield return policy.IsForAnyone ? "Available to any requester that isn't bound to another policy." : $"Required for {All(policy.Document.Requesters!)}.";
+    }
+
+    /// <summary>What a policy says in a field whose JSON is hard to read; null for every other field.</summary>
+    /// <param name="field">As in the JSON of the API.</param>
+    public static string? Field(string field, ApprovalRequest terms) => field switch
+    {
+        "stages" => Stages(terms),
+        "escalation" when terms.Escalation.Count > 0 => string.Join('\n', Levels(terms)),
+        "allowance" when terms.Allowance is { } offer => Allowance(offer),
+        "autoApprove" when terms.AutoApprove is { } condition => $"when {Of(condition)}",
+        "highlights" when terms.Highlights is { Count: > 0 } highlights =>
+            string.Join('\n', highlights.Select(highlight => $"{highlight.Label ?? highlight.Path ?? highlight.After}: {highlight.Path ?? $"{highlight.Before} → {highlight.After}"}")),
+        _ => null,
+    };
+
+    /// <summary>A length of time with all its parts: <c>1 h 30 min</c>.</summary>
+    public static string Duration(long milliseconds)
+    {
+        var span = TimeSpan.FromMilliseconds(milliseconds);
+        (int Amount, string Unit)[] parts = [((int)span.TotalDays, span.TotalDays < 2 ? "day" : "days"), (span.Hours, "h"), (span.Minutes, "min"), (span.Seconds, "s"), (span.Milliseconds, "ms")];
+        return string.Join(' ', parts.Where(part => part.Amount > 0).Select(part => string.Create(CultureInfo.InvariantCulture, $"{part.Amount} {part.Unit}")));
+    }
+
+    private static string Allowance(AllowanceOffer offer) =>
+        $"up to {Number(offer.Uses)} more requests for up to {Duration(offer.ForMs)} from the same requester and workflow, where {All(offer.SameAs.Select(Name))} {(offer.SameAs.Count == 1 ? "is" : "are")} the same, excluding requests with a different server or sandbox setting";
+
+    private static string Stages(ApprovalRequest terms) => string.Join(", then ", terms.Stages.Select(stage => All(stage.Rules.Select(Rule))));
+
+    private static IEnumerable<string> Levels(ApprovalRequest terms) => terms.Escalation.Select((level, i) =>
+        $"{i + 1}: {Names(level.To, "and")} {(level.AfterMs is { } after ? $"after {Duration(after)}" : "when the deadline passes or too few approvers remain")}");
+
+    private static string Rule(Rule rule) => rule switch
+    {
+        { IsAnyone: true, Min: 1 } => "any approver",
+        { IsAnyone: true } => $"any {Number(rule.Min)} approvers",
+        { From: [var only], Min: 1 } when only.Kind != PrincipalKind.Group => ShownNames.Alone.Text(only),
+        { From.Count: > 1, Min: 1 } => $"any one of {Names(rule.From, "or")}",
+        _ => $"{Number(rule.Min)} of {Names(rule.From, "and")}",
+    };
+
+    private static string Deadline(ApprovalRequest terms) => terms switch
+    {
+        { TimeoutMs: null } => "with no deadline",
+        { TimeoutAction: TimeoutAction.Approve } => $"within {Duration(terms.TimeoutMs.Value)}, otherwise approved",
+        { TimeoutAction: TimeoutAction.Escalate } => $"within {Duration(terms.TimeoutMs.Value)}, otherwise escalated, and rejected after the last level",
+        _ => $"within {Duration(terms.TimeoutMs.Value)}, otherwise rejected",
+    };
+
+    private static string Of(Condition condition) => condition switch
+    {
+        { All: { } all } => string.Join(" and ", all.Select(Part)),
+        { Any: { } any } => string.Join(" or ", any.Select(Part)),
+        { Not: { } not } => $"not ({Of(not)})",
+        { Op: "exists" } => $"{Name(condition.Path!)} {(condition.Value?.Text == "false" ? "is absent" : "is present")}",
+        _ => $"{Name(condition.Path!)} {Operators[condition.Op!]} {condition.Value?.Text ?? "null"}",
+    };
+
+    private static string Part(Condition condition) => condition.All is null && condition.Any is null ? Of(condition) : $"({Of(condition)})";
+
+    private static string Name(string pointer) => pointer.Length == 0 ? "the context" : string.Join(" / ", pointer[1..].Split('/').Select(part => part.Replace("~1", "/", StringComparison.Ordinal).Replace("~0", "~", StringComparison.Ordinal)));
+
+    private static string Names(IEnumerable<Principal> people, string last) => All(people.Select(ShownNames.Alone.Text), last);
+
+    /// <summary>Every item, because whom a policy names must not be hidden behind a number.</summary>
+    private static string All(IEnumerable<string?> items, string last = "and")
+    {
+        var all = items.ToList();
+        return all.Count == 1 ? all[0]! : $"{string.Join(", ", all.Take(all.Count - 1))} {last} {all[^1]}";
+    }
+
+    private static string Number(int number) => number < Numbers.Length ? Numbers[number] : number.ToString(CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,69 @@
+using Approvals.Application.Notifications;
+using Approvals.Domain;
+using Approvals.Domain.Principals;
+using Approvals.Http.Queries;
+using Approvals.Web.Components;
+
+namespace Approvals.Web.Notifications;
+
+/// <param name="Next">The address of the next page; null on the last page.</param>
+public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, bool UnreadOnly, string? Next, DateTimeOffset Now)
+{
+    /// <summary>The place in the list where this page begins; null on the first page.</summary>
+    public string? Cursor { get; init; }
+
+    /// <summary>Values in the address that cannot be read.</summary>
+    public IReadOnlyList<InvalidQueryValue> InvalidValues { get; init; } = [];
+
+    /// <summary>The decisions that the notifications are about, by approval. One that cannot be read is missing.</summary>
+    public IReadOnlyDictionary<Guid, Decision> Decisions { get; init; } = new Dictionary<Guid, Decision>();
+
+    public bool AnyUnread => Items.Any(notification => notification.ReadAt is null);
+
+    /// <summary>What happened, with the outcome and who decided where the notification is about a decision.</summary>
+    public string TextOf(InAppNotification notification, ShownNames names) =>
+        DecisionOf(notification) is { } decision ? DecisionText.Of(decision, names).TrimEnd(',') : TextOf(notification.Event);
+
+    /// <summary>The name of the icon for a notification.</summary>
+    public string Icon(InAppNotification notification) => DecisionOf(notification)?.Outcome switch
+    {
+        Outcome.Rejected => "cross",
+        Outcome.Cancelled => "undo",
+        _ => Icon(notification.Event),
+    };
+
+    /// <summary>The outcome in lower case, by which the style sheet colours the icon; null for other notifications.</summary>
+    public string? OutcomeOf(InAppNotification notification) => DecisionOf(notification)?.Outcome.ToString().ToLowerInvariant();
+
+    /// <summary>The display text for the kind of an event; the kind itself when it is unknown.</summary>
+    public static string TextOf(string kind) => kind switch
+    {
+        "requested" => "Approval requested",
+        "stageOpened" => "Next stage opened",
+        "voteCast" => "Vote cast",
+        "voteRetracted" => "Vote retracted",
+        "delegated" => "Vote delegated",
+        "delegationRevoked" => "Delegation revoked",
+        "commented" => "New comment",
+        "reminder" => "Reminder",
+        "escalated" => "Escalated",
+        "decided" => "Decided",
+        "undelivered" => "Delivery failed",
+        _ => kind,
+    };
+
+    private Decision? DecisionOf(InAppNotification notification) => notification.Event == "decided" ? Decisions.GetValueOrDefault(notification.ApprovalId) : null;
+
+    private static string Icon(string kind) => kind switch
+    {
+        "commented" => "comment",
+        "escalated" => "up",
+        "decided" => "check",
+        "reminder" => "clock",
+        "stageOpened" => "stage",
+        "delegated" or "delegationRevoked" => "hand",
+        "voteCast" or "voteRetracted" => "people",
+        "undelivered" => "cross",
+        _ => "bell",
+    };
+}

@@ -1,0 +1,86 @@
+using Approvals.Api.Notifications;
+using Approvals.Application.Notifications;
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.Principals;
+using Approvals.Http.Addresses;
+using Approvals.Http.Errors;
+using Approvals.Http.Queries;
+using Approvals.Web.Errors;
+using Approvals.Web.Guards;
+using Approvals.Web.Rendering;
+
+namespace Approvals.Web.Notifications;
+
+/// <summary>The in-app notifications of a person. Only the forms on the page mark notifications as read; opening the page does not.</summary>
+internal static class NotificationPages
+{
+    private const string Address = "/notifications";
+
+    public static void MapNotificationPages(this RouteGroupBuilder pages)
+    {
+        pages.MapGet(Address, Show);
+        var forms = pages.MapForms();
+        forms.MapPost(Address + "/{id}/read", Read);
+        forms.MapPost(Address + "/read-all", ReadAll);
+    }
+
+    private static async Task<IResult> Show(HttpContext context, INotificationStore notifications, IApprovalReader reader, TimeProvider time)
+    {
+        IReadOnlyList<InvalidQueryValue> unread = [];
+        NotificationQuery query;
+        try
+        {
+            // The query is read here and not as a parameter of this method, because a page with an invalid address still shows the list.
+            query = await NotificationQuery.BindAsync(context);
+        }
+        catch (ProblemException fault)
+        {
+            unread = [.. (fault.Problem.Errors ?? new Dictionary<string, string[]>(StringComparer.Ordinal)).Select(error =>
+                new InvalidQueryValue(error.Key, context.Request.Query[error.Key].ToString(), string.Join(' ', error.Value)))];
+            query = NotificationQuery.First(context.Request.Query["unread"] == "true");
+        }
+
+        var items = await notifications.ListAsync(context.Person(), query.UnreadOnly, query.Limit + 1, query.After, context.RequestAborted);
+        var next = items.Count > query.Limit ? Address + QueryString.Create(
+            [KeyValuePair.Create<string, string?>("unread", query.UnreadOnly ? "true" : "false"), KeyValuePair.Create<string, string?>("cursor", query.CursorAfter(items[query.Limit - 1]))])
+            : null;
+        return Page.Of<NotificationPage>(new NotificationModel([.. items.Take(query.Limit)], query.UnreadOnly, next, time.GetUtcNow())
+        {
+            InvalidValues = unread,
+            Cursor = query.After is null ? null : context.Request.Query["cursor"].ToString(),
+            Decisions = (await Part.TryAsync(DecisionsAsync(items, context.Person(), reader, context.RequestAborted))).Value ?? new Dictionary<Guid, Decision>(),
+        });
+    }
+
+    /// <summary>The decisions are read now, because a notification does not contain them, and an erasure would miss names in it.</summary>
+    private static async Task<IReadOnlyDictionary<Guid, Decision>> DecisionsAsync(
+        IReadOnlyList<InAppNotification> items, Caller person, IApprovalReader reader, CancellationToken aborted)
+    {
+        var ids = items.Where(notification => notification.Event == "decided").Select(notification => notification.ApprovalId).Distinct().ToList();
+        if (ids.Count == 0)
+            return new Dictionary<Guid, Decision>();
+        var decided = await reader.HistoryAsync(person, new HistoryFilter { Limit = ids.Count, Only = ids }, aborted);
+        return decided.Items.OfType<Approval.Decided>().ToDictionary(approval => approval.Id, approval => approval.Decision);
+    }
+
+    private static async Task<IResult> Read(HttpContext context, string id, INotificationStore notifications) =>
+        Guid.TryParseExact(id, "D", out var item) && await notifications.MarkReadAsync(context.Person(), item, context.RequestAborted) is not null
+            ? new SeeOther($"{Back(context)}#n-{item}")
+            : Page.Of<ErrorPage>(ErrorModel.Unknown, StatusCodes.Status404NotFound);
+
+    private static async Task<IResult> ReadAll(HttpContext context, INotificationStore notifications)
+    {
+        Guid? until = Guid.TryParseExact(context.Request.Form["until"].ToString(), "D", out var newest) ? newest : null;
+        await notifications.MarkAllReadAsync(context.Person(), until, context.RequestAborted);
+        return new SeeOther(Back(context));
+    }
+
+    /// <summary>The page of the list that had the form.</summary>
+    private static string Back(HttpContext context)
+    {
+        var form = context.Request.Form;
+        var query = form["unread"] == "true" ? QueryString.Create("unread", "true") : QueryString.Empty;
+        return Address + (form["cursor"].ToString() is { Length: > 0 } cursor ? query.Add("cursor", cursor) : query);
+    }
+}

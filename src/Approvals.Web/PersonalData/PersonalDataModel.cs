@@ -1,0 +1,26 @@
+using Approvals.Api.PersonalData;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Web.PersonalData;
+
+/// <param name="Name">The person, as typed.</param>
+public sealed record PersonalDataModel(string Name)
+{
+    /// <summary>Why nothing was done; null when something was, and at first.</summary>
+    public string? Error { get; init; }
+
+    /// <summary>People to suggest.</summary>
+    public IReadOnlyList<Principal> People { get; init; } = [];
+
+    /// <summary>What was just erased; null: nothing was.</summary>
+    public PersonErasureView? Erasure { get; init; }
+
+    /// <summary>Why it was erased.</summary>
+    public string Reason { get; init; } = "";
+
+    /// <summary>Who was just signed out; null: nobody was.</summary>
+    public PersonSignOutView? SignOut { get; init; }
+
+    /// <summary>Said when the person who was signed out was never seen here, because the name may be misspelt; null otherwise.</summary>
+    public string? SignOutWarning { get; init; }
+}

@@ -1,0 +1,121 @@
+using Approvals.Api.PersonalData;
+using Approvals.Application.People;
+using Approvals.Application.PersonalData;
+using Approvals.Application.Reading;
+using Approvals.Domain.Principals;
+using Approvals.Http.Addresses;
+using Approvals.Http.Binding;
+using Approvals.Http.Errors;
+using Approvals.Web.Components;
+using Approvals.Web.Errors;
+using Approvals.Web.Guards;
+using Approvals.Web.Rendering;
+
+namespace Approvals.Web.PersonalData;
+
+/// <summary>The page on which operators name a person, and export, sign out or erase them.</summary>
+internal static class PersonalDataPages
+{
+    public static void MapPersonalDataPages(this RouteGroupBuilder pages)
+    {
+        pages.MapGet("/people", async (HttpContext context, IApprovalReader reader) => ForOperators(context) ?? await ShowAsync(context, reader, new PersonalDataModel("")));
+        pages.MapGet("/people/export", (HttpContext context) => ForOperators(context) ?? Results.Redirect(context.Links().To(ExportOf(context.Request.Query["name"].ToString()))));
+        var forms = pages.MapForms();
+        forms.MapPost("/people/export", Export);
+        forms.MapPost("/people/sign-out", SignOut);
+        forms.MapPost("/people/erase", Erase);
+    }
+
+    private static async Task<IResult> Export(HttpContext context, IApprovalReader reader)
+    {
+        if (ForOperators(context) is { } refusal)
+            return refusal;
+        var name = await NameAsync(context);
+        try
+        {
+            PersonRequest.Read(name, cursor: null);
+            return new SeeOther(ExportOf(name));
+        }
+        catch (ProblemException refused)
+        {
+            return await RefuseAsync(context, reader, name, refused);
+        }
+    }
+
+    private static async Task<IResult> SignOut(HttpContext context, PersonSignOut signOut, IApprovalReader reader, IKnownPeopleStore known)
+    {
+        if (ForOperators(context) is { } refusal)
+            return refusal;
+        var name = await NameAsync(context);
+        try
+        {
+            var person = PersonRequest.Read(name, cursor: null).Person;
+            var unseen = await UnseenPerson.FindAsync(person, context.Person(), reader, known, context.RequestAborted);
+            return await ShowAsync(context, reader, new PersonalDataModel("")
+            {
+                SignOut = await signOut.RunAsync(person, context.Person(), key: null, context.RequestAborted),
+                SignOutWarning = unseen is null ? null : $"No one with this name has signed in.{(unseen.Near is { } near ? $" Did you mean {near.Name}?" : " Check the spelling.")}",
+            });
+        }
+        catch (ProblemException refused)
+        {
+            return await RefuseAsync(context, reader, name, refused);
+        }
+    }
+
+    /// <summary>First shows a page that says what will be erased. Only the form on that page erases.</summary>
+    private static async Task<IResult> Erase(HttpContext context, PersonalDataService data, IApprovalReader reader)
+    {
+        if (ForOperators(context) is { } refusal)
+            return refusal;
+        var form = await BodyReader.ReadFormAsync(context);
+        var (name, reason, isConfirmed) = (await NameAsync(context), form["reason"].ToString().Trim(), form["confirmed"] == "yes");
+        try
+        {
+            var request = PersonRequest.Read(name, form["cursor"].ToString() is { Length: > 0 } cursor ? cursor : null);
+            var body = new ErasePersonBody(reason);
+            var fault = FaultOf(request, context.Person(), body);
+            if (isConfirmed && fault is null)
+                return await ShowAsync(context, reader, new PersonalDataModel(name) { Reason = reason, Erasure = await request.EraseAsync(data, context.Person(), body, context.RequestAborted) });
+            // The first form has no field for the reason, so its fault is said only on the page that has one.
+            var model = new ErasePersonModel(request.Person, await data.SummarizeAsync(request.Person, context.RequestAborted), reason, isConfirmed ? fault : null);
+            return Page.Of<ErasePersonPage>(model, isConfirmed ? StatusCodes.Status422UnprocessableEntity : StatusCodes.Status200OK);
+        }
+        catch (ProblemException refused)
+        {
+            return await RefuseAsync(context, reader, name, refused);
+        }
+    }
+
+    /// <summary>What is wrong with the reason; null when nothing is.</summary>
+    /// <exception cref="ProblemException">The person cannot be erased by the caller.</exception>
+    private static string? FaultOf(PersonRequest request, Caller caller, ErasePersonBody body)
+    {
+        try
+        {
+            request.CheckErasure(caller, body);
+            return null;
+        }
+        catch (ProblemException refused) when (refused.Problem.Errors is { } errors && errors.Keys.All(field => field == "reason"))
+        {
+            return string.Join(' ', errors["reason"]);
+        }
+    }
+
+    private static async Task<string> NameAsync(HttpContext context) => (await BodyReader.ReadFormAsync(context))["name"].ToString().Trim();
+
+    private static string ExportOf(string name) => $"/api/people/{Uri.EscapeDataString(name)}/export";
+
+    private static async Task<IResult> ShowAsync(HttpContext context, IApprovalReader reader, PersonalDataModel model, int status = StatusCodes.Status200OK)
+    {
+        var people = await Part.TryAsync(People.SuggestAsync(context.Person(), reader, context.RequestAborted));
+        return Page.Of<PersonalDataPage>(model with { People = people.Value ?? [] }, status);
+    }
+
+    private static Task<IResult> RefuseAsync(HttpContext context, IApprovalReader reader, string name, ProblemException refused) => ShowAsync(
+        context, reader, new PersonalDataModel(name) { Error = string.Join(' ', refused.Problem.Errors?.Values.SelectMany(messages => messages) ?? [refused.Problem.Detail]) },
+        StatusCodes.Status422UnprocessableEntity);
+
+    private static IResult? ForOperators(HttpContext context) =>
+        context.Person().Is(Roles.Operator) ? null : Page.Of<ErrorPage>(ErrorModel.NotAllowed("operator"), StatusCodes.Status403Forbidden);
+}

@@ -1,0 +1,99 @@
+using Approvals.Application.Keys;
+using Approvals.Application.People;
+using Approvals.Application.Preferences;
+using Approvals.Application.Reading;
+using Approvals.Domain.Preferences;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+using Approvals.Http.Addresses;
+using Approvals.Http.Authentication;
+using Approvals.Http.Authentication.Sessions;
+using Approvals.Http.Binding;
+using Approvals.Web.Components;
+using Approvals.Web.Guards;
+using Approvals.Web.Rendering;
+
+namespace Approvals.Web.Preferences;
+
+/// <summary>The settings page: how a person wants to be notified, and who is their delegate while they are out of office.</summary>
+internal static class PreferencePages
+{
+    public static void MapSettings(this RouteGroupBuilder pages)
+    {
+        pages.MapGet("/settings", Show);
+        var forms = pages.MapForms();
+        forms.MapPost("/settings", Save).WithListFields(field => field == "kinds" || field.StartsWith("channels.", StringComparison.Ordinal));
+        forms.MapPost("/settings/sessions/end", EndSession);
+    }
+
+    private static async Task<IResult> Show(
+        HttpContext context, IPreferenceStore store, RequestDefaults defaults, IApprovalReader reader, IKnownPeopleStore known, SessionTickets sessions, TimeProvider time)
+    {
+        var preferences = await store.FindAsync(context.Person().Name, context.RequestAborted);
+        return Page.Of<PreferencePage>(new PreferenceModel(PreferenceForm.Of(preferences, ReaderTimeZone.OfDevice(context)), defaults.KnownChannels)
+        {
+            Now = time.GetUtcNow(),
+            People = await PeopleAsync(context, reader),
+            UnseenDelegate = await UnseenPerson.FindAsync(preferences.OutOfOffice?.DelegatePrincipal, context.Person(), reader, known, context.RequestAborted),
+            Sessions = await Part.TryAsync(sessions.OfCallerAsync(context.Person(), context.RequestAborted)),
+            Session = context.GetIdentity()?.SessionId,
+            Saved = context.Request.Query.ContainsKey("done") ? PreferenceModel.SavedText(preferences, context.Request.Query["typed"]) : null,
+        });
+    }
+
+    /// <summary>Nobody learns whether the session of another person exists.</summary>
+    private static async Task<IResult> EndSession(HttpContext context, SessionTickets sessions, SessionDirectory directory)
+    {
+        var wanted = (await BodyReader.ReadFormAsync(context))["id"].ToString();
+        if ((await sessions.OfCallerAsync(context.Person(), context.RequestAborted)).FirstOrDefault(session => session.Id.ToString() == wanted) is { } own)
+            await directory.EndAsync(own.Id);
+        return new SeeOther("/settings");
+    }
+
+    private static async Task<IResult> Save(
+        HttpContext context, IPreferenceStore store, PreferenceService preferenceService, RequestDefaults defaults, IApprovalReader reader, TimeProvider time)
+    {
+        var form = PreferenceForm.Read(await BodyReader.ReadFormAsync(context));
+        var preferences = form.ToPreferences();
+        var errors = new ValidationErrors();
+        preferences.Check(errors, defaults.KnownChannels, context.Person());
+        if (errors.Any)
+        {
+            var again = new PreferenceModel(form, defaults.KnownChannels) { Now = time.GetUtcNow(), Errors = errors.ToErrors(), People = await PeopleAsync(context, reader) };
+            return Page.Of<PreferencePage>(again, StatusCodes.Status422UnprocessableEntity);
+        }
+
+        if (!await TrySaveAsync(context, store, preferenceService, form.Version, preferences))
+        {
+            // The page has the new version, so that the person can replace what was stored meanwhile.
+            form = form with { Version = PreferenceForm.VersionOf(await store.FindAsync(context.Person().Name, context.RequestAborted)) };
+            var again = new PreferenceModel(form, defaults.KnownChannels) { Now = time.GetUtcNow(), IsOutdated = true, People = await PeopleAsync(context, reader) };
+            return Page.Of<PreferencePage>(again, StatusCodes.Status409Conflict);
+        }
+
+        // The redirect contains a typed local time only when that time does not exist, because the clock is put forward then. The page explains it.
+        var typed = new[] { form.OutOfOfficeFrom, form.OutOfOfficeTo }.Where(text => PreferenceForm.Parse(text) is { } local && form.Zone.IsInvalidTime(local));
+        return new SeeOther("/settings" + QueryString.Create(typed.Select(text => KeyValuePair.Create<string, string?>("typed", text)).Prepend(new("done", "true"))));
+    }
+
+    /// <param name="version">That of the form. A form without one replaces whatever is stored.</param>
+    /// <returns>False if other preferences were stored since the form was opened.</returns>
+    private static async Task<bool> TrySaveAsync(HttpContext context, IPreferenceStore store, PreferenceService service, string version, PersonalPreferences preferences)
+    {
+        if (version.Length == 0)
+        {
+            await service.PutAsync(context.Person(), preferences, context.RequestAborted);
+            return true;
+        }
+
+        var read = await store.FindAsync(context.Person().Name, context.RequestAborted);
+        var stored = PreferenceForm.VersionOf(read);
+        // The form is sent twice by a double click, and by a reload after the answer was lost. Then its own preferences are stored.
+        return (version == stored || PreferenceForm.VersionOf(preferences) == stored)
+            && await service.TryReplaceAsync(context.Person(), read, preferences, context.RequestAborted);
+    }
+
+    /// <summary>People to suggest; empty when they cannot be read, because the page also works without suggestions.</summary>
+    private static async Task<IReadOnlyList<Domain.Principals.Principal>> PeopleAsync(HttpContext context, IApprovalReader reader) =>
+        (await Part.TryAsync(People.SuggestAsync(context.Person(), reader, context.RequestAborted))).Value ?? [];
+}

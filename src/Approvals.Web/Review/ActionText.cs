@@ -1,0 +1,59 @@
+using Approvals.Domain;
+using Approvals.Domain.People;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Voting;
+using Approvals.Web.Allowances;
+
+namespace Approvals.Web.Review;
+
+/// <summary>The texts for an action on a page: in the address, on the button, in the question before it and after the action.</summary>
+/// <param name="Key">The last segment of the address of the form.</param>
+public sealed record ActionText(string Key, string Button, string After)
+{
+    public string Question { get; init; } = "";
+
+    public string Kind { get; init; } = "plain";
+
+    /// <summary>True when the decision bar asks before the action. The question has an address of its own, which works without a script.</summary>
+    public bool IsConfirmed { get; init; }
+
+    public static IReadOnlyList<ActionText> All { get; } =
+    [
+        new("approve", "Approve", "Approved") { Question = "Approve", Kind = "approve", IsConfirmed = true },
+        new("reject", "Reject", "Rejected") { Question = "Reject", Kind = "reject", IsConfirmed = true },
+        new("allow", "Approve and allow more", "Approved") { Question = "Approve", Kind = "approve", IsConfirmed = true },
+        new("cancel", "Cancel request", "Request cancelled.") { Question = "Cancel this request?", Kind = "reject", IsConfirmed = true },
+        new("override", "Override", "Request decided by override.") { Question = "Override the approvers?", Kind = "reject", IsConfirmed = true },
+        new("delegate", "Delegate my vote", "Your vote was delegated.") { Question = "Who should vote on your behalf?", IsConfirmed = true },
+        new("replace", "Replace an approver", "Approver replaced.") { Question = "Who should vote instead?", IsConfirmed = true },
+        new("retract", "Retract my vote", "Your vote was retracted."),
+        new("revoke", "Revoke my delegation", "Delegation revoked. You can vote again."),
+        new("remind", "Send reminder", "Reminder sent to approvers who haven't voted."),
+        new("end-allowance", AllowanceText.EndButton, "Allowance ended. Future requests will need approval."),
+        new("comment", "Comment", "Your comment was added."),
+    ];
+
+    /// <summary>True when the action is a vote, whose form stands in the decision bar anyway.</summary>
+    public bool IsVote => Key is "approve" or "reject" or "allow";
+
+    public static ActionText? Find(string? key) => All.FirstOrDefault(action => action.Key == key);
+
+    /// <summary>
+    /// The message after the action that the address names. Null when the state of the approval contradicts that action, because anybody can write an
+    /// address.
+    /// </summary>
+    public static ReviewModel.Outcome? MessageAfter(string? key, Approval approval, Caller self)
+    {
+        var isTrue = key switch
+        {
+            "approve" or "allow" => approval.OwnVoteOf(self)?.Verdict == Verdict.Approve,
+            "reject" => approval.OwnVoteOf(self)?.Verdict == Verdict.Reject,
+            "retract" => approval.HasRetracted(self),
+            "delegate" => approval.OwnDelegationFrom(self) is not null,
+            "end-allowance" => approval is Approval.Decided { Allowance.Ended: not null },
+            "cancel" or "override" => approval is Approval.Decided,
+            _ => true,
+        };
+        return isTrue && Find(key) is { } action ? new ReviewModel.Outcome(action.After, IsFault: false) { IsVote = action.IsVote } : null;
+    }
+}

@@ -1,0 +1,96 @@
+using System.Globalization;
+using System.Text.Json;
+using Approvals.Api.Allowances;
+using Approvals.Api.Comments;
+using Approvals.Api.Delegations;
+using Approvals.Api.Requests;
+using Approvals.Api.Voting;
+using Approvals.Domain;
+using Approvals.Domain.Inputs;
+using Approvals.Domain.Json;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+using Approvals.Http.Binding;
+using Approvals.Web.Components;
+
+namespace Approvals.Web.Review;
+
+/// <summary>Reads a posted form as a command. The request bodies of the API validate the fields, so that pages and API have the same rules.</summary>
+public sealed class ReviewForm(IFormCollection form)
+{
+    private static readonly string[] Kept = ["comment", "reason", "from", "to", "text", "outcome", "key", "uses"];
+
+    public bool IsConfirmed => form["confirmed"] == "yes";
+
+    /// <summary>The name of the delegate, as typed or as chosen from those that the page suggested; null when there is none.</summary>
+    public string? Delegate => Text("near") ?? Text("to");
+
+    /// <summary>The name that the person has confirmed although nobody has signed in with it; null when they were not asked.</summary>
+    public string? IsSureOf => Text("sure");
+
+    public int? Revision => int.TryParse(form["revision"], CultureInfo.InvariantCulture, out var revision) ? revision : null;
+
+    /// <summary>The values that the person typed, so that the page can show them again.</summary>
+    public IReadOnlyDictionary<string, string> Typed => form
+        .Where(part => Kept.Contains(part.Key, StringComparer.Ordinal) || part.Key.StartsWith(InputField.Prefix, StringComparison.Ordinal))
+        .ToDictionary(part => part.Key, part => part.Value.ToString(), StringComparer.Ordinal);
+
+    /// <summary>All texts that the person typed, one paragraph each; null when there are none.</summary>
+    public string? TypedText => Join(new[] { Text("reason"), Text("comment"), Text("text") }.OfType<string>());
+
+    private static string? Join(IEnumerable<string> texts) => string.Join("\n\n", texts) is { Length: > 0 } all ? all : null;
+
+    /// <summary>The command; null if its fields have errors, which are added to <paramref name="errors"/>.</summary>
+    public ApprovalCommand? Read(ActionText action, Caller caller, Approval approval, ValidationErrors errors)
+    {
+        var command = action.Key switch
+        {
+            "approve" => Checked(new ApproveBody(Text("comment"), Inputs(approval), Revision), errors)?.CommandOf(caller),
+            "allow" => Checked(new ApproveBody(Text("comment"), Inputs(approval), Revision, Allowance(approval)), errors)?.CommandOf(caller),
+            "reject" => Checked(Rejection, errors)?.CommandOf(caller),
+            "delegate" => Checked(new DelegateBody(Delegate is { } to ? PersonField.Principal(to) : null, Text("reason"), Revision), errors)?.CommandOf(caller),
+            "replace" => Checked(new ReplaceBody(Text("from") is { } from ? PersonField.Principal(from) : null, Delegate is { } other ? PersonField.Principal(other) : null, Text("reason"), Revision), errors)?.CommandOf(caller),
+            "cancel" => Checked(new CancelBody(Text("reason"), Revision), errors)?.CommandOf(caller),
+            "override" => Checked(new OverrideBody(Text("outcome"), Text("reason"), Revision), errors)?.CommandOf(caller),
+            "comment" => Checked(new CommentBody(Text("text"), Revision), errors)?.CommandOf(caller),
+            "retract" => new ApprovalCommand.RetractVote(caller),
+            "end-allowance" => new ApprovalCommand.EndAllowance(caller),
+            "revoke" => new ApprovalCommand.RevokeDelegation(caller),
+            _ => new ApprovalCommand.Remind(caller),
+        };
+        return command is null ? null : command with { Revision = Revision, Key = KeyOf(action, caller) };
+    }
+
+    /// <summary>The desk has one field for both verdicts, so its comment is the reason of a rejection.</summary>
+    private RejectBody Rejection => Text("reason") is { } reason ? new(reason, Text("comment"), null, Revision) : new(Text("comment"), null, null, Revision);
+
+    private static TBody? Checked<TBody>(TBody body, ValidationErrors errors)
+        where TBody : class, IRequestBody
+    {
+        body.Check(errors);
+        return errors.Any ? null : body;
+    }
+
+    /// <summary>The text of a field; null when the field is blank. Line ends become LF, because browsers send CR LF.</summary>
+    private string? Text(string field)
+    {
+        var text = form[field].ToString().ReplaceLineEndings("\n").Trim();
+        return text.Length == 0 ? null : text;
+    }
+
+    private RawJson? Inputs(Approval approval) => TypedInputs.Read(approval.Request.Inputs, input => form[InputField.NameOf(input, approval.Request.Inputs)]);
+
+    /// <summary>How many requests the person allows, for as long as the policy offers.</summary>
+    private AllowanceBody Allowance(Approval approval) =>
+        new(int.TryParse(form["uses"], NumberStyles.None, CultureInfo.InvariantCulture, out var uses) ? uses : null, approval.Request.Allowance?.ForMs);
+
+    private IdempotencyKey? KeyOf(ActionText action, Caller caller)
+    {
+        if (form["key"].ToString() is not { Length: > 0 and <= IdempotencyKeyHeader.MaxLength } key)
+            return null;
+        var body = string.Join('\n', Typed.Where(part => part.Key != "key").OrderBy(part => part.Key, StringComparer.Ordinal).Select(part => $"{part.Key}={part.Value}"));
+        var digest = BodyReader.Hash(JsonSerializer.SerializeToElement(body));
+        // After Back a browser shows the form with its old key. Another text in it is another command, and not a repeat with a wrong body.
+        return IdempotencyKeyHeader.Scope($"{key} {digest}", caller, "web " + action.Key, digest);
+    }
+}

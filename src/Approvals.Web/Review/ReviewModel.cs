@@ -1,0 +1,99 @@
+using Approvals.Application.Deliveries;
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.Principals;
+using Approvals.Web.Allowances;
+using Approvals.Web.Components;
+using Approvals.Web.Rendering;
+
+namespace Approvals.Web.Review;
+
+/// <summary>The content of the page of one approval for one person.</summary>
+public sealed record ReviewModel
+{
+    public required Approval Approval { get; init; }
+
+    public required ApprovalView View { get; init; }
+
+    public required Caller Caller { get; init; }
+
+    public required AvailableActions Actions { get; init; }
+
+    public required DateTimeOffset Now { get; init; }
+
+    public required Part<CheckedJournal> Journal { get; init; }
+
+    /// <summary>The result of <see cref="IEarlierApprovals.ApprovedBeforeAsync"/> for the person.</summary>
+    public required Part<Approval?> Before { get; init; }
+
+    /// <summary>Every delivery about the approval, oldest first.</summary>
+    public required Part<IReadOnlyList<DeliveryRecord>> Deliveries { get; init; }
+
+    /// <summary>Whether the approval is known to allow no more requests, also where that is not recorded yet.</summary>
+    public bool IsAllowanceOver { get; init; }
+
+    /// <summary>The result of the form that was just sent; null when there was none.</summary>
+    public Outcome? Last { get; init; }
+
+    /// <summary>The action that the person has to confirm or to complete; null when they have not chosen one.</summary>
+    public ActionText? Asked { get; init; }
+
+    /// <summary>What the person typed into a form that had no effect yet, by field.</summary>
+    public IReadOnlyDictionary<string, string> Typed { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
+
+    /// <summary>
+    /// The caller's delegate when the service has never seen a credential of that person, so that the name may be misspelt; null otherwise.
+    /// </summary>
+    public Principal? UnseenDelegate { get; init; }
+
+    /// <summary>All people, groups and services that the page names.</summary>
+    public IEnumerable<Principal> People => ShownNames.In(Approval)
+        .Concat((Deliveries.Value ?? []).Select(delivery => Principal.TryParse(delivery.Recipient, out var recipient) ? recipient : null).OfType<Principal>());
+
+    public string Address => $"/approvals/{Approval.Id}";
+
+    /// <summary>Approvers whose vote is missing, whose name nobody has any more, and whom the caller may replace.</summary>
+    public IReadOnlyList<Principal> Replaceable { get; init; } = [];
+
+    /// <summary>People to suggest as delegates; empty where the page does not ask for one.</summary>
+    public IReadOnlyList<Principal> SuggestedPeople { get; init; } = [];
+
+    /// <summary>
+    /// The form to delegate is also offered when <see cref="AvailableActions"/> refuses its placeholder for the delegate, because the person has not named a
+    /// delegate yet.
+    /// </summary>
+    public bool CanDelegate => Actions.Delegate.IsOpen || Actions is { Delegate.Refusal.Code: RefusalCode.DelegationRefused, CanVote: true };
+
+    /// <summary>Null for an action that has no question before it.</summary>
+    public AvailableAction? ActionOf(ActionText action) => action.Key switch
+    {
+        "approve" => Actions.Approve,
+        "allow" => AllowanceText.Offer(Approval.Request) is null ? AvailableAction.Unavailable(null) : Actions.Approve,
+        "reject" => Actions.Reject,
+        "cancel" => Actions.Cancel,
+        "override" => Actions.Override,
+        "delegate" => CanDelegate ? AvailableAction.Available(Approval) : Actions.Delegate,
+        "replace" => Replaceable.Count > 0 ? AvailableAction.Available(Approval) : null,
+        _ => null,
+    };
+
+    public string? TypedInto(string field) => Typed.GetValueOrDefault(field);
+
+    public string? ErrorOf(string field) => Last?.Errors.TryGetValue(field, out var messages) == true ? string.Join(' ', messages) : null;
+
+    /// <summary>The result of a form.</summary>
+    /// <param name="IsFault">True when the form had no effect.</param>
+    public sealed record Outcome(string Text, bool IsFault)
+    {
+        /// <summary>The text that the person typed into a form that had no effect; null when there is none.</summary>
+        public string? NotSent { get; init; }
+
+        public IReadOnlyDictionary<string, string[]> Errors { get; init; } = new Dictionary<string, string[]>(StringComparer.Ordinal);
+
+        /// <summary>True for the result of a vote, which the title of the request completes.</summary>
+        public bool IsVote { get; init; }
+
+        /// <summary>The delegate whose name may be misspelt; null when there is none.</summary>
+        public UnseenPerson? Unseen { get; init; }
+    }
+}

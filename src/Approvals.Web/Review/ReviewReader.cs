@@ -1,0 +1,93 @@
+using Approvals.Application.Allowances;
+using Approvals.Application.Deliveries;
+using Approvals.Application.People;
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.People;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Voting;
+using Approvals.Web.Components;
+using Approvals.Web.Guards;
+using Approvals.Web.Rendering;
+
+namespace Approvals.Web.Review;
+
+/// <summary>Reads everything that the page of one approval shows.</summary>
+internal sealed class ReviewReader(
+    IApprovalReader approvals, IEarlierApprovals earlier, IDeliveryLog deliveries, IKnownPeopleStore known, PersonDirectory directory, AllowanceService allowances, TimeProvider time)
+{
+    private const int MostReplaceable = 50;
+
+    public DateTimeOffset Now => time.GetUtcNow();
+
+    /// <summary>The approval that the address names; null when it does not exist or the caller may not see it.</summary>
+    public async Task<Approval?> FindAsync(HttpContext context) =>
+        Guid.TryParseExact(context.Request.RouteValues["id"] as string, "D", out var id) ? await approvals.FindAsync(id, context.Person(), context.RequestAborted) : null;
+
+    public async Task<ReviewModel> ReadAsync(HttpContext context, Approval approval, ReviewModel.Outcome? last)
+    {
+        var journal = Part.TryAsync(CheckedJournal.ReadAsync(approvals, approval, context.RequestAborted));
+        var before = Part.TryAsync(earlier.ApprovedBeforeAsync(approval, context.Person(), context.RequestAborted));
+        var deliveryRecords = Part.TryAsync(deliveries.VisibleAsync(approval, context.Person(), context.RequestAborted));
+        var unseen = approval.OwnDelegationFrom(context.Person())?.To is { } to && await People.IsUnseenAsync(to, known, context.RequestAborted) ? to : null;
+        return new ReviewModel
+        {
+            Approval = approval,
+            View = ApprovalView.Of(approval),
+            Caller = context.Person(),
+            Actions = AvailableActions.Of(approval, context.Person(), Now),
+            Now = Now,
+            Journal = await journal,
+            Before = await before,
+            Deliveries = await deliveryRecords,
+            IsAllowanceOver = await Part.TryAsync(allowances.IsInForceAsync(approval, context.RequestAborted)) is { IsThere: true, Value: false },
+            Last = last,
+            UnseenDelegate = unseen,
+            Replaceable = await ReplaceableAsync(approval, context),
+        };
+    }
+
+    /// <summary>The page with the question before an action. When the action is no longer possible, the page has what was typed, to be copied.</summary>
+    /// <param name="last">Why the last attempt had no effect; null at the first attempt.</param>
+    /// <param name="form">The form that was sent; null when the page is opened.</param>
+    public async Task<ReviewModel> AskAsync(HttpContext context, Approval approval, ActionText action, ReviewModel.Outcome? last = null, ReviewForm? form = null)
+    {
+        var model = await ReadAsync(context, approval, last);
+        if (action.IsConfirmed && model.ActionOf(action) is { IsOpen: true })
+        {
+            var people = action.Key is "delegate" or "replace" ? await SuggestAsync(context) : [];
+            return model with { Asked = action, Typed = form?.Typed ?? model.Typed, SuggestedPeople = people };
+        }
+
+        var why = last ?? (model.ActionOf(action)?.Refusal is { } refusal ? new ReviewModel.Outcome(refusal.Detail, IsFault: true) : null);
+        return model with { Last = why is null ? null : why with { NotSent = form?.TypedText } };
+    }
+
+    /// <summary>Asks whether the name of the delegate is right; null when the service knows the person, or the name was confirmed.</summary>
+    public async Task<ReviewModel.Outcome?> DoubtAsync(HttpContext context, ReviewForm form)
+    {
+        if (form.Delegate is not { } name || name == form.IsSureOf || !Principal.TryParse(PersonField.Principal(name), out var person) || !person.IsUser)
+            return null;
+        return await UnseenPerson.FindAsync(person, context.Person(), approvals, known, context.RequestAborted) is { } unseen
+            ? new ReviewModel.Outcome($"No one has signed in as {person.Name}. If the name is correct, submit again.", IsFault: true) { Unseen = unseen }
+            : null;
+    }
+
+    /// <summary>The approvers who have left, for whoever may replace them: an operator, and the requester who chose the rules.</summary>
+    private async Task<IReadOnlyList<Principal>> ReplaceableAsync(Approval approval, HttpContext context)
+    {
+        var replaceable = new List<Principal>();
+        if (approval is not Approval.Pending || !(context.Person().Is(Roles.Operator) || (approval.Request.Policy is null && approval.IsRequester(context.Person()))))
+            return replaceable;
+        foreach (var name in QuorumProgress.Of(approval).WaitingOn.Where(name => name.IsUser).Take(MostReplaceable))
+        {
+            if ((await Part.TryAsync(directory.FindAsync(name, context.RequestAborted).AsTask())).Value is { } person && !person.Holds(name, approval.CreatedAt))
+                replaceable.Add(name);
+        }
+
+        return replaceable;
+    }
+
+    private async Task<IReadOnlyList<Principal>> SuggestAsync(HttpContext context) =>
+        (await Part.TryAsync(People.SuggestAsync(context.Person(), approvals, context.RequestAborted))).Value ?? [];
+}

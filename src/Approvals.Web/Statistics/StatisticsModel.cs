@@ -1,0 +1,33 @@
+using Approvals.Application.Statistics;
+using Approvals.Http.Queries;
+using Approvals.Web.Rendering;
+
+namespace Approvals.Web.Statistics;
+
+/// <param name="Days">The number of days that the page covers. Today is the last one.</param>
+public sealed record StatisticsModel(int Days, DateTimeOffset Now)
+{
+    /// <summary>What is pending now, whenever it was asked.</summary>
+    public required Part<WaitingRequests> Waiting { get; init; }
+
+    public required Part<StatisticsReport> Report { get; init; }
+
+    public required Part<IReadOnlyList<DecisionCount>> PerDay { get; init; }
+
+    /// <summary>Values in the address that cannot be read.</summary>
+    public IReadOnlyList<InvalidQueryValue> Unread { get; init; } = [];
+
+    public static IReadOnlyList<int> Spans { get; } = [7, 30, 90];
+
+    private DateOnly Today => DateOnly.FromDateTime(Now.UtcDateTime);
+
+    /// <summary>One entry for every day of the period, also for days without a decision.</summary>
+    public IReadOnlyList<DecisionCount> EveryDay
+    {
+        get
+        {
+            var counts = (PerDay.Value ?? []).ToDictionary(count => count.Day);
+            return [.. Enumerable.Range(1 - Days, Days).Select(offset => Today.AddDays(offset)).Select(day => counts.GetValueOrDefault(day) ?? new DecisionCount(day, 0, 0, 0))];
+        }
+    }
+}

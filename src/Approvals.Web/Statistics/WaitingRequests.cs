@@ -1,0 +1,30 @@
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Web.Statistics;
+
+/// <summary>The pending requests that have waited longest, and whose votes they wait for.</summary>
+/// <param name="Oldest">The oldest first.</param>
+/// <param name="Count">With those whose state this version cannot read.</param>
+/// <param name="IsAll">False when more requests are pending than these.</param>
+public sealed record WaitingRequests(IReadOnlyList<ApprovalView> Oldest, int Count, bool IsAll)
+{
+    /// <summary>Enough to see who is behind. A larger backlog is not read as a whole, because the page would take long.</summary>
+    private const int MaxRead = 200;
+
+    /// <summary>One entry for each principal whose vote is missing, those with the most requests first. A request may wait for several.</summary>
+    public IReadOnlyList<MissingVotes> ByPrincipal { get; } =
+    [
+        .. Oldest.SelectMany(view => view.Progress.WaitingOn.DefaultIfEmpty<Principal?>(null).Select(principal => (Principal: principal, view.CreatedAt)))
+            .GroupBy(missing => missing.Principal)
+            .Select(group => new MissingVotes(group.Key, group.Count(), group.Min(missing => missing.CreatedAt)))
+            .OrderByDescending(missing => missing.Requests).ThenBy(missing => missing.Since),
+    ];
+
+    public static async Task<WaitingRequests> ReadAsync(IApprovalReader reader, Caller person, CancellationToken aborted)
+    {
+        var pending = await reader.PendingAsync(person, new PendingFilter { Sort = PendingSort.Created, Limit = MaxRead }, aborted);
+        return new WaitingRequests([.. pending.Items.Select(ApprovalView.Of)], pending.Items.Count + pending.Unreadable.Count, pending.Next is null);
+    }
+}

@@ -1,0 +1,84 @@
+using System.IO.Compression;
+using Approvals.Http.Requests;
+using Approvals.Web.Allowances;
+using Approvals.Web.Assets;
+using Approvals.Web.Audit;
+using Approvals.Web.Cluster;
+using Approvals.Web.ConfirmLinks;
+using Approvals.Web.Desk;
+using Approvals.Web.Guards;
+using Approvals.Web.Guide;
+using Approvals.Web.History;
+using Approvals.Web.Inbox;
+using Approvals.Web.Keys;
+using Approvals.Web.NamedPolicies;
+using Approvals.Web.Notifications;
+using Approvals.Web.PersonalData;
+using Approvals.Web.Preferences;
+using Approvals.Web.Review;
+using Approvals.Web.Statistics;
+using Microsoft.AspNetCore.ResponseCompression;
+
+namespace Approvals.Web;
+
+/// <summary>Registers the services of the pages, and maps the routes of the pages and their files.</summary>
+public static class UiSetup
+{
+    public static IServiceCollection AddUi(this IServiceCollection services)
+    {
+        services.AddRazorComponents();
+        services.AddSingleton<AssetStore>();
+        services.AddSingleton<Confirmation>();
+        services.AddSingleton<ReviewReader>();
+        services.AddSingleton<DeskReader>();
+        services.AddSingleton<GuideLibrary>();
+        // With the default level, which is the fastest, the first load of the inbox exceeds 60 KB.
+        services.Configure<BrotliCompressionProviderOptions>(brotli => brotli.Level = CompressionLevel.Optimal);
+        services.AddResponseCompression(compression =>
+        {
+            // Compressed answers over HTTPS can reveal secrets in them (BREACH). A page contains only one secret, the antiforgery token, and that is
+            // encrypted anew for each page. The person may see everything else on the page.
+            compression.EnableForHttps = true;
+            compression.MimeTypes = ["text/html", "text/css", "text/javascript", "image/svg+xml"];
+        });
+        return services;
+    }
+
+    public static WebApplication MapUi(this WebApplication app)
+    {
+        app.UseOutsideApi(ui =>
+        {
+            ui.UseResponseCompression();
+            ui.Use(PageFaults.RequireHostAsync);
+            ui.Use(PageFaults.AnswerUnknownAsync);
+        });
+        app.MapGet("/assets/{name}", Serve).ExcludeFromDescription();
+        app.MapGuide();
+        var pages = app.MapPages();
+        pages.MapInbox();
+        pages.MapBatch();
+        pages.MapAgentForms();
+        pages.MapViews();
+        pages.MapReview();
+        pages.MapLong();
+        pages.MapHistory();
+        pages.MapStatisticsPage();
+        pages.MapNotificationPages();
+        pages.MapSettings();
+        pages.MapClusterPages();
+        pages.MapAuditPage();
+        pages.MapPolicyPages();
+        pages.MapPersonalDataPages();
+        pages.MapKeyPages();
+        pages.MapAllowancePage();
+        return app;
+    }
+
+    private static IResult Serve(HttpContext context, string name, AssetStore store)
+    {
+        if (store.Find("/assets/" + name) is not { } asset)
+            return Results.NotFound();
+        context.Response.Headers.CacheControl = "public, max-age=31536000, immutable";
+        return Results.Bytes(asset.Content, asset.MediaType);
+    }
+}
