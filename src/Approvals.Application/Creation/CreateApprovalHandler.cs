@@ -28,7 +28,7 @@ public sealed class CreateApprovalHandler(
     /// <exception cref="Journal.JournalException">See <see cref="IApprovalGateway.AskAsync"/>.</exception>
     public async Task<CommandResult> HandleAsync(CreateApprovalCommand command, CancellationToken cancellationToken)
     {
-        var id = new MintedId(gateway.NewId());
+        var id = new MintedId(gateway);
         var starters = await admissions.FindStartersAsync(command.Caller, command.Draft, command.OtherStarters, cancellationToken);
         var known = await policies.KnownAsync();
         for (var attempt = 1; ; attempt++)
@@ -56,7 +56,7 @@ public sealed class CreateApprovalHandler(
                 return result;
             known = current;
             if (attempt % MaxAttemptsPerId == 0)
-                id = new MintedId(gateway.NewId());
+                id = new MintedId(gateway);
         }
     }
 
