@@ -96,7 +96,7 @@ public static class ApprovalsServiceCollectionExtensions
         if (cluster is null)
             builder.AddHocon(ClusterFile.Akka(null), HoconAddMode.Append).AddLocalEntities(services);
         else
-            builder.AddApprovalsCluster(services, cluster).AddClusterRoute(services).AddChangeRelay(services);
+            builder.AddApprovalsCluster(services, cluster).AddClusterRoute(services).AddChangeRelay();
     }
 
     /// <summary>Wraps the storage's <see cref="IApprovalReader"/> in a <see cref="TimeoutAwareReader"/>, if the storage has one.</summary>

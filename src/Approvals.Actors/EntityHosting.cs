@@ -1,10 +1,7 @@
-using Akka.Actor;
 using Akka.Hosting;
-using Approvals.Actors.Changes;
 using Approvals.Actors.Cluster;
 using Approvals.Actors.Entities;
 using Approvals.Actors.Gateway;
-using Approvals.Actors.Notifications;
 using Approvals.Actors.Signals;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -57,17 +54,6 @@ internal static class EntityHosting
     });
 
     /// <summary>Exchanges signals about commits with the other nodes of the cluster.</summary>
-    public static AkkaConfigurationBuilder AddChangeRelay(this AkkaConfigurationBuilder builder, IServiceProvider services) => builder.WithActors((system, _) => system.ActorOf(
-        Props.Create<ChangeRelay>(new RelayServices
-        {
-            Self = services.GetRequiredService<Node>(),
-            PendingSignals = services.GetRequiredService<PendingSignals>(),
-            Feed = services.GetRequiredService<ChangeFeed>(),
-            Notifications = services.GetRequiredService<NotificationSubscriptions>(),
-            EventStream = services.GetRequiredService<EventStreamReader>(),
-            Reconciliation = services.GetRequiredService<Reconciliation>(),
-            Gateway = services.GetRequiredService<ApprovalGateway>(),
-            Options = services.GetRequiredService<ActorOptions>(),
-        }),
-        "change-relay"));
+    public static AkkaConfigurationBuilder AddChangeRelay(this AkkaConfigurationBuilder builder) =>
+        builder.WithActors((system, _, resolver) => system.ActorOf(resolver.Props<ChangeRelay>(), "change-relay"));
 }

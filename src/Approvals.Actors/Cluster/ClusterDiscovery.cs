@@ -13,7 +13,7 @@ namespace Approvals.Actors.Cluster;
 /// deleted.
 /// </summary>
 #pragma warning disable CA1001 // Akka does not dispose actors, so PostStop disposes the fields.
-public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
+internal sealed class ClusterDiscovery : ReceiveActor, IWithTimers
 #pragma warning restore CA1001
 {
     /// <summary>If a node does not answer a join in this time, the next node is tried.</summary>
@@ -30,7 +30,13 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
 
     private static readonly TimeSpan Never = TimeSpan.FromDays(3650);
 
-    private readonly DiscoveryServices services;
+    private readonly Node thisNode;
+    private readonly IClusterDirectory directory;
+    private readonly NodeLifecycle lifecycle;
+    private readonly CurrentLoad load;
+    private readonly INodeExit exit;
+    private readonly TimeProvider time;
+    private readonly ILogger<ClusterDiscovery> log;
     private readonly AkkaCluster cluster = AkkaCluster.Get(Context.System);
     private readonly TimeSpan upLimit;
     private readonly NodeAddress address;
@@ -67,16 +73,17 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
     private long? clusterId;
     private string? contact;
 
-    public ClusterDiscovery(DiscoveryServices services)
+    public ClusterDiscovery(
+        Node thisNode, IClusterDirectory directory, NodeLifecycle lifecycle, CurrentLoad load, INodeExit exit, TimeProvider time, ILogger<ClusterDiscovery> log)
     {
-        this.services = services;
-        upLimit = services.Self.UpLimit + Context.System.Settings.Config.GetTimeSpan("akka.cluster.failure-detector.acceptable-heartbeat-pause");
+        (this.thisNode, this.directory, this.lifecycle, this.load, this.exit, this.time, this.log) = (thisNode, directory, lifecycle, load, exit, time, log);
+        upLimit = thisNode.UpLimit + Context.System.Settings.Config.GetTimeSpan("akka.cluster.failure-detector.acceptable-heartbeat-pause");
         address = AddressOf(cluster.SelfUniqueAddress);
-        offset = new ClockOffset(services.Log);
-        answersSince = services.Time.GetTimestamp();
-        heartbeatsResumeWithin = services.Self.HeartbeatInterval + TimeSpan.FromSeconds(1.5);
+        offset = new ClockOffset(log);
+        answersSince = time.GetTimestamp();
+        heartbeatsResumeWithin = thisNode.HeartbeatInterval + TimeSpan.FromSeconds(1.5);
         var self = Self;
-        leaving = services.Lifecycle.Leaving.Register(() => self.Tell(Left.Instance));
+        leaving = lifecycle.Leaving.Register(() => self.Tell(Left.Instance));
         shutdown.AddTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate, "write-last-heartbeat", WriteLastHeartbeatAsync);
 
         Receive<Tick>(_ => OnTick());
@@ -84,8 +91,8 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
         {
             offset.Measure(answered.AskedAt, answered.RoundTrip, answered.View.DatabaseTime);
             // The first answer, the first one after a failure, and one that came late.
-            if (!isEntered || hasHeartbeatFailed || answered.RoundTrip > services.Self.NodeTimeout / 2)
-                answersSince = services.Time.GetTimestamp();
+            if (!isEntered || hasHeartbeatFailed || answered.RoundTrip > thisNode.NodeTimeout / 2)
+                answersSince = time.GetTimestamp();
             OnView(answered.View);
         });
         Receive<Status.Failure>(failure => OnHeartbeatFailed(failure.Cause));
@@ -104,7 +111,7 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
     private long? MemberOf => isJoined ? clusterId : null;
 
     /// <summary>After an outage of the database the rows of living nodes are as old as those of dead ones, so none is deleted until they have written.</summary>
-    private TimeSpan ForgetAfter => services.Time.GetElapsedTime(answersSince) < UpLimit ? Never : services.Self.ForgetAfter;
+    private TimeSpan ForgetAfter => time.GetElapsedTime(answersSince) < UpLimit ? Never : thisNode.ForgetAfter;
 
     protected override void PreStart()
     {
@@ -114,7 +121,7 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
         var self = Self;
         // Akka stops its cluster actors as soon as it knows that this node was downed, and may then publish no event about it.
         cluster.RegisterOnMemberRemoved(() => self.Tell(Expelled.Instance));
-        Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, TimeSpan.Zero, services.Self.HeartbeatInterval);
+        Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, TimeSpan.Zero, thisNode.HeartbeatInterval);
     }
 
     protected override void PostStop()
@@ -128,12 +135,12 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
 
     private Heartbeat HeartbeatOf(NodeState now) => new()
     {
-        Id = services.Self.Id,
-        Address = services.Self.Address,
+        Id = thisNode.Id,
+        Address = thisNode.Address,
         State = now,
-        Version = services.Self.Version,
+        Version = thisNode.Version,
         ClockOffsetMs = offset.Milliseconds,
-        Load = services.Load(),
+        Load = load.Read(),
     };
 
     private void OnTick()
@@ -155,23 +162,23 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
         }
 
         Query(() => isEntered
-            ? services.Directory.HeartbeatAsync(HeartbeatOf(state), MemberOf, ForgetAfter, CancellationToken.None)
-            : services.Directory.RegisterAsync(HeartbeatOf(state), address, CancellationToken.None));
+            ? directory.HeartbeatAsync(HeartbeatOf(state), MemberOf, ForgetAfter, CancellationToken.None)
+            : directory.RegisterAsync(HeartbeatOf(state), address, CancellationToken.None));
     }
 
     private void Query(Func<Task<DirectoryView>> query)
     {
         (isQuerying, isQueryRequested) = (true, false);
-        var (before, started, time) = (services.Time.GetUtcNow(), services.Time.GetTimestamp(), services.Time);
+        var (before, started) = (time.GetUtcNow(), time.GetTimestamp());
         _ = query().PipeTo(Self, success: view => new Answered(view, before, time.GetElapsedTime(started)));
     }
 
     private void OnHeartbeatFailed(Exception fault)
     {
         isQuerying = false;
-        waitsSince = answersSince = services.Time.GetTimestamp();
+        waitsSince = answersSince = time.GetTimestamp();
         if (!hasHeartbeatFailed)
-            services.Log.LogWarning("Heartbeat failed (consecutive failures will not be logged): {Reason}", fault.Message);
+            log.LogWarning("Heartbeat failed (consecutive failures will not be logged): {Reason}", fault.Message);
         hasHeartbeatFailed = true;
     }
 
@@ -184,7 +191,7 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
         {
             clusterId = ClusterOfMembers(view);
             isQueryRequested |= clusterId is not null;
-            if (clusterId is null && services.Time.GetElapsedTime(waitsSince) > 2 * services.Self.HeartbeatInterval)
+            if (clusterId is null && time.GetElapsedTime(waitsSince) > 2 * thisNode.HeartbeatInterval)
                 LeaveForeignCluster(view);
         }
 
@@ -196,7 +203,7 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
 
         // The row may be gone when this node is leaving.
         if (view.Self is { IsToDrain: true })
-            services.Lifecycle.AskToDrain();
+            lifecycle.AskToDrain();
         if (!isJoined && !IsLeaving && contact is null)
             FindCluster(view);
         if (isQueryRequested && !isQuerying)
@@ -210,7 +217,7 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
         { Self: null } => "it missed too many heartbeats, and its row in cluster_nodes was removed",
         { Self.IsRemoved: true } => "the other nodes removed it from the cluster",
         _ when (MemberOf ?? view.Self.ClusterId) is { } own && own < view.Newest => $"it belongs to cluster {own}, but cluster {view.Newest} was formed while it was not sending heartbeats",
-        _ when isJoined && !isUp && services.Time.GetElapsedTime(waitsSince) > upLimit => $"it did not become a full member within {upLimit.TotalSeconds:0} s",
+        _ when isJoined && !isUp && time.GetElapsedTime(waitsSince) > upLimit => $"it did not become a full member within {upLimit.TotalSeconds:0} s",
         _ => null,
     };
 
@@ -221,14 +228,14 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
             clusterId = formed;
             contact = address.Akka;
             MoveTo(NodeState.Up);
-            services.Log.LogInformation("{Node} is forming cluster {Cluster}", services.Self.Id, formed);
+            log.LogInformation("{Node} is forming cluster {Cluster}", thisNode.Id, formed);
             cluster.Join(cluster.SelfAddress);
             return;
         }
 
-        var contacts = ContactsIn(view, services.Self.NodeTimeout);
+        var contacts = ContactsIn(view, thisNode.NodeTimeout);
         // Each silent member may live, so one is asked before this node forms another cluster.
-        if (contacts.Count == 0 && services.Time.GetElapsedTime(answersSince) < heartbeatsResumeWithin)
+        if (contacts.Count == 0 && time.GetElapsedTime(answersSince) < heartbeatsResumeWithin)
             contacts = [.. ContactsIn(view, TimeSpan.MaxValue).OrderBy(node => node.HeartbeatAge)];
         if (contacts.Count == 0)
         {
@@ -239,7 +246,7 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
             }
 
             hasAskedToForm = true;
-            Query(() => services.Directory.FormAsync(services.Self.Id, services.Self.NodeTimeout, CancellationToken.None));
+            Query(() => directory.FormAsync(thisNode.Id, thisNode.NodeTimeout, CancellationToken.None));
             return;
         }
 
@@ -248,7 +255,7 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
         var next = contacts.First(node => !tried.Contains(node.Id));
         tried.Add(next.Id);
         contact = next.Address.Akka;
-        services.Log.LogInformation("{Node} is joining cluster {Cluster} at {Contact}", services.Self.Id, next.ClusterId, contact);
+        log.LogInformation("{Node} is joining cluster {Cluster} at {Contact}", thisNode.Id, next.ClusterId, contact);
         cluster.Join(Address.Parse(contact));
         Timers.StartSingleTimer(nameof(JoinTimeout), new JoinTimeout(contact), JoinLimit);
     }
@@ -277,25 +284,25 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
     private void LeaveForeignCluster(DirectoryView view)
     {
         var self = Self;
-        _ = services.Directory.RemoveAsync(services.Self.Id, [.. view.Others.Where(node => node.Address.Akka == contact && node.HeartbeatAge >= services.Self.NodeTimeout).Select(node => node.Address)], CancellationToken.None)
+        _ = directory.RemoveAsync(thisNode.Id, [.. view.Others.Where(node => node.Address.Akka == contact && node.HeartbeatAge >= thisNode.NodeTimeout).Select(node => node.Address)], CancellationToken.None)
             .ContinueWith(_ => self.Tell(ForeignCluster.Instance), TaskScheduler.Default);
     }
 
     /// <summary>The row of a predecessor with this address falls silent within the node timeout. One that does not is of another node.</summary>
     private void WarnOfSharedAddress(DirectoryView view)
     {
-        if (isAddressShared || services.Time.GetElapsedTime(answersSince) < 2 * services.Self.NodeTimeout || view.Contacts(services.Self.NodeTimeout).Count == 0)
+        if (isAddressShared || time.GetElapsedTime(answersSince) < 2 * thisNode.NodeTimeout || view.Contacts(thisNode.NodeTimeout).Count == 0)
             return;
         isAddressShared = true;
-        services.Log.LogWarning(
-            "{Node} cannot join a cluster because another node uses the same address, {Address}. Set Cluster:Remoting:Host or Cluster:Remoting:PublicHost", services.Self.Id, address.Akka);
+        log.LogWarning(
+            "{Node} cannot join a cluster because another node uses the same address, {Address}. Set Cluster:Remoting:Host or Cluster:Remoting:PublicHost", thisNode.Id, address.Akka);
     }
 
     private void OnJoinTimeout(string asked)
     {
         if (isJoined || contact != asked)
             return;
-        services.Log.LogWarning("{Contact} did not accept {Node} into the cluster within {Limit}", asked, services.Self.Id, JoinLimit);
+        log.LogWarning("{Contact} did not accept {Node} into the cluster within {Limit}", asked, thisNode.Id, JoinLimit);
         contact = null;
         Query();
     }
@@ -338,7 +345,7 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
         if (isJoined)
             return;
         isJoined = true;
-        waitsSince = services.Time.GetTimestamp();
+        waitsSince = time.GetTimestamp();
         Timers.Cancel(nameof(JoinTimeout));
         Query();
     }
@@ -357,7 +364,7 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
         if (isEnded || IsLeaving)
             return;
         isEnded = true;
-        services.Exit.End(reason);
+        exit.End(reason);
         // The members that still receive messages from this node learn at once that it ends, and the cluster extension stops at once.
         cluster.Down(cluster.SelfAddress);
         // Skips the earlier phases, because this node has no shards to hand over and no cluster to leave.
@@ -368,15 +375,15 @@ public sealed class ClusterDiscovery : ReceiveActor, IWithTimers
     {
         // For example, Akka.Remote ends the actor system when its own connection to another node fails in the TLS handshake.
         if (shutdown.ShutdownReason is not (CoordinatedShutdown.ClrExitReason or CoordinatedShutdown.ActorSystemTerminateReason or CoordinatedShutdown.ClusterDowningReason))
-            services.Exit.End($"its actor system terminated unexpectedly: {shutdown.ShutdownReason?.GetType().Name}");
-        using var limit = new CancellationTokenSource(LastHeartbeatLimit, services.Time);
+            exit.End($"its actor system terminated unexpectedly: {shutdown.ShutdownReason?.GetType().Name}");
+        using var limit = new CancellationTokenSource(LastHeartbeatLimit, time);
         try
         {
-            await services.Directory.HeartbeatAsync(HeartbeatOf(NodeState.Gone), null, Never, limit.Token).WaitAsync(limit.Token);
+            await directory.HeartbeatAsync(HeartbeatOf(NodeState.Gone), null, Never, limit.Token).WaitAsync(limit.Token);
         }
         catch (Exception fault)
         {
-            services.Log.LogInformation("This node did not leave the cluster gracefully, so the other nodes will wait for the node timeout: {Reason}", fault.Message);
+            log.LogInformation("This node did not leave the cluster gracefully, so the other nodes will wait for the node timeout: {Reason}", fault.Message);
         }
 
         return Akka.Done.Instance;

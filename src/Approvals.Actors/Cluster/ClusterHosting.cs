@@ -9,7 +9,6 @@ using Approvals.Actors.Timers;
 using Approvals.Application.Cluster;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Microsoft.Extensions.Logging;
 
 namespace Approvals.Actors.Cluster;
 
@@ -52,8 +51,7 @@ public static class ClusterHosting
         services.TryAddSingleton<INodeStop, NodeStop>();
         services.TryAddSingleton<DueQueue>();
         services.TryAddSingleton<ActiveEntities>();
-        services.TryAddSingleton(provider => new CurrentLoad(
-            provider.GetRequiredService<IShards>(), provider.GetRequiredService<DueQueue>(), provider.GetRequiredService<ActiveEntities>()));
+        services.TryAddSingleton<CurrentLoad>();
     }
 
     /// <summary>
@@ -78,14 +76,12 @@ public static class ClusterHosting
                 (_, _, _) => PropsOf(services.GetRequiredService<EntityServices>()),
                 new ApprovalMessageExtractor(),
                 new ShardOptions { HandOffStopMessage = StopEntity.Instance })
-            .WithActors((system, registry) =>
+            .WithActors((system, registry, resolver) =>
             {
-                var members = services.GetRequiredService<ClusterMembers>();
-                system.ActorOf(Props.Create<MemberWatch>(members), "member-watch");
-                system.ActorOf(Props.Create<ShardWatch>(
-                    registry.Get<ApprovalShards>(), services.GetRequiredService<HostedShards>(), members, services.GetRequiredService<NodeLifecycle>()), "shard-watch");
-                system.ActorOf(Props.Create<ClusterDiscovery>(ServicesOf(services)), "discovery");
-                system.ActorOf(Props.Create<MemberDowning>(DowningServicesOf(services)), "downing");
+                system.ActorOf(resolver.Props<MemberWatch>(), "member-watch");
+                system.ActorOf(resolver.Props<ShardWatch>(registry.Get<ApprovalShards>()), "shard-watch");
+                system.ActorOf(resolver.Props<ClusterDiscovery>(), "discovery");
+                system.ActorOf(resolver.Props<MemberDowning>(), "downing");
             });
     }
 
@@ -101,21 +97,4 @@ public static class ClusterHosting
         var starter = Props.Create<ShardStarter>();
         return id => StartShard.ShardOf(id) is null ? LocalEntities.Entity(Guid.Parse(id), services) : starter;
     }
-
-    private static DowningServices DowningServicesOf(IServiceProvider services) => new(
-        services.GetRequiredService<Node>(),
-        services.GetRequiredService<IClusterDirectory>(),
-        services.GetRequiredService<TimeProvider>(),
-        services.GetRequiredService<ILogger<MemberDowning>>());
-
-    private static DiscoveryServices ServicesOf(IServiceProvider services) => new()
-    {
-        Self = services.GetRequiredService<Node>(),
-        Directory = services.GetRequiredService<IClusterDirectory>(),
-        Lifecycle = services.GetRequiredService<NodeLifecycle>(),
-        Load = services.GetRequiredService<CurrentLoad>().Read,
-        Exit = services.GetRequiredService<INodeExit>(),
-        Time = services.GetRequiredService<TimeProvider>(),
-        Log = services.GetRequiredService<ILogger<ClusterDiscovery>>(),
-    };
 }

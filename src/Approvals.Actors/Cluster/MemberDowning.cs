@@ -28,22 +28,25 @@ public sealed class MemberDowning : ReceiveActor, IWithTimers
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
 
-    private readonly DowningServices services;
+    private readonly Node thisNode;
+    private readonly IClusterDirectory directory;
+    private readonly TimeProvider time;
+    private readonly ILogger<MemberDowning> log;
     private readonly AkkaCluster cluster = AkkaCluster.Get(Context.System);
     private HashSet<UniqueAddress> unreachable = [];
     private long unreachableSince;
     private bool isAsking;
 
-    public MemberDowning(DowningServices services)
+    public MemberDowning(Node thisNode, IClusterDirectory directory, TimeProvider time, ILogger<MemberDowning> log)
     {
-        this.services = services;
+        (this.thisNode, this.directory, this.time, this.log) = (thisNode, directory, time, log);
         Receive<Tick>(_ => CheckMembers());
         Receive<Decided>(OnDecided);
         Receive<Status.Failure>(failure =>
         {
             // Without the database no member can be removed, and none needs to be. The next tick tries again.
             isAsking = false;
-            services.Log.LogDebug("Cannot remove members from the cluster right now: {Reason}", failure.Cause.Message);
+            log.LogDebug("Cannot remove members from the cluster right now: {Reason}", failure.Cause.Message);
         });
     }
 
@@ -56,15 +59,15 @@ public sealed class MemberDowning : ReceiveActor, IWithTimers
         var members = cluster.State.Members.Where(member => member.Status is not (MemberStatus.Down or MemberStatus.Exiting)).ToList();
         var now = members.Where(IsUnreachable).Select(member => member.UniqueAddress).ToHashSet();
         if (!now.SetEquals(unreachable))
-            (unreachable, unreachableSince) = (now, services.Time.GetTimestamp());
+            (unreachable, unreachableSince) = (now, time.GetTimestamp());
         if (isAsking || unreachable.Count == 0 || members.Find(IsSelf) is not { } self)
             return;
         var isToWait = self.Status != MemberStatus.Up || IsMinority(members);
-        if (services.Time.GetElapsedTime(unreachableSince) < StableAfter + (isToWait ? MinorityDelay : TimeSpan.Zero))
+        if (time.GetElapsedTime(unreachableSince) < StableAfter + (isToWait ? MinorityDelay : TimeSpan.Zero))
             return;
         isAsking = true;
         var asked = unreachable;
-        _ = services.Directory.RemoveAsync(services.Self.Id, [.. asked.Select(ClusterDiscovery.AddressOf)], CancellationToken.None)
+        _ = directory.RemoveAsync(thisNode.Id, [.. asked.Select(ClusterDiscovery.AddressOf)], CancellationToken.None)
             .PipeTo(Self, success: view => new Decided(asked, view));
     }
 
@@ -77,7 +80,7 @@ public sealed class MemberDowning : ReceiveActor, IWithTimers
         // Skips members that have already left, because a new process may use the same address.
         foreach (var member in decided.Members.Where(member => cluster.State.Members.Any(known => known.UniqueAddress.Equals(member))))
         {
-            services.Log.LogWarning("Removing {Member} from the cluster because {Node} is not receiving its heartbeats", member.Address, services.Self.Id);
+            log.LogWarning("Removing {Member} from the cluster because {Node} is not receiving its heartbeats", member.Address, thisNode.Id);
             cluster.Down(member.Address);
         }
     }

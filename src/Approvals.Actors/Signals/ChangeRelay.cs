@@ -4,7 +4,10 @@ using Akka.Cluster.Tools.PublishSubscribe;
 using Akka.Streams;
 using Akka.Streams.Dsl;
 using Approvals.Actors.Changes;
+using Approvals.Actors.Cluster;
+using Approvals.Actors.Gateway;
 using Approvals.Actors.Messages;
+using Approvals.Actors.Notifications;
 
 namespace Approvals.Actors.Signals;
 
@@ -20,21 +23,40 @@ internal sealed class ChangeRelay : ReceiveActor
     /// <summary>A change takes about 100 bytes, so a message stays far below the maximum frame size of remoting (16 MiB).</summary>
     private const int MostPerMessage = 2_000;
 
-    private readonly RelayServices services;
+    private readonly Node thisNode;
+    private readonly PendingSignals pendingSignals;
+    private readonly ActorOptions options;
     private readonly IActorRef mediator = DistributedPubSub.Get(Context.System).Mediator;
 
-    public ChangeRelay(RelayServices services)
+    public ChangeRelay(
+        Node thisNode, PendingSignals pendingSignals, ActorOptions options, ApprovalGateway gateway, ChangeFeed feed,
+        NotificationSubscriptions notifications, Reconciliation reconciliation, EventStreamReader eventStream)
     {
-        this.services = services;
-        Receive<ChangesCommitted>(OnChangesCommitted, committed => committed.Node != services.Self.Id);
+        (this.thisNode, this.pendingSignals, this.options) = (thisNode, pendingSignals, options);
+        Receive<ChangesCommitted>(OnChangesCommitted, committed => committed.Node != thisNode.Id);
         Receive<ChangesCommitted>(_ => { });
         Receive<SubscribeAck>(_ => { });
+
+        void OnChangesCommitted(ChangesCommitted committed)
+        {
+            foreach (var change in committed.Changes)
+            {
+                gateway.Invalidate(change.ApprovalId, change.Version);
+                feed.Receive(change);
+            }
+
+            foreach (var recipient in committed.Recipients)
+                notifications.Receive(recipient);
+            foreach (var reconciler in committed.Reconcilers ?? [])
+                reconciliation.Raise(reconciler);
+            eventStream.Raise();
+        }
     }
 
     protected override void PreStart()
     {
         mediator.Tell(new Subscribe(Topic, Self));
-        services.PendingSignals.Open();
+        pendingSignals.Open();
         Publishing().Run(Context.Materializer());
     }
 
@@ -42,37 +64,22 @@ internal sealed class ChangeRelay : ReceiveActor
     /// Sends the first signal at once. Signals that arrive during <see cref="ActorOptions.PublishPause"/> share the next message, so the number of
     /// messages does not grow with the number of commits.
     /// </summary>
-    private IRunnableGraph<NotUsed> Publishing() => ChannelSource.FromReader(services.PendingSignals.Waiting)
+    private IRunnableGraph<NotUsed> Publishing() => ChannelSource.FromReader(pendingSignals.Waiting)
         .Batch(MostPerMessage, signal => new List<PendingSignals.Signal> { signal }, (batch, signal) =>
         {
             batch.Add(signal);
             return batch;
         })
-        .Throttle(1, services.Options.PublishPause, 1, ThrottleMode.Shaping)
+        .Throttle(1, options.PublishPause, 1, ThrottleMode.Shaping)
         .To(Sink.ForEach<List<PendingSignals.Signal>>(batch => mediator.Tell(new Publish(Topic, MessageOf(batch)))));
 
     private ChangesCommitted MessageOf(List<PendingSignals.Signal> batch)
     {
         var reconcilers = batch.Select(signal => signal.Reconciler).OfType<string>().Distinct(StringComparer.Ordinal).ToList();
         return new(
-            services.Self.Id,
+            thisNode.Id,
             [.. batch.Select(signal => signal.Changed).OfType<ApprovalChanged>()],
             [.. batch.Select(signal => signal.Recipient).OfType<string>().Distinct(StringComparer.Ordinal)],
             reconcilers.Count > 0 ? reconcilers : null);
-    }
-
-    private void OnChangesCommitted(ChangesCommitted committed)
-    {
-        foreach (var change in committed.Changes)
-        {
-            services.Gateway.Invalidate(change.ApprovalId, change.Version);
-            services.Feed.Receive(change);
-        }
-
-        foreach (var recipient in committed.Recipients)
-            services.Notifications.Receive(recipient);
-        foreach (var reconciler in committed.Reconcilers ?? [])
-            services.Reconciliation.Raise(reconciler);
-        services.EventStream.Raise();
     }
 }
