@@ -52,7 +52,8 @@ public static class StorageServices
             DatabaseOptions.Sqlite => services.AddSqlite(options),
             _ => throw new ArgumentException($"Database:Provider '{options.Provider}' is not supported. Use sqlite or postgres.", nameof(options)),
         })
-            .AddSingleton<IChainReader, ChainReader>()
+            // A factory, because only maintenance commands register the row reader, and the server validates its constructor dependencies at startup.
+            .AddSingleton<IChainReader>(provider => ActivatorUtilities.CreateInstance<ChainReader>(provider))
             .AddSingleton<IAuditRootStore, AuditRootStore>()
             .AddSingleton<IJournalExport, JournalExport>()
             .AddSingleton<IEventLog, EventLog>()
@@ -102,6 +103,7 @@ public static class StorageServices
         .AddSingleton<IDeliveryQueue, PostgresDeliveryQueue>()
         .AddSingleton<INodeTable, ClusterNodes>()
         .AddSingleton<IClusterDirectory, ClusterNodes>()
+        .AddSingleton<IJournalViewConnection, PostgresViewConnection>()
         .AddSingleton<ISchema, PostgresSchema>();
 
     private static IServiceCollection AddSqlite(this IServiceCollection services, DatabaseOptions options) => services
@@ -111,5 +113,6 @@ public static class StorageServices
             provider.GetRequiredService<SqlDatabase>(),
             [new SqliteBatchWriter(provider.GetRequiredService<SqliteDatabase>(), provider.GetRequiredService<TimeProvider>())], options))
         .AddSingleton<IDeliveryQueue, SqliteDeliveryQueue>()
+        .AddSingleton<IJournalViewConnection, SqliteViewConnection>()
         .AddSingleton<ISchema, SqliteSchema>();
 }

@@ -52,9 +52,10 @@ public sealed class JournalAudit(IChainReader chains, IAuditRootStore roots)
 
     private static string? FaultOf(StoredChain chain) => chain switch
     {
+        { State: null } => "The audit log has entries for an approval that does not exist.",
+        { UnreadableVersion: { } version } => $"Version {version} cannot be read through the akka_journal view. The entry or the view was modified.",
         { Rows.Count: 0 } => "The approval exists but has no entries in the audit log.",
         { State: { } state } => ChainVerifier.Fault(chain.Rows, chain.Head, chain.ApprovalId) ?? ChainVerifier.DecisionFault(chain.Rows, state, chain.Listed),
-        _ => "The audit log has entries for an approval that does not exist.",
     };
 
     /// <summary>Compares exported rows with those of the journal.</summary>

@@ -14,4 +14,7 @@ public sealed record StoredChain(Guid ApprovalId, IReadOnlyList<JournalRow> Rows
 
     /// <summary>The columns of the state row from which lists and statistics have the decision; null if there is none.</summary>
     public (string Status, string? Outcome, string? Cause)? Listed { get; init; }
+
+    /// <summary>The first version that is in the journal table but missing from <see cref="Rows"/> because it could not be read; null if there is none.</summary>
+    public int? UnreadableVersion { get; init; }
 }

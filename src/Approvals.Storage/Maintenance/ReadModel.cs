@@ -2,6 +2,7 @@ using System.Data.Common;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using Approvals.Application.Audit;
 using Approvals.Application.Journal;
 using Approvals.Domain.Json;
 using Approvals.Storage.Audit;
@@ -16,7 +17,11 @@ namespace Approvals.Storage.Maintenance;
 /// </summary>
 public static class ReadModel
 {
-    /// <param name="services">The storage services of the database.</param>
+    private const int PageSize = 1_000;
+
+    private delegate Task<IReadOnlyList<StoredChain>> ChainLoader(IReadOnlyList<ChainOutline> outlines, CancellationToken cancellationToken);
+
+    /// <param name="services">The storage services of the database, and an <see cref="IJournalRowReader"/>.</param>
     /// <param name="isCheck">True: only compares; the service may run. False: also replaces what is different, in one transaction.</param>
     /// <param name="report">Called for each approval with a difference.</param>
     /// <param name="progress">Called often, with a number and what it counts.</param>
@@ -27,12 +32,12 @@ public static class ReadModel
         if (!(await services.GetRequiredService<ISchema>().CompareAsync(cancellationToken)).IsNone)
             throw new SchemaException("The database schema does not match this server version. Run 'db migrate' first, or use the newer server version if the schema is newer.");
         var database = services.GetRequiredService<SqlDatabase>();
+        var chains = new ChainReader(database, services.GetRequiredService<IJournalRowReader>());
+        Task<Batch> ReadPageAsync(DbConnection connection, Guid after) => ReadAsync(connection, database.Dialect, chains.LoadAsync, after, isCheck, cancellationToken);
         if (isCheck)
         {
             // A snapshot for each batch, because PostgreSQL keeps every row that was deleted since the oldest one was taken.
-            return await EachAsync(
-                after => database.SnapshotAsync(connection => ReadAsync(connection, database, after, isCheck, cancellationToken), cancellationToken),
-                report, progress);
+            return await EachAsync(after => database.SnapshotAsync(connection => ReadPageAsync(connection, after), cancellationToken), report, progress);
         }
 
         await database.ClaimAsync(cancellationToken);
@@ -41,15 +46,29 @@ public static class ReadModel
             {
                 // A node that starts meanwhile must neither write nor be overwritten.
                 await connection.ExecuteAsync(database.Dialect.Either("LOCK TABLE approval_requests, approval_audit_log IN EXCLUSIVE MODE", "SELECT 1"), null, cancellationToken);
-                return await ReplaceAsync(connection, database, report, progress, cancellationToken);
+                return await EachAsync(after => ReadPageAsync(connection, after), report, progress);
             },
             cancellationToken);
     }
 
-    /// <summary>Replaces the rows that are different, in the transaction of the connection.</summary>
-    internal static Task<ReadModelResult> ReplaceAsync(
-        DbConnection connection, SqlDatabase database, Action<ReadModelDifference> report, Action<long, string> progress, CancellationToken cancellationToken) =>
-        EachAsync(after => ReadAsync(connection, database, after, isCheck: false, cancellationToken), report, progress);
+    /// <summary>
+    /// Replaces the rows that differ, in the transaction of a migration. It reads the journal table directly, because other connections cannot see the
+    /// uncommitted rows.
+    /// </summary>
+    internal static Task<ReadModelResult> ReplaceDuringMigrationAsync(
+        DbConnection connection, SqlDialect dialect, Action<long, string> progress, CancellationToken cancellationToken)
+    {
+        return EachAsync(after => ReadAsync(connection, dialect, LoadAsync, after, isCheck: false, cancellationToken), _ => { }, progress);
+
+        async Task<IReadOnlyList<StoredChain>> LoadAsync(IReadOnlyList<ChainOutline> outlines, CancellationToken token)
+        {
+            var written = await connection.QueryAsync(
+                $"SELECT approval_id, {JournalRows.Columns} FROM approval_audit_log WHERE approval_id {dialect.In("@ids")} ORDER BY approval_id, version",
+                new { ids = outlines.Select(outline => outline.Chain.ApprovalId).ToArray() }, row => (Id: row.GetGuid(0), Row: JournalRows.Read(row)), token);
+            var rows = written.ToLookup(row => row.Id, row => row.Row);
+            return [.. outlines.Select(outline => outline.Chain with { Rows = [.. rows[outline.Chain.ApprovalId]] })];
+        }
+    }
 
     private static async Task<ReadModelResult> EachAsync(Func<Guid, Task<Batch>> read, Action<ReadModelDifference> report, Action<long, string> progress)
     {
@@ -68,16 +87,19 @@ public static class ReadModel
 
     /// <summary>Compares the next approvals, and replaces their rows unless it is only a check.</summary>
     private static async Task<Batch> ReadAsync(
-        DbConnection connection, SqlDatabase database, Guid after, bool isCheck, CancellationToken cancellationToken)
+        DbConnection connection, SqlDialect dialect, ChainLoader load, Guid after, bool isCheck, CancellationToken cancellationToken)
     {
-        var tables = new ReadModelTables(database.Dialect);
-        var (chains, last) = await new ChainReader(database) { PageSize = 1_000 }.PageAsync(connection, after, cancellationToken);
+        var tables = new ReadModelTables(dialect);
+        var (outlines, last) = await new ChainIndex(connection, dialect).PageAsync(after, PageSize, cancellationToken);
+        var chains = await load(outlines, cancellationToken);
         var known = chains.Where(chain => chain.Head is null || chain.Rows.All(row => row.Payload is not null)).ToList();
         var (entries, differences) = (new List<PendingEntry>(), new List<ReadModelDifference>());
         foreach (var chain in known)
         {
             try
             {
+                if (chain.UnreadableVersion is { } version)
+                    throw new FormatException($"version {version} cannot be read through the akka_journal view");
                 if (chain.Rows.Count == 0 || chain.Rows.Any(row => row.Payload is null))
                     throw new FormatException("its audit log entries or their payloads are missing");
                 entries.Add(new PendingEntry(JournalReplay.Run(chain.ApprovalId, chain.Rows), CancellationToken.None));

@@ -38,7 +38,7 @@ internal sealed record Migration(int Version, string Name, string Sql)
 
         if (isFirstFormat)
         {
-            await ReadModel.ReplaceAsync(connection, database, _ => { }, progress ?? ((_, _) => { }), cancellationToken);
+            await ReadModel.ReplaceDuringMigrationAsync(connection, dialect, progress ?? ((_, _) => { }), cancellationToken);
             await SearchIndex.MarkRenewedAsync(connection, cancellationToken);
             await FirstFormat.RefuseVotesAsync(connection, dialect, cancellationToken);
         }

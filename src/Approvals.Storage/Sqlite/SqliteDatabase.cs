@@ -91,7 +91,7 @@ internal sealed class SqlitePool(SqliteWorkers reader, SqliteWorkers writer) : I
     public Task<T> TransactionAsync<T>(Func<DbConnection, Task<T>> work, CancellationToken cancellationToken) =>
         writer.RunAsync(session => session.Transaction(() => Completed(work(session.Connection))), cancellationToken);
 
-#pragma warning disable RS0030 // SQLite's calls have completed when they return, so this does not wait.
+#pragma warning disable RS0030 // SQLite's calls have completed when they return. Only a rebuild waits here, and it blocks a dedicated thread.
     private static T Completed<T>(Task<T> call) => call.GetAwaiter().GetResult();
 #pragma warning restore RS0030
 }

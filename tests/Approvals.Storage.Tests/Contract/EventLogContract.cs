@@ -1,3 +1,4 @@
+using Approvals.Application.Audit;
 using Approvals.Application.Changes;
 using Approvals.Application.Reading;
 using Approvals.Domain;
@@ -86,7 +87,8 @@ public abstract class EventLogContract : JournalContract
             .Select(approval => (approval.Id, ((int, string)?)(approval.Version, approval.HeadHash), approval.Version)).ToList();
         foreach (var pageSize in new[] { 1, 3, 100 })
         {
-            var chains = await new ChainReader(Services.GetRequiredService<SqlDatabase>()) { PageSize = pageSize }.ReadAsync(default).ToListAsync();
+            var reader = new ChainReader(Services.GetRequiredService<SqlDatabase>(), Services.GetRequiredService<IJournalRowReader>()) { PageSize = pageSize };
+            var chains = await reader.ReadAsync(default).ToListAsync();
             chains.Select(chain => (chain.ApprovalId, chain.Head, chain.Rows.Count)).ShouldBe(expected);
         }
     }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Approvals.Actors.Audit;
 using Approvals.Application;
 using Approvals.Application.Journal;
 using Approvals.Testing;
@@ -53,6 +54,7 @@ public abstract class Database : IAsyncDisposable
     public ServiceProvider Compose(TimeProvider? time = null, int queueCapacity = 8192) => new ServiceCollection()
         .AddSingleton(time ?? TimeProvider.System)
         .AddStorage(Options(queueCapacity))
+        .AddJournalViewReader()
         .BuildServiceProvider();
 
     public abstract ValueTask DisposeAsync();

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Text.Json;
+using Approvals.Actors.Audit;
 using Approvals.Application.Audit;
 using Approvals.Application.Changes;
 using Approvals.Application.Journal;
@@ -80,7 +81,7 @@ internal static class AuditCommand
     }
 
     internal static ServiceProvider Open(DatabaseOptions database) =>
-        new ServiceCollection().AddStorage(database).AddSingleton<JournalAudit>().BuildServiceProvider();
+        new ServiceCollection().AddStorage(database).AddJournalViewReader().AddSingleton<JournalAudit>().BuildServiceProvider();
 
     internal static async Task<int> ReportAsync(JournalAuditResult result, IReadOnlyList<string> rootFaults, TextWriter output)
     {

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Approvals.Actors.Audit;
 using Approvals.Storage;
 using Approvals.Storage.Maintenance;
 
@@ -14,7 +15,7 @@ internal static class RebuildCommand
         command.SetAction((parsed, cancellationToken) => context.RunAsync(async () =>
         {
             var isCheck = parsed.GetValue(check);
-            await using var services = new ServiceCollection().AddStorage(context.Settings.Database).BuildServiceProvider();
+            await using var services = new ServiceCollection().AddStorage(context.Settings.Database).AddJournalViewReader().BuildServiceProvider();
             void Report(ReadModelDifference found)
             {
                 context.Progress.Clear();
