@@ -23,6 +23,9 @@ public sealed class LiveService : IAsyncLifetime
     /// <summary>The port of the webhook endpoint <c>temporal</c>.</summary>
     public int TemporalPort { get; } = Ports.Free();
 
+    /// <summary>The server's SQLite database.</summary>
+    public string DatabaseFile => Path.Combine(directory, "data", "approvals.db");
+
     public static string Root { get; } = FindRoot();
 
     public async Task InitializeAsync()
