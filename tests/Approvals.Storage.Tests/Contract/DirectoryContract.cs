@@ -2,6 +2,7 @@ using Approvals.Application.People;
 using Approvals.Application.Scim;
 using Approvals.Domain.People;
 using Approvals.Domain.Principals;
+using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Contract;
@@ -178,7 +179,7 @@ public abstract class DirectoryContract : JournalContract
 
     private static DirectoryUser User(string name, string? externalId) => new()
     {
-        Id = Guid.CreateVersion7(),
+        Id = OrderedIds.Next(),
         Principal = Principal.User(name),
         ExternalId = externalId,
         PersonId = Guid.NewGuid(),
@@ -191,7 +192,7 @@ public abstract class DirectoryContract : JournalContract
 
     private static DirectoryGroup Group(string name, string? externalId) => new()
     {
-        Id = Guid.CreateVersion7(),
+        Id = OrderedIds.Next(),
         Principal = Principal.Group(name),
         ExternalId = externalId,
         DisplayName = char.ToUpperInvariant(name[0]) + name[1..],

@@ -18,7 +18,7 @@ public abstract class KeyContract : JournalContract
 
     private static NewApiKey New(string digest, IdempotencyKey? guard = null, DateTimeOffset? expiresAt = null) => new()
     {
-        Id = Guid.CreateVersion7(),
+        Id = OrderedIds.Next(),
         Digest = digest,
         Name = "ci",
         Prefix = "ak_abcde",
