@@ -180,7 +180,7 @@ public abstract class DirectoryContract : JournalContract
 
     private static DirectoryUser User(string name, string? externalId) => new()
     {
-        Id = Guid.CreateVersion7(),
+        Id = OrderedIds.Next(),
         Principal = Principal.User(name),
         ExternalId = externalId,
         PersonId = Guid.NewGuid(),
@@ -193,7 +193,7 @@ public abstract class DirectoryContract : JournalContract
 
     private static DirectoryGroup Group(string name, string? externalId) => new()
     {
-        Id = Guid.CreateVersion7(),
+        Id = OrderedIds.Next(),
         Principal = Principal.Group(name),
         ExternalId = externalId,
         DisplayName = char.ToUpperInvariant(name[0]) + name[1..],
