@@ -5,7 +5,6 @@ using Approvals.Domain;
 using Approvals.Domain.Context;
 using Approvals.Domain.Json;
 using Approvals.Web.Rendering;
-using Approvals.Web.Review;
 
 namespace Approvals.Web.Facts;
 

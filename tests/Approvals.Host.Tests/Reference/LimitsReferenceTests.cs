@@ -1,10 +1,13 @@
 using System.Globalization;
 using System.Reflection;
+using Approvals.Api;
 using Approvals.Channels;
 using Approvals.Domain;
 using Approvals.Host.Tests.EndToEnd;
+using Approvals.Http.Binding;
 using Approvals.Storage;
 using Approvals.Testing;
+using Approvals.Web;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
@@ -15,7 +18,11 @@ namespace Approvals.Host.Tests.Reference;
 [Trait("Tier", "Lint")]
 public sealed class LimitsReferenceTests
 {
-    private static readonly Type[] Types = [.. new[] { typeof(Limits), typeof(DatabaseOptions), typeof(ChannelsOptions), typeof(Program) }.SelectMany(type => type.Assembly.GetTypes())];
+    private static readonly Type[] Types =
+    [
+        .. new[] { typeof(Limits), typeof(DatabaseOptions), typeof(ChannelsOptions), typeof(BodyReader), typeof(ApiSetup), typeof(UiSetup), typeof(Program) }
+            .SelectMany(type => type.Assembly.GetTypes()),
+    ];
 
     [Fact]
     public async Task Page_is_up_to_date()
