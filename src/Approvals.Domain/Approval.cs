@@ -26,8 +26,8 @@ public abstract record Approval
     /// <summary>Who the requester is under any name; null for a service, and if only the name is known.</summary>
     public Guid? RequesterPerson { get; init; }
 
-    /// <summary>Who has acted with a credential that showed a name of somebody else. After the decision it stays only in what was approved, because that can serve a later run.</summary>
-    public IReadOnlyList<SharedName> SharedNames { get; init; } = [];
+    /// <summary>Each actor under every alias that their credential showed. After the decision, only an approved request keeps them, because it can cover a later run.</summary>
+    public IReadOnlyList<Participant> Aliases { get; init; } = [];
 
     /// <summary>How many events the approval has had.</summary>
     public required int Version { get; init; }

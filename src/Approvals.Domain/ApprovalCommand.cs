@@ -146,12 +146,8 @@ public abstract record ApprovalCommand
         /// <summary>The <see cref="CallTarget"/> of the request.</summary>
         public string? Target { get; init; }
 
-        /// <summary>Every name of the person who started what asks; empty if nobody is known.</summary>
-        public IReadOnlyList<Principal> StarterNames { get; init; } = [];
-
-        /// <summary>That person, with those who may be other accounts of theirs; null if only a name is known.</summary>
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-        public Person? Starter { get; init; }
+        /// <summary>The users who started the run, under each of their names. Only the first has a <see cref="Participant.Person"/>.</summary>
+        public IReadOnlyList<Participant> Starters { get; init; } = [];
 
         /// <summary>Those who granted it and, as far as is known, may not decide any more.</summary>
         public IReadOnlyList<Principal> WithoutSay { get; init; } = [];

@@ -90,7 +90,7 @@ public sealed record ApprovalSnapshot
         Revision = approval.Revision,
         Stage = approval.Stage,
         RequesterPerson = approval.RequesterPerson,
-        SharedNames = approval.SharedNames.Count > 0 ? approval.SharedNames : null,
+        SharedNames = approval.Aliases.Count > 0 ? [.. approval.Aliases.Select(alias => new SharedName(alias.Id!.Value, alias.Name))] : null,
         Votes = approval.Votes,
         RetractedBy = approval.RetractedBy,
         Delegations = approval.Delegations,
@@ -156,7 +156,7 @@ public sealed record ApprovalSnapshot
         {
             Stage = Stage,
             RequesterPerson = RequesterPerson,
-            SharedNames = SharedNames ?? [],
+            Aliases = SharedNames?.Select(shared => new Participant(shared.Name, shared.ShownBy)).ToArray() ?? [],
             Votes = votes,
             RetractedBy = RetractedBy,
             Delegations = delegations,
@@ -176,4 +176,7 @@ public sealed record ApprovalSnapshot
     private (IReadOnlyList<Vote> Votes, IReadOnlyList<Delegation> Delegations) WithRemarks(Remarks remarks) => (
         [.. Votes.Zip(remarks.Votes, (vote, remark) => vote with { Reason = remark.Reason, Comment = remark.Comment, Inputs = remark.Inputs })],
         [.. Delegations.Zip(remarks.Delegations, (delegation, reason) => delegation with { Reason = reason })]);
+
+    /// <summary>The stored form of an entry in <see cref="Approval.Aliases"/>.</summary>
+    public sealed record SharedName(Guid ShownBy, Principal Name);
 }

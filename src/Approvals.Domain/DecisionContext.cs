@@ -64,7 +64,7 @@ internal sealed class DecisionContext(Guid id, Approval? approval, DateTimeOffse
             CommandId = source,
             Person = person?.Id,
             // Only where it keeps somebody from voting, because a name in the event of an erasure could never be erased.
-            SharedNames = raised is ApprovalEvent.Requested or ApprovalEvent.VoteCast or ApprovalEvent.Delegated ? person?.SharedNames : null,
+            Aliases = raised is ApprovalEvent.Requested or ApprovalEvent.VoteCast or ApprovalEvent.Delegated ? person?.CredentialAliases : null,
         };
         Approval = Evolver.Evolve(Approval, recorded);
         events.Add(recorded);

@@ -37,7 +37,7 @@ public static class Eraser
             Votes = [.. approval.Votes.Select(vote => vote with { Reason = null, Comment = null, Inputs = null })],
             Delegations = [.. approval.Delegations.Select(delegation => delegation with { Reason = null })],
             Comments = [],
-            SharedNames = [],
+            Aliases = [],
         };
         if (bare is Approval.Decided decided)
         {

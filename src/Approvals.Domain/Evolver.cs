@@ -62,8 +62,8 @@ public static class Evolver
             ApprovalEvent.Erased erased => Eraser.Erase(Known(approval), erased),
             _ => throw new InvalidOperationException($"Unsupported event type: {recorded.Event.GetType().Name}."),
         };
-        if (next is Approval.Pending && recorded is { Person: { } actor, SharedNames: { } shown })
-            next = next with { SharedNames = [.. next.SharedNames.Union(shown.Select(name => new SharedName(actor, name)))] };
+        if (next is Approval.Pending && recorded is { Person: { } actor, Aliases: { } shown })
+            next = next with { Aliases = [.. next.Aliases.Union(shown.Select(name => new Participant(name, actor)))] };
         return next with
         {
             Version = recorded.Version,
@@ -132,7 +132,7 @@ public static class Evolver
         Id = approval.Id,
         Request = approval.Request,
         RequesterPerson = approval.RequesterPerson,
-        SharedNames = decided.Outcome == Outcome.Approved ? approval.SharedNames : [],
+        Aliases = decided.Outcome == Outcome.Approved ? approval.Aliases : [],
         Version = recorded.Version,
         Revision = approval.Revision,
         Stage = approval.Stage,

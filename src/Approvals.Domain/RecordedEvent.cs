@@ -31,7 +31,7 @@ public sealed record RecordedEvent
     public Guid? Person { get; init; }
 
     /// <summary>The names of other people that the actor's credential showed. Null if there were none.</summary>
-    public IReadOnlyList<Principal>? SharedNames { get; init; }
+    public IReadOnlyList<Principal>? Aliases { get; init; }
 
     /// <summary>
     /// Identifies repeats of the command that caused the event; the state keeps it for some seconds. It is not written to the journal, because it

@@ -58,7 +58,7 @@ public sealed class MemoryPersonStore(Func<DateTimeOffset> now) : IPersonStore
             people[found.Id] = found with { Names = [.. found.Names, .. changes.Begun] };
         }
 
-        return Task.FromResult<IReadOnlyList<Person>>([.. others.Prepend(found.Id).Select(id => WithNamesakes(people[id]))]);
+        return Task.FromResult<IReadOnlyList<Person>>([.. others.Prepend(found.Id).Select(id => WithAliases(people[id]))]);
     }
 
     public Task<Versioned<PersonAccess>> LoadAsync(PersonQuery query, CancellationToken cancellationToken)
@@ -71,7 +71,7 @@ public sealed class MemoryPersonStore(Func<DateTimeOffset> now) : IPersonStore
         var credentials = new Dictionary<Principal, KnownPerson>();
         if (SignedOut.TryGetValue(SignOuts.DigestOf(query.Name), out var at))
             credentials[query.Name] = new KnownPerson(SignOuts.RightsAfter(at), TimeSpan.Zero, at);
-        return Task.FromResult(new Versioned<PersonAccess>(token, new(found is null ? null : WithNamesakes(found), DirectoryGroups.GetValueOrDefault(query.Name), credentials)));
+        return Task.FromResult(new Versioned<PersonAccess>(token, new(found is null ? null : WithAliases(found), DirectoryGroups.GetValueOrDefault(query.Name), credentials)));
     }
 
     public void Deactivate(Guid id)
@@ -82,13 +82,13 @@ public sealed class MemoryPersonStore(Func<DateTimeOffset> now) : IPersonStore
 
     public Task<Person?> EraseAsync(Guid id, CancellationToken cancellationToken) => throw new NotSupportedException();
 
-    private Person WithNamesakes(Person person)
+    private Person WithAliases(Person person)
     {
-        Namesake[] namesakes = [.. from own in person.Names
+        Alias[] aliases = [.. from own in person.Names
                                    from other in people.Values
                                    from held in other.Names
                                    where other.Id != person.Id && held.Name == own.Name
-                                   select new Namesake(other.Id, own.Name, (held.Since < own.Since ? held.Until : own.Until) ?? now())];
-        return namesakes.Length == 0 ? person : person with { Namesakes = namesakes };
+                                   select new Alias(other.Id, own.Name, (held.Since < own.Since ? held.Until : own.Until) ?? now())];
+        return aliases.Length == 0 ? person : person with { Aliases = aliases };
     }
 }

@@ -9,6 +9,8 @@ using Approvals.Actors.Messages;
 using Approvals.Domain;
 using Approvals.Domain.Comments;
 using Approvals.Domain.Json;
+using Approvals.Domain.People;
+using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 
 namespace Approvals.Actors.Serialization;
@@ -181,6 +183,24 @@ internal sealed record ReplyOnWire(Guid Id)
     public bool? Omitted { get; init; }
 }
 
+/// <summary>The format <c>use-allowance.1</c> has the starters' names and the first starter's person as separate members.</summary>
+internal sealed class UseAllowanceConverter : JsonConverter<ApprovalCommand.UseAllowance>
+{
+    public override ApprovalCommand.UseAllowance Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
+    {
+        var wire = JsonSerializer.Deserialize(ref reader, WireJson.Compact.UseAllowanceMembers)!;
+        var starters = wire.StarterNames.Select((name, index) => Participant.Of(name, index == 0 ? wire.Starter : null));
+        return new(wire.Caller, wire.By, wire.Call) { Target = wire.Target, Starters = [.. starters], WithoutSay = wire.WithoutSay, Key = wire.Key };
+    }
+
+    public override void Write(Utf8JsonWriter writer, ApprovalCommand.UseAllowance value, JsonSerializerOptions options) => JsonSerializer.Serialize(
+        writer,
+        new Members(value.Caller, value.By, value.Call, value.Target, [.. value.Starters.Select(starter => starter.Name)], value.Starters is [var first, ..] ? first.Person : null, value.WithoutSay, value.Key),
+        WireJson.Compact.UseAllowanceMembers);
+
+    internal sealed record Members(Caller Caller, Guid By, string Call, string? Target, IReadOnlyList<Principal> StarterNames, Person? Starter, IReadOnlyList<Principal> WithoutSay, IdempotencyKey? Key);
+}
+
 /// <summary>
 /// The JSON formats of the messages between nodes. Nodes of different versions exchange messages, so golden files contain every format.
 /// </summary>
@@ -189,7 +209,7 @@ internal sealed record ReplyOnWire(Guid Id)
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     IgnoreReadOnlyProperties = true,
     UseStringEnumConverter = true,
-    Converters = [typeof(UtcJsonConverter)])]
+    Converters = [typeof(UtcJsonConverter), typeof(UseAllowanceConverter)])]
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.Create>), TypeInfoPropertyName = "CreateOnWire")]
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.CastVote>), TypeInfoPropertyName = "CastVoteOnWire")]
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.RetractVote>), TypeInfoPropertyName = "RetractVoteOnWire")]
@@ -206,6 +226,7 @@ internal sealed record ReplyOnWire(Guid Id)
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.EndAllowance>), TypeInfoPropertyName = "EndAllowanceOnWire")]
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.Erase>), TypeInfoPropertyName = "EraseOnWire")]
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.RunDueTimers>), TypeInfoPropertyName = "WakeOnWire")]
+[JsonSerializable(typeof(UseAllowanceConverter.Members), TypeInfoPropertyName = "UseAllowanceMembers")]
 [JsonSerializable(typeof(ReplyOnWire))]
 [JsonSerializable(typeof(CommandFailed))]
 [JsonSerializable(typeof(ApprovalChanged))]

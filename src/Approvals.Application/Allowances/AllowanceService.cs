@@ -24,20 +24,12 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
     {
         if (CoveredCall.Of(create.Request) is not { } call)
             return null;
-        var starter = await StarterOfAsync(create.Request, create.Caller, cancellationToken).ConfigureAwait(false);
-        var target = CallTarget.Of(create.Request);
+        var command = await CommandForAsync(create.Request, create.Caller, id, call, cancellationToken).ConfigureAwait(false);
         var candidates = await allowances.CoveringAsync(call, create.Key?.Scope, cancellationToken).ConfigureAwait(false);
         // The entity compares the targets too, but during a rolling upgrade it may run on a node that does not.
-        foreach (var approval in candidates.Where(candidate => CallTarget.Of(candidate.Request) == target))
+        foreach (var approval in candidates.Where(candidate => CallTarget.Of(candidate.Request) == command.Target))
         {
-            var use = new ApprovalCommand.UseAllowance(create.Caller, id, call)
-            {
-                Target = target,
-                Key = create.Key,
-                StarterNames = NamesOf(create.Request, starter),
-                Starter = starter,
-                WithoutSay = await WithoutSayAsync(approval, cancellationToken).ConfigureAwait(false),
-            };
+            var use = command with { Key = create.Key, WithoutSay = await WithoutSayAsync(approval, cancellationToken).ConfigureAwait(false) };
             // One that another request has used up meanwhile refuses, and the next one is asked.
             // The command is not canceled with the caller, because it could still commit a use for which no approval would be created.
             cancellationToken.ThrowIfCancellationRequested();
@@ -53,16 +45,10 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
     {
         if (CoveredCall.Of(minimum.Restrict(request)) is not { } call)
             return false;
-        var starter = await StarterOfAsync(request, null, cancellationToken).ConfigureAwait(false);
+        var command = await CommandForAsync(request, null, Guid.Empty, call, cancellationToken).ConfigureAwait(false);
         foreach (var approval in await allowances.CoveringAsync(call, null, cancellationToken).ConfigureAwait(false))
         {
-            var use = new ApprovalCommand.UseAllowance(new Caller(request.Requester, [], Roles.Requester), Guid.Empty, call)
-            {
-                Target = CallTarget.Of(request),
-                StarterNames = NamesOf(request, starter),
-                Starter = starter,
-                WithoutSay = await WithoutSayAsync(approval, cancellationToken).ConfigureAwait(false),
-            };
+            var use = command with { WithoutSay = await WithoutSayAsync(approval, cancellationToken).ConfigureAwait(false) };
             // The database has compared its time with the end already.
             if (Decider.Decide(approval.Id, approval, use, approval.UpdatedAt).Refusal is null)
                 return true;
@@ -146,23 +132,22 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
         var request = minimum.Restrict(waiting.Request);
         if (CoveredCall.Of(request) is not { } call || minimum.Violation(request) is not null)
             return null;
-        var starter = await StarterOfAsync(request, null, cancellationToken).ConfigureAwait(false);
-        return new ApprovalCommand.UseAllowance(new Caller(request.Requester, [], Roles.Requester), waiting.Id, call)
-        {
-            Target = CallTarget.Of(request),
-            StarterNames = NamesOf(request, starter),
-            Starter = starter,
-        };
+        return await CommandForAsync(request, null, waiting.Id, call, cancellationToken).ConfigureAwait(false);
     }
 
-    /// <summary>A person who asks is taken as their credential shows them, because only it knows the names that they share with others.</summary>
-    private async Task<Person?> StarterOfAsync(ApprovalRequest request, Caller? requester, CancellationToken cancellationToken) =>
-        request.StartedBy is not { } name ? null
-        : requester is { Person: { } own } && requester.Is(name) ? own
-        : await people.FindAsync(name, cancellationToken).ConfigureAwait(false);
+    /// <param name="requester">The authenticated requester, if available. Only the requester's credential has all of their aliases.</param>
+    private async Task<ApprovalCommand.UseAllowance> CommandForAsync(ApprovalRequest request, Caller? requester, Guid id, string call, CancellationToken cancellationToken)
+    {
+        IReadOnlyList<Participant> starters = [];
+        if (request.StartedBy is { } name)
+        {
+            var person = requester is { Person: { } own } && requester.Is(name) ? own : await people.FindAsync(name, cancellationToken).ConfigureAwait(false);
+            var otherNames = (person?.Names ?? []).Select(held => held.Name).Concat(request.OtherStarters ?? []).Except([name]);
+            starters = [Participant.Of(name, person), .. otherNames.Select(other => new Participant(other))];
+        }
 
-    private static IReadOnlyList<Principal> NamesOf(ApprovalRequest request, Person? starter) =>
-        request.StartedBy is not { } name ? [] : [.. (starter?.Names ?? []).Select(held => held.Name).Append(name).Union(request.StarterNames ?? [])];
+        return new(requester ?? new Caller(request.Requester, [], Roles.Requester), id, call) { Target = CallTarget.Of(request), Starters = starters };
+    }
 
     private Task<IReadOnlyList<Principal>> WithoutSayAsync(Approval approval, CancellationToken cancellationToken) => WithoutSayAsync(approval, [], cancellationToken);
 

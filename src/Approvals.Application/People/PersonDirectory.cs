@@ -18,7 +18,7 @@ public sealed class PersonDirectory(IPersonStore store, AccessCache cache)
 
     /// <summary>Stores the person and the names that a credential shows for the first time.</summary>
     /// <param name="known">The result of <paramref name="query"/> before this call.</param>
-    /// <returns>The result of the query afterward, including the names that the credential shares with other people.</returns>
+    /// <returns>The result of the query afterward, including the aliases that the credential shows.</returns>
     public async ValueTask<PersonAccess> IdentifyAsync(ShownPerson claims, PersonQuery query, PersonAccess known, CancellationToken cancellationToken)
     {
         if (query.Subject is null || (known.Person is { } current && claims.Names.All(current.NamesNow.Contains)))
@@ -33,7 +33,7 @@ public sealed class PersonDirectory(IPersonStore store, AccessCache cache)
             person = access.Person ?? recorded[0];
         }
 
-        return access with { Person = await WithSharedNamesAsync(person, claims, cancellationToken) };
+        return access with { Person = await WithCredentialAliasesAsync(person, claims, cancellationToken) };
     }
 
     /// <summary>Removes the links between a person's names, unless a pending approval needs them. Call this as the last step of an erasure.</summary>
@@ -60,20 +60,14 @@ public sealed class PersonDirectory(IPersonStore store, AccessCache cache)
     }
 
     /// <summary>A credential that shows another person's name may be a second account of that person, or of an earlier holder of the name.</summary>
-    private async ValueTask<Person> WithSharedNamesAsync(Person person, ShownPerson claims, CancellationToken cancellationToken)
+    private async ValueTask<Person> WithCredentialAliasesAsync(Person person, ShownPerson claims, CancellationToken cancellationToken)
     {
-        var shared = person;
         foreach (var name in claims.Names.Except(person.NamesNow))
         {
-            if (await FindAsync(name, cancellationToken) is not { } holder || holder.Id == person.Id)
-                continue;
-            shared = shared with
-            {
-                Namesakes = [.. shared.Namesakes ?? [], new Namesake(holder.Id, name, DateTimeOffset.MaxValue), .. holder.Namesakes?.Where(earlier => earlier.Name == name) ?? []],
-                SharedNames = [.. shared.SharedNames ?? [], name],
-            };
+            if (await FindAsync(name, cancellationToken) is { } holder && holder.Id != person.Id)
+                person = person with { Aliases = [.. person.Aliases ?? [], new Alias(holder.Id, name, DateTimeOffset.MaxValue), .. holder.Aliases?.Where(earlier => earlier.Name == name) ?? []] };
         }
 
-        return shared;
+        return person;
     }
 }

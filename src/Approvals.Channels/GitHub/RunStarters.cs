@@ -18,7 +18,7 @@ public sealed class RunStarters(GitHubOptions options, PersonDirectory people)
             return false;
         foreach (var starter in Of(AccountsOf(run)))
         {
-            if (approval.MayBeApprovedBy(starter, await people.FindAsync(starter, cancellationToken)))
+            if (approval.MayBeApprovedBy(Participant.Of(starter, await people.FindAsync(starter, cancellationToken))))
                 return true;
         }
 

@@ -40,7 +40,7 @@ internal static class AllowanceRules
             return GuardResult.Refused(RefusalCode.Forbidden, "An approver who granted the allowance no longer has permission to vote.");
         }
 
-        if (command.StarterNames.Any(name => approval.MayBeApprovedBy(name, command.Starter)))
+        if (command.Starters.Any(approval.MayBeApprovedBy))
             return GuardResult.Refused(RefusalCode.SelfApproval, "An allowance does not cover requests initiated by a user who granted it.");
         if (allowance.UseFor(command.By, command.Key?.Scope) is not null)
             return GuardResult.Done;

@@ -1,4 +1,4 @@
-using Approvals.Domain.Principals;
+using Approvals.Domain.People;
 using Approvals.Domain.Timers;
 using Approvals.Domain.Voting;
 
@@ -15,10 +15,9 @@ public static class WaitingRequestRules
     {
         var context = new DecisionContext(waiting.Id, waiting, now, Guid.Empty);
         TimerRules.ApplyDue(context);
-        if (context.Approval is not Approval.Pending pending || pending.Votes.Any(vote => vote.Verdict == Verdict.Reject)
-            || HasAnotherRequester(granting, pending) || WasStartedByGranter(granting, pending))
+        if (context.Approval is not Approval.Pending pending || pending.Votes.Any(vote => vote.Verdict == Verdict.Reject) || HasAnotherRequester(granting, pending))
             return null;
-        var counted = Decider.Decide(granting.Id, granting, use with { StarterNames = [.. use.StarterNames.Union(RecordedStarterNames(pending))] }, now);
+        var counted = Decider.Decide(granting.Id, granting, use with { Starters = [.. use.Starters, .. RecordedStarters(pending)] }, now);
         if (counted is not { Refusal: null, Changed: true })
             return null;
         context.NotAfter = pending.Deadline;
@@ -30,13 +29,12 @@ public static class WaitingRequestRules
     private static bool HasAnotherRequester(Approval granting, Approval waiting) =>
         granting.RequesterPerson is { } person && waiting.RequesterPerson is { } other && person != other;
 
-    /// <summary>Compares person IDs, because the initiator's name may have passed to another person while the request was waiting.</summary>
-    private static bool WasStartedByGranter(Approval granting, Approval waiting) =>
-        StarterOf(waiting) is { } starter && granting.Votes.Any(vote => vote.Verdict == Verdict.Approve && vote.Person == starter);
-
-    /// <summary>The requester's credential is unavailable after the create, so the names that the create recorded replace it.</summary>
-    private static IEnumerable<Principal> RecordedStarterNames(Approval waiting) =>
-        waiting.SharedNames.Where(shared => shared.ShownBy == StarterOf(waiting)).Select(shared => shared.Name).Concat(waiting.Request.StarterNames ?? []);
-
-    private static Guid? StarterOf(Approval waiting) => waiting.Request.Initiator is null ? waiting.RequesterPerson : waiting.Request.InitiatorPerson;
+    /// <summary>The starters as the create recorded them. The requester's credential is unavailable by now, and the starter's name may have passed to another person.</summary>
+    private static IEnumerable<Participant> RecordedStarters(Approval waiting)
+    {
+        var request = waiting.Request;
+        Participant starter = request.Initiator is { } initiator ? new(initiator, request.InitiatorPerson) : new(request.Requester, waiting.RequesterPerson);
+        var others = (request.OtherStarters ?? []).Select(name => new Participant(name));
+        return starter.Id is null ? others : [starter, .. waiting.Aliases.Where(alias => alias.Id == starter.Id), .. others];
+    }
 }

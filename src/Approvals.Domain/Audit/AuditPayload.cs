@@ -22,7 +22,7 @@ public sealed record AuditPayload(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Guid? Person { get; init; }
 
-    /// <inheritdoc cref="RecordedEvent.SharedNames"/>
+    /// <inheritdoc cref="RecordedEvent.Aliases"/>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<Principal>? SharedNames { get; init; }
 }

@@ -12,7 +12,7 @@ public static class EventCodec
         var type = EventTypes.NameOf(recorded.Event);
         var body = new RawJson(JsonSerializer.Serialize(recorded.Event, EventTypes.JsonOf(type)));
         return JsonSerializer.Serialize(
-            new AuditPayload(type, recorded.Actor, recorded.Channel, recorded.Address, recorded.Key, salt, body) { Person = recorded.Person, SharedNames = recorded.SharedNames },
+            new AuditPayload(type, recorded.Actor, recorded.Channel, recorded.Address, recorded.Key, salt, body) { Person = recorded.Person, SharedNames = recorded.Aliases },
             DomainJson.Compact.AuditPayload);
     }
 
@@ -35,7 +35,7 @@ public static class EventCodec
             Key = kept.Key,
             Event = body,
             Person = kept.Person,
-            SharedNames = kept.SharedNames,
+            Aliases = kept.SharedNames,
         };
     }
 

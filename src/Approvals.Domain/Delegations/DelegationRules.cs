@@ -91,7 +91,7 @@ internal static class DelegationRules
         {
             { To.IsUser: false } => "You can delegate only to a user (user:NAME).",
             { ToPerson.IsActive: false } => $"The name {command.To} no longer belongs to any user. Choose another delegate.",
-            _ when to == self || command.Caller.MayBe(command.To, approval.CreatedAt, command.ToPerson?.Id) => "You cannot delegate your vote to yourself.",
+            _ when to == self || command.Caller.Participant.MayBe(standIn.Participant, approval.CreatedAt) => "You cannot delegate your vote to yourself.",
             _ when approval.KeepsFromDeciding(standIn) =>
                 approval.MayBeRequester(standIn) ? "You cannot delegate a vote to the requester." : "You cannot delegate a vote to the initiator.",
             _ when approval.DelegationFrom(command.Caller) is { } existing => $"You have already delegated your vote to {existing.To}. Revoke that delegation first.",
@@ -109,8 +109,8 @@ internal static class DelegationRules
     private static bool LeadsTo(Approval approval, Caller standIn, Principal to, Caller caller)
     {
         var chain = DelegationChain.Of(approval);
-        return chain.Active.Where(delegation => standIn.MayBe(delegation.From, approval.CreatedAt, delegation.FromPerson)).Select(delegation => delegation.From)
-            .Append(to).Any(name => caller.MayBe(chain.HolderOf(name), approval.CreatedAt));
+        return chain.Active.Where(delegation => standIn.Participant.MayBe(new(delegation.From, delegation.FromPerson), approval.CreatedAt)).Select(delegation => delegation.From)
+            .Append(to).Any(name => caller.Participant.MayBe(new(chain.HolderOf(name)), approval.CreatedAt));
     }
 
     private static GuardResult? NothingToRevoke(DecisionContext context, Caller caller)

@@ -7,7 +7,7 @@ namespace Approvals.Domain.People;
 
 /// <summary>
 /// What a caller has done or may do in an approval, under whatever name. Nothing else compares the names of an approval with a caller. What forbids is asked with
-/// <see cref="Caller.MayBe"/>, and what permits with <see cref="Caller.Is(Principal, DateTimeOffset?, Guid?)"/>.
+/// <see cref="Participant.MayBe"/>, and what permits with <see cref="Caller.Is(Principal, DateTimeOffset?, Guid?)"/>.
 /// </summary>
 public static class Participation
 {
@@ -15,7 +15,7 @@ public static class Participation
     public static bool IsRequester(this Approval approval, Caller caller) => caller.Is(approval.Request.Requester, approval.CreatedAt, approval.RequesterPerson);
 
     /// <summary>True if the caller may have asked.</summary>
-    public static bool MayBeRequester(this Approval approval, Caller caller) => approval.MayBe(caller, approval.Request.Requester, approval.RequesterPerson);
+    public static bool MayBeRequester(this Approval approval, Caller caller) => approval.MayBe(caller.Participant, new(approval.Request.Requester, approval.RequesterPerson));
 
     /// <summary>True if the caller started the program that asked.</summary>
     public static bool IsInitiator(this Approval approval, Caller caller) => approval.Request.Initiator is { } initiator && caller.Is(initiator, approval.CreatedAt);
@@ -23,21 +23,17 @@ public static class Participation
     /// <summary>True if the caller may have asked, or started what asked, and the request does not allow self-approval.</summary>
     public static bool KeepsFromDeciding(this Approval approval, Caller caller) => !approval.Request.AllowSelfApproval
         && (approval.MayBeRequester(caller)
-            || (approval.Request.Initiator is { } initiator && approval.MayBe(caller, initiator, approval.Request.InitiatorPerson))
-            || approval.Request.StarterNames?.Any(name => caller.MayBe(name, approval.CreatedAt)) == true);
+            || (approval.Request.Initiator is { } initiator && approval.MayBe(caller.Participant, new(initiator, approval.Request.InitiatorPerson)))
+            || approval.Request.OtherStarters?.Any(name => approval.MayBe(caller.Participant, new(name))) == true);
 
     /// <summary>True if this person may be one of those who approved, by an override, an allowance or a vote; by a vote also with another account.</summary>
-    /// <param name="person">Null if only the name is known.</param>
-    public static bool MayBeApprovedBy(this Approval.Decided approval, Principal name, Person? person)
-    {
-        var somebody = new Caller(name, [], Roles.None) { Person = person };
-        return approval.Decision.By.Any(by => somebody.MayBe(by, approval.CreatedAt))
-            || approval.Votes.Any(vote => vote.Verdict == Verdict.Approve && approval.MayBe(somebody, vote.By, vote.Person));
-    }
+    public static bool MayBeApprovedBy(this Approval.Decided approval, Participant participant) =>
+        approval.Decision.By.Any(by => approval.MayBe(participant, new(by)))
+        || approval.Votes.Any(vote => vote.Verdict == Verdict.Approve && approval.MayBe(participant, new(vote.By, vote.Person)));
 
     /// <summary>The standing vote because of which the caller does not vote; null if there is none.</summary>
     public static Vote? VoteOf(this Approval approval, Caller caller) =>
-        approval.Votes.FirstOrDefault(vote => approval.MayBe(caller, vote.By, vote.Person)) ?? approval.VoteOf(caller.Self);
+        approval.Votes.FirstOrDefault(vote => approval.MayBe(caller.Participant, new(vote.By, vote.Person))) ?? approval.VoteOf(caller.Self);
 
     /// <summary>The standing vote that the caller may repeat and retract; null if there is none. That of a predecessor with the same name is not theirs.</summary>
     public static Vote? OwnVoteOf(this Approval approval, Caller caller) =>
@@ -52,7 +48,7 @@ public static class Participation
 
     /// <summary>The active delegation because of which the caller does not vote; null if there is none.</summary>
     public static Delegation? DelegationFrom(this Approval approval, Caller caller) =>
-        approval.Delegations.FirstOrDefault(delegation => delegation.IsActive && approval.MayBe(caller, delegation.From, delegation.FromPerson))
+        approval.Delegations.FirstOrDefault(delegation => delegation.IsActive && approval.MayBe(caller.Participant, new(delegation.From, delegation.FromPerson)))
         ?? approval.DelegationFrom(caller.Self);
 
     /// <summary>The active delegation that the caller may revoke; null if there is none.</summary>
@@ -71,7 +67,15 @@ public static class Participation
             ?? Eligibility.Named(approval).FirstOrDefault(name => name.IsUser && caller.Is(name, approval.CreatedAt))
             ?? caller.Name;
 
-    /// <summary>True if the caller may be somebody who has acted here. Only the approval knows which names of others that one's credential showed.</summary>
-    private static bool MayBe(this Approval approval, Caller caller, Principal name, Guid? person) => caller.MayBe(name, approval.CreatedAt, person)
-        || approval.SharedNames.Any(shared => shared.ShownBy == person && caller.MayBe(shared.Name, approval.CreatedAt));
+    /// <summary>Compares a participant with one that the approval has recorded, including the aliases that the recorded participant's credential showed.</summary>
+    private static bool MayBe(this Approval approval, Participant participant, Participant recorded)
+    {
+        foreach (var alias in approval.Aliases)
+        {
+            if (alias.Id == recorded.Id && participant.MayBe(alias, approval.CreatedAt))
+                return true;
+        }
+
+        return participant.MayBe(recorded, approval.CreatedAt);
+    }
 }

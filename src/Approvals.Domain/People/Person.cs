@@ -11,13 +11,13 @@ public sealed record Person(Guid Id, IReadOnlyList<HeldName> Names)
     /// <summary>False for somebody who has left: then no credential and no name gives them any right.</summary>
     public bool IsActive { get; init; } = true;
 
-    /// <summary>Null: no name went between this person and another.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public IReadOnlyList<Namesake>? Namesakes { get; init; }
+    /// <summary>Links to other accounts that had one of this person's names, or whose name the caller's credential shows. Null if there are none.</summary>
+    [JsonPropertyName("namesakes")]
+    public IReadOnlyList<Alias>? Aliases { get; init; }
 
-    /// <summary>The names of other people that the credential of this call shows. Null if there are none.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public IReadOnlyList<Principal>? SharedNames { get; init; }
+    /// <summary>The aliases that the caller's credential shows, or null if there are none. Older nodes read them from messages.</summary>
+    [JsonPropertyName("sharedNames")]
+    public IReadOnlyList<Principal>? CredentialAliases => Aliases?.Where(alias => alias.IsInCredential).Select(alias => alias.Name).ToList() is [_, ..] names ? names : null;
 
     /// <summary>The names that are the person's now.</summary>
     [JsonIgnore]
@@ -27,9 +27,6 @@ public sealed record Person(Guid Id, IReadOnlyList<HeldName> Names)
     public bool Holds(Principal name, DateTimeOffset at) =>
         Names.Any(held => held.Name == name && held.Until is null) && Names.Any(held => held.Name == name && held.Since <= at && !(held.Until <= at));
 
-    /// <summary>What the person may not do, because somebody with this name did it: the name is theirs now, was at some time since, or is in their credential.</summary>
-    public bool HasHeld(Principal name, DateTimeOffset since) => Names.Any(held => held.Name == name && !(held.Until <= since)) || SharedNames?.Contains(name) == true;
-
-    /// <summary>The same for what somebody did under whatever name: it is this person, or both have had one name since.</summary>
-    public bool MayBe(Guid? person, DateTimeOffset since) => Id == person || Namesakes?.Any(other => other.Person == person && other.Until > since) == true;
+    /// <summary>True if the name is the person's now, or was at any time after <paramref name="since"/>.</summary>
+    public bool HasHeld(Principal name, DateTimeOffset since) => Names.Any(held => held.Name == name && !(held.Until <= since));
 }

@@ -55,7 +55,7 @@ public static class PersonEraser
         ContextHash = request.ContextHash,
         Requester = request.Requester,
         Initiator = request.Initiator,
-        StarterNames = request.StarterNames,
+        OtherStarters = request.OtherStarters,
         Policy = request.Policy,
         ValidForMs = request.ValidForMs,
         Allowance = request.Allowance,

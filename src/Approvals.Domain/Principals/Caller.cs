@@ -25,6 +25,9 @@ public sealed record Caller(Principal Self, IReadOnlyCollection<Principal> Group
     /// <summary>Who the caller is under all their names. Null for a service, and for a person of whom only this name is known.</summary>
     public Person? Person { get; init; }
 
+    [JsonIgnore]
+    public Participant Participant => Participant.Of(Self, Person);
+
     /// <summary>True if the caller has at least one of these roles.</summary>
     public bool Is(Roles role) => (Roles & role) != Roles.None;
 
@@ -44,14 +47,6 @@ public sealed record Caller(Principal Self, IReadOnlyCollection<Principal> Group
         Person is null ? principal == Self
         : person is { } recorded ? recorded == Person.Id
         : at is { } then ? Person.Holds(principal, then) : Person.NamesNow.Contains(principal);
-
-    /// <summary>
-    /// Asked before something is forbidden because somebody did something else. True if the caller may be this principal, under any name that was theirs since.
-    /// </summary>
-    /// <param name="since">When the name may have been written first.</param>
-    /// <param name="person">The <see cref="People.Person.Id"/> that was recorded with the name.</param>
-    public bool MayBe(Principal principal, DateTimeOffset since, Guid? person = null) =>
-        principal == Self || (Person is { } known && (known.MayBe(person, since) || known.HasHeld(principal, since)));
 
     /// <summary>True if the caller is this principal, or belongs to this group now.</summary>
     /// <param name="at">As for <see cref="Is(Principal, DateTimeOffset?, Guid?)"/>.</param>

@@ -49,9 +49,10 @@ public sealed record ApprovalRequest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Guid? InitiatorPerson { get; init; }
 
-    /// <summary>Other users who started the run, and the requester's and initiator's aliases that the request lists as approvers. Null: none.</summary>
+    /// <summary>Other users who started the run, and the requester's and initiator's other names that the request lists as approvers. Null: none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public IReadOnlyList<Principal>? StarterNames { get; init; }
+    [JsonPropertyName("starterNames")]
+    public IReadOnlyList<Principal>? OtherStarters { get; init; }
 
     /// <summary>The named policy that set the rules; null if the requester chose them.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -149,5 +150,5 @@ public sealed record ApprovalRequest
     public bool KeepsFromDeciding(Principal principal) => KeepsFromDeciding(principal.Text);
 
     /// <inheritdoc cref="KeepsFromDeciding(Principal)"/>
-    public bool KeepsFromDeciding(string principal) => !AllowSelfApproval && (principal == Requester.Text || principal == Initiator?.Text || StarterNames?.Any(name => name.Text == principal) == true);
+    public bool KeepsFromDeciding(string principal) => !AllowSelfApproval && (principal == Requester.Text || principal == Initiator?.Text || OtherStarters?.Any(name => name.Text == principal) == true);
 }

@@ -30,7 +30,7 @@ public static class CreateRequestValidator
         var errors = new ValidationErrors();
         CheckTexts(errors, draft);
         var request = Read(errors, draft, requester, defaults) with { Policy = policy, Initiator = InitiatorOf(errors, draft, requester, starters) };
-        request = request with { StarterNames = starters?.OtherNamesIn(request), InitiatorPerson = request.Initiator is null ? null : starters?.Initiator?.Id };
+        request = request with { OtherStarters = starters?.OtherNamesIn(request), InitiatorPerson = request.Initiator is null ? null : starters?.Initiator?.Id };
         if (hasOwnHighlights && request.ContextHash.Length > 0)
             HighlightSpecReader.CheckValues(errors, request.Highlights ?? [], request.Context);
         CheckWhole(errors, draft, request);

@@ -14,9 +14,9 @@ public sealed record Starters(Caller Requester, Person? Initiator)
     public bool IsRequester(Principal initiator) => Requester.Is(initiator);
 
     /// <summary>The names besides the requester and the initiator that are excluded from deciding; null if there are none.</summary>
-    public IReadOnlyList<Principal>? OtherNamesIn(ApprovalRequest request) => Others.Count == 0 ? AliasesIn(request) : [.. Others.Union(AliasesIn(request) ?? [])];
+    public IReadOnlyList<Principal>? OtherNamesIn(ApprovalRequest request) => Others.Count == 0 ? OwnNamesIn(request) : [.. Others.Union(OwnNamesIn(request) ?? [])];
 
-    private List<Principal>? AliasesIn(ApprovalRequest request)
+    private List<Principal>? OwnNamesIn(ApprovalRequest request)
     {
         List<Principal> own = [.. (Requester.Person?.NamesNow ?? []).Concat(Initiator?.NamesNow ?? []).Where(name => name != request.Requester && name != request.Initiator)];
         if (own.Count == 0)

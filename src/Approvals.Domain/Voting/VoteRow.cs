@@ -17,7 +17,7 @@ public sealed record VoteRow(Principal Principal, VoteRowVerdict Verdict, DateTi
 
     /// <summary>Hides the request from starters who would see it through a group. Names that the request lists get no row, so that stored approvals replay unchanged.</summary>
     private static IEnumerable<VoteRow?> OtherStarters(RecordedEvent recorded) =>
-        recorded.Event is ApprovalEvent.Requested { Request: { StarterNames: { } names, AllowSelfApproval: false } request }
+        recorded.Event is ApprovalEvent.Requested { Request: { OtherStarters: { } names, AllowSelfApproval: false } request }
             ? names.Except(request.NamedInRules().Concat(request.Escalation.SelectMany(level => level.To))).Select(name => new VoteRow(name, VoteRowVerdict.Delegated, recorded.At))
             : [];
 

@@ -24,7 +24,7 @@ internal static class PersonRows
     public static string HolderOf(string name) => $"(SELECT h.person_id FROM person_names h WHERE h.name = {name} ORDER BY h.since DESC LIMIT 1)";
 
     public static Row Read(DbDataReader row) =>
-        new(row.GetGuid(0), row.IsDBNull(1) ? null : NameOf(row), row.GetBoolean(4)) { Namesake = row.IsDBNull(5) ? null : new Namesake(row.GetGuid(5), NameOf(row).Name, row.Time(6)) };
+        new(row.GetGuid(0), row.IsDBNull(1) ? null : NameOf(row), row.GetBoolean(4)) { Alias = row.IsDBNull(5) ? null : new Alias(row.GetGuid(5), NameOf(row).Name, row.Time(6)) };
 
     /// <param name="row">Has name, since and until in columns 1 to 3.</param>
     public static HeldName NameOf(DbDataReader row) => new(Principal.Parse(row.GetString(1)), row.Time(2), row.TimeOrNull(3));
@@ -33,16 +33,16 @@ internal static class PersonRows
 
     private static Person ToPerson(List<Row> rows)
     {
-        List<Namesake> namesakes = [.. rows.Select(row => row.Namesake).OfType<Namesake>().OrderByDescending(other => other.Until).DistinctBy(other => (other.Person, other.Name))];
+        List<Alias> aliases = [.. rows.Select(row => row.Alias).OfType<Alias>().OrderByDescending(other => other.Until).DistinctBy(other => (other.Person, other.Name))];
         return new Person(rows[0].Id, [.. rows.Select(row => row.Name).OfType<HeldName>().Distinct().OrderBy(held => held.Since)])
         {
             IsActive = rows[0].IsActive,
-            Namesakes = namesakes.Count > 0 ? namesakes : null,
+            Aliases = aliases.Count > 0 ? aliases : null,
         };
     }
 
     internal sealed record Row(Guid Id, HeldName? Name, bool IsActive)
     {
-        public Namesake? Namesake { get; init; }
+        public Alias? Alias { get; init; }
     }
 }

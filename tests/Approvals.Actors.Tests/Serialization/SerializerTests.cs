@@ -35,6 +35,11 @@ public sealed class SerializerTests : IAsyncLifetime
     private static readonly Caller Ann =
         new(Principal.User("ann@example.com"), [Principal.Group("security")], Roles.Approver | Roles.Requester, Channel.Slack) { Address = "192.0.2.1" };
 
+    private static readonly Person WithAliases = new(CommandId, [new HeldName(Ann.Self, At)])
+    {
+        Aliases = [new Alias(Id, Ann.Self, At), new Alias(Id, Principal.User("team@example.com"), DateTimeOffset.MaxValue)],
+    };
+
     private static readonly Dictionary<string, object> Messages = new(StringComparer.Ordinal)
     {
         ["create.1"] = Execute(new ApprovalCommand.Create(Ann, Request, new MinimumPolicy([new MinimumPolicyRule { WorkflowId = "prod*", Approvers = [Ann.Self], MinTimeoutMs = 1000 }]))
@@ -56,6 +61,7 @@ public sealed class SerializerTests : IAsyncLifetime
         ["vote.1-traced"] = Execute(new ApprovalCommand.CastVote(Ann, Verdict.Approve)) with { TraceParent = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01" },
         ["vote.1-person"] = Execute(new ApprovalCommand.CastVote(
             Ann with { Person = new Person(CommandId, [new HeldName(Principal.User("ann"), HeldName.Always, At), new HeldName(Ann.Self, HeldName.Always)]) }, Verdict.Approve)),
+        ["vote.1-aliases"] = Execute(new ApprovalCommand.CastVote(Ann with { Person = WithAliases }, Verdict.Approve)),
         ["retract.1"] = Execute(new ApprovalCommand.RetractVote(Ann)),
         ["delegate.1"] = Execute(new ApprovalCommand.Delegate(Ann, Principal.User("bob"), "On holiday", Automatic: true)),
         ["replace.1"] = Execute(new ApprovalCommand.Replace(Ann, Ann.Self, Principal.User("bob"), "Has left.")),
@@ -66,11 +72,18 @@ public sealed class SerializerTests : IAsyncLifetime
         ["override.1"] = Execute(new ApprovalCommand.Override(Ann, Outcome.Rejected, "Emergency")),
         ["supersede.1"] = Execute(new ApprovalCommand.Supersede(CommandId)),
         ["redeem.1"] = Execute(new ApprovalCommand.Redeem(Ann, "vault") { ContextHash = "sha256:1", IsAudienceAllowed = true, TokenId = CommandId, KeyId = "key-1", LifetimeMs = 300_000 }),
-        ["use-allowance.1"] = Execute(new ApprovalCommand.UseAllowance(Ann, CommandId, "digest") { StarterNames = [Principal.User("rita")], WithoutSay = [Principal.User("bob")] }),
+        ["use-allowance.1"] = Execute(new ApprovalCommand.UseAllowance(Ann, CommandId, "digest") { Starters = [new(Principal.User("rita"))], WithoutSay = [Principal.User("bob")] }),
+        ["use-allowance.1-person"] = Execute(new ApprovalCommand.UseAllowance(Ann, CommandId, "digest")
+        {
+            Target = "target",
+            Key = new IdempotencyKey("k", "scope", "hash"),
+            Starters = [Participant.Of(Ann.Self, WithAliases), new(Principal.User("rita"))],
+        }),
         ["end-allowance.1"] = Execute(new ApprovalCommand.EndAllowance(Ann)),
         ["erase.1"] = Execute(new ApprovalCommand.Erase(Ann, "Article 17")),
         ["wake.1"] = Execute(new ApprovalCommand.RunDueTimers()),
         ["reply.1"] = new CommandReply(Id, Commented(), null, Changed: true),
+        ["reply.1-aliases"] = new CommandReply(Id, VotedWithAliases(), null, Changed: true),
         ["reply.1-refused"] = new CommandReply(
             Id, null, new Refusal(RefusalCode.InvalidInputs, "Two fields are wrong.", new Dictionary<string, string[]>(StringComparer.Ordinal) { ["ticket"] = ["is required"] }), Changed: false),
         ["reply.1-redeemed"] = new CommandReply(Id, Redeemed(), null, Changed: true),
@@ -210,6 +223,12 @@ public sealed class SerializerTests : IAsyncLifetime
         var asked = CommandSteps.Create(Id, At, Some.Create(UnderPolicy)).After;
         var approved = CommandSteps.Next(asked, At, Some.Approve(Some.Ann), Some.Approve(Some.Bob)).After.ShouldBeOfType<Approval.Decided>();
         return approved with { HeadHash = "head", Redemptions = [new Redemption("vault", CommandId, "key-1", At, At.AddMinutes(1))] };
+    }
+
+    private static Approval VotedWithAliases()
+    {
+        var asked = CommandSteps.Create(Id, At, Some.Create(Request with { OtherStarters = [Principal.User("rita")] })).After;
+        return CommandSteps.Next(asked, At, Some.Approve(Some.Ann with { Person = WithAliases with { Names = [new HeldName(Some.Ann.Self, HeldName.Always)] } })).After with { HeadHash = "head" };
     }
 
     private static Approval Commented()

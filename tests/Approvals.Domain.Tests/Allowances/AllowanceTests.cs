@@ -132,8 +132,8 @@ public sealed class AllowanceTests
     public void Who_started_the_run_is_not_covered_by_the_own_allowance()
     {
         var scenario = Given(Asked(Request), Allowed(Ann, 2));
-        scenario.When(Use(1) with { StarterNames = [Ann.Self] }).ThenRefused(RefusalCode.SelfApproval);
-        scenario.When(Use(1) with { StarterNames = [Bob.Self] }).Then(AllowanceUsed(Ci));
+        scenario.When(Use(1) with { Starters = [Ann.Participant] }).ThenRefused(RefusalCode.SelfApproval);
+        scenario.When(Use(1) with { Starters = [Bob.Participant] }).Then(AllowanceUsed(Ci));
     }
 
     [Fact]
@@ -175,12 +175,12 @@ public sealed class AllowanceTests
     public void Name_that_the_granter_shares_starts_no_covered_run_and_goes_with_an_erasure()
     {
         var shared = Principal.User("shared@example.com");
-        var ann = Ann with { Person = new Person(Guid.NewGuid(), [new HeldName(Ann.Self, HeldName.Always)]) { SharedNames = [shared] } };
+        var ann = Ann with { Person = new Person(Guid.NewGuid(), [new HeldName(Ann.Self, HeldName.Always)]) { Aliases = [new Alias(Guid.NewGuid(), shared, DateTimeOffset.MaxValue)] } };
         var scenario = Given(Asked(Request), Allowed(ann, 5));
-        scenario.When(Use(1) with { StarterNames = [shared] }).ThenRefused(RefusalCode.SelfApproval);
-        scenario.When(Use(1) with { StarterNames = [Bob.Self] }).Then(AllowanceUsed(Ci));
-        scenario.When(Erase(ann with { Roles = Roles.Operator })).Last!.Events.Select(recorded => recorded.SharedNames).ShouldBe([null, null]);
-        scenario.Decision().SharedNames.ShouldBeEmpty();
+        scenario.When(Use(1) with { Starters = [new(shared)] }).ThenRefused(RefusalCode.SelfApproval);
+        scenario.When(Use(1) with { Starters = [Bob.Participant] }).Then(AllowanceUsed(Ci));
+        scenario.When(Erase(ann with { Roles = Roles.Operator })).Last!.Events.Select(recorded => recorded.Aliases).ShouldBe([null, null]);
+        scenario.Decision().Aliases.ShouldBeEmpty();
     }
 
     [Fact]

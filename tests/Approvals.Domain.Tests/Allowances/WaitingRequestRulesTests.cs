@@ -73,8 +73,8 @@ public sealed class WaitingRequestRulesTests
         var granting = Granting() with { Votes = [Granting().Votes[0] with { Person = PersonId }] };
         Apply(granting, Waiting()).ShouldNotBeNull();
         Apply(granting, Waiting() with { Request = Request with { Initiator = Principal.User("former-name"), InitiatorPerson = PersonId } }).ShouldBeNull();
-        Apply(granting, Waiting() with { Request = Request with { StarterNames = [Ann.Self] } }).ShouldBeNull();
-        Apply(granting, Waiting() with { RequesterPerson = WaitingId, SharedNames = [new SharedName(WaitingId, Ann.Self)] }).ShouldBeNull();
+        Apply(granting, Waiting() with { Request = Request with { OtherStarters = [Ann.Self] } }).ShouldBeNull();
+        Apply(granting, Waiting() with { RequesterPerson = WaitingId, Aliases = [new Participant(Ann.Self, WaitingId)] }).ShouldBeNull();
     }
 
     [Fact]
