@@ -7,7 +7,7 @@ namespace Approvals.Domain.Inbox;
 /// <summary>An approval in the inbox of one principal.</summary>
 /// <param name="Principal">A principal's text, or <see cref="Anyone"/>.</param>
 /// <param name="Open">
-/// True if a vote of this principal counts in the open stage. It stays true after the vote, because a <see cref="VoteRow"/> takes the approval out of
+/// True if a vote of this principal counts in the open stage. It stays true after the vote, because a <c>VoteRow</c> takes the approval out of
 /// the inbox.
 /// </param>
 /// <param name="Deadline">Null after the decision, and if there is none.</param>

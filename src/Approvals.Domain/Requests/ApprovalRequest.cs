@@ -11,7 +11,7 @@ using Approvals.Domain.Principals;
 namespace Approvals.Domain.Requests;
 
 /// <summary>
-/// What was asked, by whom and under which policy. It was checked by <see cref="CreateRequestValidator"/>, and only an erasure changes it.
+/// What was asked, by whom and under which policy. It was checked by <c>CreateRequestValidator</c>, and only an erasure changes it.
 /// </summary>
 public sealed record ApprovalRequest
 {
@@ -33,7 +33,7 @@ public sealed record ApprovalRequest
     /// <summary>The requester's own id for the job that waits.</summary>
     public string? JobId { get; init; }
 
-    /// <summary>At most <see cref="CreateRequestValidator.MaxTags"/>, by which lists can be filtered.</summary>
+    /// <summary>At most <c>CreateRequestValidator.MaxTags</c>, by which lists can be filtered.</summary>
     public IReadOnlyDictionary<string, string> Tags { get; init; } = ReadOnlyDictionary<string, string>.Empty;
 
     /// <summary>Who created the request.</summary>
@@ -70,7 +70,7 @@ public sealed record ApprovalRequest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public AllowanceOffer? Allowance { get; init; }
 
-    /// <summary>What people see first, at most <see cref="HighlightSpecReader.MaxHighlights"/>. Null: the service chooses.</summary>
+    /// <summary>What people see first, at most <c>HighlightSpecReader.MaxHighlights</c>. Null: the service chooses.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<Highlight>? Highlights { get; init; }
 

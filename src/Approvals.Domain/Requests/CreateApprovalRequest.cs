@@ -5,7 +5,7 @@ namespace Approvals.Domain.Requests;
 
 /// <summary>
 /// A create request as it was sent. Nothing is checked yet, and only the title is required. The fields have the meaning that they have in
-/// <see cref="ApprovalRequest"/>, which <see cref="CreateRequestValidator"/> makes of them.
+/// <see cref="ApprovalRequest"/>, which <c>CreateRequestValidator</c> makes of them.
 /// </summary>
 public sealed record CreateApprovalRequest : RequestTerms
 {
