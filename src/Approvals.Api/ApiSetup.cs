@@ -25,7 +25,6 @@ using Approvals.Application.Lifecycle;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.Timers;
 using Approvals.Channels.Templates;
-using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Http.Authentication;

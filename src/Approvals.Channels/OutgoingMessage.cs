@@ -1,5 +1,6 @@
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 
 namespace Approvals.Channels;
 

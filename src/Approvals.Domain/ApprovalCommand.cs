@@ -1,12 +1,10 @@
 using System.Text.Json.Serialization;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Json;
-using Approvals.Domain.People;
+using Approvals.Domain.Participants;
 using Approvals.Domain.PersonalData;
-using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Domain;
 

@@ -2,11 +2,11 @@ using System.Text.Json.Serialization;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Conditions;
 using Approvals.Domain.Json;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Redeeming;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Timers;
-using Approvals.Domain.Voting;
+using Approvals.Domain.Stages;
 
 namespace Approvals.Domain;
 
@@ -64,11 +64,11 @@ public abstract record ApprovalEvent
         /// <summary>True if an out-of-office setting made the delegation.</summary>
         public bool Automatic { get; init; }
 
-        /// <summary>That of the <see cref="Delegations.Delegation"/>.</summary>
+        /// <summary>That of the <see cref="Delegation"/>.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Guid? FromPerson { get; init; }
 
-        /// <summary>That of the <see cref="Delegations.Delegation"/>.</summary>
+        /// <summary>That of the <see cref="Delegation"/>.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Guid? ToPerson { get; init; }
     }

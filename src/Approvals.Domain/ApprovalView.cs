@@ -3,10 +3,10 @@ using Approvals.Domain.Allowances;
 using Approvals.Domain.Highlights;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.Json;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Domain;
 

@@ -1,5 +1,5 @@
 using Approvals.Domain.Allowances;
-using Approvals.Domain.People;
+using Approvals.Domain.Participants;
 using Approvals.Domain.PersonalData;
 using Approvals.Domain.Principals;
 

@@ -1,9 +1,9 @@
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Comments;
+using Approvals.Domain.Creation;
 using Approvals.Domain.Delegations;
 using Approvals.Domain.Redeeming;
-using Approvals.Domain.Requests;
-using Approvals.Domain.Timers;
+using Approvals.Domain.Stages;
 using Approvals.Domain.Voting;
 
 namespace Approvals.Domain;

@@ -1,4 +1,4 @@
-using Approvals.Domain.Delegations;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Domain;

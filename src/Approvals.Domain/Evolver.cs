@@ -1,9 +1,7 @@
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Comments;
-using Approvals.Domain.Delegations;
-using Approvals.Domain.People;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Domain;
 

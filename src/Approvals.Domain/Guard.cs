@@ -1,5 +1,4 @@
-using Approvals.Domain.People;
-using Approvals.Domain.Policy;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Domain;

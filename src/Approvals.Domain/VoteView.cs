@@ -1,6 +1,6 @@
 using Approvals.Domain.Json;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Domain;
 

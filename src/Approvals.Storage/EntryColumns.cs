@@ -2,6 +2,7 @@ using Approvals.Application.Cluster;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Inbox;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Timers;
 using Approvals.Domain.Voting;
 using Approvals.Storage.Journal;

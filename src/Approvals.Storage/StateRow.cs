@@ -2,8 +2,7 @@ using System.Text.Json;
 using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
-using Approvals.Domain.Json;
-using Approvals.Domain.Text;
+using Approvals.Domain.Search;
 
 namespace Approvals.Storage;
 

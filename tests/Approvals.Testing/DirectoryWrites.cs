@@ -1,5 +1,6 @@
 using Approvals.Application.Scim;
 using Approvals.Domain.People;
+using Approvals.Domain.Principals;
 
 namespace Approvals.Testing;
 

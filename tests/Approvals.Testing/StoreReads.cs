@@ -1,7 +1,6 @@
 using Approvals.Application.Access;
 using Approvals.Application.Keys;
 using Approvals.Application.People;
-using Approvals.Domain.People;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Testing;

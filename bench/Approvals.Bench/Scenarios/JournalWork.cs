@@ -3,10 +3,10 @@ using System.Text.Json;
 using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Domain.Json;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Bench.Scenarios;
 

@@ -8,8 +8,8 @@ using Akka.Serialization;
 using Approvals.Actors.Messages;
 using Approvals.Domain;
 using Approvals.Domain.Comments;
+using Approvals.Domain.Creation;
 using Approvals.Domain.Json;
-using Approvals.Domain.People;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 

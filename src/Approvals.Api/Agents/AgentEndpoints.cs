@@ -1,5 +1,4 @@
 using Approvals.Application.Keys;
-using Approvals.Domain.Principals;
 using Approvals.Http.Answers;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
-using Approvals.Domain.Allowances;
+using Approvals.Domain.Creation;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Requests;
 
 namespace Approvals.Api.Allowances;

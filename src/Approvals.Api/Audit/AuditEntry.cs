@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Approvals.Domain;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Json;
 using Approvals.Domain.Principals;

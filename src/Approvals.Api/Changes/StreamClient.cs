@@ -2,8 +2,7 @@ using Approvals.Application;
 using Approvals.Application.Reading;
 using Approvals.Domain.Inbox;
 using Approvals.Domain.Notifications;
-using Approvals.Domain.People;
-using Approvals.Domain.Policy;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Api.Changes;
@@ -53,7 +52,7 @@ public sealed class StreamClient
     public AsyncSignal Decided { get; } = new();
 
     /// <summary>
-    /// What the audience tells of <see cref="Domain.Policy.Visibility.MayRead"/>. Null if only the approval itself can tell: for a name that has changed
+    /// What the audience tells of <see cref="Visibility.MayRead"/>. Null if only the approval itself can tell: for a name that has changed
     /// hands, and for a caller without the role approver, who may have started the run.
     /// </summary>
     public bool? MaySee(Audience? audience) =>

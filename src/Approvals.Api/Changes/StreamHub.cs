@@ -3,7 +3,7 @@ using Approvals.Application.Journal;
 using Approvals.Application.Notifications;
 using Approvals.Application.Reading;
 using Approvals.Domain;
-using Approvals.Domain.Policy;
+using Approvals.Domain.Participants;
 
 namespace Approvals.Api.Changes;
 

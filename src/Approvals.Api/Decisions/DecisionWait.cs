@@ -2,7 +2,7 @@ using Approvals.Application.Changes;
 using Approvals.Application.Lifecycle;
 using Approvals.Application.Reading;
 using Approvals.Domain;
-using Approvals.Domain.Policy;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Http.Authentication;
 using Approvals.Http.Binding;

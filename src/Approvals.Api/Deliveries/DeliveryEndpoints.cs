@@ -1,6 +1,5 @@
 using Approvals.Application.Deliveries;
 using Approvals.Application.Reading;
-using Approvals.Domain.Principals;
 using Approvals.Http.Answers;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;

@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Json;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Text;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Api.Reading;
 

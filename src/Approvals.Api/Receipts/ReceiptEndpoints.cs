@@ -3,7 +3,6 @@ using System.Text.Json;
 using Approvals.Application.Reading;
 using Approvals.Application.Signing;
 using Approvals.Domain;
-using Approvals.Domain.Json;
 using Approvals.Domain.Receipts;
 using Approvals.Http.Answers;
 using Approvals.Http.Binding;

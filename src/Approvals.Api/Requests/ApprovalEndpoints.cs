@@ -2,7 +2,6 @@ using Approvals.Api.Commands;
 using Approvals.Api.Creation;
 using Approvals.Application.Reading;
 using Approvals.Domain;
-using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Http.Answers;
 using Approvals.Http.Binding;

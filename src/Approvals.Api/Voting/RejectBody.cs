@@ -1,9 +1,9 @@
 using System.ComponentModel.DataAnnotations;
 using Approvals.Domain;
 using Approvals.Domain.Json;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Voting;
 using Approvals.Http.Binding;
 
 namespace Approvals.Api.Voting;

@@ -1,6 +1,5 @@
 using System.Collections.Frozen;
-using Approvals.Domain.OutOfOffice;
-using Approvals.Domain.People;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Application.Access;

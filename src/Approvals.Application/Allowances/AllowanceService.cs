@@ -3,8 +3,7 @@ using Approvals.Application.NamedPolicies;
 using Approvals.Application.People;
 using Approvals.Domain;
 using Approvals.Domain.Allowances;
-using Approvals.Domain.People;
-using Approvals.Domain.Policy;
+using Approvals.Domain.Creation;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 

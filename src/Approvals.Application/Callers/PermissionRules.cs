@@ -1,7 +1,6 @@
 using Approvals.Application.Access;
 using Approvals.Application.People;
 using Approvals.Application.Scim;
-using Approvals.Domain.People;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Application.Callers;

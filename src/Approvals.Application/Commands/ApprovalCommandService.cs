@@ -7,9 +7,9 @@ using Approvals.Application.People;
 using Approvals.Application.Reading;
 using Approvals.Application.Timers;
 using Approvals.Domain;
-using Approvals.Domain.People;
-using Approvals.Domain.Policy;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
 
 namespace Approvals.Application.Commands;
 

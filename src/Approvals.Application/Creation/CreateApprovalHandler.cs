@@ -4,7 +4,6 @@ using Approvals.Application.Gateway;
 using Approvals.Application.NamedPolicies;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
-using Approvals.Domain.Policy;
 using Approvals.Domain.Requests;
 
 namespace Approvals.Application.Creation;

@@ -4,7 +4,7 @@ using Approvals.Application.Keys;
 using Approvals.Application.Reading;
 using Approvals.Application.Timers;
 using Approvals.Domain;
-using Approvals.Domain.People;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Application.Creation;

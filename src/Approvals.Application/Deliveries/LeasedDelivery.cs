@@ -1,5 +1,5 @@
 using Approvals.Domain;
-using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Requests;
 
 namespace Approvals.Application.Deliveries;

@@ -1,9 +1,8 @@
 using Approvals.Application.Journal;
 using Approvals.Domain;
-using Approvals.Domain.Policy;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Application.Gateway;
 

@@ -1,5 +1,6 @@
 using Approvals.Application.Cluster;
 using Approvals.Application.People;
+using Approvals.Domain.Creation;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;

@@ -1,5 +1,6 @@
 using Approvals.Application.Access;
 using Approvals.Domain.People;
+using Approvals.Domain.Principals;
 
 namespace Approvals.Application.People;
 

@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using Approvals.Domain.People;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Application.People;

@@ -1,6 +1,7 @@
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Search;
 
 namespace Approvals.Application.Reading;
 
@@ -27,7 +28,7 @@ public sealed record HistoryFilter
 
     public Priority? Priority { get; init; }
 
-    /// <summary>Folded words. Each must be the id of the approval or the beginning of one of its <see cref="Domain.Text.SearchWords"/>.</summary>
+    /// <summary>Folded words. Each must be the id of the approval or the beginning of one of its <see cref="SearchWords"/>.</summary>
     public IReadOnlyList<string> Words { get; init; } = [];
 
     /// <summary>The most approvals to return.</summary>

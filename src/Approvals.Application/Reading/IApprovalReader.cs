@@ -1,7 +1,7 @@
 using Approvals.Application.Statistics;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
-using Approvals.Domain.Policy;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Application.Reading;

@@ -1,5 +1,6 @@
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Search;
 
 namespace Approvals.Application.Reading;
 
@@ -9,7 +10,7 @@ public sealed record PendingFilter
     /// <summary>True: only approvals that wait for the reader's vote.</summary>
     public bool Mine { get; init; }
 
-    /// <summary>Folded words. Each must be the id of the approval or the beginning of one of its <see cref="Domain.Text.SearchWords"/>.</summary>
+    /// <summary>Folded words. Each must be the id of the approval or the beginning of one of its <see cref="SearchWords"/>.</summary>
     public IReadOnlyList<string> Words { get; init; } = [];
 
     public Priority? Priority { get; init; }

@@ -12,7 +12,7 @@ public sealed record DirectoryUser : IDirectoryEntry
 
     public required string? ExternalId { get; init; }
 
-    /// <summary>The <see cref="Domain.People.Person"/>, who may have other names too.</summary>
+    /// <summary>The <see cref="Person"/>, who may have other names too.</summary>
     public required Guid PersonId { get; init; }
 
     /// <summary>False: the person has left.</summary>

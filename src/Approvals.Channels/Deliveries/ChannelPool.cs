@@ -3,6 +3,7 @@ using Akka.Event;
 using Approvals.Actors;
 using Approvals.Application.Deliveries;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Requests;
 
 namespace Approvals.Channels.Deliveries;

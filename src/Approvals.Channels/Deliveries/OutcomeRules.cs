@@ -4,6 +4,7 @@ using Akka.Streams.Dsl;
 using Approvals.Application.Deliveries;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Text;
 

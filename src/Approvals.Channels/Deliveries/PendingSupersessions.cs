@@ -2,6 +2,7 @@ using Approvals.Application.Gateway;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 
 namespace Approvals.Channels.Deliveries;
 

@@ -1,6 +1,6 @@
 using Approvals.Application.People;
 using Approvals.Domain;
-using Approvals.Domain.People;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Channels.GitHub;

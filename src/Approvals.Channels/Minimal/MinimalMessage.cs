@@ -1,6 +1,6 @@
 using Approvals.Channels.Formatting;
 using Approvals.Domain;
-using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Text;
 
 namespace Approvals.Channels.Minimal;

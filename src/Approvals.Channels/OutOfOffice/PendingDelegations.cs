@@ -3,6 +3,7 @@ using Approvals.Application.Gateway;
 using Approvals.Application.People;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.OutOfOffice;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.Logging;
 

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Approvals.Domain;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Text;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Channels.Slack;
 

@@ -2,9 +2,9 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Domain.Inputs;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Text;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Channels.Slack;
 

@@ -7,9 +7,8 @@ using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Inputs;
-using Approvals.Domain.Policy;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Voting;
 using Microsoft.Extensions.Logging;
 
 namespace Approvals.Channels.Slack;

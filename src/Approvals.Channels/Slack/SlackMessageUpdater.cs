@@ -1,6 +1,7 @@
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Channels.Slack;

@@ -5,6 +5,7 @@ using Approvals.Channels.Templates.Model;
 using Approvals.Domain;
 using Approvals.Domain.Inbox;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Channels.Slack;

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Approvals.Domain;
-using Approvals.Domain.Json;
-using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 using CloudNative.CloudEvents;
 using CloudNative.CloudEvents.SystemTextJson;
 

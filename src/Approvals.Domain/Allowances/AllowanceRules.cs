@@ -1,7 +1,6 @@
-using Approvals.Domain.People;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Domain.Allowances;
 

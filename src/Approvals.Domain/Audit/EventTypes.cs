@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization.Metadata;
-using Approvals.Domain.Json;
 
 namespace Approvals.Domain.Audit;
 

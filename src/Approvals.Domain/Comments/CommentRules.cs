@@ -1,6 +1,5 @@
-using Approvals.Domain.People;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Domain.Comments;
 

@@ -1,7 +1,5 @@
-using Approvals.Domain.People;
-using Approvals.Domain.Policy;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Domain.Delegations;
 

@@ -1,6 +1,4 @@
-using Approvals.Domain.Delegations;
-using Approvals.Domain.Policy;
-using Approvals.Domain.Voting;
+using Approvals.Domain.Participants;
 
 namespace Approvals.Domain.Inbox;
 

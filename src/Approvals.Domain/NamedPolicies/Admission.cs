@@ -1,4 +1,4 @@
-using Approvals.Domain.People;
+using Approvals.Domain.Creation;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 

@@ -1,3 +1,4 @@
+using Approvals.Domain.Creation;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Conditions;
+using Approvals.Domain.Creation;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.Json;
 using Approvals.Domain.Policy;

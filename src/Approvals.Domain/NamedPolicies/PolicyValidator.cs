@@ -1,8 +1,7 @@
 using System.Buffers;
-using Approvals.Domain.Policy;
+using Approvals.Domain.Creation;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Text;
 
 namespace Approvals.Domain.NamedPolicies;
 

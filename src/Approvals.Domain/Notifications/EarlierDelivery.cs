@@ -1,3 +1,5 @@
+using Approvals.Domain.Preferences;
+
 namespace Approvals.Domain.Notifications;
 
 /// <summary>A delivery that the approval has already.</summary>

@@ -1,3 +1,5 @@
+using Approvals.Domain.Preferences;
+
 namespace Approvals.Domain.Notifications;
 
 /// <summary>The names of the templates from which messages are made.</summary>

@@ -1,3 +1,4 @@
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Requests;
 
 namespace Approvals.Domain.Notifications;

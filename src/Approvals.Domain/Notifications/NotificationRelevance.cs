@@ -1,4 +1,5 @@
 using Approvals.Domain.Inbox;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 

@@ -1,8 +1,8 @@
 using Approvals.Domain.Inbox;
-using Approvals.Domain.Policy;
+using Approvals.Domain.Participants;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Domain.Notifications;
 

@@ -1,6 +1,5 @@
 using Approvals.Domain.Inbox;
 using Approvals.Domain.Notifications;
-using Approvals.Domain.People;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Domain.OutOfOffice;

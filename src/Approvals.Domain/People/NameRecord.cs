@@ -1,3 +1,5 @@
+using Approvals.Domain.Principals;
+
 namespace Approvals.Domain.People;
 
 /// <summary>Whose a shown name is or was.</summary>

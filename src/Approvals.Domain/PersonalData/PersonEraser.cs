@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Approvals.Domain.Json;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 

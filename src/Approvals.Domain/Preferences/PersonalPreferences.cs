@@ -1,6 +1,4 @@
 using System.Text.Json;
-using Approvals.Domain.Notifications;
-using Approvals.Domain.OutOfOffice;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Approvals.Domain.People;
 
 namespace Approvals.Domain.Principals;
 
@@ -42,7 +41,7 @@ public sealed record Caller(Principal Self, IReadOnlyCollection<Principal> Group
     /// that nobody inherits what a predecessor was asked.
     /// </summary>
     /// <param name="at">When the name was written; null: now.</param>
-    /// <param name="person">The <see cref="People.Person.Id"/> that was recorded with the name. It decides alone, if the caller's is known too.</param>
+    /// <param name="person">The <see cref="Person.Id"/> that was recorded with the name. It decides alone, if the caller's is known too.</param>
     public bool Is(Principal principal, DateTimeOffset? at = null, Guid? person = null) =>
         Person is null ? principal == Self
         : person is { } recorded ? recorded == Person.Id

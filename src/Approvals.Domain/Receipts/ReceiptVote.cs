@@ -1,5 +1,5 @@
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Domain.Receipts;
 

@@ -1,4 +1,4 @@
-using Approvals.Domain.People;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Domain.Redeeming;

@@ -1,6 +1,5 @@
 using System.Collections.ObjectModel;
 using System.Text.Json.Serialization;
-using Approvals.Domain.Allowances;
 using Approvals.Domain.Conditions;
 using Approvals.Domain.Highlights;
 using Approvals.Domain.Inputs;

@@ -1,4 +1,3 @@
-using Approvals.Domain.Allowances;
 using Approvals.Domain.Conditions;
 
 namespace Approvals.Domain.Requests;

@@ -1,3 +1,4 @@
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Domain.Voting;
@@ -25,7 +26,7 @@ public sealed record VoteRow(Principal Principal, VoteRowVerdict Verdict, DateTi
     {
         // Who started the run has no say there, like somebody who has delegated it.
         ApprovalEvent.Requested { Request: { Initiator: { } initiator } request } when request.KeepsFromDeciding(initiator) => new(initiator, VoteRowVerdict.Delegated, recorded.At),
-        ApprovalEvent.VoteCast vote => new(vote.By, vote.Verdict == Approvals.Domain.Voting.Verdict.Approve ? VoteRowVerdict.Approve : VoteRowVerdict.Reject, recorded.At),
+        ApprovalEvent.VoteCast vote => new(vote.By, vote.Verdict == Approvals.Domain.Participants.Verdict.Approve ? VoteRowVerdict.Approve : VoteRowVerdict.Reject, recorded.At),
         ApprovalEvent.VoteRetracted retracted => new(retracted.By, VoteRowVerdict.None, recorded.At),
         ApprovalEvent.Delegated delegated => new(delegated.From, VoteRowVerdict.Delegated, recorded.At),
         ApprovalEvent.DelegationRevoked revoked => new(revoked.From, VoteRowVerdict.None, recorded.At),

@@ -1,8 +1,9 @@
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Delegations;
 using Approvals.Domain.Inputs;
-using Approvals.Domain.People;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Stages;
 using Approvals.Domain.Text;
 
 namespace Approvals.Domain.Voting;

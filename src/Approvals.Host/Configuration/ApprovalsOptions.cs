@@ -1,5 +1,4 @@
 using Approvals.Domain.NamedPolicies;
-using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 

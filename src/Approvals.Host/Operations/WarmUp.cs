@@ -3,6 +3,7 @@ using Approvals.Api.Commands;
 using Approvals.Application;
 using Approvals.Application.Gateway;
 using Approvals.Application.Lifecycle;
+using Approvals.Domain.Creation;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Host.Auth;

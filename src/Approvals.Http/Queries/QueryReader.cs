@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using System.Text.Unicode;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Text;
+using Approvals.Domain.Search;
 using Approvals.Http.Errors;
 
 namespace Approvals.Http.Queries;

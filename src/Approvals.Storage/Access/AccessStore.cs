@@ -1,7 +1,6 @@
 using System.Data.Common;
 using Approvals.Application.Access;
-using Approvals.Domain.OutOfOffice;
-using Approvals.Domain.People;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Storage.People;
 using Approvals.Storage.Preferences;

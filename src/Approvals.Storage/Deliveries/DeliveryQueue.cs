@@ -1,7 +1,7 @@
 using System.Data;
 using System.Data.Common;
 using Approvals.Application.Deliveries;
-using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Requests;
 
 namespace Approvals.Storage.Deliveries;

@@ -3,6 +3,7 @@ using System.Data.Common;
 using Approvals.Application.Deliveries;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Requests;
 using Approvals.Storage.Preferences;
 

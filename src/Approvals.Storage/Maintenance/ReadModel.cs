@@ -4,7 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Approvals.Application.Audit;
 using Approvals.Application.Journal;
-using Approvals.Domain.Json;
+using Approvals.Domain;
 using Approvals.Storage.Audit;
 using Approvals.Storage.Journal;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,7 +1,7 @@
 using System.Data.Common;
 using System.Text.Json;
-using Approvals.Domain.Json;
-using Approvals.Domain.Text;
+using Approvals.Domain;
+using Approvals.Domain.Search;
 
 namespace Approvals.Storage.Maintenance;
 

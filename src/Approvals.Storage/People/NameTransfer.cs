@@ -1,5 +1,5 @@
 using System.Data.Common;
-using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 using Approvals.Storage.Preferences;
 
 namespace Approvals.Storage.People;

@@ -1,5 +1,4 @@
 using System.Data.Common;
-using Approvals.Domain.People;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Storage.People;

@@ -1,7 +1,9 @@
 using System.Data.Common;
 using Approvals.Application.Access;
 using Approvals.Application.People;
+using Approvals.Domain.Participants;
 using Approvals.Domain.People;
+using Approvals.Domain.Principals;
 using Approvals.Storage.Preferences;
 
 namespace Approvals.Storage.People;

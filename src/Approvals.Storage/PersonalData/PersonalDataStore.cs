@@ -7,7 +7,7 @@ using Approvals.Application.People;
 using Approvals.Application.PersonalData;
 using Approvals.Application.Preferences;
 using Approvals.Application.Scim;
-using Approvals.Domain.Json;
+using Approvals.Domain;
 using Approvals.Domain.PersonalData;
 using Approvals.Domain.Principals;
 using Approvals.Storage.Preferences;

@@ -2,7 +2,7 @@ using Approvals.Application.Reading;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Text;
+using Approvals.Domain.Search;
 
 namespace Approvals.Storage.Reading;
 

@@ -1,4 +1,3 @@
-using Approvals.Domain.People;
 using Approvals.Domain.Principals;
 using Dapper;
 

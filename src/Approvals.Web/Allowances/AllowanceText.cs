@@ -1,4 +1,5 @@
 using Approvals.Domain.Allowances;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Requests;
 using Approvals.Web.Components;
 using Approvals.Web.NamedPolicies;

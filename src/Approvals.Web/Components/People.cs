@@ -1,7 +1,7 @@
 using Approvals.Application.People;
 using Approvals.Application.Reading;
 using Approvals.Domain;
-using Approvals.Domain.Policy;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Web.Rendering;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Approvals.Domain.Json;
+using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
 
 namespace Approvals.Web.NamedPolicies;

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json;
+using Approvals.Domain;
 using Approvals.Domain.Json;
-using Approvals.Domain.OutOfOffice;
 using Approvals.Domain.Preferences;
 using Approvals.Web.Components;
 

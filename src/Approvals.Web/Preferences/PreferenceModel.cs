@@ -1,5 +1,4 @@
 using System.Globalization;
-using Approvals.Domain.OutOfOffice;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Http.Authentication.Sessions;

@@ -3,7 +3,6 @@ using Approvals.Application.People;
 using Approvals.Application.Preferences;
 using Approvals.Application.Reading;
 using Approvals.Domain.Preferences;
-using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Http.Addresses;
 using Approvals.Http.Authentication;

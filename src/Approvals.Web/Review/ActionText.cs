@@ -1,7 +1,6 @@
 using Approvals.Domain;
-using Approvals.Domain.People;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Voting;
 using Approvals.Web.Allowances;
 
 namespace Approvals.Web.Review;

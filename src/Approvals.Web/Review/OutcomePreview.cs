@@ -1,8 +1,7 @@
 using Approvals.Channels.Formatting;
 using Approvals.Domain;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Requests;
-using Approvals.Domain.Voting;
 using Approvals.Web.Components;
 
 namespace Approvals.Web.Review;

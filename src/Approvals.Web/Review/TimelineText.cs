@@ -2,10 +2,10 @@ using Approvals.Channels.Formatting;
 using Approvals.Domain;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Audit;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Timers;
-using Approvals.Domain.Voting;
+using Approvals.Domain.Stages;
 using Approvals.Web.Allowances;
 using Approvals.Web.Components;
 

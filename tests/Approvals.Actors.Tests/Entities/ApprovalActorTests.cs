@@ -1,7 +1,7 @@
 using Approvals.Actors.Tests.Support;
 using Approvals.Application.Journal;
 using Approvals.Domain;
-using Approvals.Domain.Policy;
+using Approvals.Domain.Requests;
 using Approvals.Testing;
 using Microsoft.Extensions.Time.Testing;
 

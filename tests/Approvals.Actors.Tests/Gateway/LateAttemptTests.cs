@@ -4,7 +4,7 @@ using Approvals.Actors.Gateway;
 using Approvals.Actors.Messages;
 using Approvals.Actors.Tests.Support;
 using Approvals.Domain;
-using Approvals.Domain.Voting;
+using Approvals.Domain.Participants;
 using Approvals.Testing;
 
 namespace Approvals.Actors.Tests.Gateway;

@@ -4,9 +4,9 @@ using Approvals.Domain;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Json;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Voting;
 using Approvals.Testing;
 
 namespace Approvals.Application.Tests.Allowances;

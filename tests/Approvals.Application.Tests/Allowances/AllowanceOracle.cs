@@ -1,8 +1,8 @@
 using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Application.Tests.Allowances;
 

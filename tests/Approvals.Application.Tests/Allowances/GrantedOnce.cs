@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Approvals.Domain;
-using Approvals.Domain.Json;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 

@@ -14,7 +14,6 @@ using Approvals.Domain;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Audit;
 using Approvals.Domain.NamedPolicies;
-using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Testing;

@@ -3,9 +3,9 @@ using Approvals.Domain;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Json;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Application.Tests.Allowances;
 

@@ -1,11 +1,11 @@
 using Approvals.Application.People;
 using Approvals.Domain;
+using Approvals.Domain.Participants;
 using Approvals.Domain.People;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Tests.Support;
-using Approvals.Domain.Voting;
 using Approvals.Testing;
 using FsCheck;
 using FsCheck.Fluent;

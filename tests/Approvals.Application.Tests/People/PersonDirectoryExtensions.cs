@@ -1,5 +1,6 @@
 using Approvals.Application.People;
 using Approvals.Domain.People;
+using Approvals.Domain.Principals;
 
 namespace Approvals.Application.Tests.People;
 

@@ -3,6 +3,7 @@ using Approvals.Channels.Deliveries;
 using Approvals.Channels.Minimal;
 using Approvals.Channels.Tests.Support;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 using Approvals.Storage;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;

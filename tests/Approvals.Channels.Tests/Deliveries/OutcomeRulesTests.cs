@@ -3,6 +3,7 @@ using Approvals.Channels.Deliveries;
 using Approvals.Channels.Tests.Support;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Requests;
 using Approvals.Testing;
 

@@ -2,6 +2,7 @@ using Approvals.Application.Deliveries;
 using Approvals.Channels.Deliveries;
 using Approvals.Channels.Tests.Support;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Requests;
 using Approvals.Storage;
 using Approvals.Testing;

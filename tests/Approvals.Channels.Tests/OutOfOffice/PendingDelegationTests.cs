@@ -10,7 +10,6 @@ using Approvals.Channels.Deliveries;
 using Approvals.Channels.Tests.Support;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
-using Approvals.Domain.OutOfOffice;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Storage;

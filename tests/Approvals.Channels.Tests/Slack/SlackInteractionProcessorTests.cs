@@ -1,6 +1,6 @@
 using Approvals.Channels.Slack;
 using Approvals.Channels.Tests.Support;
-using Approvals.Domain.Voting;
+using Approvals.Domain.Participants;
 using Approvals.Testing;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,10 +1,11 @@
 using Approvals.Channels.Templates.Model;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Channels.Tests.Support;
 

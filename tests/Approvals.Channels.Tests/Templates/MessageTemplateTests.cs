@@ -1,4 +1,5 @@
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 
 namespace Approvals.Channels.Tests.Templates;
 

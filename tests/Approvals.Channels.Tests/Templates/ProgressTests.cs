@@ -2,9 +2,10 @@ using Approvals.Channels.Templates;
 using Approvals.Channels.Tests.Support;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Voting;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Approvals.Channels.Tests.Templates;

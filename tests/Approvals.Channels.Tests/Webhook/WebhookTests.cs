@@ -2,7 +2,6 @@ using System.Text.Json;
 using Approvals.Channels.Tests.Support;
 using Approvals.Channels.Webhook;
 using Approvals.Domain;
-using Approvals.Domain.Json;
 using Approvals.Domain.Notifications;
 using Approvals.Testing;
 

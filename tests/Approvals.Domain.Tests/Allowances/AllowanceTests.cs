@@ -1,7 +1,8 @@
 using Approvals.Domain.Allowances;
+using Approvals.Domain.Creation;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.Json;
-using Approvals.Domain.People;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;

@@ -1,6 +1,6 @@
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Json;
-using Approvals.Domain.People;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;

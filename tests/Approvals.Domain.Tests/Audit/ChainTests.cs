@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Conditions;
-using Approvals.Domain.Json;
 
 namespace Approvals.Domain.Tests.Audit;
 

@@ -2,12 +2,12 @@ using Approvals.Domain.Allowances;
 using Approvals.Domain.Conditions;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.Json;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Redeeming;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Timers;
-using Approvals.Domain.Voting;
+using Approvals.Domain.Stages;
 
 namespace Approvals.Domain.Tests.Audit;
 

@@ -4,9 +4,11 @@ using Approvals.Domain.Audit;
 using Approvals.Domain.Conditions;
 using Approvals.Domain.Highlights;
 using Approvals.Domain.Json;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Receipts;
+using Approvals.Domain.Requests;
 
 namespace Approvals.Domain.Tests.Audit;
 

@@ -1,6 +1,5 @@
-using Approvals.Domain.People;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Timers;
+using Approvals.Domain.Stages;
 
 namespace Approvals.Domain.Tests.Delegations;
 

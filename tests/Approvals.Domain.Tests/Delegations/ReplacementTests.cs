@@ -1,6 +1,5 @@
-using Approvals.Domain.People;
-using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
 
 namespace Approvals.Domain.Tests.Delegations;
 

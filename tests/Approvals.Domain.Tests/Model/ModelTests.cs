@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Approvals.Domain.Audit;
-using Approvals.Domain.Json;
-using Approvals.Domain.Voting;
+using Approvals.Domain.Participants;
 using Approvals.Testing;
 using FsCheck;
 using FsCheck.Fluent;

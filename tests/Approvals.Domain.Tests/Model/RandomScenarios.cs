@@ -1,7 +1,7 @@
+using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Voting;
 using FsCheck;
 using FsCheck.Fluent;
 

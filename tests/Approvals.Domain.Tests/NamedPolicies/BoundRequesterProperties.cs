@@ -1,10 +1,9 @@
 using Approvals.Domain.Conditions;
 using Approvals.Domain.Json;
 using Approvals.Domain.NamedPolicies;
-using Approvals.Domain.Policy;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Voting;
 using Approvals.Testing;
 
 namespace Approvals.Domain.Tests.NamedPolicies;

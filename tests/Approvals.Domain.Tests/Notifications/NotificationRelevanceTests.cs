@@ -1,4 +1,5 @@
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Requests;
 
 namespace Approvals.Domain.Tests.Notifications;

@@ -1,5 +1,4 @@
 using Approvals.Domain.OutOfOffice;
-using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 

@@ -1,6 +1,6 @@
+using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Voting;
 using Approvals.Testing;
 using FsCheck;
 using FsCheck.Fluent;

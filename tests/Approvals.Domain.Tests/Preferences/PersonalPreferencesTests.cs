@@ -1,5 +1,3 @@
-using Approvals.Domain.Notifications;
-using Approvals.Domain.OutOfOffice;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;

@@ -1,3 +1,4 @@
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Domain.Tests.Principals;

@@ -1,3 +1,4 @@
+using Approvals.Domain.Creation;
 using Approvals.Domain.Requests;
 
 namespace Approvals.Domain.Tests.Requests;

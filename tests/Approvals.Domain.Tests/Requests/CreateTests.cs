@@ -1,7 +1,7 @@
 using Approvals.Domain.Conditions;
 using Approvals.Domain.Json;
-using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
 
 namespace Approvals.Domain.Tests.Requests;
 

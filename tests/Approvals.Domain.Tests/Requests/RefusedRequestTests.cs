@@ -1,4 +1,5 @@
 using Approvals.Domain.Conditions;
+using Approvals.Domain.Creation;
 using Approvals.Domain.Json;
 using Approvals.Domain.Requests;
 using static Approvals.Domain.Tests.Requests.CreateRequests;

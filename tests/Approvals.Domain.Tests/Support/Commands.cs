@@ -1,8 +1,7 @@
 using Approvals.Domain.Json;
-using Approvals.Domain.Policy;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Domain.Tests.Support;
 

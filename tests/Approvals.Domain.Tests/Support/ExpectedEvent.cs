@@ -1,6 +1,6 @@
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Timers;
+using Approvals.Domain.Stages;
 
 namespace Approvals.Domain.Tests.Support;
 

@@ -1,5 +1,5 @@
 using Approvals.Domain.Requests;
-using Approvals.Domain.Text;
+using Approvals.Domain.Search;
 
 namespace Approvals.Domain.Tests.Text;
 

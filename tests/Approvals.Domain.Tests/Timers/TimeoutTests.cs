@@ -1,5 +1,5 @@
 using Approvals.Domain.Requests;
-using Approvals.Domain.Timers;
+using Approvals.Domain.Stages;
 
 namespace Approvals.Domain.Tests.Timers;
 

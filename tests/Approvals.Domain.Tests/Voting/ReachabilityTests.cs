@@ -1,7 +1,7 @@
+using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Timers;
-using Approvals.Domain.Voting;
+using Approvals.Domain.Stages;
 
 namespace Approvals.Domain.Tests.Voting;
 

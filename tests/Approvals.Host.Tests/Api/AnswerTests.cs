@@ -2,7 +2,6 @@ using System.Globalization;
 using Approvals.Application.Deliveries;
 using Approvals.Application.Notifications;
 using Approvals.Domain.Notifications;
-using Approvals.Domain.Policy;
 using Approvals.Domain.Requests;
 using Approvals.Host.Tests.Api.Support;
 using Approvals.Host.Tests.Support;

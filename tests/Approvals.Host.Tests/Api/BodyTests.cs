@@ -122,7 +122,7 @@ public sealed class BodyTests(ApiHost host) : IClassFixture<ApiHost>
     [Fact]
     public async Task Default_timeout_of_the_configuration_limits_escalation_and_reminders()
     {
-        using var hurried = new ApiHost(Approvals.Domain.Policy.MinimumPolicy.None, new RequestDefaults { DefaultTimeoutMs = 1_000 });
+        using var hurried = new ApiHost(Approvals.Domain.Requests.MinimumPolicy.None, new RequestDefaults { DefaultTimeoutMs = 1_000 });
 
         using var late = await hurried.As("ci").PostAsync("/api/approvals", """{"title":"t","escalation":[{"afterMs":1000,"to":["user:cto"]}],"remindBeforeMs":[1000]}""");
         using var early = await hurried.As("ci").PostAsync("/api/approvals", """{"title":"t","escalation":[{"afterMs":999,"to":["user:cto"]}],"remindBeforeMs":[999]}""");

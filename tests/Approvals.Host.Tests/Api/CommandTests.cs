@@ -1,5 +1,4 @@
 using System.Net;
-using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Host.Tests.Api.Support;

@@ -8,6 +8,7 @@ using Approvals.Api.Keys;
 using Approvals.Api.OpenApi;
 using Approvals.Api.Requests;
 using Approvals.Api.Voting;
+using Approvals.Domain.Creation;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;

@@ -1,7 +1,6 @@
 using Approvals.Application.People;
 using Approvals.Application.Preferences;
 using Approvals.Domain.Preferences;
-using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Browser.Support;
 using Approvals.Testing;
 

@@ -6,7 +6,6 @@ using Approvals.Application.Journal;
 using Approvals.Application.NamedPolicies;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
-using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Testing;

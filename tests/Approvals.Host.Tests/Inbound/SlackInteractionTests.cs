@@ -6,6 +6,7 @@ using Approvals.Channels;
 using Approvals.Channels.Slack;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
 using Approvals.Testing;

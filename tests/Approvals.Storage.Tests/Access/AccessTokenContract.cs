@@ -3,7 +3,6 @@ using Approvals.Application.Keys;
 using Approvals.Application.People;
 using Approvals.Application.Preferences;
 using Approvals.Application.Scim;
-using Approvals.Domain.OutOfOffice;
 using Approvals.Domain.People;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;

@@ -4,7 +4,6 @@ using Approvals.Application.People;
 using Approvals.Application.PersonalData;
 using Approvals.Application.Preferences;
 using Approvals.Application.Scim;
-using Approvals.Domain.OutOfOffice;
 using Approvals.Domain.People;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;

@@ -2,7 +2,6 @@ using System.Text.Json;
 using Approvals.Application.Audit;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
-using Approvals.Domain.Json;
 using Approvals.Storage.Tests.Reading;
 using Approvals.Testing;
 

@@ -4,6 +4,7 @@ using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Json;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;

@@ -3,6 +3,7 @@ using Approvals.Application.Deliveries;
 using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Requests;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;

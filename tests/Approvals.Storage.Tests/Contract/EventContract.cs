@@ -2,6 +2,7 @@ using Approvals.Domain;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Json;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;

@@ -1,6 +1,5 @@
 using Approvals.Application.Journal;
 using Approvals.Domain;
-using Approvals.Domain.Json;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;

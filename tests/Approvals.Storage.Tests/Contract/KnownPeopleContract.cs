@@ -4,7 +4,6 @@ using Approvals.Application.Access;
 using Approvals.Application.Keys;
 using Approvals.Application.People;
 using Approvals.Application.Preferences;
-using Approvals.Domain.OutOfOffice;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Storage.Tests.Support;

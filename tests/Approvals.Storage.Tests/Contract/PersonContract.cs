@@ -4,7 +4,6 @@ using Approvals.Application.Reading;
 using Approvals.Application.Scim;
 using Approvals.Domain;
 using Approvals.Domain.People;
-using Approvals.Domain.Policy;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Testing;

@@ -2,6 +2,7 @@ using Approvals.Application.Deliveries;
 using Approvals.Application.Notifications;
 using Approvals.Application.People;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;

@@ -3,6 +3,7 @@ using Approvals.Application.Deliveries;
 using Approvals.Application.Journal;
 using Approvals.Application.Notifications;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,7 +1,7 @@
 using Approvals.Application.Reading;
 using Approvals.Application.Statistics;
 using Approvals.Domain;
-using Approvals.Domain.Policy;
+using Approvals.Domain.Participants;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit.Abstractions;

@@ -1,9 +1,8 @@
 using Approvals.Application.Reading;
 using Approvals.Domain;
-using Approvals.Domain.Policy;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Text;
-using Approvals.Domain.Voting;
+using Approvals.Domain.Search;
 
 namespace Approvals.Storage.Tests.Reading;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Approvals.Application.Statistics;
 using Approvals.Domain;
-using Approvals.Domain.Voting;
+using Approvals.Domain.Participants;
 
 namespace Approvals.Storage.Tests.Reading;
 

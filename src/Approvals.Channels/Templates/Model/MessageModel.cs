@@ -5,11 +5,11 @@ using Approvals.Channels.Formatting;
 using Approvals.Domain;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Text;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Channels.Templates.Model;
 
@@ -93,7 +93,7 @@ public static class MessageModel
         ["deadline"] = (item.Approval as Approval.Pending)?.Deadline is { } deadline ? DisplayTime.Of(deadline, zone) : null,
     };
 
-    private static string Word(Approvals.Domain.Notifications.NotificationKind kind) => JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString());
+    private static string Word(Approvals.Domain.Preferences.NotificationKind kind) => JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString());
 }
 
 /// <summary>

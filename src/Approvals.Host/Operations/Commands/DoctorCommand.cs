@@ -13,7 +13,6 @@ using Approvals.Channels.Slack;
 using Approvals.Channels.Templates;
 using Approvals.Channels.Webhook;
 using Approvals.Domain.NamedPolicies;
-using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Host.Configuration;
 using Approvals.Http.Authentication;

@@ -14,7 +14,6 @@ using Approvals.Application.Notifications;
 using Approvals.Application.People;
 using Approvals.Application.Preferences;
 using Approvals.Application.Reading;
-using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Host.Tests.Support;

@@ -2,7 +2,7 @@ using Approvals.Application.Reading;
 using Approvals.Application.Statistics;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
-using Approvals.Domain.Policy;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Host.Tests.Api.Support;

@@ -1,0 +1,177 @@
+using Approvals.Domain.Allowances;
+using Approvals.Domain.Conditions;
+using Approvals.Domain.Json;
+using Approvals.Domain.Participants;
+using Approvals.Domain.Policy;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+
+namespace Approvals.Domain.Creation;
+
+/// <summary>Makes an <see cref="ApprovalRequest"/> of a create request, or reports everything that is wrong with it.</summary>
+public static class CreateRequestValidator
+{
+    /// <summary>The most tags of a request.</summary>
+    public const int MaxTags = 50;
+
+    /// <summary>The most addresses, and the most channels.</summary>
+    public const int MaxNotified = 100;
+
+    /// <summary>The longest <see cref="ApprovalRequest.Link"/>, in characters. Browsers and proxies take addresses of this length.</summary>
+    public const int MaxLink = 2_000;
+
+    /// <summary>Checks a create request and adds the defaults.</summary>
+    /// <param name="policy">The named policy whose terms the request has; null: the requester chose them.</param>
+    /// <param name="hasOwnHighlights">False if the highlights are those of the policy, which knows no context.</param>
+    /// <param name="starters">Null if only the names are known.</param>
+    /// <returns>The request, or null with the messages by field, such as <c>stages[0].name</c>.</returns>
+    public static (ApprovalRequest? Request, IReadOnlyDictionary<string, string[]> Errors) Validate(
+        CreateApprovalRequest draft, Principal requester, RequestDefaults defaults, PolicyReference? policy = null, bool hasOwnHighlights = true, Starters? starters = null)
+    {
+        var errors = new ValidationErrors();
+        CheckTexts(errors, draft);
+        var request = Read(errors, draft, requester, defaults) with { Policy = policy, Initiator = InitiatorOf(errors, draft, requester, starters) };
+        request = request with { OtherStarters = starters?.OtherNamesIn(request), InitiatorPerson = request.Initiator is null ? null : starters?.Initiator?.Id };
+        if (hasOwnHighlights && request.ContextHash.Length > 0)
+            HighlightSpecReader.CheckValues(errors, request.Highlights ?? [], request.Context);
+        CheckWhole(errors, draft, request);
+        return errors.Any ? (null, errors.ToErrors()) : (request, errors.ToErrors());
+    }
+
+    /// <summary>Reads the fields, each for itself.</summary>
+    internal static ApprovalRequest Read(ValidationErrors errors, CreateApprovalRequest draft, Principal requester, RequestDefaults defaults)
+    {
+        var context = draft.Context ?? RawJson.EmptyObject;
+        var timing = TimingSpecReader.Read(errors, draft, defaults);
+        errors.Add("validForMs", "Must be between 1 ms and 10 years, or null for no expiration.", when: draft.ValidForMs is < 1 or > TimingSpecReader.MaxMs);
+        errors.Add("waitsForMs", "Must be between 1 ms and 10 years, or null to wait until the request is decided.", when: draft.WaitsForMs is < 1 or > TimingSpecReader.MaxMs);
+        return new ApprovalRequest
+        {
+            Title = draft.Title ?? "",
+            Description = draft.Description,
+            Context = context,
+            ContextHash = HashOf(errors, context),
+            WorkflowId = draft.WorkflowId,
+            JobId = draft.JobId,
+            Tags = Tags(errors, draft),
+            Requester = requester,
+            Stages = PolicySpecReader.Stages(errors, draft),
+            RequireMinRejections = Rejections(errors, draft),
+            AllowSelfApproval = draft.AllowSelfApproval ?? false,
+            RequireComment = draft.RequireComment ?? false,
+            TimeoutMs = timing.TimeoutMs,
+            WaitsForMs = draft.WaitsForMs,
+            TimeoutAction = timing.TimeoutAction,
+            Escalation = timing.Escalation,
+            RemindBeforeMs = draft.RemindBeforeMs ?? [],
+            AutoApprove = draft.AutoApprove,
+            Inputs = InputSpecReader.Read(errors, draft.Inputs ?? []),
+            Priority = EnumParser.Read(errors, "priority", draft.Priority, EnumParser.Priorities, Priority.Normal),
+            NotifyUsers = NotifyUsers(errors, draft),
+            NotifyChannels = NotifyChannels(errors, draft, defaults),
+            Callback = draft.Callback,
+            Concurrency = draft.Concurrency,
+            ValidForMs = draft.ValidForMs,
+            Allowance = AllowanceSpecReader.Read(errors, draft.Allowance),
+            Highlights = draft.Highlights is { Count: > 0 } highlights ? HighlightSpecReader.Read(errors, highlights) : null,
+            Link = draft.Link,
+        };
+    }
+
+    /// <summary>Finds what can never have an effect, which only the whole request shows.</summary>
+    internal static void CheckWhole(ValidationErrors errors, RequestTerms terms, ApprovalRequest request)
+    {
+        if (!errors.Any)
+            TimingSpecReader.CheckLevels(errors, request);
+        if (!errors.Any && !Reachability.IsReachable(request))
+            errors.Add(terms.Stages is null ? "approvers" : "stages", $"There are not enough approvers to reach the quorum. The requester{(request.Initiator is null ? "" : " and the initiator")} cannot vote unless self-approval is allowed.");
+    }
+
+    /// <summary>Who asks with an own token is the one who started it, so nobody else can be named.</summary>
+    private static Principal? InitiatorOf(ValidationErrors errors, CreateApprovalRequest draft, Principal requester, Starters? starters)
+    {
+        if (draft.Initiator is null)
+            return null;
+        if (!Principal.TryParse(draft.Initiator, out var initiator) || !initiator.IsUser)
+            errors.Add("initiator", Principal.DescribeError(draft.Initiator, "Must be the user who started the run (user:NAME), or null."));
+        else if (requester.IsUser && initiator != requester && starters?.IsRequester(initiator) != true)
+            errors.Add("initiator", $"Must be {requester} or null. When you use your own token, you are the initiator.");
+        return requester.IsUser ? null : initiator;
+    }
+
+    private static void CheckTexts(ValidationErrors errors, CreateApprovalRequest request)
+    {
+        errors.Add("title", "A title is required.", when: request.Title is null);
+        TextRules.OneLine(errors, "title", request.Title, TextRules.MaxTitle);
+        TextRules.Lines(errors, "description", request.Description);
+        TextRules.OneLine(errors, "workflowId", request.WorkflowId, TextRules.MaxId);
+        TextRules.OneLine(errors, "jobId", request.JobId, TextRules.MaxId);
+        TextRules.OneLine(errors, "concurrency", request.Concurrency, TextRules.MaxId);
+        TextRules.OneLine(errors, "callback", request.Callback, TextRules.MaxId);
+        TextRules.OneLine(errors, "link", request.Link, MaxLink);
+        errors.Add("link", "Must be an absolute http or https URL.", when: request.Link is { } link && !WebAddress.IsValid(link));
+        if (request.AutoApprove is { } condition && ConditionValidator.FindError(condition) is { } fault)
+            errors.Add("autoApprove", fault);
+    }
+
+    private static string HashOf(ValidationErrors errors, RawJson context)
+    {
+        try
+        {
+            var parsed = context.Parse();
+            errors.Add("context", "Must be a JSON object.", when: parsed.ValueKind != System.Text.Json.JsonValueKind.Object);
+            return "sha256:" + CanonicalJson.Hash(parsed);
+        }
+        catch (FormatException noForm)
+        {
+            errors.Add("context", noForm.Message);
+            return "";
+        }
+    }
+
+    private static Dictionary<string, string> Tags(ValidationErrors errors, CreateApprovalRequest request)
+    {
+        var tags = request.Tags ?? new Dictionary<string, string?>(StringComparer.Ordinal);
+        errors.Add("tags", $"Must have at most {MaxTags} tags.", when: tags.Count > MaxTags);
+        foreach (var (key, value) in tags.Take(MaxTags))
+        {
+            TextRules.OneLine(errors, "tags", key, TextRules.MaxId);
+            errors.Add("tags", "Tag values must be strings.", when: value is null);
+            TextRules.OneLine(errors, "tags", value, TextRules.MaxId);
+        }
+
+        return tags.ToDictionary(tag => tag.Key, tag => tag.Value ?? "", StringComparer.Ordinal);
+    }
+
+    private static int Rejections(ValidationErrors errors, RequestTerms request)
+    {
+        errors.Add("requireMinRejections", $"Must be between 1 and {PolicySpecReader.MaxPeople}.", when: request.RequireMinRejections is < 1 or > PolicySpecReader.MaxPeople);
+        return request.RequireMinRejections ?? 1;
+    }
+
+    private static List<string> NotifyUsers(ValidationErrors errors, RequestTerms request)
+    {
+        var addresses = request.NotifyUsers ?? [];
+        errors.Add("notifyUsers", $"Must have at most {MaxNotified} email addresses.", when: addresses.Count > MaxNotified);
+        for (var i = 0; i < Math.Min(addresses.Count, MaxNotified); i++)
+            errors.Add($"notifyUsers[{i}]", "Must be an email address.", when: !EmailAddress.IsValid(addresses[i]));
+        return [.. addresses.Select(address => address ?? "")];
+    }
+
+    private static IReadOnlyList<string> NotifyChannels(ValidationErrors errors, RequestTerms request, RequestDefaults defaults)
+    {
+        if (request.NotifyChannels is not { } channels)
+            return defaults.DefaultChannels;
+        errors.Add("notifyChannels", $"Must have at most {MaxNotified} channels.", when: channels.Count > MaxNotified);
+        if (channels.Count > MaxNotified)
+            return [];
+        for (var i = 0; i < channels.Count; i++)
+        {
+            errors.Add(
+                $"notifyChannels[{i}]", $"Must be one of: {string.Join(", ", defaults.KnownChannels)}.",
+                when: !defaults.KnownChannels.Contains(channels[i], StringComparer.Ordinal));
+        }
+
+        return [.. channels.Select(channel => channel ?? "").Distinct(StringComparer.Ordinal)];
+    }
+}

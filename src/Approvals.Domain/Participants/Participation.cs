@@ -1,0 +1,78 @@
+using Approvals.Domain.Principals;
+
+namespace Approvals.Domain.Participants;
+
+/// <summary>
+/// What a caller has done or may do in an approval, under whatever name. Nothing else compares the names of an approval with a caller. What forbids is asked with
+/// <see cref="Participant.MayBe"/>, and what permits with <see cref="Caller.Is(Principal, DateTimeOffset?, Guid?)"/>.
+/// </summary>
+public static class Participation
+{
+    /// <summary>True if the caller asked.</summary>
+    public static bool IsRequester(this Approval approval, Caller caller) => caller.Is(approval.Request.Requester, approval.CreatedAt, approval.RequesterPerson);
+
+    /// <summary>True if the caller may have asked.</summary>
+    public static bool MayBeRequester(this Approval approval, Caller caller) => approval.MayBe(caller.Participant, new(approval.Request.Requester, approval.RequesterPerson));
+
+    /// <summary>True if the caller started the program that asked.</summary>
+    public static bool IsInitiator(this Approval approval, Caller caller) => approval.Request.Initiator is { } initiator && caller.Is(initiator, approval.CreatedAt);
+
+    /// <summary>True if the caller may have asked, or started what asked, and the request does not allow self-approval.</summary>
+    public static bool KeepsFromDeciding(this Approval approval, Caller caller) => !approval.Request.AllowSelfApproval
+        && (approval.MayBeRequester(caller)
+            || (approval.Request.Initiator is { } initiator && approval.MayBe(caller.Participant, new(initiator, approval.Request.InitiatorPerson)))
+            || approval.Request.OtherStarters?.Any(name => approval.MayBe(caller.Participant, new(name))) == true);
+
+    /// <summary>True if this person may be one of those who approved, by an override, an allowance or a vote; by a vote also with another account.</summary>
+    public static bool MayBeApprovedBy(this Approval.Decided approval, Participant participant) =>
+        approval.Decision.By.Any(by => approval.MayBe(participant, new(by)))
+        || approval.Votes.Any(vote => vote.Verdict == Verdict.Approve && approval.MayBe(participant, new(vote.By, vote.Person)));
+
+    /// <summary>The standing vote because of which the caller does not vote; null if there is none.</summary>
+    public static Vote? VoteOf(this Approval approval, Caller caller) =>
+        approval.Votes.FirstOrDefault(vote => approval.MayBe(caller.Participant, new(vote.By, vote.Person))) ?? approval.VoteOf(caller.Self);
+
+    /// <summary>The standing vote that the caller may repeat and retract; null if there is none. That of a predecessor with the same name is not theirs.</summary>
+    public static Vote? OwnVoteOf(this Approval approval, Caller caller) =>
+        approval.Votes.FirstOrDefault(vote => caller.Is(vote.By, vote.At, vote.Person));
+
+    /// <summary>Every name that the approval uses for somebody who has voted. It may name a person twice, and then the vote counts as both names.</summary>
+    public static HashSet<Principal> VotedNames(this Approval approval) =>
+        [.. approval.Votes.SelectMany(vote => vote.Principals.Where(principal => principal.IsUser).Prepend(vote.By))];
+
+    /// <summary>True if the caller has retracted a vote and has not voted again.</summary>
+    public static bool HasRetracted(this Approval approval, Caller caller) => approval.RetractedBy.Any(person => caller.Is(person, approval.CreatedAt));
+
+    /// <summary>The active delegation because of which the caller does not vote; null if there is none.</summary>
+    public static Delegation? DelegationFrom(this Approval approval, Caller caller) =>
+        approval.Delegations.FirstOrDefault(delegation => delegation.IsActive && approval.MayBe(caller.Participant, new(delegation.From, delegation.FromPerson)))
+        ?? approval.DelegationFrom(caller.Self);
+
+    /// <summary>The active delegation that the caller may revoke; null if there is none.</summary>
+    public static Delegation? OwnDelegationFrom(this Approval approval, Caller caller) =>
+        approval.Delegations.FirstOrDefault(delegation => delegation.IsActive && caller.Is(delegation.From, delegation.At, delegation.FromPerson));
+
+    /// <summary>
+    /// The name under which the approval records what the caller does. It is always the same one, and that of the request if it names the caller, so that nobody is
+    /// two people here.
+    /// </summary>
+    public static Principal NameOf(this Approval approval, Caller caller) => caller.Person is null
+        ? caller.Self
+        : approval.OwnVoteOf(caller)?.By
+            ?? approval.Delegations.FirstOrDefault(delegation => caller.Is(delegation.From, delegation.At, delegation.FromPerson))?.From
+            ?? approval.Delegations.FirstOrDefault(delegation => caller.Is(delegation.To, delegation.At, delegation.ToPerson))?.To
+            ?? Eligibility.Named(approval).FirstOrDefault(name => name.IsUser && caller.Is(name, approval.CreatedAt))
+            ?? caller.Name;
+
+    /// <summary>Compares a participant with one that the approval has recorded, including the aliases that the recorded participant's credential showed.</summary>
+    private static bool MayBe(this Approval approval, Participant participant, Participant recorded)
+    {
+        foreach (var alias in approval.Aliases)
+        {
+            if (alias.Id == recorded.Id && participant.MayBe(alias, approval.CreatedAt))
+                return true;
+        }
+
+        return participant.MayBe(recorded, approval.CreatedAt);
+    }
+}

@@ -1,0 +1,43 @@
+using Approvals.Domain.Principals;
+
+namespace Approvals.Domain.Participants;
+
+/// <summary>Decides who may know that an approval exists. Everybody else gets "not found".</summary>
+public static class Visibility
+{
+    /// <summary>True for the requester, who started the run, auditors and operators, and for approvers who are involved.</summary>
+    public static bool MayRead(Approval approval, Caller caller) =>
+        caller.ReadsEverything
+        || approval.IsRequester(caller)
+        || approval.IsInitiator(caller)
+        || caller.Is(Roles.Approver) && IsInvolved(approval, caller);
+
+    private static bool IsInvolved(Approval approval, Caller caller) =>
+        Mentioned(approval).Any(principal => caller.IsOrBelongsTo(principal, approval.CreatedAt))
+        // These may have got their name only after the request was made.
+        || approval.Delegations.Any(delegation => caller.Is(delegation.To, delegation.At, delegation.ToPerson))
+        || approval.OwnVoteOf(caller) is not null
+        || approval.Request.Stages.Any(stage => stage.Rules.Any(rule => rule.IsAnyone));
+
+    /// <summary>Everyone besides the requester who is named in a rule, joined by escalation, received a delegation, voted, is notified, or started the run.</summary>
+    public static IEnumerable<Principal> Readers(Approval approval) => Mentioned(approval).Distinct();
+
+    /// <summary>The readers, some of them several times.</summary>
+    private static IEnumerable<Principal> Mentioned(Approval approval)
+    {
+        foreach (var principal in approval.Request.NamedInRules())
+            yield return principal;
+        foreach (var principal in approval.Joined)
+            yield return principal;
+        foreach (var delegation in approval.Delegations)
+            yield return delegation.To;
+        foreach (var vote in approval.Votes)
+            yield return vote.By;
+        foreach (var person in approval.RetractedBy)
+            yield return person;
+        foreach (var address in approval.Request.NotifyUsers)
+            yield return Principal.User(address);
+        if (approval.Request.Initiator is { } initiator)
+            yield return initiator;
+    }
+}

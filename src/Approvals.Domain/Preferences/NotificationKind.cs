@@ -1,0 +1,19 @@
+namespace Approvals.Domain.Preferences;
+
+/// <summary>The events that recipients are notified of.</summary>
+public enum NotificationKind
+{
+    Requested,
+    StageOpened,
+    VoteCast,
+    VoteRetracted,
+    Delegated,
+    DelegationRevoked,
+    Commented,
+    Reminder,
+    Escalated,
+    Decided,
+
+    /// <summary>Not an event of the approval: the requester is notified that somebody could not be reached.</summary>
+    Undelivered,
+}

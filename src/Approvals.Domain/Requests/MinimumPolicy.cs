@@ -1,0 +1,18 @@
+namespace Approvals.Domain.Requests;
+
+/// <summary>The least that the operator allows a request to ask for, by workflow.</summary>
+public sealed record MinimumPolicy(IReadOnlyList<MinimumPolicyRule> Rules)
+{
+    /// <summary>Allows every request.</summary>
+    public static MinimumPolicy None { get; } = new([]);
+
+    /// <summary>A sentence about the first thing in the request that the operator does not allow; null if there is none.</summary>
+    public string? Violation(ApprovalRequest request) =>
+        Rules.Where(rule => rule.Covers(request)).Select(rule => rule.Violation(request)).FirstOrDefault(found => found is not null);
+
+    /// <summary>True if no allowance may approve this request, and its approvers may not grant one.</summary>
+    public bool ForbidsAllowances(ApprovalRequest request) => Rules.Any(rule => !rule.AllowAllowances && rule.Covers(request));
+
+    /// <summary>Removes a forbidden allowance offer. A request without an offer neither grants an allowance nor matches an existing one.</summary>
+    public ApprovalRequest Restrict(ApprovalRequest request) => request.Allowance is not null && ForbidsAllowances(request) ? request with { Allowance = null } : request;
+}
