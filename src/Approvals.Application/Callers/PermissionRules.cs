@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using Approvals.Application.Access;
 using Approvals.Application.People;
 using Approvals.Application.Scim;
@@ -65,7 +66,7 @@ public sealed class PermissionRules(RoleGrants grants, DirectoryOptions director
 
     private static bool IsApprover(Roles roles) => (roles & Roles.Approver) != Roles.None;
 
-    private IReadOnlySet<Principal>? DirectoryGroupsOf(PersonAccess access) => directory is { IsUsed: true, DecidesGroups: true } ? access.DirectoryGroups : null;
+    private FrozenSet<Principal>? DirectoryGroupsOf(PersonAccess access) => directory is { IsUsed: true, DecidesGroups: true } ? access.DirectoryGroups : null;
 
     /// <summary>
     /// The roles of a directory user who has never shown a credential. If the settings assign the approver role, the user needs such a grant. Otherwise

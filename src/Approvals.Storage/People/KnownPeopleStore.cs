@@ -99,7 +99,7 @@ internal sealed class KnownPeopleStore(SqlDatabase database) : IKnownPeopleStore
                 SELECT value, @none, 0, @Never, false, clock_timestamp() FROM ({WithCopies("@requiredKeys", "@requiredIds")}) wanted
                 WHERE true ORDER BY value ON CONFLICT (person) DO NOTHING;
                 SELECT k.person, coalesce(h.person_key, k.person), coalesce({KnownPersonRows.IsHolders}, true), {KnownPersonRows.StoredColumns}
-                FROM known_people k LEFT JOIN name_holders h ON h.name = k.person AND h.person_id {dialect.In("@ids")}
+                FROM known_people k LEFT JOIN name_holders h ON h.name = k.person AND h.person_key {dialect.In("@keys")}
                 WHERE k.person {dialect.InQuery(WithCopies("@keys", "@ids"))} ORDER BY k.person {dialect.Lock("FOR UPDATE OF k")}
                 """,
                 new { keys, ids, requiredKeys, requiredIds, none = Array.Empty<string>(), Never },
