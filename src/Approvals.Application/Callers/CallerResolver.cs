@@ -42,8 +42,14 @@ public sealed class CallerResolver(PersonDirectory people, SessionDirectory sess
     /// <summary>Records the groups and roles of a session that has just started or was renewed, so that they apply before its next request.</summary>
     public async Task RecordAsync(Credential credential)
     {
-        if (credential.Self.IsUser)
-            await recorder.RecordAsync(credential.Self, credential.Rights, RightsOf(credential, await people.GetAsync(PersonQuery.Of(credential.Self, credential.Shown))));
+        if (!credential.Self.IsUser)
+            return;
+        var query = PersonQuery.Of(credential.Self, credential.Shown);
+        var access = await people.GetAsync(query);
+        if (credential.Shown is { } claims)
+            access = await people.IdentifyAsync(claims, query, access, CancellationToken.None);
+        if (access.Person is not { IsActive: false })
+            await RecordAsync(credential, query, access, CancellationToken.None);
     }
 
     /// <summary>The permissions of a user who shows only a name, as in Slack or an email link. They are read from the database.</summary>
@@ -53,8 +59,6 @@ public sealed class CallerResolver(PersonDirectory people, SessionDirectory sess
     public async Task<KnownRights?> FindNewestAsync(Principal person, CancellationToken cancellationToken) =>
         rules.StandingRightsOf(person, await ReadAsync(new PersonQuery(person), cancellationToken));
 
-    private static KnownRights? RightsOf(Credential credential, PersonAccess access) => access.Credentials.GetValueOrDefault(credential.Self)?.Rights;
-
     /// <summary>Returns null if the credential's session has ended, or if its user was signed out after it was issued.</summary>
     private async ValueTask<PersonAccess?> GetUnlessRevokedAsync(Credential credential, PersonQuery query)
     {
@@ -62,20 +66,23 @@ public sealed class CallerResolver(PersonDirectory people, SessionDirectory sess
             return null;
         var access = await people.GetAsync(query);
         // A credential without a date may predate the sign-out.
-        return access.Credentials.GetValueOrDefault(credential.Self)?.SignedOutAt is { } signedOutAt && !(credential.IssuedAt > signedOutAt) ? null : access;
+        return access.NameSignedOutAt is { } signedOutAt && !(credential.IssuedAt > signedOutAt) ? null : access;
     }
 
     /// <summary>Records the credential, and returns a snapshot that is recent enough to judge it.</summary>
     private async ValueTask<PersonAccess> RecordAsync(Credential credential, PersonQuery query, PersonAccess access, CancellationToken cancellationToken)
     {
-        var (shown, cached) = (credential.Rights, RightsOf(credential, access));
-        await recorder.RecordAsync(credential.Self, shown, cached);
+        var (shown, cached) = (credential.Rights, access.Permissions?.Rights);
+        // A credential that has only a name, and predates the name's transfer, shows the previous holder's permissions.
+        if (query.Subject is null && access.Person?.Holds(credential.Self, shown.IssuedAt) == false)
+            return access;
+        await recorder.RecordAsync(new UserKey(credential.Self, access.Person?.Id), shown, cached);
         if (CredentialRecorder.CanJudge(cached, shown))
             return access;
         var current = await people.GetAsync(query);
-        if (!CredentialRecorder.CanJudge(RightsOf(credential, current), shown))
+        if (!CredentialRecorder.CanJudge(current.Permissions?.Rights, shown))
             current = await ReadAsync(query, cancellationToken);
-        return access with { Credentials = current.Credentials };
+        return access with { Permissions = current.Permissions };
     }
 
     private async Task<PersonAccess> ReadAsync(PersonQuery query, CancellationToken cancellationToken)

@@ -22,10 +22,10 @@ public sealed class CredentialRecorder : IReconciler
     /// <summary>All writes share one transaction at a time, so a burst of new users needs only one connection.</summary>
     private readonly SharedCall writes;
 
-    private readonly ConcurrentDictionary<(Principal Name, bool IsRenewal), KnownRights> queued = new();
+    private readonly ConcurrentDictionary<(UserKey User, bool IsRenewal), KnownRights> queued = new();
 
     /// <summary>The last credential that was queued for each user. It only limits how often renewals are written, and grants nothing.</summary>
-    private readonly ConcurrentDictionary<Principal, (KnownRights Rights, long At)> lastQueued = new();
+    private readonly ConcurrentDictionary<UserKey, (KnownRights Rights, long At)> lastQueued = new();
 
     /// <summary>How often the continued use of one credential is written.</summary>
     private readonly TimeSpan renewalInterval;
@@ -51,25 +51,25 @@ public sealed class CredentialRecorder : IReconciler
         !IsChange(cached, shown) && !(shown.IsDated && shown.AsOf == cached!.AsOf && !shown.Groups.All(cached.Groups.Contains));
 
     /// <param name="cached">The user's newest permissions according to the access cache, or null if there are none.</param>
-    public Task RecordAsync(Principal name, KnownRights shown, KnownRights? cached)
+    public Task RecordAsync(UserKey user, KnownRights shown, KnownRights? cached)
     {
         if (IsChange(cached, shown))
-            return CommitAsync(name, shown);
+            return CommitAsync(user, shown);
         var isNewest = shown.AsOf == cached!.AsOf || !ReferenceEquals(KnownRights.Newest(cached, shown), cached);
-        if (isNewest && IsRenewalDue(name, shown))
-            Enqueue(name, shown, isRenewal: true);
+        if (isNewest && IsRenewalDue(user, shown))
+            Enqueue(user, shown, isRenewal: true);
         return Task.CompletedTask;
     }
 
     /// <summary>Commits a change of permissions, and refreshes the access cache.</summary>
-    public async Task CommitAsync(Principal name, KnownRights shown)
+    public async Task CommitAsync(UserKey user, KnownRights shown)
     {
         int failures;
         do
         {
             // A write that was already running may take the entry and fail. The flush below would then find nothing to write.
             failures = Volatile.Read(ref failedWrites);
-            Enqueue(name, shown, isRenewal: false);
+            Enqueue(user, shown, isRenewal: false);
             await FlushAsync();
         }
         while (failures != Volatile.Read(ref failedWrites));
@@ -85,17 +85,17 @@ public sealed class CredentialRecorder : IReconciler
     private static bool IsChange(KnownRights? cached, KnownRights shown) =>
         cached is null || (!cached.HasSameRightsAs(shown) && !cached.HasSameRightsAs(KnownRights.Newest(cached, shown)));
 
-    private bool IsRenewalDue(Principal name, KnownRights shown) => !lastQueued.TryGetValue(name, out var last)
+    private bool IsRenewalDue(UserKey user, KnownRights shown) => !lastQueued.TryGetValue(user, out var last)
         || !ReferenceEquals(KnownRights.Newest(last.Rights, shown), last.Rights)
         || (shown.AsOf == last.Rights.AsOf && time.GetElapsedTime(last.At) >= renewalInterval);
 
-    private void Enqueue(Principal name, KnownRights shown, bool isRenewal)
+    private void Enqueue(UserKey user, KnownRights shown, bool isRenewal)
     {
         if (lastQueued.Count >= AccessCache.Capacity)
             lastQueued.Clear();
         var now = time.GetTimestamp();
-        lastQueued.AddOrUpdate(name, (shown, now), (_, last) => (KnownRights.Newest(last.Rights, shown), now));
-        queued.AddOrUpdate((name, isRenewal), shown, (_, other) => KnownRights.Newest(other, shown));
+        lastQueued.AddOrUpdate(user, (shown, now), (_, last) => (KnownRights.Newest(last.Rights, shown), now));
+        queued.AddOrUpdate((user, isRenewal), shown, (_, other) => KnownRights.Newest(other, shown));
     }
 
     private async Task WriteAsync()
@@ -108,7 +108,7 @@ public sealed class CredentialRecorder : IReconciler
             foreach (var key in keys)
             {
                 if (queued.TryRemove(key, out var rights))
-                    batch.Add(new SeenPerson(key.Name, rights) { IsRenewal = key.IsRenewal });
+                    batch.Add(new SeenPerson(key.User, rights) { IsRenewal = key.IsRenewal });
             }
 
             try
@@ -120,7 +120,7 @@ public sealed class CredentialRecorder : IReconciler
                 // The batch is dropped, so that one bad entry cannot block later writes. Each user's next request queues the credential again.
                 Interlocked.Increment(ref failedWrites);
                 foreach (var seen in batch)
-                    lastQueued.TryRemove(seen.Person, out _);
+                    lastQueued.TryRemove(seen.User, out _);
                 throw;
             }
         }

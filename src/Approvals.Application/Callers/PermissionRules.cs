@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using Approvals.Application.Access;
 using Approvals.Application.People;
 using Approvals.Application.Scim;
@@ -23,7 +24,7 @@ public sealed class PermissionRules(RoleGrants grants, DirectoryOptions director
             if (!credential.ShowsGroups || !current.SetEquals(credential.Groups))
                 caller = caller with { Groups = current, ShownGroups = ShownGroups.All, Claimed = new ClaimedGroups(credential.Groups, credential.ShowsGroups) };
         }
-        else if (access.Credentials.GetValueOrDefault(credential.Self)?.Rights is { } newest && newest.HasRevokedAnyOf(credential.Groups, credential.AsOf))
+        else if (access.Permissions?.Rights is { } newest && newest.HasRevokedAnyOf(credential.Groups, credential.AsOf))
         {
             caller = caller with { Groups = credential.Groups.Where(newest.Groups.Contains).ToHashSet() };
         }
@@ -38,13 +39,13 @@ public sealed class PermissionRules(RoleGrants grants, DirectoryOptions director
         if (access.Person is { IsActive: false })
             return new TrustedRights([], HasLostRole: true) { Person = access.Person };
         var current = DirectoryGroupsOf(access);
-        var rights = NewestCredential(name, access) switch
+        var rights = access.Permissions switch
         {
             null => current is null ? TrustedRights.Nothing : new TrustedRights([], !IsApprover(RolesWithoutCredential(access.Person!, current))),
             { IsSignedOut: true } => new TrustedRights([], HasLostRole: true),
             var newest => new TrustedRights(
                 newest.Age < options.MembershipTrust ? [.. newest.Rights.Groups] : [],
-                !IsApprover(newest.Rights.Roles | grants.Of(newest.Name, current ?? newest.Rights.Groups))),
+                !IsApprover(newest.Rights.Roles | GrantsOf(access.Person?.NamesNow ?? [name], current ?? newest.Rights.Groups))),
         };
         return current is null ? rights with { Person = access.Person } : rights with { Person = access.Person, Groups = current, AreComplete = true };
     }
@@ -52,7 +53,7 @@ public sealed class PermissionRules(RoleGrants grants, DirectoryOptions director
     /// <inheritdoc cref="IStandingRights.FindNewestAsync" path="/summary"/>
     public KnownRights? StandingRightsOf(Principal name, PersonAccess access)
     {
-        var newest = NewestCredential(name, access)?.Rights;
+        var newest = access.Permissions is { IsSignedOut: true, SignedOutAt: { } signedOutAt } ? NoRights(signedOutAt) : access.Permissions?.Rights;
         if (access.Person is not { } person)
             return newest;
         if (!person.IsActive)
@@ -62,33 +63,19 @@ public sealed class PermissionRules(RoleGrants grants, DirectoryOptions director
         return newest is null ? null : newest with { Roles = newest.Roles | grants.Of(name, newest.Groups) };
     }
 
-    /// <summary>The newest credential under any of the person's current names. Credentials that predate a name belong to its previous holder.</summary>
-    private static NamedCredential? NewestCredential(Principal name, PersonAccess access) =>
-        (access.Person?.Names.Where(held => held.Until is null) ?? [new HeldName(name, HeldName.Always)])
-            .Select(held => CredentialOf(held.Name, access) is { } found && found.Rights.IssuedAt >= held.Since ? found : null)
-            .OfType<NamedCredential>().MaxBy(found => found.Rights.IssuedAt);
-
-    /// <summary>A sign-out is compared here, because a node that has not seen it yet may still renew a session afterward.</summary>
-    private static NamedCredential? CredentialOf(Principal name, PersonAccess access) => access.Credentials.GetValueOrDefault(name) switch
-    {
-        null => null,
-        { SignedOutAt: { } signedOutAt } known when signedOutAt >= known.Rights.IssuedAt => new NamedCredential(name, NoRights(signedOutAt), known.Age, IsSignedOut: true),
-        var known => new NamedCredential(name, known.Rights, known.Age, IsSignedOut: false),
-    };
-
     private static KnownRights NoRights(DateTimeOffset since) => new(new HashSet<Principal>(), Roles.None, since, IsDated: true);
 
     private static bool IsApprover(Roles roles) => (roles & Roles.Approver) != Roles.None;
 
-    private IReadOnlySet<Principal>? DirectoryGroupsOf(PersonAccess access) => directory is { IsUsed: true, DecidesGroups: true } ? access.DirectoryGroups : null;
+    private FrozenSet<Principal>? DirectoryGroupsOf(PersonAccess access) => directory is { IsUsed: true, DecidesGroups: true } ? access.DirectoryGroups : null;
 
     /// <summary>
     /// The roles of a directory user who has never shown a credential. If the settings assign the approver role, the user needs such a grant. Otherwise
     /// roles come only from tokens, and the user is presumed to be an approver.
     /// </summary>
-    private Roles RolesWithoutCredential(Person person, IReadOnlyCollection<Principal> directoryGroups) => grants.Assigns(Roles.Approver)
-        ? person.NamesNow.Aggregate(Roles.None, (roles, name) => roles | grants.Of(name, directoryGroups))
-        : Roles.Approver;
+    private Roles RolesWithoutCredential(Person person, IReadOnlyCollection<Principal> directoryGroups) =>
+        grants.Assigns(Roles.Approver) ? GrantsOf(person.NamesNow, directoryGroups) : Roles.Approver;
 
-    private sealed record NamedCredential(Principal Name, KnownRights Rights, TimeSpan Age, bool IsSignedOut);
+    /// <summary>The settings assign roles to names and groups.</summary>
+    private Roles GrantsOf(IEnumerable<Principal> names, IReadOnlyCollection<Principal> groups) => names.Aggregate(Roles.None, (roles, name) => roles | grants.Of(name, groups));
 }

@@ -25,11 +25,8 @@ public sealed class SignOuts(IEndedSessionStore store, PersonDirectory people, C
         var until = DateTimeOffset.MinValue;
         // Each credential has only one of the names. The writes are not canceled with the request, so that all names are signed out.
         foreach (var name in person?.NamesNow.Prepend(user).Distinct() ?? [user])
-        {
             until = await store.SignOutAsync(DigestOf(name), key, CancellationToken.None);
-            await recorder.CommitAsync(name, RightsAfter(until));
-        }
-
+        await recorder.CommitAsync(new UserKey(user, person?.Id), RightsAfter(until));
         return until;
     }
 }

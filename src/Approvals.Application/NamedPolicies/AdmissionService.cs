@@ -57,13 +57,7 @@ public sealed class AdmissionService(
         var showsAllGroups = caller.Claimed?.AreComplete ?? caller.ShownGroups == ShownGroups.All;
         if (showsAllGroups || !known.NamesGroups)
             return caller;
-        var groups = caller.Groups.ToHashSet();
-        foreach (var name in caller.Person?.NamesNow ?? [caller.Self])
-        {
-            if (await credentials.FindAsync(name, cancellationToken).ConfigureAwait(false) is { } shown)
-                groups.UnionWith(shown.Rights.Groups);
-        }
-
-        return caller with { Groups = groups };
+        var shown = await credentials.FindAsync(UserKey.Of(caller), cancellationToken).ConfigureAwait(false);
+        return shown is null ? caller : caller with { Groups = caller.Groups.Union(shown.Rights.Groups).ToHashSet() };
     }
 }

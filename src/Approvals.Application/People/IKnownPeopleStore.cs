@@ -18,7 +18,7 @@ public interface IKnownPeopleStore
     /// The rights of a person; null if no credential of the person was seen. Somebody who was signed out has none until a credential is seen again, even if
     /// an erasure has removed what was known.
     /// </summary>
-    Task<KnownPerson?> FindAsync(Principal person, CancellationToken cancellationToken);
+    Task<KnownPerson?> FindAsync(UserKey user, CancellationToken cancellationToken);
 
     /// <summary>True if a credential or the company's directory has ever shown the name, so that it is not misspelt.</summary>
     Task<bool> IsKnownAsync(Principal name, CancellationToken cancellationToken);

@@ -7,4 +7,8 @@ namespace Approvals.Application.People;
 /// <param name="SignedOutAt">
 /// When an operator last signed the person out everywhere; null: never. Credentials that were issued until then give no rights.
 /// </param>
-public sealed record KnownPerson(KnownRights Rights, TimeSpan Age, DateTimeOffset? SignedOutAt);
+public sealed record KnownPerson(KnownRights Rights, TimeSpan Age, DateTimeOffset? SignedOutAt)
+{
+    /// <summary>A sign-out is compared when it is read, because a node that has not seen it yet may still renew a session afterward.</summary>
+    internal bool IsSignedOut => SignedOutAt >= Rights.IssuedAt;
+}

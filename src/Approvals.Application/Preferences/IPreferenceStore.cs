@@ -1,3 +1,4 @@
+using Approvals.Application.People;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 
@@ -9,12 +10,14 @@ namespace Approvals.Application.Preferences;
 public interface IPreferenceStore
 {
     /// <summary><see cref="PersonalPreferences.None"/> for a person who has set none.</summary>
-    Task<PersonalPreferences> FindAsync(Principal person, CancellationToken cancellationToken);
+    Task<PersonalPreferences> FindAsync(UserKey user, CancellationToken cancellationToken);
+
+    Task<PersonalPreferences> FindAsync(Caller caller, CancellationToken cancellationToken) => FindAsync(UserKey.Of(caller), cancellationToken);
 
     /// <summary>Replaces all preferences of the person.</summary>
-    Task PutAsync(Principal person, PersonalPreferences preferences, CancellationToken cancellationToken);
+    Task PutAsync(UserKey user, PersonalPreferences preferences, CancellationToken cancellationToken);
 
     /// <summary>Replaces all preferences of the person, if they are still those that were read, or the new ones already.</summary>
     /// <returns>False if somebody has stored others meanwhile.</returns>
-    Task<bool> TryReplaceAsync(Principal person, PersonalPreferences read, PersonalPreferences preferences, CancellationToken cancellationToken);
+    Task<bool> TryReplaceAsync(UserKey user, PersonalPreferences read, PersonalPreferences preferences, CancellationToken cancellationToken);
 }

@@ -20,7 +20,7 @@ internal static class PreferenceEndpoints
     }
 
     private static async Task<JsonAnswer<PersonalPreferences>> Get(IPreferenceStore store, HttpContext context) =>
-        JsonAnswer.Of(await store.FindAsync(context.GetRequiredCaller().Name, context.RequestAborted));
+        JsonAnswer.Of(await store.FindAsync(context.GetRequiredCaller(), context.RequestAborted));
 
     private static async Task<JsonAnswer<PersonalPreferences>> Put(PreferencesRequest request, PreferenceService preferences, CancellationToken cancellationToken)
     {

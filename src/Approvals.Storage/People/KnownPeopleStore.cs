@@ -7,7 +7,7 @@ namespace Approvals.Storage.People;
 internal sealed class KnownPeopleStore(SqlDatabase database) : IKnownPeopleStore
 {
     private const string SeenColumns =
-        "person text, groups text[], roles smallint, as_of timestamptz, is_dated boolean, issued_at timestamptz, is_change boolean, is_seen boolean";
+        "person text, groups text[], roles smallint, as_of timestamptz, is_dated boolean, issued_at timestamptz, is_change boolean, seen_at timestamptz";
 
     private readonly SqlDialect dialect = database.Dialect;
 
@@ -20,46 +20,62 @@ internal sealed class KnownPeopleStore(SqlDatabase database) : IKnownPeopleStore
     /// <summary>Records the credentials in the caller's transaction.</summary>
     public async Task<int> RecordAsync(DbConnection connection, IReadOnlyCollection<SeenPerson> seen, CancellationToken cancellationToken)
     {
-        var known = await LockedAsync(connection, seen, cancellationToken);
+        var shown = seen.ToLookup(one => PersonKeys.Of(one.User), StringComparer.Ordinal);
+        var rows = await LockAsync(connection, seen, cancellationToken);
         var written =
-            from person in seen.GroupBy(one => one.Person.Text, one => one.Rights, StringComparer.Ordinal)
-            where known.ContainsKey(person.Key)
-            let before = known[person.Key]
-            let after = person.Aggregate(before, KnownRights.Newest)!
+            from person in rows.GroupBy(row => row.RecordKey, StringComparer.Ordinal)
+            let credentials = person.Select(row => row.Key).Union([person.Key], StringComparer.Ordinal).SelectMany(key => shown[key]).ToList()
+            let before = KnownPersonRows.Merge([.. person.Where(row => row.IsOwn && !row.IsPlaceholder).Select(row => row.Stored)])
+            where before is not null || credentials.Exists(one => !one.IsRenewal)
+            let after = credentials.Select(one => one.Rights).Aggregate(before?.Rights, KnownRights.Newest)!
+            let isChange = before is not null && (!before.Rights.HasSameRightsAs(after) || credentials.Exists(one => IsSuperseded(one.Rights, before.Rights)))
+            from row in person
             select new
             {
-                Person = person.Key,
+                Person = row.Key,
                 Groups = after.Groups.Select(name => name.Text).Order(StringComparer.Ordinal),
                 Roles = (int)after.Roles,
                 after.AsOf,
                 after.IsDated,
                 after.IssuedAt,
-                IsChange = before is not null && (!before.HasSameRightsAs(after) || person.Any(rights => IsSuperseded(rights, before))),
+                IsChange = PersonKeys.IsName(row.Key) && (isChange || !(row.IsPlaceholder || row.Stored.Rights.HasSameRightsAs(after))),
                 // An older credential, or one without groups, does not confirm the newest groups, so it does not change when they were last seen.
-                IsSeen = person.Any(rights => rights.AsOf == after.AsOf),
+                SeenAt = credentials.Exists(one => one.Rights.AsOf == after.AsOf) ? null : before?.SeenAt,
             };
-        return known.Count == 0 ? 0 : await connection.ExecuteAsync(
+        return rows.Count == 0 ? 0 : await connection.ExecuteAsync(
             $"""
             UPDATE known_people SET groups = seen.groups, roles = seen.roles, as_of = seen.as_of, is_dated = seen.is_dated, issued_at = seen.issued_at,
-              seen_at = CASE WHEN seen.is_seen THEN clock_timestamp() ELSE seen_at END,
-              changed_at = CASE WHEN seen.is_change THEN clock_timestamp() ELSE changed_at END
+              seen_at = coalesce(seen.seen_at, clock_timestamp()), changed_at = CASE WHEN seen.is_change THEN clock_timestamp() ELSE changed_at END
             FROM {dialect.Rows("@seen", "seen", SeenColumns)}
             WHERE known_people.person = seen.person
             """,
             new { seen = RowsParameter.Of(written) }, cancellationToken);
     }
 
-    public Task<KnownPerson?> FindAsync(Principal person, CancellationToken cancellationToken) => database.Requests.QuerySingleOrDefaultAsync(
-        $"SELECT {KnownPersonRows.Columns("k")} FROM (SELECT 1) asked {KnownPersonRows.Join(dialect, "k", "@Text")}",
-        new { person.Text }, row => KnownPersonRows.Read(row, 0), cancellationToken);
+    public async Task<KnownPerson?> FindAsync(UserKey user, CancellationToken cancellationToken) => KnownPersonRows.ToKnownPerson(await database.Requests.QueryAsync(
+        $"SELECT {KnownPersonRows.Columns(dialect, PersonKeys.UserId)} FROM (SELECT 1) asked {KnownPersonRows.Join(dialect, PersonKeys.UserId)}",
+        new { name = user.Name.Text, id = user.PersonId }, row => KnownPersonRows.Read(row, 0), cancellationToken));
+
+    /// <summary>Creates the record and the copies that a person lacks after gaining a name.</summary>
+    public Task AddCopiesAsync(DbConnection connection, UserKey user, CancellationToken cancellationToken) => connection.ExecuteAsync(
+        $"""
+        INSERT INTO known_people (person, groups, roles, as_of, is_dated, issued_at, seen_at)
+        SELECT row_key, groups, roles, as_of, is_dated, issued_at, seen_at FROM ({PersonKeys.UserRows}) wanted, (
+          SELECT k.* FROM (SELECT 1) asked {KnownPersonRows.Join(dialect, PersonKeys.UserId)} ORDER BY k.as_of DESC LIMIT 1) newest
+        WHERE person IS NOT NULL ORDER BY row_key ON CONFLICT (person) DO NOTHING
+        """,
+        new { name = user.Name.Text, id = user.PersonId }, cancellationToken);
 
     public Task<bool> IsKnownAsync(Principal name, CancellationToken cancellationToken) => database.Requests.QuerySingleOrDefaultAsync(
         "SELECT EXISTS (SELECT 1 FROM known_people WHERE person = @Text) OR EXISTS (SELECT 1 FROM person_names WHERE name = @Text)", new { name.Text },
         row => row.GetBoolean(0), cancellationToken);
 
     public Task<long> CountAsync(Roles role, TimeSpan within, CancellationToken cancellationToken) => database.Background.QuerySingleOrDefaultAsync(
-        "SELECT count(*) FROM known_people WHERE roles & @role <> 0 AND seen_at > clock_timestamp() - @within", new { role = (int)role, within },
-        row => row.GetInt64(0), cancellationToken);
+        """
+        SELECT count(DISTINCT coalesce(h.person_key, k.person)) FROM known_people k LEFT JOIN name_holders h ON h.name = k.person
+        WHERE roles & @role <> 0 AND seen_at > clock_timestamp() - @within
+        """,
+        new { role = (int)role, within }, row => row.GetInt64(0), cancellationToken);
 
     /// <summary>
     /// True if the node that sent this credential has not cached the newer one, which has other permissions. The row is then marked as changed, so that the
@@ -68,31 +84,40 @@ internal sealed class KnownPeopleStore(SqlDatabase database) : IKnownPeopleStore
     private static bool IsSuperseded(KnownRights seen, KnownRights stored) =>
         seen.ShowsGroups ? seen.AsOf < stored.AsOf && !stored.HasSameRightsAs(seen) : seen.Roles != stored.Roles;
 
-    /// <summary>
-    /// Locks the people's rows in name order until the transaction ends. A new person gets a placeholder row, and the value null. A renewal of an unknown
-    /// person is left out.
-    /// </summary>
-    private async Task<Dictionary<string, KnownRights?>> LockedAsync(DbConnection connection, IReadOnlyCollection<SeenPerson> seen, CancellationToken cancellationToken)
+    /// <summary>Locks the users' records and their copies until the transaction ends. A missing row gets a placeholder, unless the user has only a renewal.</summary>
+    private async Task<IReadOnlyList<LockedRow>> LockAsync(DbConnection connection, IReadOnlyCollection<SeenPerson> seen, CancellationToken cancellationToken)
     {
-        var names = seen.Select(one => one.Person.Text).Distinct(StringComparer.Ordinal).ToArray();
-        var required = seen.Where(one => !one.IsRenewal).Select(one => one.Person.Text).Distinct(StringComparer.Ordinal).ToArray();
-        var known = new Dictionary<string, KnownRights?>(StringComparer.Ordinal);
+        var (keys, ids) = KeysOf(seen);
+        var (requiredKeys, requiredIds) = KeysOf([.. seen.Where(one => !one.IsRenewal)]);
+        IReadOnlyList<LockedRow> rows;
         // Repeated, because the removal of old rows may delete a row after it was found and before it is locked.
         do
         {
-            var rows = await connection.QueryAsync(
+            rows = await connection.QueryAsync(
                 $"""
                 INSERT INTO known_people (person, groups, roles, as_of, is_dated, seen_at)
-                SELECT value, @none, 0, @Never, false, clock_timestamp() FROM {dialect.Items("@required")}
+                SELECT value, @none, 0, @Never, false, clock_timestamp() FROM ({WithCopies("@requiredKeys", "@requiredIds")}) wanted
                 WHERE true ORDER BY value ON CONFLICT (person) DO NOTHING;
-                SELECT {KnownPersonRows.RightsColumns("k")} FROM known_people k WHERE person {dialect.In("@names")} ORDER BY person {dialect.Lock("FOR UPDATE")}
+                SELECT k.person, coalesce(h.person_key, k.person), coalesce({KnownPersonRows.IsHolders}, true), {KnownPersonRows.StoredColumns}
+                FROM known_people k LEFT JOIN name_holders h ON h.name = k.person AND h.person_key {dialect.In("@keys")}
+                WHERE k.person {dialect.InQuery(WithCopies("@keys", "@ids"))} ORDER BY k.person {dialect.Lock("FOR UPDATE OF k")}
                 """,
-                new { names, required, none = Array.Empty<string>(), Never }, row => (Name: row.GetString(0), Rights: KnownPersonRows.ReadRights(row, 0)), cancellationToken);
-            foreach (var (name, rights) in rows)
-                known[name] = rights.AsOf == Never ? null : rights;
+                new { keys, ids, requiredKeys, requiredIds, none = Array.Empty<string>(), Never },
+                row => new LockedRow(row.GetString(0), row.GetString(1), row.GetBoolean(2), KnownPersonRows.ReadStored(row, 3)), cancellationToken);
         }
-        while (!required.All(known.ContainsKey));
+        while (requiredKeys.Except(rows.Select(row => row.Key), StringComparer.Ordinal).Any());
 
-        return known;
+        return rows;
+
+        static (string[] Keys, Guid[] Ids) KeysOf(IReadOnlyCollection<SeenPerson> users) =>
+            ([.. users.Select(one => PersonKeys.Of(one.User))], [.. users.Select(one => one.User.PersonId).OfType<Guid>()]);
+    }
+
+    private string WithCopies(string keys, string ids) => $"SELECT value FROM {dialect.Items(keys)} UNION SELECT name FROM name_holders WHERE person_id {dialect.In(ids)}";
+
+    /// <param name="IsOwn">False if the row still has the permissions of the name's previous holder.</param>
+    private sealed record LockedRow(string Key, string RecordKey, bool IsOwn, KnownPersonRows.Stored Stored)
+    {
+        public bool IsPlaceholder => Stored.Rights.AsOf == Never;
     }
 }

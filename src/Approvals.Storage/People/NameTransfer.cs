@@ -28,10 +28,15 @@ internal sealed class NameTransfer(SqlDialect dialect)
             """,
             new { names, notified = notified.ToArray() }, cancellationToken);
         var away = await connection.QueryAsync(
-            $"SELECT principal, preferences FROM user_preferences WHERE away_until > clock_timestamp() ORDER BY principal {dialect.Lock("FOR UPDATE")}",
+            $"""
+            SELECT principal, preferences FROM user_preferences
+            WHERE away_until > clock_timestamp() OR (principal LIKE '{PersonKeys.Prefix}%' AND preferences LIKE '%"delegate"%')
+            ORDER BY principal {dialect.Lock("FOR UPDATE")}
+            """,
             null, row => (Name: row.GetString(0), Preferences: PreferencesText.Read(row.GetString(1))), cancellationToken);
+        // The update keeps updated_at, because that decides between a record and its copies.
         await connection.ExecuteAsync(
-            "UPDATE user_preferences SET preferences = @Text, away_until = NULL, updated_at = clock_timestamp() WHERE principal = @Name",
+            "UPDATE user_preferences SET preferences = @Text, away_until = NULL WHERE principal = @Name",
             away.Where(one => names.Contains(one.Preferences.OutOfOffice?.DelegatePrincipal?.Text, StringComparer.Ordinal))
                 .Select(one => new { one.Name, Text = PreferencesText.Of(one.Preferences with { OutOfOffice = null }) }),
             cancellationToken);
@@ -56,17 +61,4 @@ internal sealed class NameTransfer(SqlDialect dialect)
         GROUP BY a.approval_id, a.priority, r.request
         """,
         new { names, kind = EnumNames.Of(NotificationKind.Undelivered) }, cancellationToken);
-
-    /// <summary>Settings are stored under each name, because whoever needs them knows only one. A name without any gets the newest of the others.</summary>
-    public static Task CopyPreferencesAsync(DbConnection connection, Guid person, CancellationToken cancellationToken) => connection.ExecuteAsync(
-        """
-        INSERT INTO user_preferences (principal, preferences, updated_at, away_until)
-        SELECT n.name, p.preferences, p.updated_at, p.away_until
-        FROM person_names n JOIN user_preferences p ON p.principal = (
-          SELECT o.principal FROM user_preferences o JOIN person_names other ON other.name = o.principal AND other.until IS NULL
-          WHERE other.person_id = @person ORDER BY o.updated_at DESC LIMIT 1)
-        WHERE n.person_id = @person AND n.until IS NULL
-        ON CONFLICT (principal) DO NOTHING
-        """,
-        new { person }, cancellationToken);
 }

@@ -12,8 +12,8 @@ internal sealed class PersonAccessReader(SqlDatabase database)
 {
     private const int TokenColumn = PersonRows.ColumnCount;
     private const int GroupsColumn = TokenColumn + 1;
-    private const int QueriedCredentialColumn = GroupsColumn + 1;
-    private const int NameCredentialColumn = QueriedCredentialColumn + KnownPersonRows.ColumnCount;
+    private const int SignOutColumn = GroupsColumn + 1;
+    private const int PermissionsColumn = SignOutColumn + 1;
 
     /// <summary>Separates a group's name from its external id. Names cannot contain it.</summary>
     private const char Separator = '\n';
@@ -25,16 +25,12 @@ internal sealed class PersonAccessReader(SqlDatabase database)
     {
         var rows = await database.Requests.QueryAsync(
             query.Subject is null ? byName : bySubject, new { name = query.Name.Text, query.Issuer, query.Subject }, Read, cancellationToken);
-        var credentials = new Dictionary<Principal, KnownPerson>();
-        foreach (var row in rows.Where(row => row.OfName is not null))
-            credentials[row.Person!.Name!.Name] = row.OfName!;
-        if (rows[0].OfQueriedName is { } queried)
-            credentials[query.Name] = queried;
         var person = PersonRows.ToPeople(rows.Select(row => row.Person).OfType<PersonRows.Row>()).SingleOrDefault();
-        return new(rows[0].Token, new PersonAccess(person, rows[0].Groups?.SelectMany(NamesOfGroup).ToFrozenSet(), credentials));
+        var permissions = KnownPersonRows.ToKnownPerson([.. rows.Select(row => row.Permissions)]);
+        return new(rows[0].Token, new PersonAccess(person, rows[0].Groups?.SelectMany(NamesOfGroup).ToFrozenSet(), permissions, rows[0].NameSignedOutAt));
     }
 
-    private static string Statement(SqlDialect dialect, string personId)
+    internal static string Statement(SqlDialect dialect, string personId)
     {
         const string memberships = """
             FROM directory_users u JOIN directory_members m ON m.user_id = u.id AND m.removed_at IS NULL JOIN directory_groups g ON g.id = m.group_id
@@ -45,11 +41,10 @@ internal sealed class PersonAccessReader(SqlDatabase database)
             SELECT {PersonRows.Columns}, v.token,
               CASE WHEN EXISTS (SELECT 1 FROM directory_users u WHERE u.person_id = p.id)
                 THEN {dialect.Either($"ARRAY(SELECT {group} {memberships})", $"(SELECT json_group_array({group}) {memberships})")} END,
-              {KnownPersonRows.Columns("queried")}, {KnownPersonRows.Columns("held")}
+              {KnownPersonRows.SignOutOf(dialect, "@name")}, {KnownPersonRows.Columns(dialect, personId)}
             FROM access_versions v LEFT JOIN people p ON p.id = {personId}
               {PersonRows.JoinNames}
-              {KnownPersonRows.Join(dialect, "queried", "@name")}
-              {KnownPersonRows.Join(dialect, "held", "coalesce(n.name, '')")}
+              {KnownPersonRows.Join(dialect, personId)}
             WHERE v.scope = 'people'
             """;
     }
@@ -59,8 +54,8 @@ internal sealed class PersonAccessReader(SqlDatabase database)
         Token = row.GetString(TokenColumn),
         Person = row.IsDBNull(0) ? null : PersonRows.Read(row),
         Groups = row.IsDBNull(GroupsColumn) ? null : row.Texts(GroupsColumn),
-        OfQueriedName = KnownPersonRows.Read(row, QueriedCredentialColumn),
-        OfName = KnownPersonRows.Read(row, NameCredentialColumn),
+        NameSignedOutAt = row.TimeOrNull(SignOutColumn),
+        Permissions = KnownPersonRows.Read(row, PermissionsColumn),
     };
 
     private static Principal[] NamesOfGroup(string group)
@@ -77,8 +72,8 @@ internal sealed class PersonAccessReader(SqlDatabase database)
 
         public required string[]? Groups { get; init; }
 
-        public required KnownPerson? OfQueriedName { get; init; }
+        public required DateTimeOffset? NameSignedOutAt { get; init; }
 
-        public required KnownPerson? OfName { get; init; }
+        public required KnownPersonRows.Row Permissions { get; init; }
     }
 }

@@ -2,6 +2,7 @@ using System.Data.Common;
 using Approvals.Application.Access;
 using Approvals.Application.People;
 using Approvals.Domain.People;
+using Approvals.Storage.Preferences;
 using Approvals.Storage.Scim;
 
 namespace Approvals.Storage.People;
@@ -22,6 +23,8 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
 
     private readonly NameTransfer names = new(database.Dialect);
     private readonly PersonAccessReader reader = new(database);
+    private readonly KnownPeopleStore permissions = new(database);
+    private readonly PreferenceStore preferences = new(database);
 
     /// <summary>Changes wait for each other, because two nodes may see the same new person, or the same name, at the same time. They are rare.</summary>
     private string Lock => dialect.Lock("LOCK TABLE person_names IN SHARE ROW EXCLUSIVE MODE;");
@@ -161,7 +164,11 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
             await names.ForgetPredecessorAsync(connection, [.. changes.Reused.Select(name => name.Text)], cancellationToken);
         if (taken.Length > 0)
             await names.TellRequestersAsync(connection, taken, cancellationToken);
-        await NameTransfer.CopyPreferencesAsync(connection, changes.Person, cancellationToken);
+        if (changes.Begun is not [var gained, ..])
+            return;
+        var user = new UserKey(gained.Name, changes.Person);
+        await preferences.AddCopiesAsync(connection, user, cancellationToken);
+        await permissions.AddCopiesAsync(connection, user, cancellationToken);
     }
 
     private static Task<bool> IsActiveAsync(DbConnection connection, Guid id, CancellationToken cancellationToken) => SingleAsync(

@@ -152,8 +152,8 @@ internal sealed partial class PersonalDataStore(SqlDatabase database, IPreferenc
                 new { person = person.Text, ids = agents.Where(agent => agent.IsNamed).Select(agent => agent.Id).ToArray() }, cancellationToken);
             return await connection.ExecuteAsync(
                 """
-                DELETE FROM user_preferences WHERE principal = @person;
-                DELETE FROM known_people WHERE person = @person;
+                DELETE FROM user_preferences WHERE principal IN (@person, (SELECT person_key FROM name_holders WHERE name = @person));
+                DELETE FROM known_people WHERE person IN (@person, (SELECT person_key FROM name_holders WHERE name = @person));
                 DELETE FROM sessions WHERE person_digest = @digest;
                 DELETE FROM notification_reads WHERE principal = @person;
                 DELETE FROM confirm_tokens WHERE person = @person;

@@ -1,35 +1,58 @@
+using System.Data.Common;
+using Approvals.Application.People;
 using Approvals.Application.Preferences;
 using Approvals.Domain.Preferences;
-using Approvals.Domain.Principals;
 
 namespace Approvals.Storage.Preferences;
 
+/// <summary>Stores one record for each user, under the keys that <see cref="PersonKeys"/> describes.</summary>
 internal sealed class PreferenceStore(SqlDatabase database) : IPreferenceStore
 {
-    private const string Select = "SELECT preferences FROM user_preferences WHERE principal = @Text";
+    private readonly SqlDialect dialect = database.Dialect;
 
-    private const string Upsert = """
-        INSERT INTO user_preferences (principal, preferences, updated_at, away_until) VALUES (@principal, @text, clock_timestamp(), @awayUntil)
-        ON CONFLICT (principal) DO UPDATE SET preferences = excluded.preferences, updated_at = excluded.updated_at, away_until = excluded.away_until
-        """;
+    public Task<PersonalPreferences> FindAsync(UserKey user, CancellationToken cancellationToken) =>
+        database.Requests.ReadAsync(connection => FindAsync(connection, user, cancellationToken), cancellationToken);
 
-    public async Task<PersonalPreferences> FindAsync(Principal person, CancellationToken cancellationToken) => await database.Requests.QuerySingleOrDefaultAsync(
-        Select, person, row => PreferencesText.Read(row.GetString(0)), cancellationToken)
-        ?? PersonalPreferences.None;
+    public Task PutAsync(UserKey user, PersonalPreferences preferences, CancellationToken cancellationToken) =>
+        database.Requests.WriteAsync(connection => WriteAsync(connection, user, preferences, updatedAt: null, cancellationToken), cancellationToken);
 
-    public Task PutAsync(Principal person, PersonalPreferences preferences, CancellationToken cancellationToken) => database.Requests.ExecuteAsync(
-        Upsert, new { principal = person.Text, text = PreferencesText.Of(preferences), awayUntil = preferences.OutOfOffice?.To }, cancellationToken);
+    public Task<bool> TryReplaceAsync(UserKey user, PersonalPreferences read, PersonalPreferences preferences, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
+        async connection =>
+        {
+            // Row locks cannot protect a user's first preferences, because no row exists yet.
+            await connection.ExecuteAsync($"{dialect.Lock("LOCK TABLE user_preferences IN SHARE ROW EXCLUSIVE MODE;")} SELECT 1", null, cancellationToken);
+            // Earlier releases wrote the same preferences as a different text, so the stored text is normalized first.
+            var current = PreferencesText.Of(await FindAsync(connection, user, cancellationToken));
+            return (current == PreferencesText.Of(read) || current == PreferencesText.Of(preferences))
+                && await WriteAsync(connection, user, preferences, updatedAt: null, cancellationToken) > 0;
+        },
+        cancellationToken);
 
-    public async Task<bool> TryReplaceAsync(Principal person, PersonalPreferences read, PersonalPreferences preferences, CancellationToken cancellationToken)
+    /// <summary>Creates the record and the copies that a person lacks after gaining a name.</summary>
+    public async Task AddCopiesAsync(DbConnection connection, UserKey user, CancellationToken cancellationToken)
     {
-        var text = PreferencesText.Of(preferences);
-        // Because earlier releases wrote the same preferences as another text, we compare them here, and give the statement the text that is stored.
-        var stored = await database.Requests.QuerySingleOrDefaultAsync(Select, person, row => row.GetString(0), cancellationToken) ?? PreferencesText.Of(PersonalPreferences.None);
-        var current = PreferencesText.Of(PreferencesText.Read(stored));
-        if (current != PreferencesText.Of(read) && current != text)
-            return false;
-        return await database.Requests.ExecuteAsync(
-            $"{Upsert} WHERE user_preferences.preferences IN (@stored, @text)",
-            new { principal = person.Text, text, awayUntil = preferences.OutOfOffice?.To, stored }, cancellationToken) > 0;
+        if (await FindNewestAsync(connection, user, cancellationToken) is { } newest && PreferencesText.TryRead(newest.Text) is { } preferences)
+            await WriteAsync(connection, user, preferences, newest.UpdatedAt, cancellationToken);
     }
+
+    private async Task<PersonalPreferences> FindAsync(DbConnection connection, UserKey user, CancellationToken cancellationToken) =>
+        await FindNewestAsync(connection, user, cancellationToken) is { } newest ? PreferencesText.Read(newest.Text) : PersonalPreferences.None;
+
+    private async Task<Row?> FindNewestAsync(DbConnection connection, UserKey user, CancellationToken cancellationToken) => (await connection.QueryAsync(
+        $"SELECT preferences, updated_at FROM user_preferences WHERE principal {dialect.InQuery(PersonKeys.UserRows)} ORDER BY updated_at DESC, principal LIMIT 1",
+        new { name = user.Name.Text, id = user.PersonId }, row => new Row(row.GetString(0), row.Time(1)), cancellationToken)).SingleOrDefault();
+
+    /// <param name="updatedAt">The time of stored preferences that are being copied, which replace only older rows. Null for new preferences.</param>
+    private Task<int> WriteAsync(DbConnection connection, UserKey user, PersonalPreferences preferences, DateTimeOffset? updatedAt, CancellationToken cancellationToken) => connection.ExecuteAsync(
+        $"""
+        INSERT INTO user_preferences (principal, preferences, updated_at, away_until)
+        SELECT row_key, @text, coalesce(@updatedAt, (SELECT clock_timestamp())),
+          CASE WHEN row_key NOT LIKE '{PersonKeys.Prefix}%' THEN {dialect.Either("CAST(@awayUntil AS timestamptz)", "@awayUntil")} END
+        FROM ({PersonKeys.UserRows}) wanted WHERE true ORDER BY row_key
+        ON CONFLICT (principal) DO UPDATE SET preferences = excluded.preferences, updated_at = excluded.updated_at, away_until = excluded.away_until
+        WHERE coalesce(user_preferences.updated_at < @updatedAt, true)
+        """,
+        new { name = user.Name.Text, id = user.PersonId, text = PreferencesText.Of(preferences), updatedAt, awayUntil = preferences.OutOfOffice?.To }, cancellationToken);
+
+    private sealed record Row(string Text, DateTimeOffset UpdatedAt);
 }

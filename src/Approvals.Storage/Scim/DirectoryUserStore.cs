@@ -84,11 +84,11 @@ internal sealed class DirectoryUserStore(SqlDatabase database) : DirectoryTable<
     {
         if (!person.IsActive)
             return [];
-        var revoked = new List<SeenPerson>();
+        var until = DateTimeOffset.MinValue;
         foreach (var name in person.NamesNow)
-            revoked.Add(new SeenPerson(name, SignOuts.RightsAfter(await signOuts.SignOutAsync(connection, SignOuts.DigestOf(name), key: null, cancellationToken))));
-        if (revoked.Count > 0)
-            await credentials.RecordAsync(connection, revoked, cancellationToken);
+            until = await signOuts.SignOutAsync(connection, SignOuts.DigestOf(name), key: null, cancellationToken);
+        if (person.NamesNow.FirstOrDefault() is { } anyName)
+            await credentials.RecordAsync(connection, [new SeenPerson(new UserKey(anyName, person.Id), SignOuts.RightsAfter(until))], cancellationToken);
         await people.DeactivateAsync(connection, person, cancellationToken);
         return [.. person.NamesNow];
     }

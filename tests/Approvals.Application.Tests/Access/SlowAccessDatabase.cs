@@ -67,7 +67,7 @@ internal sealed class SlowAccessDatabase(Random random) : IAccessStore, IPersonS
         return new PersonAccess(
             new Person(Guid.Empty, [new HeldName(query.Name, HeldName.Always)]) { IsActive = lost != Account },
             lost == Group ? FrozenSet<Principal>.Empty : new[] { Security }.ToFrozenSet(),
-            new Dictionary<Principal, KnownPerson> { [query.Name] = credential });
+            credential, credential.SignedOutAt);
     });
 
     public Task<Versioned<FoundApiKey?>> LoadAsync(string digest, CancellationToken cancellationToken) => LoadAsync<FoundApiKey?>(AccessScope.Keys, revoked => new FoundApiKey(

@@ -4,13 +4,13 @@ using Akka.TestKit.Xunit2;
 using Approvals.Actors;
 using Approvals.Application.Cluster;
 using Approvals.Application.Deliveries;
+using Approvals.Application.People;
 using Approvals.Application.Preferences;
 using Approvals.Application.Timers;
 using Approvals.Channels.Deliveries;
 using Approvals.Channels.Tests.Support;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
-using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -480,10 +480,10 @@ public sealed class ChannelPoolTests : TestKit
 
     private sealed class NoPreferences : IPreferenceStore
     {
-        public Task<PersonalPreferences> FindAsync(Principal person, CancellationToken cancellationToken) => Task.FromResult(PersonalPreferences.None);
+        public Task<PersonalPreferences> FindAsync(UserKey user, CancellationToken cancellationToken) => Task.FromResult(PersonalPreferences.None);
 
-        public Task PutAsync(Principal person, PersonalPreferences preferences, CancellationToken cancellationToken) => throw new NotSupportedException();
+        public Task PutAsync(UserKey user, PersonalPreferences preferences, CancellationToken cancellationToken) => throw new NotSupportedException();
 
-        public Task<bool> TryReplaceAsync(Principal person, PersonalPreferences read, PersonalPreferences preferences, CancellationToken cancellationToken) => throw new NotSupportedException();
+        public Task<bool> TryReplaceAsync(UserKey user, PersonalPreferences read, PersonalPreferences preferences, CancellationToken cancellationToken) => throw new NotSupportedException();
     }
 }

@@ -1,6 +1,6 @@
+using Approvals.Application.People;
 using Approvals.Application.Preferences;
 using Approvals.Domain.Preferences;
-using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Browser.Support;
 using Approvals.Testing;
 
@@ -26,18 +26,18 @@ public sealed class PreferenceRaceTests
     /// <summary>The other tab is first before every write.</summary>
     private sealed class OvertakenPreferences(IPreferenceStore store) : IPreferenceStore
     {
-        public Task<PersonalPreferences> FindAsync(Principal person, CancellationToken cancellationToken) => store.FindAsync(person, cancellationToken);
+        public Task<PersonalPreferences> FindAsync(UserKey user, CancellationToken cancellationToken) => store.FindAsync(user, cancellationToken);
 
-        public async Task PutAsync(Principal person, PersonalPreferences preferences, CancellationToken cancellationToken)
+        public async Task PutAsync(UserKey user, PersonalPreferences preferences, CancellationToken cancellationToken)
         {
-            await store.PutAsync(person, new PersonalPreferences(TimeZone: OtherZone), cancellationToken);
-            await store.PutAsync(person, preferences, cancellationToken);
+            await store.PutAsync(user, new PersonalPreferences(TimeZone: OtherZone), cancellationToken);
+            await store.PutAsync(user, preferences, cancellationToken);
         }
 
-        public async Task<bool> TryReplaceAsync(Principal person, PersonalPreferences read, PersonalPreferences preferences, CancellationToken cancellationToken)
+        public async Task<bool> TryReplaceAsync(UserKey user, PersonalPreferences read, PersonalPreferences preferences, CancellationToken cancellationToken)
         {
-            await store.PutAsync(person, new PersonalPreferences(TimeZone: OtherZone), cancellationToken);
-            return await store.TryReplaceAsync(person, read, preferences, cancellationToken);
+            await store.PutAsync(user, new PersonalPreferences(TimeZone: OtherZone), cancellationToken);
+            return await store.TryReplaceAsync(user, read, preferences, cancellationToken);
         }
     }
 }

@@ -8,7 +8,7 @@ internal sealed class NoKnownPeople : IKnownPeopleStore
 {
     public Task RecordAsync(IReadOnlyCollection<SeenPerson> seen, CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public Task<KnownPerson?> FindAsync(Principal person, CancellationToken cancellationToken) => Task.FromResult<KnownPerson?>(null);
+    public Task<KnownPerson?> FindAsync(UserKey user, CancellationToken cancellationToken) => Task.FromResult<KnownPerson?>(null);
 
     public Task<bool> IsKnownAsync(Principal person, CancellationToken cancellationToken) => Task.FromResult(false);
 

@@ -92,7 +92,8 @@ public abstract class AccessTokenContract : JournalContract
     {
         await FillAsync();
         var bob = (await Services.GetRequiredService<IPersonStore>().RecordAsync(new ShownPerson { Issuer = "issuer", Subject = "2", Name = Bob }, null, default))[0];
-        await Database.QueryAsync("INSERT INTO user_preferences (principal, preferences, updated_at, away_until) SELECT 'user:cy', '[', updated_at, away_until FROM user_preferences");
+        await Database.QueryAsync(
+            "INSERT INTO user_preferences (principal, preferences, updated_at, away_until) SELECT 'user:cy', '[', updated_at, away_until FROM user_preferences WHERE principal = 'user:ann'");
         var rules = (await Store.LoadOutOfOfficeAsync(approversOnly: true, default)).Value;
         rules.Periods.Keys.ShouldBe([Ann]);
         rules.DelegateOf(Ann, FarAway.AddDays(-1)).ShouldBe(Bob);

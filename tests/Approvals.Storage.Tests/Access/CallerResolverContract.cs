@@ -5,6 +5,7 @@ using Approvals.Application.Changes;
 using Approvals.Application.Keys;
 using Approvals.Application.People;
 using Approvals.Application.Scim;
+using Approvals.Domain.People;
 using Approvals.Domain.Principals;
 using Approvals.Storage.Tests.Contract;
 using Approvals.Testing;
@@ -180,6 +181,43 @@ public abstract class CallerResolverContract : JournalContract
         (await Resolver(node).FindNewestAsync(Ann, default))!.Groups.ShouldBe([Principal.Group("sales")]);
         (await Resolver(node).FindRightsAsync(Ann, default)).Groups.ShouldBe([Principal.Group("sales")]);
     }
+
+    [Fact]
+    public async Task Newer_credential_revokes_a_group_under_the_other_names_of_the_person()
+    {
+        await using var node = await NodeAsync();
+        var older = SignedIn(Token(1, "security"), "1");
+        await GroupsAsync(node, older);
+        await GroupsAsync(node, SignedIn(Token(2) with { Self = Principal.User("ann") }, "1"));
+        (await GroupsAsync(node, older)).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Next_holder_of_a_name_gets_no_groups_from_credentials_of_the_previous_holder()
+    {
+        await using var node = await NodeAsync();
+        var previous = SignedIn(Token(1, "security"), "1");
+        await GroupsAsync(node, previous);
+        await Resolver(node).RecordAsync(SignedIn(Token(2, "sales"), "2"));
+        await GroupsAsync(node, Token(3, "security"));
+        (await Resolver(node).FindRightsAsync(Ann, default)).Groups.ShouldBe([Principal.Group("sales")]);
+        (await GroupsAsync(node, previous)).ShouldBe(["security"]);
+    }
+
+    [Fact]
+    public async Task Sign_out_also_applies_to_a_name_that_the_person_gains_later()
+    {
+        await using var node = await NodeAsync();
+        await GroupsAsync(node, SignedIn(Token(1, "security"), "1"));
+        var until = await node.GetRequiredService<SignOuts>().SignOutAsync(Ann, key: null, default);
+        var renewed = Token(0, "security") with { Self = Principal.User("ann"), AsOf = until.AddSeconds(2), SessionId = Guid.CreateVersion7(Noon) };
+        await Resolver(node).RecordAsync(SignedIn(renewed, "1"));
+        var rights = await Resolver(node).FindRightsAsync(renewed.Self, default);
+        (rights.Groups.Count, rights.HasLostRole).ShouldBe((0, true));
+    }
+
+    private static Credential SignedIn(Credential credential, string subject) =>
+        credential with { Shown = new ShownPerson { Issuer = "https://id.example.com", Subject = subject, Name = credential.Self, AsOf = credential.AsOf } };
 
     private static CallerResolver Resolver(IServiceProvider node) => node.GetRequiredService<CallerResolver>();
 

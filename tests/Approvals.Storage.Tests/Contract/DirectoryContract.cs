@@ -68,12 +68,12 @@ public abstract class DirectoryContract : JournalContract
 
         (await LeaveAsync(read)).Conflict.ShouldBe(DirectoryConflict.Changed);
         var access = (await People.LoadAsync(new PersonQuery(read.Principal), default)).Value;
-        (access.Person!.IsActive, access.Credentials.Count).ShouldBe((true, 0));
+        (access.Person!.IsActive, access.Permissions is null, access.NameSignedOutAt is null).ShouldBe((true, true, true));
 
         (await LeaveAsync(changed)).SignedOut.ShouldBe([read.Principal]);
         access = (await People.LoadAsync(new PersonQuery(read.Principal), default)).Value;
         (access.Person!.IsActive, access.Person.NamesNow.Any()).ShouldBe((false, false));
-        access.Credentials[read.Principal].SignedOutAt.ShouldNotBeNull();
+        access.NameSignedOutAt.ShouldNotBeNull();
         ((await Users.FindAsync(read.Id, default))?.IsActive).ShouldBe(isDeleted ? null : false);
 
         Task<DirectoryWrite<DirectoryUser>> LeaveAsync(DirectoryUser user) => isDeleted ? Users.DeprovisionAsync(user, default) : Users.PutAsync(user with { IsActive = false }, default);

@@ -135,7 +135,7 @@ public abstract class KeyContract : JournalContract
         var second = await store.SignOutAsync(SignOuts.DigestOf(name), null, default);
         second.ShouldBeGreaterThanOrEqualTo(first);
         second.ShouldBe(TimeProvider.System.GetUtcNow(), TimeSpan.FromMinutes(1));
-        (await Services.GetRequiredService<IPersonStore>().LoadAsync(new PersonQuery(name), default)).Value.Credentials[name].SignedOutAt.ShouldBe(second);
+        (await Services.GetRequiredService<IPersonStore>().LoadAsync(new PersonQuery(name), default)).Value.NameSignedOutAt.ShouldBe(second);
     }
 
     [Theory]

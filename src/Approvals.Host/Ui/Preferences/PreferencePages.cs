@@ -27,7 +27,7 @@ internal static class PreferencePages
     private static async Task<IResult> Show(
         HttpContext context, IPreferenceStore store, RequestDefaults defaults, IApprovalReader reader, IKnownPeopleStore known, SessionTickets sessions, TimeProvider time)
     {
-        var preferences = await store.FindAsync(context.Person().Name, context.RequestAborted);
+        var preferences = await store.FindAsync(context.Person(), context.RequestAborted);
         return Page.Of<PreferencePage>(new PreferenceModel(PreferenceForm.Of(preferences, ReaderTimeZone.OfDevice(context)), defaults.KnownChannels)
         {
             Now = time.GetUtcNow(),
@@ -64,7 +64,7 @@ internal static class PreferencePages
         if (!await TrySaveAsync(context, store, preferenceService, form.Version, preferences))
         {
             // The page has the new version, so that the person can replace what was stored meanwhile.
-            form = form with { Version = PreferenceForm.VersionOf(await store.FindAsync(context.Person().Name, context.RequestAborted)) };
+            form = form with { Version = PreferenceForm.VersionOf(await store.FindAsync(context.Person(), context.RequestAborted)) };
             var again = new PreferenceModel(form, defaults.KnownChannels) { Now = time.GetUtcNow(), IsOutdated = true, People = await PeopleAsync(context, reader) };
             return Page.Of<PreferencePage>(again, StatusCodes.Status409Conflict);
         }
@@ -84,7 +84,7 @@ internal static class PreferencePages
             return true;
         }
 
-        var read = await store.FindAsync(context.Person().Name, context.RequestAborted);
+        var read = await store.FindAsync(context.Person(), context.RequestAborted);
         var stored = PreferenceForm.VersionOf(read);
         // The form is sent twice by a double click, and by a reload after the answer was lost. Then its own preferences are stored.
         return (version == stored || PreferenceForm.VersionOf(preferences) == stored)

@@ -32,11 +32,11 @@ internal static class ReaderTimeZone
     /// </summary>
     public static async Task<TimeZoneInfo?> FindAsync(HttpContext context)
     {
-        if (context.Items.ContainsKey(Key) || context.GetCaller() is not { Self: var self })
+        if (context.Items.ContainsKey(Key) || context.GetCaller() is not { } caller)
             return Known(context);
         try
         {
-            context.Items[Key] = LocalTime.Zone((await context.RequestServices.GetRequiredService<IPreferenceStore>().FindAsync(self, context.RequestAborted)).TimeZone);
+            context.Items[Key] = LocalTime.Zone((await context.RequestServices.GetRequiredService<IPreferenceStore>().FindAsync(caller, context.RequestAborted)).TimeZone);
         }
         catch (JournalException)
         {

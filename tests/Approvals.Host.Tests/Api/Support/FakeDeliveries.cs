@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Approvals.Application.Deliveries;
 using Approvals.Application.Keys;
 using Approvals.Application.Notifications;
+using Approvals.Application.People;
 using Approvals.Application.Preferences;
 using Approvals.Application.Reading;
 using Approvals.Domain;
@@ -69,16 +70,16 @@ internal sealed class FakeDeliveries : INotificationStore, IDeliveryLog, IPrefer
         return Task.CompletedTask;
     }
 
-    public Task<PersonalPreferences> FindAsync(Principal person, CancellationToken cancellationToken) =>
-        Task.FromResult(Preferences.GetValueOrDefault(person) ?? PersonalPreferences.None);
+    public Task<PersonalPreferences> FindAsync(UserKey user, CancellationToken cancellationToken) =>
+        Task.FromResult(Preferences.GetValueOrDefault(user.Name) ?? PersonalPreferences.None);
 
-    public Task PutAsync(Principal person, PersonalPreferences preferences, CancellationToken cancellationToken)
+    public Task PutAsync(UserKey user, PersonalPreferences preferences, CancellationToken cancellationToken)
     {
-        Preferences[person] = preferences;
+        Preferences[user.Name] = preferences;
         return Task.CompletedTask;
     }
 
-    public Task<bool> TryReplaceAsync(Principal person, PersonalPreferences read, PersonalPreferences preferences, CancellationToken cancellationToken) => throw new NotSupportedException();
+    public Task<bool> TryReplaceAsync(UserKey user, PersonalPreferences read, PersonalPreferences preferences, CancellationToken cancellationToken) => throw new NotSupportedException();
 
     public Task<string?> FirstTargetAsync(IdempotencyKey key, string target, CancellationToken cancellationToken)
     {

@@ -1,0 +1,34 @@
+using Approvals.Application.People;
+
+namespace Approvals.Storage;
+
+/// <summary>
+/// The row keys of <c>known_people</c> and <c>user_preferences</c>. A person's record has the key <c>uuid:ID</c>. A user without a person record has only
+/// the row under the name.
+/// </summary>
+/// <remarks>
+/// <b>Compatibility with version 0.1.0</b>, which reads and writes these tables by name:
+/// <list type="bullet">
+/// <item>Every write also stores a copy under each of the person's names. The outbox and the out-of-office rules look up these copies too.</item>
+/// <item>Every read includes the copies, because an older node may have written one since.</item>
+/// <item>Only copies have <c>changed_at</c> or <c>away_until</c>, because older nodes parse the keys of such rows as names.</item>
+/// <item>Writers lock rows in key order, so the record comes after its copies. A trigger deletes the record when a copy is deleted.</item>
+/// </list>
+/// </remarks>
+internal static class PersonKeys
+{
+    public const string Prefix = "uuid:";
+
+    /// <summary>The id of the person that a <see cref="UserKey"/> in the parameters <c>@name</c> and <c>@id</c> selects, or null.</summary>
+    public const string UserId = "coalesce(@id, (SELECT person_id FROM name_holders WHERE name = @name))";
+
+    /// <summary>A query for the keys of the selected user's record and its copies, in the column <c>row_key</c>.</summary>
+    public static readonly string UserRows = $"SELECT {RecordOf(UserId)} AS row_key UNION ALL SELECT name FROM name_holders WHERE person_id = {UserId}";
+
+    public static string Of(UserKey user) => user.PersonId is { } id ? $"{Prefix}{id:D}" : user.Name.Text;
+
+    public static bool IsName(string key) => !key.StartsWith(Prefix, StringComparison.Ordinal);
+
+    /// <summary>An expression for the key of a person's record. It is <c>@name</c> if the id is null.</summary>
+    public static string RecordOf(string personId) => $"coalesce('{Prefix}' || CAST({personId} AS text), @name)";
+}

@@ -1,0 +1,8 @@
+-- Loses nothing.
+-- Only records that have a copy under a name are deleted. The others, such as those of a person whose names have all passed to other people, stay for the
+-- next upgrade.
+DROP TRIGGER known_people_copy_deleted;
+DROP TRIGGER user_preferences_copy_deleted;
+DELETE FROM known_people WHERE person IN (SELECT h.person_key FROM name_holders h JOIN known_people k ON k.person = h.name);
+DELETE FROM user_preferences WHERE principal IN (SELECT h.person_key FROM name_holders h JOIN user_preferences p ON p.principal = h.name);
+DROP VIEW name_holders;
