@@ -42,7 +42,7 @@ internal sealed class SlowAccessDatabase(Random random) : IAccessStore, IPersonS
     {
         var (tokens, revoked) = history[^1];
         var scope = permission switch { Key => AccessScope.Keys, Session => AccessScope.Sessions, _ => AccessScope.People };
-        history.Add(new(tokens.SetItem(scope, $"token {history.Count}"), revoked.Contains(permission) ? revoked.Remove(permission) : revoked.Add(permission)));
+        history.Add(new(tokens.SetItem(scope, $"token {history.Count}"), revoked.SymmetricExcept([permission])));
     }
 
     /// <summary>Loses the last few commits, including their tokens.</summary>

@@ -11,7 +11,6 @@ using Approvals.Channels.Deliveries;
 using Approvals.Channels.Tests.Support;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
-using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
