@@ -6,6 +6,7 @@ using Approvals.Domain.Requests;
 using Approvals.Storage;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
+using Person = Approvals.Cluster.Tests.Support.Person;
 
 namespace Approvals.Cluster.Tests;
 

@@ -10,9 +10,6 @@ public sealed partial class UndoScriptTests
     private static readonly string[] Uncounted =
         ["access_versions", "compatible_from", "schema_version", "directory_position", "directory_deletions", "directory_members", "run", "host", "questions_per_hour", "calls_per_hour"];
 
-    /// <summary>Migration 0031 only duplicates rows of these tables. <see cref="Access.PersonKeyContract"/> checks that its rollback loses nothing.</summary>
-    private static readonly string[] Duplicated = ["known_people", "user_preferences"];
-
     [Fact]
     public void Both_databases_declare_the_same_losses() => LossesOf(SqlDialect.Sqlite).ShouldBe(LossesOf(SqlDialect.Postgres));
 
@@ -21,7 +18,7 @@ public sealed partial class UndoScriptTests
     {
         foreach (var undo in Migration.Of(SqlDialect.Postgres, "Undo").Concat(Migration.Of(SqlDialect.Sqlite, "Undo")))
         {
-            var counted = DeclaredLoss.Of(undo).SelectMany(loss => loss.CountSql.Split([' ', '(', ')'])).Concat(undo.Version == 31 ? Duplicated : []);
+            var counted = DeclaredLoss.Of(undo).SelectMany(loss => loss.CountSql.Split([' ', '(', ')']));
             Dropped().Matches(undo.Sql).Select(drop => drop.Groups["name"].Value).Except(Uncounted).Except(counted).ShouldBeEmpty(undo.ToString());
         }
     }
