@@ -26,7 +26,7 @@ internal sealed class HostProcess : IAsyncDisposable
     private static readonly TimeSpan BeforeRestart = TimeSpan.FromSeconds(1);
 
     /// <summary>The assembly that <c>./test</c> has published, or else the assembly of the normal build.</summary>
-    private static readonly string Assembly = Environment.GetEnvironmentVariable("APPROVALS_HOST")
+    public static readonly string CurrentAssembly = Environment.GetEnvironmentVariable("APPROVALS_HOST")
         ?? typeof(HostProcess).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(attribute => attribute.Key == "HostAssembly").Value!;
 
     private readonly Dictionary<string, string> settings;
@@ -60,6 +60,9 @@ internal sealed class HostProcess : IAsyncDisposable
             Timeout = TimeSpan.FromSeconds(70),
         };
     }
+
+    /// <summary>The server that the next start runs.</summary>
+    public string Assembly { get; set; } = CurrentAssembly;
 
     public int Port { get; }
 

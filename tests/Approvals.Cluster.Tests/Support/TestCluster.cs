@@ -13,10 +13,11 @@ internal sealed class TestCluster : IAsyncDisposable
 {
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-fleet-").FullName;
     private readonly Network? network;
+    private readonly string assembly;
     private readonly List<TestNode> nodes = [];
     private volatile IReadOnlyList<TestNode> atRisk = [];
 
-    private TestCluster(bool namespaces) => network = namespaces ? new Network() : null;
+    private TestCluster(bool namespaces, string assembly) => (network, this.assembly) = (namespaces ? new Network() : null, assembly);
 
     public PostgresServer Server { get; private set; } = null!;
 
@@ -32,9 +33,14 @@ internal sealed class TestCluster : IAsyncDisposable
         StartAsync(count, namespaces, null, settings);
 
     /// <param name="server">The server, which the cluster stops at the end; null for a new one.</param>
-    public static async Task<TestCluster> StartAsync(int count, bool namespaces, PostgresServer? server, params (string Key, string Value)[] settings)
+    public static Task<TestCluster> StartAsync(int count, bool namespaces, PostgresServer? server, params (string Key, string Value)[] settings) =>
+        StartAsync(new TestCluster(namespaces, HostProcess.CurrentAssembly), count, server, settings);
+
+    /// <param name="assembly">The server assembly of an earlier release.</param>
+    public static Task<TestCluster> StartReleasedAsync(int count, string assembly) => StartAsync(new TestCluster(namespaces: false, assembly), count, null, []);
+
+    private static async Task<TestCluster> StartAsync(TestCluster cluster, int count, PostgresServer? server, (string Key, string Value)[] settings)
     {
-        var cluster = new TestCluster(namespaces);
         try
         {
             await cluster.OpenAsync(count, server, settings);
@@ -138,6 +144,6 @@ internal sealed class TestCluster : IAsyncDisposable
 
         foreach (var (key, value) in settings)
             all[key] = value;
-        return new TestNode(number, new HostProcess(directory, all, place, isRestarted: true), place, clock);
+        return new TestNode(number, new HostProcess(directory, all, place, isRestarted: true) { Assembly = assembly }, place, clock);
     }
 }
