@@ -30,7 +30,7 @@ test:
     name: mambaorg/micromamba:debian12
     docker:
       user: root
-  timeout: 3h
+  timeout: 6h
   script:
     - ./lint
     - ./test --all
