@@ -145,7 +145,7 @@ public sealed class FailoverTests(FailoverTests.Pair pair, ITestOutputHelper out
         {
             var position = await CountAsync("pg_stat_replication", "(pg_current_wal_flush_lsn() - '0/0')::bigint");
             await Eventually.Async(async () => await CountAsync($"pg_stat_replication WHERE flush_lsn - '0/0' >= {position}") == 1, because: "the standby does not catch up");
-            var sender = Processes.WithChildren(primary.ProcessId).Single(id => File.ReadAllText($"/proc/{id}/cmdline").Contains("walsender", StringComparison.Ordinal));
+            var sender = (int)await CountAsync("pg_stat_replication", "pid::bigint");
             Processes.Signal("STOP", [sender]);
             await commit();
             // The server ends when one of its processes dies. A stop would wait five seconds for the stopped process.
