@@ -11,7 +11,8 @@ public sealed class AccessRefresher(AccessCache cache, ILogger<AccessRefresher> 
 
     public string Name => AccessCache.Signal;
 
-    public TimeSpan Interval => TimeSpan.FromSeconds(1);
+    /// <summary>Shorter after a failure, so that the first refresh after a failover comes soon.</summary>
+    public TimeSpan Interval => TimeSpan.FromMilliseconds(isFailing ? 200 : 1000);
 
     public async Task ReconcileAsync(CancellationToken cancellationToken)
     {
@@ -24,7 +25,7 @@ public sealed class AccessRefresher(AccessCache cache, ILogger<AccessRefresher> 
         {
             // Rethrowing would start a backoff, which would delay the first refresh after a failover.
             if (!isFailing)
-                log.LogWarning("Could not check for permission changes; retrying every second: {Reason}", failure.Message);
+                log.LogWarning("Could not check for permission changes; retrying until it succeeds: {Reason}", failure.Message);
             isFailing = true;
         }
     }

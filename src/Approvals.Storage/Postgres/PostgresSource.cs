@@ -6,7 +6,8 @@ namespace Approvals.Storage.Postgres;
 /// <param name="hosts">The hosts among which the driver chooses; null if there is only one.</param>
 internal sealed class PostgresSource(NpgsqlDataSource sessions, NpgsqlMultiHostDataSource? hosts = null) : IAsyncDisposable
 {
-    public ValueTask<NpgsqlConnection> OpenConnectionAsync(CancellationToken cancellationToken = default) => sessions.OpenConnectionAsync(cancellationToken);
+    public ValueTask<NpgsqlConnection> OpenConnectionAsync(CancellationToken cancellationToken = default) =>
+        hosts is null ? sessions.OpenConnectionAsync(cancellationToken) : OpenAtAnyHostAsync(hosts, cancellationToken);
 
     /// <summary>
     /// Has to be called when a session has ended. The idle ones have probably ended too. And of several hosts the driver takes one that ends a session for
@@ -19,4 +20,18 @@ internal sealed class PostgresSource(NpgsqlDataSource sessions, NpgsqlMultiHostD
     }
 
     public ValueTask DisposeAsync() => (hosts ?? sessions).DisposeAsync();
+
+    private async ValueTask<NpgsqlConnection> OpenAtAnyHostAsync(NpgsqlMultiHostDataSource candidates, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await sessions.OpenConnectionAsync(cancellationToken);
+        }
+        catch (NpgsqlException)
+        {
+            // No host is the primary. The driver would remember that for 2 s, and overlook a standby that is promoted in the meantime.
+            candidates.ClearDatabaseStates();
+            throw;
+        }
+    }
 }
