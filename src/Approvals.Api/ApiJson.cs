@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Approvals.Api.Agents;
 using Approvals.Api.Allowances;
 using Approvals.Api.Audit;
 using Approvals.Api.Cluster;
@@ -18,6 +17,7 @@ using Approvals.Api.Reading;
 using Approvals.Api.Redeeming;
 using Approvals.Api.Requests;
 using Approvals.Api.Voting;
+using Approvals.Application.Agents;
 using Approvals.Application.Signing;
 using Approvals.Application.Statistics;
 using Approvals.Domain;

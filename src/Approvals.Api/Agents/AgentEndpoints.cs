@@ -1,3 +1,4 @@
+using Approvals.Application.Agents;
 using Approvals.Application.Keys;
 using Approvals.Http.Answers;
 using Approvals.Http.Binding;
@@ -17,5 +18,10 @@ public static class AgentEndpoints
         .ProducesProblem(ErrorKind.Forbidden, ErrorKind.NotFound);
 
     private static async Task<Results<JsonAnswer<StoppedAgentView>, Problem>> Stop(AgentRequest request, AgentStop agents) =>
-        await agents.RunAsync(request.Agent, request.Context.GetRequiredCaller(), request.Context.RequestAborted) is { } stopped ? JsonAnswer.Of(stopped) : AgentRequest.Unknown;
+        await agents.RunAsync(request.Agent, request.Context.GetRequiredCaller(), request.Context.RequestAborted) switch
+        {
+            { Stopped: { } stopped } => JsonAnswer.Of(stopped),
+            { IsForbidden: true } => AgentRequest.Forbidden,
+            _ => AgentRequest.Unknown,
+        };
 }

@@ -9,6 +9,8 @@ public sealed record AgentRequest(HttpContext Context, Principal Agent)
 {
     public static Problem Unknown { get; } = new(ErrorKind.NotFound, "No API key with this name was found.");
 
+    public static Problem Forbidden { get; } = new(ErrorKind.Forbidden, "Only the agent's owner or an operator can stop it.");
+
     public static async ValueTask<AgentRequest> BindAsync(HttpContext context)
     {
         // There is nothing to say in a body, but a malformed one is refused as everywhere.

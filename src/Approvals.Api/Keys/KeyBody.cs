@@ -20,8 +20,13 @@ public sealed record KeyBody([property: Required] string? Name, IReadOnlyList<st
     /// <summary>For the key of an agent: whose it is, where it runs, and its limits.</summary>
     public AgentProfile? Agent { get; init; }
 
-    /// <summary>The valid profile as it is stored, with the owner's name folded.</summary>
-    internal AgentProfile? StoredAgent => Agent is null ? null : Agent with { Owner = Principal.Parse(Agent.Owner!).Text };
+    /// <summary>Call this only after <see cref="Check(ValidationErrors, DateTimeOffset)"/> has found no errors.</summary>
+    public ApiKeySpec ToSpec() => new(
+        Principal.Service(Name!).Name,
+        [.. (Roles ?? []).Select(role => role!).Distinct(StringComparer.Ordinal)],
+        [.. (Groups ?? []).Select(group => Principal.Group(NameOf(group!)).Name).Distinct(StringComparer.Ordinal)],
+        ExpiresAt,
+        Agent is null ? null : Agent with { Owner = Principal.Parse(Agent.Owner!).Text });
 
     public void Check(ValidationErrors errors, DateTimeOffset now)
     {

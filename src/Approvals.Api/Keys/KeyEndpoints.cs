@@ -31,9 +31,9 @@ internal static class KeyEndpoints
     private static async Task<Results<JsonAnswer<CreatedKeyView>, Problem>> Create(KeyRequest request, ApiKeyService keys, InFlightRequests inFlight)
     {
         using var entered = inFlight.Enter(request.IdempotencyKey, Guid.Empty);
-        if (await keys.CreateAsync(request.Body, request.Context.GetRequiredCaller(), request.IdempotencyKey, request.Context.RequestAborted) is not { } made)
+        if (await keys.CreateAsync(request.Body.ToSpec(), request.Context.GetRequiredCaller(), request.IdempotencyKey, request.Context.RequestAborted) is not { } made)
             return Problems.KeyReused;
-        return JsonAnswer.Of(made, made.Key is null ? StatusCodes.Status200OK : StatusCodes.Status201Created);
+        return JsonAnswer.Of(CreatedKeyView.Of(made.Key, made.Secret), made.Secret is null ? StatusCodes.Status200OK : StatusCodes.Status201Created);
     }
 
     private static async Task<JsonAnswer<KeyList>> List(IApiKeyStore store, CancellationToken cancellationToken) =>

@@ -1,4 +1,4 @@
-using Approvals.Channels.OutOfOffice;
+using Approvals.Application.OutOfOffice;
 using Approvals.Domain.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;

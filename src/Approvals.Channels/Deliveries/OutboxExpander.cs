@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Approvals.Actors.Notifications;
 using Approvals.Application.Deliveries;
-using Approvals.Channels.OutOfOffice;
+using Approvals.Application.OutOfOffice;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Requests;
 using Microsoft.Extensions.Logging;

@@ -5,8 +5,6 @@ using Approvals.Application.Lifecycle;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Http.Authentication;
-using Approvals.Http.Authentication.ApiKeys;
-using Approvals.Http.Authentication.Tokens;
 
 namespace Approvals.Host.Auth;
 

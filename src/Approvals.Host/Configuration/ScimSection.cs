@@ -1,5 +1,5 @@
+using Approvals.Application.Keys;
 using Approvals.Http.Authentication.Scim;
-using Approvals.Http.Authentication.Tokens;
 
 namespace Approvals.Host.Configuration;
 

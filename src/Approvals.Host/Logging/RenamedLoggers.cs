@@ -9,12 +9,14 @@ public static class RenamedLoggers
     public static IReadOnlyList<(string Old, string Current)> All { get; } =
     [
         ("Approvals.Actors.BackgroundLoop", "Approvals.Application.BackgroundLoop"),
-        ("Approvals.Host.Agents.AgentStop", "Approvals.Api.Agents.AgentStop"),
+        ("Approvals.Channels.OutOfOffice.PendingDelegations", "Approvals.Application.OutOfOffice.PendingDelegations"),
+        ("Approvals.Host.Agents.AgentStop", "Approvals.Application.Agents.AgentStop"),
         ("Approvals.Host.Api.ClusterReader", "Approvals.Api.Cluster.ClusterReader"),
         ("Approvals.Host.Api.Errors.ProblemMiddleware", "Approvals.Http.Binding.ProblemMiddleware"),
         ("Approvals.Host.Api.Streaming.StreamHub", "Approvals.Api.Changes.StreamHub"),
         ("Approvals.Host.Audit.AuditRootKeeper", "Approvals.Application.Audit.AuditRootKeeper"),
         ("Approvals.Host.Auth.ApiKeys.ApiKeyDirectory", "Approvals.Http.Authentication.ApiKeys.ApiKeyDirectory"),
+        ("Approvals.Host.Auth.ApiKeys.ApiKeyDirectory", "Approvals.Application.Keys.ApiKeyService"),
         ("Approvals.Host.Auth.ApiKeys.BootstrapKey", "Approvals.Host.Auth.BootstrapKey"),
         ("Approvals.Host.Auth.ClaimLog", "Approvals.Http.Authentication.ClaimLog"),
         ("Approvals.Host.Auth.IgnoredGroupLog", "Approvals.Http.Authentication.IgnoredGroupLog"),

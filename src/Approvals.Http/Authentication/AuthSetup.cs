@@ -1,4 +1,5 @@
 using Approvals.Application;
+using Approvals.Application.Keys;
 using Approvals.Http.Authentication.ApiKeys;
 using Approvals.Http.Authentication.Embedding;
 using Approvals.Http.Authentication.Scim;
@@ -27,7 +28,8 @@ public static class AuthSetup
         services.AddSingleton(options);
         // One cache for the whole host. What strangers can add has a low priority, so that it pushes out nothing else.
         services.AddMemoryCache(cache => (cache.SizeLimit, cache.Clock) = (50_000, new CacheClock()));
-        services.AddSingleton(new ConfiguredApiKeys(options.ApiKeys));
+        var configuredKeys = new ConfiguredApiKeys(options.ApiKeys);
+        services.AddSingleton(configuredKeys).AddSingleton<IConfiguredApiKeys>(configuredKeys);
         services.AddSingleton(limits);
         services.AddSingleton<ApiKeyDirectory>();
         services.AddSingleton<EmbedTokens>();

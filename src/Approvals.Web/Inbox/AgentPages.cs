@@ -1,5 +1,7 @@
 using Approvals.Api.Agents;
+using Approvals.Application.Agents;
 using Approvals.Http.Addresses;
+using Approvals.Http.Errors;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
@@ -12,7 +14,10 @@ internal static class AgentPages
     public static void MapAgentForms(this RouteGroupBuilder pages) => pages.MapForms().MapPost("/agents/{name}/stop", Stop);
 
     private static async Task<IResult> Stop(HttpContext context, string name, AgentStop agents) =>
-        await agents.RunAsync(AgentRequest.Read(name), context.Person(), context.RequestAborted) is null
-            ? Page.Of<ErrorPage>(ErrorModel.Unknown, StatusCodes.Status404NotFound)
-            : new SeeOther("/");
+        await agents.RunAsync(AgentRequest.Read(name), context.Person(), context.RequestAborted) switch
+        {
+            { Stopped: not null } => new SeeOther("/"),
+            { IsForbidden: true } => throw new ProblemException(AgentRequest.Forbidden),
+            _ => Page.Of<ErrorPage>(ErrorModel.Unknown, StatusCodes.Status404NotFound),
+        };
 }

@@ -44,10 +44,10 @@ internal static class KeyPages
         body.Check(errors, time.GetUtcNow());
         if (errors.Any)
             return Page.Of<KeysPage>(await ReadAsync(context, store, time, form) with { Fault = "The key wasn't created. Fix the errors below.", Errors = errors.ToErrors() }, StatusCodes.Status422UnprocessableEntity);
-        if (await keys.CreateAsync(body, context.Person(), IdempotencyKeyOf(form, context.Person()), context.RequestAborted) is not { } made)
+        if (await keys.CreateAsync(body.ToSpec(), context.Person(), IdempotencyKeyOf(form, context.Person()), context.RequestAborted) is not { } made)
             return Page.Of<ErrorPage>(ErrorModel.Of(Problems.KeyReused, context), Problems.KeyReused.Status);
         context.KeepOutOfCaches();
-        return Page.Of<KeysPage>(await ReadAsync(context, store, time, KeyForm.Empty) with { Made = made });
+        return Page.Of<KeysPage>(await ReadAsync(context, store, time, KeyForm.Empty) with { Made = CreatedKeyView.Of(made.Key, made.Secret) });
     }
 
     private static async Task<IResult> Revoke(HttpContext context, string id, IApiKeyStore store, ApiKeyService keys, TimeProvider time)

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Approvals.Application.Callers;
 using Approvals.Application.Journal;
+using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Support;
 using Approvals.Http.Authentication;

@@ -1,10 +1,10 @@
 using Approvals.Application;
+using Approvals.Application.Keys;
 using Approvals.Application.Lifecycle;
 using Approvals.Host.Auth;
 using Approvals.Host.Tests.Support;
 using Approvals.Http.Authentication;
 using Approvals.Http.Authentication.ApiKeys;
-using Approvals.Http.Authentication.Tokens;
 using Microsoft.Extensions.Hosting.Internal;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -1,3 +1,4 @@
+using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Http.Authentication.ApiKeys;
@@ -5,7 +6,7 @@ namespace Approvals.Http.Authentication.ApiKeys;
 /// <summary>An API key of the configuration. Only its digest is kept in memory.</summary>
 public sealed class ApiKeyOptions
 {
-    public const string Prefix = "ak_";
+    public const string Prefix = ApiKeySecret.Prefix;
     public const int MinLength = 20;
 
     public required byte[] Digest { get; init; }

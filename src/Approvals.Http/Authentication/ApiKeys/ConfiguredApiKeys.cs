@@ -1,16 +1,15 @@
 using System.Collections.Frozen;
+using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
-using Approvals.Http.Authentication.Tokens;
 
 namespace Approvals.Http.Authentication.ApiKeys;
 
 /// <summary>The API keys of the configuration, kept as digests.</summary>
-public sealed class ConfiguredApiKeys(IEnumerable<ApiKeyOptions> keys)
+public sealed class ConfiguredApiKeys(IEnumerable<ApiKeyOptions> keys) : IConfiguredApiKeys
 {
     private readonly (TokenDigest Digest, Identity Identity)[] entries =
         [.. keys.Select(key => (TokenDigest.From(key.Digest), new Identity(key.Self, key.Groups.ToFrozenSet(), key.Roles) { MayEmbed = key.Embeds }))];
 
-    /// <summary>Whether a key has this name.</summary>
     public bool Has(Principal service) => Array.Exists(entries, entry => entry.Identity.Self == service);
 
     /// <summary>Compares with every key, even after a match, so that the duration does not depend on the key.</summary>

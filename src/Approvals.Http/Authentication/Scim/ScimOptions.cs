@@ -1,4 +1,4 @@
-using Approvals.Http.Authentication.Tokens;
+using Approvals.Application.Keys;
 
 namespace Approvals.Http.Authentication.Scim;
 

@@ -1,6 +1,6 @@
 using System.Text.Encodings.Web;
+using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
-using Approvals.Http.Authentication.Tokens;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.Extensions.Options;
 

@@ -3,7 +3,6 @@ using Approvals.Application.Journal;
 using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
 using Approvals.Http.Authentication.SignIn;
-using Approvals.Http.Authentication.Tokens;
 using Approvals.Http.Requests;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;

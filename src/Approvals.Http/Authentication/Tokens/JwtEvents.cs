@@ -1,4 +1,5 @@
 using Approvals.Application.Callers;
+using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
 using Microsoft.AspNetCore.Authentication.JwtBearer;
 using Microsoft.Extensions.Caching.Memory;

@@ -1,3 +1,4 @@
+using Approvals.Application.Access;
 using Approvals.Application.Callers;
 using Approvals.Application.Gateway;
 using Approvals.Application.People;
@@ -7,20 +8,20 @@ using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.Logging;
 
-namespace Approvals.Channels.OutOfOffice;
+namespace Approvals.Application.OutOfOffice;
 
 /// <summary>
 /// Delegates the votes of people who are out of office when they are asked to vote. Usually the entity does this when it opens the request or the
 /// stage. When its node has not received the out-of-office setting yet, this class sends the entity a delegate command, to which the usual rules
 /// apply. The notifications are sent after the delegation, so after a crash in between the delegation is attempted again.
 /// </summary>
-public sealed class PendingDelegations(IApprovalGateway gateway, CallerResolver callers, PersonDirectory directory, ChannelsOptions options, ILogger<PendingDelegations> logger)
+public sealed class PendingDelegations(IApprovalGateway gateway, CallerResolver callers, PersonDirectory directory, AccessOptions options, ILogger<PendingDelegations> logger)
 {
     /// <summary>True when a vote must be delegated before the notifications of this message are sent.</summary>
     public static bool IsNeededFor(OutboxMessage message) => Of(message).Any();
 
     /// <returns>True when a delegation has changed the approval.</returns>
-    /// <exception cref="Application.Journal.JournalUnavailableException">The database did not answer.</exception>
+    /// <exception cref="Journal.JournalUnavailableException">The database did not answer.</exception>
     public async Task<bool> DelegateAsync(OutboxMessage message, CancellationToken cancellationToken)
     {
         var hasChanged = false;
@@ -28,7 +29,7 @@ public sealed class PendingDelegations(IApprovalGateway gateway, CallerResolver 
         {
             // Deactivated users, and users who lost the approver role, have no vote to delegate.
             var rights = await callers.FindRightsAsync(person, cancellationToken);
-            if (rights.Person is { IsActive: false } || (rights.HasLostRole && !options.Slack.MembersAreApprovers))
+            if (rights.Person is { IsActive: false } || (rights.HasLostRole && !options.MembersAreApprovers))
                 continue;
             var command = OutOfOfficeDelegation.Command(person, to, await directory.FindAsync(to, cancellationToken));
             var result = await gateway.AskAsync(message.ApprovalId, command, cancellationToken);

@@ -1,4 +1,4 @@
-namespace Approvals.Api.Agents;
+namespace Approvals.Application.Agents;
 
 /// <summary>What a stop of an agent has ended. A repeat finds nothing more, or what an interrupted one has left.</summary>
 public sealed record StoppedAgentView

@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Security.Cryptography;
 
-namespace Approvals.Http.Authentication.ApiKeys;
+namespace Approvals.Application.Keys;
 
 /// <summary>
 /// The text of an API key. Its 238 random bits cannot be guessed, so it is enough to store a plain digest. All generated keys have the same form, so
@@ -9,6 +9,8 @@ namespace Approvals.Http.Authentication.ApiKeys;
 /// </summary>
 public static class ApiKeySecret
 {
+    public const string Prefix = "ak_";
+
     private const string Alphabet = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
     private static readonly SearchValues<char> Letters = SearchValues.Create(Alphabet);
@@ -17,12 +19,12 @@ public static class ApiKeySecret
 
     private const int ShownLength = 5;
 
-    public static string New() => ApiKeyOptions.Prefix + RandomNumberGenerator.GetString(Alphabet, RandomLength);
+    public static string New() => Prefix + RandomNumberGenerator.GetString(Alphabet, RandomLength);
 
     /// <summary>The part by which people recognise a key. The rest is still far too long to be guessed.</summary>
-    public static string PrefixOf(string key) => key[..(ApiKeyOptions.Prefix.Length + ShownLength)];
+    public static string PrefixOf(string key) => key[..(Prefix.Length + ShownLength)];
 
     public static bool HasForm(ReadOnlySpan<char> text) =>
-        text.Length == ApiKeyOptions.Prefix.Length + RandomLength && text.StartsWith(ApiKeyOptions.Prefix, StringComparison.Ordinal)
-        && !text[ApiKeyOptions.Prefix.Length..].ContainsAnyExcept(Letters);
+        text.Length == Prefix.Length + RandomLength && text.StartsWith(Prefix, StringComparison.Ordinal)
+        && !text[Prefix.Length..].ContainsAnyExcept(Letters);
 }

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Approvals.Http.Authentication.Tokens;
+namespace Approvals.Application.Keys;
 
 /// <summary>The SHA-256 of a bearer token, which is stored and compared instead of the token.</summary>
 [StructLayout(LayoutKind.Auto)]

@@ -1,40 +1,37 @@
 using Approvals.Application.Access;
-using Approvals.Application.Keys;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
-using Approvals.Http.Authentication.ApiKeys;
-using Approvals.Http.Authentication.Tokens;
+using Microsoft.Extensions.Logging;
 
-namespace Approvals.Api.Keys;
+namespace Approvals.Application.Keys;
 
 /// <summary>Makes and revokes API keys for operators, whether they use the API or the page.</summary>
-public sealed class ApiKeyService(IApiKeyStore store, AccessCache cache, ILogger<ApiKeyDirectory> log)
+public sealed class ApiKeyService(IApiKeyStore store, AccessCache cache, ILogger<ApiKeyService> log)
 {
     /// <summary>Makes a key. With an idempotency key that was used before, it makes none and returns the earlier one without its secret.</summary>
-    /// <param name="body">A valid one.</param>
     /// <returns>Null when the idempotency key was used with another body.</returns>
-    public async Task<CreatedKeyView?> CreateAsync(KeyBody body, Caller caller, IdempotencyKey? idempotencyKey, CancellationToken cancellationToken)
+    public async Task<CreatedApiKey?> CreateAsync(ApiKeySpec spec, Caller caller, IdempotencyKey? idempotencyKey, CancellationToken cancellationToken)
     {
         var secret = ApiKeySecret.New();
         var key = new NewApiKey
         {
             Id = Guid.CreateVersion7(),
             Digest = TokenDigest.Of(secret).ToHex(),
-            Name = Principal.Service(body.Name!).Name,
+            Name = spec.Name,
             Prefix = ApiKeySecret.PrefixOf(secret),
-            Roles = [.. (body.Roles ?? []).Select(role => role!).Distinct(StringComparer.Ordinal)],
-            Groups = [.. (body.Groups ?? []).Select(group => Principal.Group(KeyBody.NameOf(group!)).Name).Distinct(StringComparer.Ordinal)],
-            ExpiresAt = body.ExpiresAt,
+            Roles = spec.Roles,
+            Groups = spec.Groups,
+            ExpiresAt = spec.ExpiresAt,
             CreatedBy = caller.Name,
             Guard = idempotencyKey,
-            Agent = body.StoredAgent,
+            Agent = spec.Agent,
         };
         var added = await store.AddAsync(key, cancellationToken);
         if (!added.IsNew)
-            return added.BodyHash == idempotencyKey?.BodyHash ? CreatedKeyView.Of(added.Key, null) : null;
+            return added.BodyHash == idempotencyKey?.BodyHash ? new CreatedApiKey(added.Key, null) : null;
         await cache.CommittedAsync();
         log.LogInformation("{Operator} created API key {Prefix} for service:{Name} with roles {Roles}", caller.Name.Text, key.Prefix, key.Name, string.Join(", ", key.Roles));
-        return CreatedKeyView.Of(added.Key, secret);
+        return new CreatedApiKey(added.Key, secret);
     }
 
     /// <summary>Revokes a key: immediately on this node, and within 2 seconds on the others. Returns false when there never was such a key.</summary>

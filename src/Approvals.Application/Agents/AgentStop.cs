@@ -1,4 +1,3 @@
-using Approvals.Api.Keys;
 using Approvals.Application.Allowances;
 using Approvals.Application.Commands;
 using Approvals.Application.Creation;
@@ -6,33 +5,30 @@ using Approvals.Application.Keys;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
-using Approvals.Http.Authentication.ApiKeys;
-using Approvals.Http.Errors;
+using Microsoft.Extensions.Logging;
 
-namespace Approvals.Api.Agents;
+namespace Approvals.Application.Agents;
 
 /// <summary>
 /// Stops an agent, or another program with API keys: revokes its keys, withdraws its questions and ends its allowances. The keys come first, so that nothing new appears behind the search, and
 /// each step looks for what is left, so that a repeat finishes what a crash has interrupted.
 /// </summary>
 public sealed class AgentStop(
-    IApiKeyStore store, ApiKeyService keys, ConfiguredApiKeys configured, IApprovalReader reader, ApprovalCommandService approvals, AllowanceService allowances, ILogger<AgentStop> log)
+    IApiKeyStore store, ApiKeyService keys, IConfiguredApiKeys configured, IApprovalReader reader, ApprovalCommandService approvals, AllowanceService allowances, ILogger<AgentStop> log)
 {
     public const string Reason = AgentGuard.StopReason;
 
     private const int AtOnce = 100;
 
     /// <param name="agent">A <c>service:</c>.</param>
-    /// <returns>Null if no key has or had this name.</returns>
-    /// <exception cref="ProblemException">The caller is neither an operator nor the owner (403).</exception>
-    public async Task<StoppedAgentView?> RunAsync(Principal agent, Caller caller, CancellationToken cancellationToken)
+    public async Task<AgentStopResult> RunAsync(Principal agent, Caller caller, CancellationToken cancellationToken)
     {
         var known = await store.OfServiceAsync(agent.Name, cancellationToken);
         if (!caller.Is(Roles.Operator) && !IsOwner(caller, known))
-            throw new ProblemException(new Problem(ErrorKind.Forbidden, "Only the agent's owner or an operator can stop it."));
+            return new AgentStopResult(null, IsForbidden: true);
         var hasConfiguredKey = configured.Has(agent);
         if (known.Count == 0 && !hasConfiguredKey)
-            return null;
+            return new AgentStopResult(null);
         // The approvals know only that operators may end what others have asked. That the owner may is decided here.
         var stopping = caller with { Roles = caller.Roles | Roles.Operator };
         var live = known.Where(key => key.Status == ApiKeyStatus.Valid).ToList();
@@ -47,7 +43,7 @@ public sealed class AgentStop(
             HasConfiguredKey = hasConfiguredKey,
         };
         log.LogInformation("{Person} stopped {Agent}: revoked {Keys} keys, cancelled {Questions} requests, revoked {Allowances} allowances", caller.Name.Text, agent.Text, stopped.Keys, stopped.Questions, stopped.Allowances);
-        return stopped;
+        return new AgentStopResult(stopped);
     }
 
     /// <summary>Whether every key that works is the caller's, or else the last one that did.</summary>

@@ -1,0 +1,4 @@
+namespace Approvals.Application.Keys;
+
+/// <summary>A validated request for a new API key, with normalized names.</summary>
+public sealed record ApiKeySpec(string Name, IReadOnlyList<string> Roles, IReadOnlyList<string> Groups, DateTimeOffset? ExpiresAt, AgentProfile? Agent);

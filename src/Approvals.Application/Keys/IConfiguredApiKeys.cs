@@ -1,0 +1,10 @@
+using Approvals.Domain.Principals;
+
+namespace Approvals.Application.Keys;
+
+/// <summary>The API keys that are defined in the configuration. They cannot be revoked while the service runs.</summary>
+public interface IConfiguredApiKeys
+{
+    /// <summary>True if a key has this name.</summary>
+    bool Has(Principal service);
+}
