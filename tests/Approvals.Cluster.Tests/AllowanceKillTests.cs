@@ -79,7 +79,7 @@ public sealed class AllowanceKillTests(MortalNodes nodes)
     private static async Task PutPolicyAsync(string database)
     {
         await using var services = new ServiceCollection().AddStorage(new DatabaseOptions { Provider = "postgres", ConnectionString = database })
-            .AddSingleton(new RequestDefaults()).AddSingleton<NamedPolicyService>().BuildServiceProvider();
+            .AddSingleton(new RequestDefaults()).AddSingleton(new MemoryAccessStore().NewCache()).AddSingleton<NamedPolicyService>().BuildServiceProvider();
         var document = new PolicyDocument { Requesters = ["service:agent"], Approvers = ["user:ann@company.com"], Allowance = new AllowanceSpec(["/tool", "/folder"], Uses, 3_600_000) };
         var operatorOfTests = new Caller(Principal.User("root@company.com"), [], Roles.Operator);
         (await services.GetRequiredService<NamedPolicyService>().PutAsync("tools", document, operatorOfTests, versions: null, isDryRun: false, default)).Policy.ShouldNotBeNull();

@@ -71,7 +71,7 @@ public sealed class RedeemKillTests(MortalNodes nodes)
     private static async Task PutPolicyAsync(string database)
     {
         await using var services = new ServiceCollection().AddStorage(new DatabaseOptions { Provider = "postgres", ConnectionString = database })
-            .AddSingleton(new RequestDefaults()).AddSingleton<NamedPolicyService>().BuildServiceProvider();
+            .AddSingleton(new RequestDefaults()).AddSingleton(new MemoryAccessStore().NewCache()).AddSingleton<NamedPolicyService>().BuildServiceProvider();
         var document = new PolicyDocument { Requesters = ["service:agent"], Approvers = ["user:ann@company.com"], Audiences = Audiences };
         var operatorOfTests = new Caller(Principal.User("root@company.com"), [], Roles.Operator);
         (await services.GetRequiredService<NamedPolicyService>().PutAsync("deploy", document, operatorOfTests, versions: null, isDryRun: false, default)).Policy.ShouldNotBeNull();
