@@ -200,7 +200,8 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
         {
             var key = await Operator.PostAsync(one, "/api/keys", new { name = $"revoked-{number}", roles = new[] { "requester" } });
             var holder = new Person(key.Text("name"), key.Text("key"));
-            (await holder.GetAsync(two, Inbox)).Status.ShouldBe(200);
+            var first = await holder.GetAsync(two, Inbox);
+            first.Status.ShouldBe(200, $"{first.Body}");
             using var patience = new CancellationTokenSource(Patience);
             using var stream = await ConnectAsync(two, holder, patience.Token);
             (await Operator.DeleteAsync(one, "/api/keys/" + key.Text("id"))).Status.ShouldBe(204);
