@@ -112,6 +112,7 @@ public abstract partial class AllowanceTests(SharedServices services)
         await Eventually.Async(async () => (await services.Two.GetAsync(agent, "/api/allowances")).Expect(200).Json.GetProperty("items").GetArrayLength() == 0);
         await Eventually.Async(async () => TypesOf(await first.Get(agent, "/audit"))[^1] == "allowance-ended");
         (await first.Get(Root, "/audit")).Json.GetProperty("items").EnumerateArray().Last().GetRawText().ShouldNotContain(agent.Name, customMessage: "it is nobody's act");
+        (await services.One.GetAsync(Root, "/approvals/" + first.Id)).Expect(200).Text.ShouldContain("The allowance ended because an approver is no longer eligible.");
         (await services.Two.GetAsync(User.Approver(name, "release"), "/api/approvals/pending")).Expect(200);
         (await (await AskAsync(agent, "/a")).Get(agent)).String("status").ShouldBe("pending");
     }
