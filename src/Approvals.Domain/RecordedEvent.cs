@@ -27,7 +27,7 @@ public sealed record RecordedEvent
 
     public required ApprovalEvent Event { get; init; }
 
-    /// <summary>Who the actor is under any name: the <see cref="Person.Id"/>. Null if only the name is known.</summary>
+    /// <summary>The <see cref="Person.Id"/> of the actor, or null if only the name is known.</summary>
     public Guid? Person { get; init; }
 
     /// <summary>The names of other people that the actor's credential showed. Null if there were none.</summary>

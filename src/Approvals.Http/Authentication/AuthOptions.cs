@@ -19,7 +19,7 @@ public sealed class AuthOptions
     /// <summary>The company's directory; null when none is connected.</summary>
     public ScimOptions? Scim { get; init; }
 
-    /// <summary>Who has a role without a token that says so.</summary>
+    /// <summary>The roles that the configuration grants, in addition to those in tokens.</summary>
     public RoleGrants Roles { get; init; } = RoleGrants.None;
 
     /// <summary>Enables the sign-in form that accepts every name. Only allowed in Development.</summary>
