@@ -328,9 +328,10 @@ public abstract class DeliveryContract : JournalContract
         }
 
         await PlanAsync("left", places: 0);
+        // On a channel that corrects messages, Bob's decisions wait for his leased deliveries. On others they would become due after 250 ms.
         for (var i = 0; i < 3; i++)
-            (await LeaseAsync("left", decisionsOnly: "user:ann")).Where(delivery => delivery.Destination == "user:ann").ShouldHaveSingleItem().Event.ShouldBe(NotificationKind.Decided);
-        (await LeaseAsync("left", decisionsOnly: "user:ann")).ShouldBeEmpty();
+            (await LeaseAsync("left", decisionsOnly: "user:ann", corrects: true)).Where(delivery => delivery.Destination == "user:ann").ShouldHaveSingleItem().Event.ShouldBe(NotificationKind.Decided);
+        (await LeaseAsync("left", decisionsOnly: "user:ann", corrects: true)).ShouldBeEmpty();
     }
 
     [Fact]
