@@ -23,8 +23,8 @@ public static class ChannelServices
         .AddSlack(options.Slack)
         .AddEmail(options.Email)
         .AddWebhooks(options.Webhook)
-        .AddTeams(options.Teams)
-        .AddDiscord(options.Discord)
+        .AddTeams(options.TeamsWebhooks)
+        .AddDiscord(options.DiscordWebhooks)
         .AddDelivery(options)
         .AddHostedService<RetentionSweeper>();
 }

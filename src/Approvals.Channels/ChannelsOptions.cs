@@ -24,6 +24,10 @@ public sealed class ChannelsOptions
     /// <summary>The destinations of each group.</summary>
     public IReadOnlyDictionary<Principal, GroupOptions> Groups { get; init; } = new Dictionary<Principal, GroupOptions>();
 
+    public ChatWebhooks TeamsWebhooks => Teams.Webhooks(UrlsOf(group => group.TeamsWebhookUrl));
+
+    public ChatWebhooks DiscordWebhooks => Discord.Webhooks(UrlsOf(group => group.DiscordWebhookUrl));
+
     /// <summary>The channels for a request that names none.</summary>
     public IReadOnlyList<string> Default { get; init; } = ["in-app"];
 
@@ -43,4 +47,7 @@ public sealed class ChannelsOptions
 
     /// <summary>How long the database keeps finished notifications and the rights of people who have not signed in again; zero: for ever.</summary>
     public TimeSpan Retention { get; init; } = TimeSpan.FromDays(90);
+
+    private Dictionary<Principal, Uri> UrlsOf(Func<GroupOptions, Uri?> url) =>
+        Groups.Where(group => url(group.Value) is not null).ToDictionary(group => group.Key, group => url(group.Value)!);
 }

@@ -11,6 +11,12 @@ public sealed class GroupOptions
     /// <summary>The Slack channel of the group; null: none.</summary>
     public string? SlackChannel { get; init; }
 
+    /// <summary>The Teams workflow of the group; null: the shared one.</summary>
+    public Uri? TeamsWebhookUrl { get; init; }
+
+    /// <summary>The Discord webhook of the group; null: the shared one.</summary>
+    public Uri? DiscordWebhookUrl { get; init; }
+
     /// <summary>Members who are also notified one by one, over their own channels.</summary>
     public IReadOnlyList<Principal> Users { get; init; } = [];
 }

@@ -1,10 +1,5 @@
 using System.Text.Json;
-using Approvals.Application;
-using Approvals.Application.Journal;
-using Approvals.Application.Reading;
 using Approvals.Channels.Slack;
-using Approvals.Domain.Participants;
-using Approvals.Domain.Requests;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
 using Microsoft.AspNetCore.WebUtilities;
@@ -27,7 +22,7 @@ internal static class SlackEndpoints
         slack.MapPost("/events", Events);
     }
 
-    private static async Task<IResult> Interactions(HttpContext context, SlackOptions options, SlackInteractionQueue queue, IApprovalReader approvals, TimeProvider time)
+    private static async Task<IResult> Interactions(HttpContext context, SlackOptions options, SlackIntake intake, TimeProvider time)
     {
         if (await SignedBodyAsync(context, options, time) is not { } body)
             return Forged;
@@ -35,32 +30,16 @@ internal static class SlackEndpoints
             return Malformed;
         try
         {
-            var interaction = SlackInteraction.Parse(payload);
-            if (interaction is null || !options.TakesDecisions)
-                return Results.Ok();
-            if (interaction is SlackInteraction.ViewSubmission submission && submission.ErrorAnswer(await RequestOfAsync(submission, approvals, time, context)) is { } error)
-                return Results.Text(error.ToJsonString(), "application/json");
-            return queue.TryEnqueue(interaction) ? Results.Ok() : Problems.Overloaded;
+            return await intake.AcceptAsync(payload) switch
+            {
+                null => Problems.Overloaded,
+                { Answer: { } answer } => Results.Text(answer.ToJsonString(), "application/json"),
+                _ => Results.Ok(),
+            };
         }
         catch (Exception malformed) when (malformed is JsonException or InvalidOperationException)
         {
             return Malformed;
-        }
-    }
-
-    /// <summary>Null for a rejection, which has no inputs, and when the request is not there in time, because Slack waits for 3 seconds only.</summary>
-    private static async Task<ApprovalRequest?> RequestOfAsync(SlackInteraction.ViewSubmission submission, IApprovalReader approvals, TimeProvider time, HttpContext context)
-    {
-        if (submission.Verdict == Verdict.Reject)
-            return null;
-        using var timeout = new CancellationTokenSource(TimeLimits.From(context.RequestServices).Scale(TimeSpan.FromSeconds(1)), time);
-        try
-        {
-            return (await approvals.FindAsync(submission.Question.Approval, timeout.Token))?.Request;
-        }
-        catch (Exception late) when (late is OperationCanceledException or JournalException)
-        {
-            return null;
         }
     }
 

@@ -10,26 +10,24 @@ using Approvals.Domain.Notifications;
 
 namespace Approvals.Channels.Discord;
 
-/// <summary>Posts to one Discord channel through its webhook. It edits the messages that asked for a vote when the approval changes or is decided.</summary>
-public sealed class DiscordChannel(DiscordOptions options, TemplateStore templates, PublicLinks links, IHttpClientFactory http, TimeProvider time) : IChannel
+/// <summary>Posts to Discord channels through their webhooks. It edits the messages that asked for a vote when the approval changes or is decided.</summary>
+public sealed class DiscordChannel(ChatWebhooks webhooks, TemplateStore templates, PublicLinks links, IHttpClientFactory http, TimeProvider time) : IChannel
 {
-    private const string Everyone = "webhook";
-
     /// <summary>The most items of a digest, because Discord accepts at most 25 fields and 6000 characters in a message.</summary>
     private const int MaxItems = 10;
 
     /// <summary>How many messages about an approval are corrected, the newest ones, because Discord limits the rate of edits.</summary>
     private const int MaxCorrected = 5;
 
-    private readonly DiscordWebhook webhook = new(options.WebhookUrl!, links.Domain, http.CreateChannelClient(), time);
+    private readonly HttpClient client = http.CreateChannelClient();
 
     public string Name => "discord";
 
     public bool CorrectsMessages => true;
 
-    public IReadOnlyList<string> DestinationsOf(Recipient recipient) => recipient.Endpoint is null ? [Everyone] : [];
+    public IReadOnlyList<string> DestinationsOf(Recipient recipient) => webhooks.DestinationsOf(recipient);
 
-    public string? AddressOf(string destination) => options.WebhookUrl?.AbsoluteUri;
+    public string? AddressOf(string destination) => webhooks.UrlOf(destination)?.AbsoluteUri;
 
     /// <summary>
     /// Sends the message. Its reference contains the ids of all messages that ask for a vote, separated by commas, because a reminder and the first
@@ -37,9 +35,12 @@ public sealed class DiscordChannel(DiscordOptions options, TemplateStore templat
     /// </summary>
     public async Task<SendResult> SendAsync(OutgoingMessage message, CancellationToken cancellationToken)
     {
+        if (webhooks.UrlOf(message.Destination) is not { } url)
+            return ChatWebhooks.Removed;
+        var webhook = new DiscordWebhook(url, links.Domain, client, time);
         var asking = message.Reference?.Split(',') ?? [];
         if (message.UpdateOnly)
-            return await CorrectAsync(asking, message, cancellationToken) ?? new SendResult.Delivered(message.Reference);
+            return await CorrectAsync(webhook, asking, message, cancellationToken) ?? new SendResult.Delivered(message.Reference);
         return await webhook.PostAsync(Write(message, cancellationToken), cancellationToken) switch
         {
             SendResult.Delivered { Reference: { } posted } when IsOutdatedByDecision(message) =>
@@ -50,7 +51,7 @@ public sealed class DiscordChannel(DiscordOptions options, TemplateStore templat
     }
 
     /// <returns>Null when all messages show the present state; otherwise a failure, if possible one after which a retry may help.</returns>
-    private async Task<SendResult?> CorrectAsync(string[] asking, OutgoingMessage message, CancellationToken cancellationToken)
+    private async Task<SendResult?> CorrectAsync(DiscordWebhook webhook, string[] asking, OutgoingMessage message, CancellationToken cancellationToken)
     {
         SendResult? failure = null;
         var template = message.Approval is Approval.Decided ? MessageTemplates.Decided : MessageTemplates.Requested;

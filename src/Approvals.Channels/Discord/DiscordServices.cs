@@ -4,6 +4,6 @@ namespace Approvals.Channels.Discord;
 
 public static class DiscordServices
 {
-    public static IServiceCollection AddDiscord(this IServiceCollection services, DiscordOptions options) =>
-        options.WebhookUrl is null ? services : services.AddSingleton(options).AddSingleton<IChannel, DiscordChannel>();
+    public static IServiceCollection AddDiscord(this IServiceCollection services, ChatWebhooks webhooks) =>
+        webhooks.IsConfigured ? services.AddSingleton<IChannel>(provider => ActivatorUtilities.CreateInstance<DiscordChannel>(provider, webhooks)) : services;
 }

@@ -26,6 +26,17 @@ public sealed class SlackApi(SlackOptions options, IHttpClientFactory http)
     public Task<JsonElement> GetAsync(string method, string name, string value, CancellationToken cancellationToken) =>
         SendAsync(new HttpRequestMessage(HttpMethod.Get, new Uri(root, $"{method}?{name}={Uri.EscapeDataString(value)}")), cancellationToken);
 
+    /// <summary>Returns the URL for one Socket Mode connection. The URL contains a secret.</summary>
+    /// <exception cref="SlackException">Slack refused the call.</exception>
+    public async Task<Uri> OpenConnectionAsync(CancellationToken cancellationToken)
+    {
+        var request = new HttpRequestMessage(HttpMethod.Post, new Uri(root, "apps.connections.open")) { Content = new FormUrlEncodedContent([]) };
+        var answer = await SendAsync(request, cancellationToken, options.AppToken);
+        return answer.TryGetProperty("url", out var text) && Uri.TryCreate(text.ToString(), UriKind.Absolute, out var url) && (url.Scheme == "wss" || (url.Scheme, root.Scheme) == ("ws", "http"))
+            ? url
+            : throw new InvalidOperationException("Slack did not return a secure WebSocket URL.");
+    }
+
     /// <summary>Posts to the incoming webhook.</summary>
     /// <exception cref="SlackException">Slack refused the call.</exception>
     public Task PostToWebhookAsync(string message, CancellationToken cancellationToken) => PostToUrlAsync(options.WebhookUrl!, message, cancellationToken);
@@ -44,10 +55,10 @@ public sealed class SlackApi(SlackOptions options, IHttpClientFactory http)
             throw new SlackException(IsErrorCode(answer) ? answer : $"http_{(int)response.StatusCode}", (int)response.StatusCode, RetryAfterOf(response));
     }
 
-    private async Task<JsonElement> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+    private async Task<JsonElement> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken, string? token = null)
     {
         using var sent = request;
-        sent.Headers.Authorization = new AuthenticationHeaderValue("Bearer", options.BotToken);
+        sent.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token ?? options.BotToken);
         using var response = await client.SendAsync(sent, cancellationToken);
         var status = (int)response.StatusCode;
         if (status == 429)

@@ -43,10 +43,12 @@ public sealed class SlackInteractionProcessor(SlackInteractionQueue queue, Slack
     protected override Task ExecuteAsync(CancellationToken stoppingToken) => Parallel.ForEachAsync(
         queue.Reader.ReadAllAsync(stoppingToken),
         new ParallelOptions { MaxDegreeOfParallelism = SlackInteractionQueue.Capacity, CancellationToken = stoppingToken },
-        async (interaction, cancellationToken) =>
+        async (queued, cancellationToken) =>
         {
+            var interaction = queued.Interaction;
             if (!await RepeatAsync(interaction, handler.HandleAsync, handler.ReplyNotYetAsync, cancellationToken))
                 await RepeatAsync(interaction, handler.ReplyInVainAsync, beforeLongDelay: null, cancellationToken);
+            queued.Handled.SetResult();
         });
 
     /// <param name="beforeLongDelay">What to do once when the person has to wait for long; null for nothing.</param>

@@ -14,21 +14,24 @@ public sealed class SlackInteractionQueue(IMemoryCache seen)
     /// <summary>How long payload ids are remembered. This is longer than a signature is valid, so a payload cannot be repeated after that.</summary>
     private static readonly MemoryCacheEntryOptions ForSeen = new() { AbsoluteExpirationRelativeToNow = TimeSpan.FromMinutes(15), Size = 1, Priority = CacheItemPriority.High };
 
-    private readonly Channel<SlackInteraction> waiting =
-        Channel.CreateBounded<SlackInteraction>(new BoundedChannelOptions(Capacity) { FullMode = BoundedChannelFullMode.Wait });
+    private readonly Channel<(SlackInteraction, TaskCompletionSource)> waiting =
+        Channel.CreateBounded<(SlackInteraction, TaskCompletionSource)>(new BoundedChannelOptions(Capacity) { FullMode = BoundedChannelFullMode.Wait });
 
-    internal ChannelReader<SlackInteraction> Reader => waiting.Reader;
+    internal ChannelReader<(SlackInteraction Interaction, TaskCompletionSource Handled)> Reader => waiting.Reader;
 
-    /// <summary>Adds an interaction to the queue. A payload that was added before is ignored.</summary>
+    /// <summary>Adds an interaction to the queue. A payload that was added before is not added again.</summary>
+    /// <param name="handled">Completes when the interaction has been handled.</param>
     /// <returns>False when the queue is full.</returns>
-    public bool TryEnqueue(SlackInteraction interaction)
+    public bool TryEnqueue(SlackInteraction interaction, out Task handled)
     {
         var key = (nameof(SlackInteractionQueue), interaction.PayloadId);
-        if (seen.TryGetValue(key, out _))
+        if (seen.TryGetValue(key, out handled!))
             return true;
-        if (!waiting.Writer.TryWrite(interaction))
+        var completion = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        handled = completion.Task;
+        if (!waiting.Writer.TryWrite((interaction, completion)))
             return false;
-        seen.Set(key, value: true, ForSeen);
+        _ = seen.Set(key, handled, ForSeen);
         return true;
     }
 }

@@ -7,6 +7,9 @@ public sealed class SlackOptions
 
     public string? BotToken { get; init; }
 
+    /// <summary>The app-level token for Socket Mode.</summary>
+    public string? AppToken { get; init; }
+
     public string? SigningSecret { get; init; }
 
     /// <summary>The Slack channel for recipients who have no conversation or channel of their own.</summary>
@@ -23,8 +26,8 @@ public sealed class SlackOptions
     public bool IsConfigured => BotToken is not null || WebhookUrl is not null;
 
     /// <summary>
-    /// Whether messages have buttons. They need the signing secret, which proves that a call comes from Slack, and the bot token, with which we ask
-    /// Slack who pressed the button.
+    /// Whether messages have buttons. Clicks arrive through Socket Mode or in signed calls, and the bot token is needed to ask Slack who
+    /// pressed the button.
     /// </summary>
-    public bool TakesDecisions => BotToken is not null && SigningSecret is not null;
+    public bool TakesDecisions => BotToken is not null && (SigningSecret ?? AppToken) is not null;
 }

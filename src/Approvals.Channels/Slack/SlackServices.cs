@@ -7,13 +7,14 @@ public static class SlackServices
 {
     public static IServiceCollection AddSlack(this IServiceCollection services, SlackOptions options)
     {
-        // The endpoints for Slack always exist and need this queue. Without a signing secret they refuse all calls.
-        services.AddSingleton(options).AddSingleton<SlackInteractionQueue>();
+        // The endpoints for Slack always exist and need the intake. Without a signing secret they refuse all calls.
+        services.AddSingleton(options).AddSingleton<SlackInteractionQueue>().AddSingleton<SlackIntake>();
         if (!options.IsConfigured)
             return services;
         services.AddSingleton<SlackApi>().AddSingleton<SlackUserDirectory>().AddSingleton<SlackMessenger>().AddSingleton<IChannel, SlackChannel>();
-        return options.TakesDecisions
-            ? services.AddSingleton<SlackMessageUpdater>().AddSingleton<SlackInteractionHandler>().AddHostedService<SlackInteractionProcessor>()
-            : services;
+        if (!options.TakesDecisions)
+            return services;
+        services.AddSingleton<SlackMessageUpdater>().AddSingleton<SlackInteractionHandler>().AddHostedService<SlackInteractionProcessor>();
+        return options.AppToken is null ? services : services.AddHostedService<SlackSocketService>();
     }
 }

@@ -7,12 +7,10 @@ using Approvals.Channels.Templates.Model;
 namespace Approvals.Channels.Teams;
 
 /// <summary>
-/// Posts cards to one Teams channel through a workflow. A workflow returns no reference, so a card cannot be updated, and the decision is a new card.
+/// Posts cards to Teams channels through workflows. A workflow returns no reference, so a card cannot be updated, and the decision is a new card.
 /// </summary>
-public sealed class TeamsChannel(TeamsOptions options, TemplateStore templates, PublicLinks links, IHttpClientFactory http, TimeProvider time) : IChannel
+public sealed class TeamsChannel(ChatWebhooks webhooks, TemplateStore templates, PublicLinks links, IHttpClientFactory http, TimeProvider time) : IChannel
 {
-    private const string Everyone = "workflow";
-
     /// <summary>The most items of a digest. Fewer are shown where the texts are so long that the card would be too large.</summary>
     private const int MaxItems = 10;
 
@@ -20,17 +18,19 @@ public sealed class TeamsChannel(TeamsOptions options, TemplateStore templates, 
 
     public string Name => "teams";
 
-    public IReadOnlyList<string> DestinationsOf(Recipient recipient) => recipient.Endpoint is null ? [Everyone] : [];
+    public IReadOnlyList<string> DestinationsOf(Recipient recipient) => webhooks.DestinationsOf(recipient);
 
-    public string? AddressOf(string destination) => options.WebhookUrl?.AbsoluteUri;
+    public string? AddressOf(string destination) => webhooks.UrlOf(destination)?.AbsoluteUri;
 
     public async Task<SendResult> SendAsync(OutgoingMessage message, CancellationToken cancellationToken)
     {
         if (message.UpdateOnly)
             return new SendResult.Delivered();
+        if (webhooks.UrlOf(message.Destination) is not { } url)
+            return ChatWebhooks.Removed;
         var card = MinimalMessage.Render(message, links, TeamsMinimalMessage.Write, () => Write(message, cancellationToken));
         using var content = new StringContent(card, Encoding.UTF8, "application/json");
-        using var response = await client.PostAsync(options.WebhookUrl, content, cancellationToken);
+        using var response = await client.PostAsync(url, content, cancellationToken);
         return TeamsStatusClassifier.Classify((int)response.StatusCode, HttpRetry.DelayOf(response, time.GetUtcNow()));
     }
 

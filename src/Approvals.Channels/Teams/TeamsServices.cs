@@ -4,6 +4,6 @@ namespace Approvals.Channels.Teams;
 
 public static class TeamsServices
 {
-    public static IServiceCollection AddTeams(this IServiceCollection services, TeamsOptions options) =>
-        options.WebhookUrl is null ? services : services.AddSingleton(options).AddSingleton<IChannel, TeamsChannel>();
+    public static IServiceCollection AddTeams(this IServiceCollection services, ChatWebhooks webhooks) =>
+        webhooks.IsConfigured ? services.AddSingleton<IChannel>(provider => ActivatorUtilities.CreateInstance<TeamsChannel>(provider, webhooks)) : services;
 }

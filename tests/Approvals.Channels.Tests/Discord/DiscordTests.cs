@@ -240,13 +240,13 @@ public sealed class DiscordTests : IAsyncLifetime
     private async Task<SendResult> SendAsync(OutgoingMessage message, Uri? webhook = null, PublicLinks? links = null)
     {
         var options = new DiscordOptions { WebhookUrl = webhook ?? discord.WebhookUrl };
-        var channel = new DiscordChannel(options, new TemplateStore(null, TimeProvider.System, NullLogger<TemplateStore>.Instance), links ?? Messages.Links, HttpClients.Factory(), TimeProvider.System);
+        var channel = new DiscordChannel(options.Webhooks(), new TemplateStore(null, TimeProvider.System, NullLogger<TemplateStore>.Instance), links ?? Messages.Links, HttpClients.Factory(), TimeProvider.System);
         return await channel.SendAsync(message, CancellationToken.None);
     }
 
     private static IEnumerable<string> NamesIn(DiscordOptions options)
     {
-        using var services = new ServiceCollection().AddLogging().AddSingleton(Messages.Links).AddTemplates(null).AddChannelHttpClient().AddDiscord(options).BuildServiceProvider();
+        using var services = new ServiceCollection().AddLogging().AddSingleton(Messages.Links).AddTemplates(null).AddChannelHttpClient().AddDiscord(options.Webhooks()).BuildServiceProvider();
         return [.. services.GetServices<IChannel>().Select(channel => channel.Name)];
     }
 }

@@ -33,7 +33,7 @@ public sealed class SlackInteractionProcessorTests
         queue.TryEnqueue(new SlackInteraction.BlockAction("payload", "U0ANN", Verdict.Approve, new SlackQuestion(Guid.NewGuid(), 1, new SlackReference("D0ANN", "1")))
         {
             Trigger = "trigger",
-        }).ShouldBeTrue();
+        }, out _).ShouldBeTrue();
         await worker.StartAsync(CancellationToken.None);
         await Eventually.Async(() => slack.Calls.Count == 1);
 

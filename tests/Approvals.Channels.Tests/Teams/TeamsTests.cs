@@ -140,13 +140,13 @@ public sealed class TeamsTests : IAsyncLifetime
 
     private async Task<SendResult> SendAsync(OutgoingMessage message)
     {
-        var channel = new TeamsChannel(new TeamsOptions { WebhookUrl = workflow.Url }, new TemplateStore(null, TimeProvider.System, NullLogger<TemplateStore>.Instance), Messages.Links, HttpClients.Factory(), TimeProvider.System);
+        var channel = new TeamsChannel(new TeamsOptions { WebhookUrl = workflow.Url }.Webhooks(), new TemplateStore(null, TimeProvider.System, NullLogger<TemplateStore>.Instance), Messages.Links, HttpClients.Factory(), TimeProvider.System);
         return await channel.SendAsync(message, CancellationToken.None);
     }
 
     private static IEnumerable<string> NamesIn(TeamsOptions options)
     {
-        using var services = new ServiceCollection().AddLogging().AddSingleton(Messages.Links).AddTemplates(null).AddChannelHttpClient().AddTeams(options).BuildServiceProvider();
+        using var services = new ServiceCollection().AddLogging().AddSingleton(Messages.Links).AddTemplates(null).AddChannelHttpClient().AddTeams(options.Webhooks()).BuildServiceProvider();
         return [.. services.GetServices<IChannel>().Select(channel => channel.Name)];
     }
 }

@@ -139,8 +139,8 @@ public sealed class ArtifactsInMessagesTests
 
         await using var receiver = await Receiver.StartAsync();
         IChannel sender = channel == "teams"
-            ? new TeamsChannel(new TeamsOptions { WebhookUrl = receiver.Url }, Store(), Messages.Links, HttpClients.Factory(), TimeProvider.System)
-            : new DiscordChannel(new DiscordOptions { WebhookUrl = receiver.Url }, Store(), Messages.Links, HttpClients.Factory(), TimeProvider.System);
+            ? new TeamsChannel(new TeamsOptions { WebhookUrl = receiver.Url }.Webhooks(), Store(), Messages.Links, HttpClients.Factory(), TimeProvider.System)
+            : new DiscordChannel(new DiscordOptions { WebhookUrl = receiver.Url }.Webhooks(), Store(), Messages.Links, HttpClients.Factory(), TimeProvider.System);
         await sender.SendAsync(message, CancellationToken.None);
         var sent = receiver.Calls.Single().Text;
         if (channel == "teams")
