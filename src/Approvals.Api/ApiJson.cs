@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Approvals.Api.Accounts;
 using Approvals.Api.Allowances;
 using Approvals.Api.Audit;
 using Approvals.Api.Cluster;
@@ -56,6 +57,7 @@ namespace Approvals.Api;
 [JsonSerializable(typeof(PreviewBody))]
 [JsonSerializable(typeof(DrainBody))]
 [JsonSerializable(typeof(KeyBody))]
+[JsonSerializable(typeof(InvitationBody))]
 [JsonSerializable(typeof(EmbedTokenBody))]
 [JsonSerializable(typeof(PersonalPreferences))]
 [JsonSerializable(typeof(PolicyDocument))]
@@ -74,6 +76,8 @@ namespace Approvals.Api;
 [JsonSerializable(typeof(GitHubAppView))]
 [JsonSerializable(typeof(CreatedKeyView))]
 [JsonSerializable(typeof(KeyList))]
+[JsonSerializable(typeof(InvitationView))]
+[JsonSerializable(typeof(CallerView))]
 [JsonSerializable(typeof(StoppedAgentView))]
 [JsonSerializable(typeof(PersonExportView))]
 [JsonSerializable(typeof(PersonErasureView))]

@@ -1,3 +1,4 @@
+using Approvals.Api.Accounts;
 using Approvals.Api.Agents;
 using Approvals.Api.Allowances;
 using Approvals.Api.Audit;
@@ -84,6 +85,7 @@ public static class ApiSetup
         approvals.MapAudit();
         approvals.MapStatistics();
         var api = app.MapGroup("/api").WithTags("Approvals").RequireCaller();
+        api.MapCaller();
         api.MapDeliveries();
         api.MapNotifications();
         api.MapPreferences();
@@ -100,6 +102,7 @@ public static class ApiSetup
         app.Services.GetRequiredService<TemplateStore>();
         var operators = app.MapGroup("/api").WithTags("Approvals").RequireCaller().RequireRole(Roles.Operator, "operator");
         operators.MapKeys();
+        operators.MapInvitations();
         operators.MapPeople();
         operators.MapTemplates();
         operators.MapWebhooks();

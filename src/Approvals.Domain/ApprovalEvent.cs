@@ -51,6 +51,10 @@ public abstract record ApprovalEvent
         /// <summary>What the voter allows for later requests like this one; null: nothing.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public AllowanceGrant? Allowance { get; init; }
+
+        /// <inheritdoc cref="Vote.InvitedBy"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Principal? InvitedBy { get; init; }
     }
 
     /// <summary>A person took a vote back.</summary>

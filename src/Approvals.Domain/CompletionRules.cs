@@ -22,7 +22,7 @@ internal static class CompletionRules
         ?? Guard.Replay(context, command)
         ?? Guard.MustHaveRole(command.Caller, Roles.Operator)
         // An override must not be a way around the check against self-approval.
-        ?? (command.Outcome == Outcome.Approved ? Guard.MustNotBeOwnRequest(context, command.Caller) : null)
+        ?? (command.Outcome == Outcome.Approved ? Guard.MustNotBeOwnRequest(context, command.Caller) ?? Guard.MustNotPredateReset(context, command.Caller) : null)
         ?? DoneBefore(context, command.Outcome, Cause.Override, command.Caller)
         ?? Guard.MustMatchVersion(context, command)
         ?? Guard.MustBePending(context)

@@ -102,6 +102,7 @@ public static class Evolver
         At = recorded.At,
         Person = recorded.Person,
         Allowance = vote.Allowance,
+        InvitedBy = vote.InvitedBy,
     };
 
     private static Approval Escalate(Approval approval, ApprovalEvent.Escalated escalated) => approval switch

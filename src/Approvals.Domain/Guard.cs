@@ -33,6 +33,11 @@ public static class Guard
             ? GuardResult.Refused(RefusalCode.SelfApproval, "You cannot approve or reject your own request because its policy does not allow self-approval.")
             : GuardResult.Refused(RefusalCode.SelfApproval, "You cannot approve or reject a request that you initiated because its policy does not allow self-approval.");
 
+    /// <summary>Prevents an operator from resetting an approver's account in order to decide a waiting request in that approver's name.</summary>
+    public static GuardResult? MustNotPredateReset(DecisionContext context, Caller caller) => caller.Person?.WasResetSince(context.Approval!.CreatedAt) == true
+        ? GuardResult.Refused(RefusalCode.NotAnApprover, "You cannot decide this request because your account was reset after the request was created.")
+        : null;
+
     public static GuardResult? MustBeStarterOrOperator(DecisionContext context, Caller caller, string refusal) =>
         context.Approval!.IsInitiator(caller) ? null : MustBeRequesterOrOperator(context, caller, refusal);
 

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Approvals.Domain.Json;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
@@ -27,6 +28,10 @@ public sealed record VoteView
 
     public required DateTimeOffset At { get; init; }
 
+    /// <inheritdoc cref="Vote.InvitedBy"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Principal? InvitedBy { get; init; }
+
     public static VoteView Of(Vote vote) => new()
     {
         By = vote.By,
@@ -38,5 +43,6 @@ public sealed record VoteView
         Stage = vote.Stage,
         Channel = vote.Channel,
         At = vote.At,
+        InvitedBy = vote.InvitedBy,
     };
 }

@@ -1,4 +1,5 @@
 using Approvals.Application.Access;
+using Approvals.Application.Accounts;
 using Approvals.Application.Allowances;
 using Approvals.Application.Audit;
 using Approvals.Application.Changes;
@@ -13,9 +14,11 @@ using Approvals.Application.PersonalData;
 using Approvals.Application.Preferences;
 using Approvals.Application.Reading;
 using Approvals.Application.Scim;
+using Approvals.Application.Setup;
 using Approvals.Application.Statistics;
 using Approvals.Application.Timers;
 using Approvals.Storage.Access;
+using Approvals.Storage.Accounts;
 using Approvals.Storage.Allowances;
 using Approvals.Storage.Audit;
 using Approvals.Storage.Cluster;
@@ -32,6 +35,7 @@ using Approvals.Storage.Postgres;
 using Approvals.Storage.Preferences;
 using Approvals.Storage.Reading;
 using Approvals.Storage.Scim;
+using Approvals.Storage.Setup;
 using Approvals.Storage.Sqlite;
 using Approvals.Storage.Statistics;
 using Approvals.Storage.Timers;
@@ -78,6 +82,11 @@ public static class StorageServices
             .AddSingleton<IDirectoryGroupStore, DirectoryGroupStore>()
             .AddSingleton<IAccessStore, AccessStore>()
             .AddSingleton<IPersonStore, PersonStore>()
+            .AddSingleton<IPeopleList, PeopleList>()
+            .AddSingleton<ILocalAccountStore, LocalAccountStore>()
+            .AddSingleton<IInvitationStore, InvitationStore>()
+            .AddSingleton<ISignInAttempts, SignInAttempts>()
+            .AddSingleton<ISetupChecklist, SetupChecklist>()
             .AddSingleton<IApiKeyStore, ApiKeyStore>()
             .AddSingleton<IConfirmTokens, ConfirmTokens>()
             .AddSingleton<IEndedSessionStore, EndedSessionStore>()

@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using Approvals.Http.Requests;
+using Approvals.Web.Accounts;
 using Approvals.Web.Allowances;
 using Approvals.Web.Assets;
 using Approvals.Web.Audit;
@@ -16,6 +17,8 @@ using Approvals.Web.Notifications;
 using Approvals.Web.PersonalData;
 using Approvals.Web.Preferences;
 using Approvals.Web.Review;
+using Approvals.Web.Setup;
+using Approvals.Web.SignIn;
 using Approvals.Web.Statistics;
 using Microsoft.AspNetCore.ResponseCompression;
 
@@ -31,6 +34,7 @@ public static class UiSetup
         services.AddSingleton<Confirmation>();
         services.AddSingleton<ReviewReader>();
         services.AddSingleton<DeskReader>();
+        services.AddSingleton<PeopleReader>();
         services.AddSingleton<GuideLibrary>();
         // With the default level, which is the fastest, the first load of the inbox exceeds 60 KB.
         services.Configure<BrotliCompressionProviderOptions>(brotli => brotli.Level = CompressionLevel.Optimal);
@@ -69,6 +73,9 @@ public static class UiSetup
         pages.MapAuditPage();
         pages.MapPolicyPages();
         pages.MapPersonalDataPages();
+        pages.MapAccountPages();
+        pages.MapChangePassword();
+        pages.MapChecklistForms();
         pages.MapKeyPages();
         pages.MapAllowancePage();
         return app;

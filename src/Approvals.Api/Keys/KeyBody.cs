@@ -33,12 +33,17 @@ public sealed record KeyBody([property: Required] string? Name, IReadOnlyList<st
         const string Wanted = "Must be a valid service name that does not contain @.";
         var isName = Principal.TryParse("service:" + Name, out _) && !Name!.Contains('@', StringComparison.Ordinal);
         errors.Add("name", Name is null ? Wanted : Principal.DescribeError("service:" + Name, Wanted), when: !isName);
-        errors.Add("roles", "Must contain only: requester, approver, auditor, operator.", when: Roles?.Any(role => role is null || RoleNames.Find(role) is null) == true);
-        errors.Add("groups", "Must be a list of valid group names.", when: Groups?.Any(group => group is null || !Principal.TryParse("group:" + NameOf(group), out _)) == true);
-        errors.Add("groups", $"Must have at most {MaxGroups} groups.", when: Groups?.Count > MaxGroups);
+        CheckPermissions(errors, Roles, Groups);
         errors.Add("expiresAt", "Must be in the future.", when: ExpiresAt <= now);
         if (Agent is not null)
             Check(Agent, errors);
+    }
+
+    internal static void CheckPermissions(ValidationErrors errors, IReadOnlyList<string?>? roles, IReadOnlyList<string?>? groups)
+    {
+        errors.Add("roles", "Must contain only: requester, approver, auditor, operator.", when: roles?.Any(role => role is null || RoleNames.Find(role) is null) == true);
+        errors.Add("groups", "Must be a list of valid group names.", when: groups?.Any(group => group is null || !Principal.TryParse("group:" + NameOf(group), out _)) == true);
+        errors.Add("groups", $"Must have at most {MaxGroups} groups.", when: groups?.Count > MaxGroups);
     }
 
     private static void Check(AgentProfile agent, ValidationErrors errors)

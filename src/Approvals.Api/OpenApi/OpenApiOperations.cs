@@ -43,7 +43,7 @@ internal static class OpenApiOperations
         // contains problems.
         var problem = new OpenApiSchemaReference(nameof(ProblemDocument), context.Document);
         foreach (var kinds in KindsOf(route, method).Concat(metadata.OfType<RefusalMetadata>().Select(refused => refused.Kind)).Distinct().GroupBy(kind => kind.Status))
-            operation.Responses.TryAdd(Text(kinds.Key), Refusal([.. kinds], problem));
+            operation.Responses.TryAdd(Text(kinds.Key), SharedIfCommon([.. kinds], problem, context.Document!));
         foreach (var further in metadata.OfType<FurtherContent>())
             Add(operation.Responses, further, context.Document);
         foreach (var header in ResponseHeadersOf(metadata, method).Concat(metadata.OfType<ResponseHeader>()))
@@ -120,6 +120,15 @@ internal static class OpenApiOperations
 
         yield return ErrorKind.RateLimited;
         yield return ErrorKind.Unavailable;
+    }
+
+    /// <summary>Every operation with a body has the same two errors about that body, so the document defines them once.</summary>
+    private static IOpenApiResponse SharedIfCommon(IReadOnlyList<ErrorKind> kinds, IOpenApiSchema problem, OpenApiDocument document)
+    {
+        if (kinds is not [var kind] || (kind != ErrorKind.TooLarge && kind != ErrorKind.UnsupportedMediaType))
+            return Refusal(kinds, problem);
+        document.AddComponent<IOpenApiResponse>(kind.Code, Refusal(kinds, problem));
+        return new OpenApiResponseReference(kind.Code, document);
     }
 
     private static OpenApiResponse Refusal(IReadOnlyList<ErrorKind> kinds, IOpenApiSchema problem) => new()

@@ -1,3 +1,5 @@
+using Approvals.Api.Accounts;
+using Approvals.Application.Accounts;
 using Approvals.Application.PersonalData;
 using Approvals.Domain.Json;
 using Approvals.Domain.Principals;
@@ -25,7 +27,7 @@ internal static class PeopleEndpoints
         people.MapPersonSignOut();
     }
 
-    private static async Task<JsonAnswer<PersonExportView>> Export(string name, HttpContext context, PersonalDataService data)
+    private static async Task<JsonAnswer<PersonExportView>> Export(string name, HttpContext context, PersonalDataService data, ILocalAccountStore accounts)
     {
         var request = PersonRequest.Read(name, context.Request);
         var export = await data.ExportAsync(request.Person, request.After, context.RequestAborted);
@@ -36,6 +38,7 @@ internal static class PeopleEndpoints
             Groups = [.. export.Profile.Known?.Rights.Groups.OrderBy(group => group.Text, StringComparer.Ordinal) ?? Enumerable.Empty<Principal>()],
             Approvals = [.. export.Approvals.Select(approval => PersonApprovalView.Of(approval, request.Person))],
             Directory = export.Profile.Directory is { } user ? new RawJson(user.Attributes) : null,
+            Account = AccountView.Of(await accounts.FindAsync(request.Person, context.RequestAborted), await accounts.HistoryAsync(request.Person, context.RequestAborted)),
             NextCursor = request.CursorAfter(export.Next),
         });
     }

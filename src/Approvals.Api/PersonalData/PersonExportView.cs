@@ -1,3 +1,4 @@
+using Approvals.Api.Accounts;
 using Approvals.Domain.Json;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
@@ -18,6 +19,9 @@ public sealed record PersonExportView
 
     /// <summary>What the company's directory wrote; null if it does not know the name.</summary>
     public required RawJson? Directory { get; init; }
+
+    /// <summary>Null if the person never had a local account.</summary>
+    public required AccountView? Account { get; init; }
 
     /// <summary>Null in the last portion.</summary>
     public required string? NextCursor { get; init; }

@@ -9,4 +9,7 @@ public sealed record AccessOptions
 
     /// <summary>True if users can vote in Slack without the approver role. Their out-of-office rules then apply too.</summary>
     public bool MembersAreApprovers { get; init; }
+
+    /// <summary>The setting <c>Auth:Local:Enabled</c>. If it is false, local accounts have no sessions, roles or groups.</summary>
+    public bool LocalAccounts { get; init; }
 }

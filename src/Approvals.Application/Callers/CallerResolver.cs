@@ -22,7 +22,7 @@ public sealed class CallerResolver(PersonDirectory people, SessionDirectory sess
             access = await people.IdentifyAsync(claims, query, access, cancellationToken);
         if (access.Person is { IsActive: false })
             return Resolution.Deactivated;
-        if (!credential.IsEmbedToken)
+        if (credential is { IsEmbedToken: false, PasswordId: null })
             access = await RecordAsync(credential, query, access, cancellationToken);
         return new Resolution(rules.CallerOf(credential, access));
     }
@@ -42,7 +42,7 @@ public sealed class CallerResolver(PersonDirectory people, SessionDirectory sess
     /// <summary>Records the groups and roles of a session that has just started or was renewed, so that they apply before its next request.</summary>
     public async Task RecordAsync(Credential credential)
     {
-        if (!credential.Self.IsUser)
+        if (!credential.Self.IsUser || credential.PasswordId is not null)
             return;
         var query = PersonQuery.Of(credential.Self, credential.Shown);
         var access = await people.GetAsync(query);
@@ -59,12 +59,20 @@ public sealed class CallerResolver(PersonDirectory people, SessionDirectory sess
     public async Task<KnownRights?> FindNewestAsync(Principal person, CancellationToken cancellationToken) =>
         rules.StandingRightsOf(person, await ReadAsync(new PersonQuery(person), cancellationToken));
 
-    /// <summary>Returns null if the credential's session has ended, or if its user was signed out after it was issued.</summary>
+    /// <summary>Returns null if the credential's session has ended, its password has changed, or its user was signed out after it was issued.</summary>
     private async ValueTask<PersonAccess?> GetUnlessRevokedAsync(Credential credential, PersonQuery query)
     {
         if (credential.SessionId is { } session && await sessions.HasEndedAsync(session))
             return null;
         var access = await people.GetAsync(query);
+        if (credential.PasswordId is { } password && rules.AccountOf(access)?.PasswordId != password)
+        {
+            // The password may have just been set on another node.
+            access = await people.ReadAsync(query, CancellationToken.None);
+            if (rules.AccountOf(access)?.PasswordId != password)
+                return null;
+        }
+
         // A credential without a date may predate the sign-out.
         return access.NameSignedOutAt is { } signedOutAt && !(credential.IssuedAt > signedOutAt) ? null : access;
     }

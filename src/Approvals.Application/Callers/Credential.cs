@@ -31,6 +31,9 @@ public record Credential(Principal Self, FrozenSet<Principal> Groups, Roles Role
     /// <summary>The digest of an API key that is stored in the database and can be revoked. Null for all other credentials.</summary>
     public string? KeyDigest { get; init; }
 
+    /// <summary>For a session of a local account, the <see cref="People.AccountAccess.PasswordId"/> at sign-in. The account then supplies the groups and roles.</summary>
+    public Guid? PasswordId { get; init; }
+
     /// <summary>True for an embed token. It gets no roles from the settings, and its claims are not recorded as the person's newest.</summary>
     public virtual bool IsEmbedToken => false;
 

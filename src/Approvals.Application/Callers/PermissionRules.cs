@@ -12,13 +12,17 @@ public sealed class PermissionRules(RoleGrants grants, DirectoryOptions director
     public static Caller ServiceOf(Credential credential) => new(credential.Self, credential.Groups, credential.Roles) { ShownGroups = credential.ShownGroups };
 
     /// <summary>
-    /// The caller has the directory's groups if the directory knows the person. Otherwise the caller has the credential's groups, except those that a newer
-    /// credential lacks.
+    /// A password session has the groups and roles of its account. Other callers have the directory's groups if the directory knows the person, or else the
+    /// credential's groups, except those that a newer credential lacks.
     /// </summary>
     public Caller CallerOf(Credential credential, PersonAccess access)
     {
         var caller = new Caller(credential.Self, credential.Groups, credential.Roles) { ShownGroups = credential.ShownGroups, Person = access.Person };
-        if (DirectoryGroupsOf(access) is { } current)
+        if (AccountOf(access) is { } account && (credential.PasswordId is not null || credential is { IsEmbedToken: true, SessionId: not null }))
+        {
+            caller = caller with { Groups = account.Groups, Roles = credential.IsEmbedToken ? caller.Roles & RolesOf(caller.Self, account) : account.Roles };
+        }
+        else if (DirectoryGroupsOf(access) is { } current)
         {
             if (!credential.ShowsGroups || !current.SetEquals(credential.Groups))
                 caller = caller with { Groups = current, ShownGroups = ShownGroups.All, Claimed = new ClaimedGroups(credential.Groups, credential.ShowsGroups) };
@@ -32,11 +36,16 @@ public sealed class PermissionRules(RoleGrants grants, DirectoryOptions director
         return roles == caller.Roles ? caller : caller with { Roles = roles };
     }
 
+    /// <summary>Returns null if the person has no password, or if local accounts are turned off.</summary>
+    public AccountAccess? AccountOf(PersonAccess access) => options.LocalAccounts ? access.Account : null;
+
     /// <summary>The permissions of a user who votes without a credential. Groups from a credential apply only for <see cref="AccessOptions.MembershipTrust"/>.</summary>
     public TrustedRights TrustedRightsOf(Principal name, PersonAccess access)
     {
         if (access.Person is { IsActive: false })
             return new TrustedRights([], HasLostRole: true) { Person = access.Person };
+        if (AccountRightsOf(name, access) is { } local)
+            return new TrustedRights([.. local.Groups], !IsApprover(local.Roles)) { Person = access.Person, AreComplete = true };
         var current = DirectoryGroupsOf(access);
         var rights = access.Permissions switch
         {
@@ -57,10 +66,19 @@ public sealed class PermissionRules(RoleGrants grants, DirectoryOptions director
             return newest;
         if (!person.IsActive)
             return NoRights(time.GetUtcNow());
+        if (AccountRightsOf(name, access) is { } local)
+            return local;
         if (DirectoryGroupsOf(access) is { } current)
             newest = new KnownRights(current, newest?.Roles ?? RolesWithoutCredential(person, current), time.GetUtcNow(), IsDated: true);
         return newest is null ? null : newest with { Roles = newest.Roles | grants.Of(name, newest.Groups) };
     }
+
+    /// <summary>A local account keeps its permissions until an operator changes them, or signs the user out and the user has not signed in again.</summary>
+    private KnownRights? AccountRightsOf(Principal name, PersonAccess access) => AccountOf(access) is not { } account ? null
+        : access.NameSignedOutAt is { } signedOutAt && !(account.SignedInAt > signedOutAt) ? NoRights(signedOutAt)
+        : new KnownRights(account.Groups, RolesOf(name, account), time.GetUtcNow(), IsDated: true);
+
+    private Roles RolesOf(Principal name, AccountAccess account) => account.Roles | grants.Of(name, account.Groups);
 
     private static KnownRights NoRights(DateTimeOffset since) => new(new HashSet<Principal>(), Roles.None, since, IsDated: true);
 

@@ -11,4 +11,7 @@ public enum NewFeature
 
     /// <summary>Policies that limit which decision causes can be redeemed.</summary>
     RedeemCauses,
+
+    /// <summary>Users with a password, whose sessions, resets and merges older versions would ignore.</summary>
+    LocalAccounts,
 }

@@ -27,9 +27,9 @@ public sealed class PendingDelegations(IApprovalGateway gateway, CallerResolver 
         var hasChanged = false;
         foreach (var (person, to) in Of(message))
         {
-            // Deactivated users, and users who lost the approver role, have no vote to delegate.
+            // Users who were deactivated, lost the approver role or were reset since have no vote to delegate.
             var rights = await callers.FindRightsAsync(person, cancellationToken);
-            if (rights.Person is { IsActive: false } || (rights.HasLostRole && !options.MembersAreApprovers))
+            if (rights.Person is { IsActive: false } || (rights.HasLostRole && !options.MembersAreApprovers) || rights.Person?.WasResetSince(message.Approval.CreatedAt) == true)
                 continue;
             var command = OutOfOfficeDelegation.Command(person, to, await directory.FindAsync(to, cancellationToken));
             var result = await gateway.AskAsync(message.ApprovalId, command, cancellationToken);

@@ -14,6 +14,7 @@ internal static class DelegationRules
             ?? Guard.MustHaveRole(command.Caller, Roles.Approver)
             ?? Guard.MustNotBeOwnRequest(context, command.Caller)
             ?? HasVotingRight(context, command.Caller, right)
+            ?? Guard.MustNotPredateReset(context, command.Caller)
             ?? DoneBefore(context, command)
             ?? Guard.MustMatchVersion(context, command)
             ?? Guard.MustBePending(context)

@@ -20,7 +20,7 @@ public static class OutOfOfficeDelegation
 
     /// <summary>Adds the delegations that follow from the events of a result.</summary>
     /// <param name="standInOf">Returns the delegate of a person who is out of office at that time; otherwise null.</param>
-    /// <param name="personOf">Returns who has the name of a delegate, or had it last.</param>
+    /// <param name="personOf">Returns the current or last holder of the name of a delegate or of a person who is out of office.</param>
     /// <returns>The result with these delegations. If a delegation is refused, the voting right stays with the person.</returns>
     public static DecisionResult Delegate(Guid id, DecisionResult result, DateTimeOffset now, Func<Principal, Principal?> standInOf, Func<Principal, Person?>? personOf = null)
     {
@@ -29,6 +29,8 @@ public static class OutOfOfficeDelegation
         while (asked.TryDequeue(out var person))
         {
             if (standInOf(person) is not { } standIn || result.After is not Approval.Pending pending || !NotificationRelevance.IsAsked(pending, person.Text) || !tried.Add(person))
+                continue;
+            if (personOf?.Invoke(person)?.WasResetSince(pending.CreatedAt) == true)
                 continue;
             var delegated = Decider.Decide(id, pending, Command(person, standIn, personOf?.Invoke(standIn)), now);
             if (delegated.Refusal is not null)

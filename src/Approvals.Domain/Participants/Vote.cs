@@ -41,6 +41,10 @@ public sealed record Vote(Principal By, Principal? OnBehalfOf, Verdict Verdict)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public AllowanceGrant? Allowance { get; init; }
 
+    /// <summary>The operator who issued the link with which the voter set a password. Null unless the voter has a local account.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Principal? InvitedBy { get; init; }
+
     /// <summary>The vote without the voting right of a delegator who has these principals.</summary>
     internal Vote Without(Principal delegator, IReadOnlyList<Principal> principals)
     {

@@ -44,12 +44,14 @@ public sealed record NameChanges(Guid Person, IReadOnlyList<Principal> Taken, IR
 
     /// <summary>
     /// A user of the directory is who has its user name; its addresses may be a colleague's by mistake. A credential is who has any of its names, or had one until
-    /// they left, because otherwise whoever had never signed in would come back as somebody new.
+    /// they left, because otherwise whoever had never signed in would come back as somebody new. An active local account is matched by any name. A deactivated
+    /// one is never matched, because only the provider decides who may sign in with SSO.
     /// </summary>
     private static Guid? FindByName(ShownPerson shown, Dictionary<Principal, NameRecord> newest)
     {
         var isCredential = shown.Issuer is not null;
-        var holders = (isCredential ? shown.Names : [shown.Name]).Select(name => newest.GetValueOrDefault(name)).OfType<NameRecord>().Where(holder => !holder.IsSomebodyElse).ToList();
+        var holders = shown.Names.Select(name => newest.GetValueOrDefault(name)).OfType<NameRecord>()
+            .Where(holder => !holder.IsSomebodyElse && (holder.IsLocal ? !holder.HasLeft : isCredential || holder.Held.Name == shown.Name)).ToList();
         return (holders.Find(holder => holder.Held.Until is null) ?? holders.Find(holder => isCredential && holder.HasLeft))?.Person;
     }
 }

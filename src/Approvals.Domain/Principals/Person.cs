@@ -10,6 +10,10 @@ public sealed record Person(Guid Id, IReadOnlyList<HeldName> Names)
     /// <summary>False for somebody who has left: then no credential and no name gives them any right.</summary>
     public bool IsActive { get; init; } = true;
 
+    /// <summary>Set for a local account that has had a password.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public AccountOrigin? Account { get; init; }
+
     /// <summary>Links to other accounts that had one of this person's names, or whose name the caller's credential shows. Null if there are none.</summary>
     [JsonPropertyName("namesakes")]
     public IReadOnlyList<Alias>? Aliases { get; init; }
@@ -25,6 +29,9 @@ public sealed record Person(Guid Id, IReadOnlyList<HeldName> Names)
     /// <summary>What the person may do under a name: it is theirs now, and it was at that time too. So nobody inherits what a predecessor was asked.</summary>
     public bool Holds(Principal name, DateTimeOffset at) =>
         Names.Any(held => held.Name == name && held.Until is null) && Names.Any(held => held.Name == name && held.Since <= at && !(held.Until <= at));
+
+    /// <summary>True if an operator's link has replaced the person's password since that time.</summary>
+    public bool WasResetSince(DateTimeOffset time) => Account?.ResetAt >= time;
 
     /// <summary>True if the name is the person's now, or was at any time after <paramref name="since"/>.</summary>
     public bool HasHeld(Principal name, DateTimeOffset since) => Names.Any(held => held.Name == name && !(held.Until <= since));

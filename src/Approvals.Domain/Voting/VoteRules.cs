@@ -22,6 +22,7 @@ internal static class VoteRules
             ?? Guard.MustHaveRole(command.Caller, Roles.Approver)
             ?? Guard.MustNotBeOwnRequest(context, command.Caller)
             ?? Entitled(context, command.Caller, right)
+            ?? Guard.MustNotPredateReset(context, command.Caller)
             ?? VotedTheSameBefore(context, command)
             ?? Guard.MustMatchVersion(context, command)
             ?? Guard.MustBePending(context)
@@ -37,6 +38,7 @@ internal static class VoteRules
         ?? Guard.Replay(context, command)
         ?? Guard.MustHaveRole(command.Caller, Roles.Approver)
         ?? EntitledOrVoted(context, command.Caller)
+        ?? Guard.MustNotPredateReset(context, command.Caller)
         ?? NothingToRetract(context, command.Caller)
         ?? Guard.MustMatchVersion(context, command)
         ?? Guard.MustBePending(context)
@@ -116,6 +118,7 @@ internal static class VoteRules
             Principals = [.. right.Own, .. received.SelectMany(delegation => delegation.Principals)],
             Delegators = [.. received.Select(delegation => delegation.From)],
             Allowance = command.Allowance,
+            InvitedBy = command.Caller.Person?.Account?.InvitedBy,
         });
         // Whoever rejects wants the request to end, so only a vote to approve gives rights back.
         if (command.Verdict == Verdict.Approve)

@@ -22,6 +22,9 @@ public sealed class AuthOptions
     /// <summary>The roles that the configuration grants, in addition to those in tokens.</summary>
     public RoleGrants Roles { get; init; } = RoleGrants.None;
 
+    /// <summary>The setting <c>Auth:Local:Enabled</c>: whether users can be invited and can sign in with a password.</summary>
+    public bool LocalAccounts { get; init; }
+
     /// <summary>Enables the sign-in form that accepts every name. Only allowed in Development.</summary>
     public bool DevSignIn { get; init; }
 

@@ -23,6 +23,7 @@ public sealed record ErrorKind(string Code, int Status, string Title)
     public static readonly ErrorKind NotApproved = new("not-approved", 409, "The request was not approved");
     public static readonly ErrorKind AlreadyRedeemed = new("already-redeemed", 409, "The approval has already been redeemed");
     public static readonly ErrorKind ContextMismatch = new("context-mismatch", 409, "The context does not match what was approved");
+    public static readonly ErrorKind NameTaken = new("name-taken", 409, "The name belongs to an SSO or SCIM user");
     public static readonly ErrorKind ExpiredByKey = new("expired", 409, "The approval for this Idempotency-Key has expired");
     public static readonly ErrorKind Expired = new("expired", 410, "The approval has expired");
     public static readonly ErrorKind Erased = new("erased", 410, "The approval was erased");
@@ -39,7 +40,7 @@ public sealed record ErrorKind(string Code, int Status, string Title)
     public static IReadOnlyList<ErrorKind> All { get; } =
     [
         InvalidRequest, Unauthenticated, Forbidden, NotAnApprover, SelfApproval, PolicyViolation, NotFound, MethodNotAllowed, AlreadyDecided, AlreadyCollected, NotDecided, NotVerified,
-        AlreadyVoted, TooMany, StageNotOpen, DelegationRefused, InFlight, NotApproved, AlreadyRedeemed, ContextMismatch, ExpiredByKey, Expired, Erased, VersionMismatch, TooLarge, UnsupportedMediaType, IdempotencyKeyReused, CommentRequired,
+        AlreadyVoted, TooMany, StageNotOpen, DelegationRefused, InFlight, NotApproved, AlreadyRedeemed, ContextMismatch, NameTaken, ExpiredByKey, Expired, Erased, VersionMismatch, TooLarge, UnsupportedMediaType, IdempotencyKeyReused, CommentRequired,
         InvalidInputs, RateLimited, Internal, Unavailable,
     ];
 

@@ -63,6 +63,10 @@ public static class Problems
 
     public static Problem CrossSite { get; } = new(ErrorKind.Forbidden, "Cookie authentication is accepted only for requests from this server's own pages. Use an API key or token instead.");
 
+    public static Problem LocalAccountsOff { get; } = new(ErrorKind.Forbidden, "Local accounts are turned off. To use them, set Auth:Local:Enabled to true.");
+
+    public static Problem NameTaken { get; } = new(ErrorKind.NameTaken, "This name belongs to a user who signs in with SSO or a token, or who comes from SCIM. It cannot have a local account.");
+
     public static Problem NotFound { get; } = Of(Refusal.NotFound, null);
 
     public static Problem KeyReused { get; } = Of(Refusal.KeyReused, null);

@@ -23,7 +23,7 @@ internal sealed class AccessStore(SqlDatabase database) : IAccessStore
         async connection =>
         {
             var (token, periods) = await ReadPeriodsAsync(connection, approversOnly, cancellationToken);
-            return new Versioned<OutOfOfficeRules>(token, new OutOfOfficeRules(periods, await ReadDelegatesAsync(connection, periods.Values, cancellationToken)));
+            return new Versioned<OutOfOfficeRules>(token, new OutOfOfficeRules(periods, await ReadPeopleAsync(connection, periods, cancellationToken)));
         },
         cancellationToken);
 
@@ -34,8 +34,9 @@ internal sealed class AccessStore(SqlDatabase database) : IAccessStore
             SELECT v.token, away.principal, away.preferences FROM access_versions v LEFT JOIN (
               SELECT principal, preferences
               FROM user_preferences LEFT JOIN known_people ON person = principal LEFT JOIN signed_out_people ON person_digest = {dialect.Sha256("principal")}
+                LEFT JOIN local_accounts a ON a.name = principal
               WHERE away_until > {dialect.Either("now()", "clock_timestamp()")} AND (@role = 0 OR (
-                coalesce(roles, @role) & @role <> 0 AND (signed_out_at IS NULL OR signed_out_at < coalesce(issued_at, as_of))))
+                coalesce(a.roles, known_people.roles, @role) & @role <> 0 AND (signed_out_at IS NULL OR signed_out_at < coalesce(a.signed_in_at, issued_at, as_of))))
                 AND NOT EXISTS (SELECT 1 FROM people p WHERE p.id = {PersonRows.HolderOf("principal")} AND p.left_at IS NOT NULL)) away ON true
             WHERE v.scope = 'people'
             """,
@@ -52,9 +53,9 @@ internal sealed class AccessStore(SqlDatabase database) : IAccessStore
         return new(rows[0].Token, periods);
     }
 
-    private async Task<Dictionary<Principal, Person>> ReadDelegatesAsync(DbConnection connection, IEnumerable<OutOfOfficePeriod> periods, CancellationToken cancellationToken)
+    private async Task<Dictionary<Principal, Person>> ReadPeopleAsync(DbConnection connection, Dictionary<Principal, OutOfOfficePeriod> periods, CancellationToken cancellationToken)
     {
-        var names = periods.Select(period => period.DelegatePrincipal?.Text).OfType<string>().Distinct(StringComparer.Ordinal).ToArray();
+        var names = periods.SelectMany(away => new[] { away.Key.Text, away.Value.DelegatePrincipal?.Text }).OfType<string>().Distinct(StringComparer.Ordinal).ToArray();
         var rows = names.Length == 0 ? [] : await connection.QueryAsync(
             $"SELECT {PersonRows.Columns}, item.value FROM {dialect.Items("@names")} JOIN people p ON p.id = {PersonRows.HolderOf("item.value")} {PersonRows.JoinNames}",
             new { names }, row => (Name: Principal.Parse(row.GetString(PersonRows.ColumnCount)), Row: PersonRows.Read(row)), cancellationToken);

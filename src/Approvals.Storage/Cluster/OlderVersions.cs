@@ -10,6 +10,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time) : I
         [NewFeature.NamedPolicies] = new(database, time, since: 20),
         [NewFeature.Allowances] = new(database, time, since: 26),
         [NewFeature.RedeemCauses] = new(database, time, since: 29),
+        [NewFeature.LocalAccounts] = new(database, time, since: 32),
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)

@@ -97,6 +97,7 @@ internal sealed class Outbox(SqlDatabase database, QueueStarts starts) : IOutbox
             SELECT principal, preferences FROM user_preferences WHERE principal {dialect.In("@people")}
             UNION ALL
             SELECT item.value, NULL FROM {dialect.Items("@groups")} WHERE EXISTS (SELECT 1 FROM known_people p WHERE {dialect.Contains("p.groups", "item.value")})
+              OR EXISTS (SELECT 1 FROM local_accounts a WHERE a.password_id IS NOT NULL AND {dialect.Contains("a.groups", "item.value")})
               OR EXISTS (
                 SELECT 1 FROM directory_groups g JOIN directory_members m ON m.group_id = g.id AND m.removed_at IS NULL
                 WHERE g.name = item.value OR g.external_id = substr(item.value, 7))

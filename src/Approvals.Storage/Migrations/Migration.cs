@@ -36,6 +36,8 @@ internal sealed record Migration(int Version, string Name, string Sql)
                 await FirstFormat.TakeOverAsync(connection, dialect, cancellationToken);
         }
 
+        if (!isFirstFormat && difference.Missing.Count == Of(dialect, "Migrations").Count)
+            await connection.ExecuteAsync("DELETE FROM completed_setup", null, cancellationToken);
         if (isFirstFormat)
         {
             await ReadModel.ReplaceDuringMigrationAsync(connection, dialect, progress ?? ((_, _) => { }), cancellationToken);

@@ -72,7 +72,9 @@ internal sealed class KnownPeopleStore(SqlDatabase database) : IKnownPeopleStore
 
     public Task<long> CountAsync(Roles role, TimeSpan within, CancellationToken cancellationToken) => database.Background.QuerySingleOrDefaultAsync(
         """
-        SELECT count(DISTINCT coalesce(h.person_key, k.person)) FROM known_people k LEFT JOIN name_holders h ON h.name = k.person
+        SELECT count(DISTINCT coalesce(h.person_key, k.person)) FROM (
+          SELECT person, roles, seen_at FROM known_people UNION ALL SELECT name, roles, signed_in_at FROM local_accounts WHERE password_id IS NOT NULL) k
+        LEFT JOIN name_holders h ON h.name = k.person
         WHERE roles & @role <> 0 AND seen_at > clock_timestamp() - @within
         """,
         new { role = (int)role, within }, row => row.GetInt64(0), cancellationToken);

@@ -13,7 +13,8 @@ internal sealed class PersonAccessReader(SqlDatabase database)
     private const int TokenColumn = PersonRows.ColumnCount;
     private const int GroupsColumn = TokenColumn + 1;
     private const int SignOutColumn = GroupsColumn + 1;
-    private const int PermissionsColumn = SignOutColumn + 1;
+    private const int AccountColumn = SignOutColumn + 1;
+    private const int PermissionsColumn = AccountColumn + 4;
 
     /// <summary>Separates a group's name from its external id. Names cannot contain it.</summary>
     private const char Separator = '\n';
@@ -27,7 +28,7 @@ internal sealed class PersonAccessReader(SqlDatabase database)
             query.Subject is null ? byName : bySubject, new { name = query.Name.Text, query.Issuer, query.Subject }, Read, cancellationToken);
         var person = PersonRows.ToPeople(rows.Select(row => row.Person).OfType<PersonRows.Row>()).SingleOrDefault();
         var permissions = KnownPersonRows.ToKnownPerson([.. rows.Select(row => row.Permissions)]);
-        return new(rows[0].Token, new PersonAccess(person, rows[0].Groups?.SelectMany(NamesOfGroup).ToFrozenSet(), permissions, rows[0].NameSignedOutAt));
+        return new(rows[0].Token, new PersonAccess(person, rows[0].Groups?.SelectMany(NamesOfGroup).ToFrozenSet(), permissions, rows[0].NameSignedOutAt) { Account = rows[0].Account });
     }
 
     internal static string Statement(SqlDialect dialect, string personId)
@@ -41,7 +42,7 @@ internal sealed class PersonAccessReader(SqlDatabase database)
             SELECT {PersonRows.Columns}, v.token,
               CASE WHEN EXISTS (SELECT 1 FROM directory_users u WHERE u.person_id = p.id)
                 THEN {dialect.Either($"ARRAY(SELECT {group} {memberships})", $"(SELECT json_group_array({group}) {memberships})")} END,
-              {KnownPersonRows.SignOutOf(dialect, "@name")}, {KnownPersonRows.Columns(dialect, personId)}
+              {KnownPersonRows.SignOutOf(dialect, "@name")}, a.password_id, a.roles, a.groups, a.signed_in_at, {KnownPersonRows.Columns(dialect, personId)}
             FROM access_versions v LEFT JOIN people p ON p.id = {personId}
               {PersonRows.JoinNames}
               {KnownPersonRows.Join(dialect, personId)}
@@ -55,6 +56,8 @@ internal sealed class PersonAccessReader(SqlDatabase database)
         Person = row.IsDBNull(0) ? null : PersonRows.Read(row),
         Groups = row.IsDBNull(GroupsColumn) ? null : row.Texts(GroupsColumn),
         NameSignedOutAt = row.TimeOrNull(SignOutColumn),
+        Account = row.IsDBNull(AccountColumn) ? null : new AccountAccess(
+            row.GetGuid(AccountColumn), (Roles)row.GetInt32(AccountColumn + 1), [.. LocalAccountRows.GroupsOf(row, AccountColumn + 2)!], row.TimeOrNull(AccountColumn + 3)),
         Permissions = KnownPersonRows.Read(row, PermissionsColumn),
     };
 
@@ -73,6 +76,8 @@ internal sealed class PersonAccessReader(SqlDatabase database)
         public required string[]? Groups { get; init; }
 
         public required DateTimeOffset? NameSignedOutAt { get; init; }
+
+        public required AccountAccess? Account { get; init; }
 
         public required KnownPersonRows.Row Permissions { get; init; }
     }

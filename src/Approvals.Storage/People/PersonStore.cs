@@ -1,5 +1,6 @@
 using System.Data.Common;
 using Approvals.Application.Access;
+using Approvals.Application.Accounts;
 using Approvals.Application.People;
 using Approvals.Domain.Participants;
 using Approvals.Domain.People;
@@ -63,6 +64,7 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
         var others = records.Where(record => record.Person != changes.Person && changes.Reused.Contains(record.Held.Name)).Select(record => record.Person).Distinct().ToArray();
         if (await IsActiveAsync(connection, changes.Person, cancellationToken))
             await ChangeNamesAsync(connection, changes, others, bySubject.Now, cancellationToken);
+        await RetireLocalAccountsAsync(connection, changes.Person, records, cancellationToken);
         return [await ReadAsync(connection, changes.Person, cancellationToken), .. await ReadAsync(connection, others, cancellationToken)];
     }
 
@@ -134,11 +136,26 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
         SELECT n.person_id, n.name, n.since, n.until,
           EXISTS (SELECT 1 FROM person_subjects s WHERE s.person_id = n.person_id AND s.issuer = @issuer AND s.subject <> @subject)
             {(isNewUser ? "OR EXISTS (SELECT 1 FROM directory_users d WHERE d.person_id = n.person_id)" : "")},
-          EXISTS (SELECT 1 FROM people p WHERE p.id = n.person_id AND p.left_at = n.until)
+          EXISTS (SELECT 1 FROM people p WHERE p.id = n.person_id AND p.left_at = n.until),
+          EXISTS (SELECT 1 FROM local_accounts a WHERE a.person_id = n.person_id)
         FROM person_names n WHERE n.name {dialect.In("@names")}
         """,
         new { issuer = shown.Issuer ?? NoIssuer, subject = shown.Subject, names = shown.Names.Select(name => name.Text).ToArray() },
-        row => new NameRecord(row.GetGuid(0), PersonRows.NameOf(row), row.GetBoolean(4), row.GetBoolean(5)), cancellationToken);
+        row => new NameRecord(row.GetGuid(0), PersonRows.NameOf(row), row.GetBoolean(4), row.GetBoolean(5)) { IsLocal = row.GetBoolean(6) }, cancellationToken);
+
+    /// <summary>Removes the local accounts whose names the provider has presented. An account merges into the person, unless that is another person who took its name.</summary>
+    private async Task RetireLocalAccountsAsync(DbConnection connection, Guid person, IReadOnlyList<NameRecord> records, CancellationToken cancellationToken)
+    {
+        foreach (var (owner, name) in records.Where(record => record.IsLocal).Select(record => (record.Person, record.Held.Name)).Distinct())
+        {
+            if (!(await ReadAsync(connection, person, cancellationToken)).NamesNow.Contains(name))
+                continue;
+            await LocalAccountRows.RemoveAsync(connection, owner, name, cancellationToken);
+            await LocalAccountRows.RecordAsync(connection, owner, owner == person ? AccountChangeType.Merged : AccountChangeType.Deactivated, null, null, null, cancellationToken);
+            if (owner != person)
+                await DeactivateAsync(connection, await ReadAsync(connection, owner, cancellationToken), cancellationToken);
+        }
+    }
 
     /// <summary>The user of the directory with this externalId is that person from now on, with its groups.</summary>
     private static async Task MoveUserAsync(DbConnection connection, string subject, Guid person, CancellationToken cancellationToken) => await connection.ExecuteAsync(

@@ -157,6 +157,11 @@ internal sealed partial class PersonalDataStore(SqlDatabase database, IPreferenc
                 DELETE FROM sessions WHERE person_digest = @digest;
                 DELETE FROM notification_reads WHERE principal = @person;
                 DELETE FROM confirm_tokens WHERE person = @person;
+                DELETE FROM invitations WHERE issued_by = @person OR person_id IN (SELECT person_id FROM local_accounts WHERE name = @person);
+                DELETE FROM account_changes WHERE person_id = (SELECT person_id FROM name_holders WHERE name = @person);
+                DELETE FROM local_accounts WHERE name = @person;
+                UPDATE account_changes SET changed_by = 'user:(erased)' WHERE changed_by = @person;
+                UPDATE local_accounts SET invited_by = 'user:(erased)' WHERE invited_by = @person;
                 UPDATE api_keys SET created_by = 'user:(erased)' WHERE created_by = @person;
                 UPDATE api_keys SET owner = 'user:(erased)' WHERE owner = @person
                 """,

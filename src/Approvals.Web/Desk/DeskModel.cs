@@ -2,6 +2,7 @@ using Approvals.Domain.Text;
 using Approvals.Web.Inbox;
 using Approvals.Web.Rendering;
 using Approvals.Web.Review;
+using Approvals.Web.Setup;
 
 namespace Approvals.Web.Desk;
 
@@ -10,6 +11,9 @@ namespace Approvals.Web.Desk;
 public sealed record DeskModel(Part<InboxModel>? Queue)
 {
     public ReviewModel? Request { get; init; }
+
+    /// <summary>The first-run checklist, which an operator sees while the inbox is empty.</summary>
+    public ChecklistModel? Checklist { get; init; }
 
     /// <summary>The question about several requests; null when there is none.</summary>
     public BatchModel? Batch { get; init; }

@@ -3,6 +3,7 @@ using Approvals.Web.Guards;
 using Approvals.Web.Inbox;
 using Approvals.Web.Rendering;
 using Approvals.Web.Review;
+using Approvals.Web.Setup;
 
 namespace Approvals.Web.Desk;
 
@@ -14,6 +15,8 @@ internal sealed class DeskReader(IApprovalReader approvals, ReviewReader review,
     {
         var queue = await InboxPages.ReadAsync(context, approvals, time);
         var desk = new DeskModel(new Part<InboxModel>(queue, IsThere: true)) { IsAtQueue = true };
+        if (!Page.IsFragment(context) && queue is { Found.Items.Count: 0, Query: { Tab: InboxTab.Mine, IsFiltered: false } })
+            return Page.Of<DeskPage>(desk with { Checklist = await ChecklistPages.ReadAsync(context) });
         if (Page.IsFragment(context) || queue.After(null) is not { } first || await approvals.FindAsync(first.Id, context.Person(), context.RequestAborted) is not { } approval)
             return Page.Of<DeskPage>(desk);
         return Page.Of<DeskPage>(desk with { Request = await review.ReadAsync(context, approval, null) });

@@ -20,6 +20,7 @@ document.addEventListener("click", (event) => {
     refresh(undefined, location.href);
   } else if (target?.matches("[data-open]")) document.getElementById(target.dataset.open).showModal();
   else if (target?.matches("[data-copy]")) navigator.clipboard.writeText(document.getElementById(target.dataset.copy).textContent).then(() => announce("Copied"));
+  else if (target?.matches("[data-reveal]")) reveal(target);
   else if (event.target instanceof HTMLDialogElement && isOutside(event)) event.target.close();
 });
 document.addEventListener("click", ({ target }) => {
@@ -38,6 +39,12 @@ document.addEventListener("keydown", (event) => {
     menu.querySelector("summary").focus();
   }
 });
+
+function reveal(button) {
+  const field = document.getElementById(button.dataset.reveal);
+  button.ariaPressed = field.type === "password";
+  field.type = field.type === "password" ? "text" : "password";
+}
 
 function isOutside({ target, clientX, clientY }) {
   const box = target.getBoundingClientRect();

@@ -116,7 +116,7 @@ function showQueue() {
 
 /** Shows a request beside the queue when the pane is empty, or when the user has left the bulk confirmation. */
 async function fill() {
-  const isFree = slot().querySelector(":scope > .empty") || (batchForm() && !isAtRequest());
+  const isFree = slot().querySelector(":scope > :is(.empty, .checklist)") || (batchForm() && !isAtRequest());
   const card = isFree && isWide() && ((batchForm() && current()) || next());
   const part = card && (await load(card.querySelector("[data-title]").href));
   if (!part) return;

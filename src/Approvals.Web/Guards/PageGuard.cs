@@ -17,8 +17,13 @@ internal static class PageGuard
     {
         var context = invocation.HttpContext;
         // The settings have the person's sessions, which they may end without any role.
-        if (context.GetCaller() is { Roles: Roles.None } && context.Request.IsRead() && context.Request.Path != "/settings")
-            return Page.Of<NoRolePage>(context.Person(), StatusCodes.Status403Forbidden);
+        if (context.GetCaller() is { Roles: Roles.None } && context.Request.IsRead() && !context.Request.Path.StartsWithSegments("/settings", StringComparison.OrdinalIgnoreCase))
+        {
+            return context.GetIdentity()?.PasswordId is null
+                ? Page.Of<NoRolePage>(context.Person(), StatusCodes.Status403Forbidden)
+                : Page.Of<ErrorPage>(new ErrorModel(null, "You don't have a role yet", "Ask an operator to give you one on the People page."), StatusCodes.Status403Forbidden);
+        }
+
         if (context.GetCaller() is not null)
             return await next(invocation);
         // A redirect would lose what the person typed. A script keeps it, and without one browsers keep it for the way back.

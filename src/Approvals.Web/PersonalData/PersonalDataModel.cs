@@ -1,5 +1,7 @@
 using Approvals.Api.PersonalData;
 using Approvals.Domain.Principals;
+using Approvals.Web.Accounts;
+using Approvals.Web.Rendering;
 
 namespace Approvals.Web.PersonalData;
 
@@ -8,6 +10,8 @@ public sealed record PersonalDataModel(string Name)
 {
     /// <summary>Why nothing was done; null when something was, and at first.</summary>
     public string? Error { get; init; }
+
+    public Part<PeopleTableModel> Everyone { get; init; } = new(null, IsThere: false);
 
     /// <summary>People to suggest.</summary>
     public IReadOnlyList<Principal> People { get; init; } = [];

@@ -6,6 +6,7 @@ using Approvals.Domain.Principals;
 using Approvals.Http.Addresses;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
+using Approvals.Web.Accounts;
 using Approvals.Web.Components;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
@@ -13,7 +14,7 @@ using Approvals.Web.Rendering;
 
 namespace Approvals.Web.PersonalData;
 
-/// <summary>The page on which operators name a person, and export, sign out or erase them.</summary>
+/// <summary>The page that lists everyone, and on which operators export, sign out or erase a person.</summary>
 internal static class PersonalDataPages
 {
     public static void MapPersonalDataPages(this RouteGroupBuilder pages)
@@ -109,7 +110,8 @@ internal static class PersonalDataPages
     private static async Task<IResult> ShowAsync(HttpContext context, IApprovalReader reader, PersonalDataModel model, int status = StatusCodes.Status200OK)
     {
         var people = await Part.TryAsync(People.SuggestAsync(context.Person(), reader, context.RequestAborted));
-        return Page.Of<PersonalDataPage>(model with { People = people.Value ?? [] }, status);
+        var everyone = await Part.TryAsync(context.RequestServices.GetRequiredService<PeopleReader>().ReadAsync(context));
+        return Page.Of<PersonalDataPage>(model with { People = people.Value ?? [], Everyone = everyone }, status);
     }
 
     private static Task<IResult> RefuseAsync(HttpContext context, IApprovalReader reader, string name, ProblemException refused) => ShowAsync(

@@ -91,7 +91,8 @@ public sealed record TimelineText
         "created the request" + (OriginText.Of(request.Policy) is { } policy ? $" under policy {policy}" : "")
         + (request.Initiator is { } person ? $" and reported that {names.Text(person)} started the run" : "");
 
-    private static string For(ApprovalEvent.VoteCast vote, ShownNames names) => vote.OnBehalfOf is { } other ? $" on behalf of {names.Text(other)}" : "";
+    private static string For(ApprovalEvent.VoteCast vote, ShownNames names) =>
+        (vote.OnBehalfOf is { } other ? $" on behalf of {names.Text(other)}" : "") + (vote.InvitedBy is { } issuer ? $" (account invited by {ShownNames.Alone.Text(issuer)})" : "");
 
     private static string? Join(string? reason, string? comment) => comment is null ? reason : $"{reason}\n{comment}";
 

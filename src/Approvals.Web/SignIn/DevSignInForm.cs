@@ -3,6 +3,7 @@ using Approvals.Domain.Principals;
 using Approvals.Http.Addresses;
 using Approvals.Http.Authentication;
 using Approvals.Http.Authentication.Tokens;
+using Approvals.Web.Components;
 
 namespace Approvals.Web.SignIn;
 
@@ -20,7 +21,7 @@ public sealed record DevSignInForm(string Name, string Roles, string Groups, str
         if (!Principal.TryParse("user:" + Name.Trim(), out var self))
             return (null, Principal.DescribeError("user:" + Name.Trim(), "Enter a user name, such as ann@example.com."));
         var groups = new List<Principal>();
-        foreach (var name in Names(Groups).Where(name => name.Length > 0))
+        foreach (var name in GroupsField.Names(Groups))
         {
             if (!Principal.TryParse("group:" + name, out var group))
                 return (null, Principal.DescribeError("group:" + name, $"“{name}” is not a valid group name."));
@@ -39,29 +40,4 @@ public sealed record DevSignInForm(string Name, string Roles, string Groups, str
     }
 
     private static string[] Words(string text) => text.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
-
-    /// <summary>A text in quotes is one name, even with commas in it: <c>release, "CN=Security Team,OU=Groups,DC=example,DC=com"</c>.</summary>
-    private static IEnumerable<string> Names(string text)
-    {
-        var name = new System.Text.StringBuilder();
-        var isQuoted = false;
-        foreach (var letter in text)
-        {
-            if (letter == '"')
-            {
-                isQuoted = !isQuoted;
-            }
-            else if (letter == ',' && !isQuoted)
-            {
-                yield return name.ToString().Trim();
-                name.Clear();
-            }
-            else
-            {
-                name.Append(letter);
-            }
-        }
-
-        yield return name.ToString().Trim();
-    }
 }

@@ -1,9 +1,12 @@
 using System.Net;
+using Approvals.Api.Accounts;
 using Approvals.Http.Addresses;
 using Approvals.Http.Authentication;
+using Approvals.Http.Authentication.Passwords;
 using Approvals.Http.Authentication.Sessions;
 using Approvals.Http.Authentication.SignIn;
 using Approvals.Http.Binding;
+using Approvals.Web.Guards;
 using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -19,9 +22,10 @@ public static class SignInEndpoints
     {
         var pages = app.MapGroup("").ExcludeFromDescription();
         pages.MapGet("/sign-in", Show);
-        pages.MapPost("/sign-in", SignInAsync);
+        pages.MapPost("/sign-in", SignInAsync).AddEndpointFilter(PageFaults.CatchAsync);
         pages.MapGet(ProviderPath, AtProvider);
         pages.MapPost("/sign-out", SignOutAsync);
+        pages.MapInvitationPages();
     }
 
     private static RazorComponentResult Show(HttpContext context, AuthOptions options, string? returnUrl, string? failed)
@@ -47,14 +51,21 @@ public static class SignInEndpoints
 
     private static async Task<IResult> SignInAsync(HttpContext context, AuthOptions options, IAntiforgery antiforgery)
     {
-        if (!options.DevSignIn || !OnThisMachine.Sent(context.Request))
-            return Page(context, options, DevSignInForm.Empty(ReturnUrl.Home), "Development sign-in is available only from the machine that runs the server.", StatusCodes.Status403Forbidden);
+        var isDevelopment = options.DevSignIn && OnThisMachine.Sent(context.Request);
+        if (!isDevelopment && !(options.LocalAccounts && context.Request.HasFormContentType && (await BodyReader.ReadFormAsync(context)).ContainsKey("password")))
+        {
+            var refusal = options.DevSignIn ? "Development sign-in is available only from the machine that runs the server." : "This sign-in method is turned off.";
+            return Page(context, options, DevSignInForm.Empty(ReturnUrl.Home), refusal, StatusCodes.Status403Forbidden);
+        }
+
         if (!context.Request.HasFormContentType || !await antiforgery.IsRequestValidAsync(context))
             return Page(context, options, DevSignInForm.Empty(ReturnUrl.Home), "The form has expired. Please try again.", StatusCodes.Status400BadRequest);
         var fields = await BodyReader.ReadFormAsync(context);
         var form = DevSignInForm.Read(context, fields);
         if (RepeatedFields.Find(fields) is { } repeated)
             return Page(context, options, form, RepeatedFields.Describe(repeated), StatusCodes.Status400BadRequest);
+        if (options.LocalAccounts && (!isDevelopment || !string.IsNullOrEmpty(fields["password"])))
+            return await WithPasswordAsync(context, options, form, fields["password"].ToString());
         var (identity, fault) = form.Check();
         if (identity is null)
             return Page(context, options, form, fault, StatusCodes.Status400BadRequest);
@@ -62,12 +73,22 @@ public static class SignInEndpoints
         return new SeeOther(form.ReturnUrl);
     }
 
+    /// <summary>The response is the same for a wrong password and for a name that has no account.</summary>
+    private static async Task<IResult> WithPasswordAsync(HttpContext context, AuthOptions options, DevSignInForm form, string password)
+    {
+        var check = UserNames.Parse(form.Name) is { } name ? await context.RequestServices.GetRequiredService<PasswordSignIn>().SignInAsync(context, name, password) : default;
+        if (check.PasswordId is not null)
+            return new SeeOther(form.ReturnUrl);
+        var (error, status) = PasswordForms.RefusalOf(context, check, "Incorrect name or password.");
+        return Page(context, options, form, error, status);
+    }
+
     private static async Task<IResult> SignOutAsync(HttpContext context, AuthOptions options, IAntiforgery antiforgery, ILogger<SessionTickets> log)
     {
         if (!await antiforgery.IsRequestValidAsync(context))
             return Page(context, options, DevSignInForm.Empty(ReturnUrl.Home), "You were not signed out because the page had expired. Please try again.", StatusCodes.Status400BadRequest);
         await Session.EndAsync(context);
-        if (options.Oidc is null)
+        if (options.Oidc is null || context.GetIdentity()?.PasswordId is not null)
             return new SeeOther("/sign-in");
         ProviderSignOut.Remember(context);
         return await ProviderSignOut.FindAddressAsync(context, log) is not { } provider ? new SeeOther("/sign-in") : new RazorComponentResult(
@@ -83,6 +104,7 @@ public static class SignInEndpoints
             [nameof(SignInPage.Fault)] = fault,
             [nameof(SignInPage.Nameless)] = nameless,
             [nameof(SignInPage.AtProvider)] = options.Oidc is not null,
+            [nameof(SignInPage.WithPassword)] = options.LocalAccounts,
             [nameof(SignInPage.ByName)] = options.DevSignIn && OnThisMachine.Sent(context.Request),
         })
         {

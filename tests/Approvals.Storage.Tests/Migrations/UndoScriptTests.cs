@@ -8,7 +8,10 @@ public sealed partial class UndoScriptTests
 {
     /// <summary>Tables and columns that no count needs to name: bookkeeping, and parts of a record that is counted as a whole.</summary>
     private static readonly string[] Uncounted =
-        ["access_versions", "compatible_from", "schema_version", "directory_position", "directory_deletions", "directory_members", "run", "host", "questions_per_hour", "calls_per_hour"];
+    [
+        "access_versions", "compatible_from", "schema_version", "directory_position", "directory_deletions", "directory_members", "run", "host", "questions_per_hour", "calls_per_hour",
+        "completed_setup", "sign_in_attempts",
+    ];
 
     [Fact]
     public void Both_databases_declare_the_same_losses() => LossesOf(SqlDialect.Sqlite).ShouldBe(LossesOf(SqlDialect.Postgres));

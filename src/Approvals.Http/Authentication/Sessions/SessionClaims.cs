@@ -18,6 +18,7 @@ public static class SessionClaims
     private const string Subject = "subject";
     private const string Address = "address";
     private const string DisplayName = "name";
+    private const string PasswordId = "password_id";
 
     /// <summary>Its value says that the provider left the groups out.</summary>
     private const string Groups = "groups";
@@ -29,6 +30,7 @@ public static class SessionClaims
             .. identity.Roles.ToString().Split(", ").Select(role => new Claim(Role, role)),
             .. identity.AsOf is { } at ? [new Claim(AsOf, at.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture))] : Array.Empty<Claim>(),
             .. identity.ShownGroups == ShownGroups.LeftOut ? [new Claim(Groups, nameof(ShownGroups.LeftOut))] : Array.Empty<Claim>(),
+            .. TextOf(PasswordId, identity.PasswordId?.ToString()),
             .. identity.Shown is { Issuer: { } issuer, Subject: { } subject } shown
                 ? [new Claim(Issuer, issuer), new Claim(Subject, subject), .. shown.Addresses.Select(address => new Claim(Address, address.Text)), .. TextOf(DisplayName, shown.DisplayName)]
                 : Array.Empty<Claim>(),
@@ -47,6 +49,7 @@ public static class SessionClaims
         return new Identity(self, groups.ToFrozenSet(), roles)
         {
             AsOf = asOf,
+            PasswordId = Guid.TryParse(principal.FindFirstValue(PasswordId), out var password) ? password : null,
             Shown = ShownBy(principal, self, asOf),
             // A sign-in without groups shows that there are none, because some providers leave out an empty list.
             ShownGroups = principal.HasClaim(Groups, nameof(ShownGroups.LeftOut)) ? ShownGroups.LeftOut : ShownGroups.All,

@@ -1,0 +1,28 @@
+using System.ComponentModel.DataAnnotations;
+using Approvals.Api.Keys;
+using Approvals.Application.Accounts;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+using Approvals.Http.Authentication.Tokens;
+using Approvals.Http.Binding;
+
+namespace Approvals.Api.Accounts;
+
+/// <summary>The request for an invitation link.</summary>
+/// <param name="Name">The account acts as <c>user:NAME</c>.</param>
+/// <param name="Roles">Null keeps the roles of an existing account, and gives a new account requester and approver.</param>
+/// <param name="Groups">Null keeps the groups of an existing account.</param>
+public sealed record InvitationBody([property: Required] string? Name, IReadOnlyList<string?>? Roles, IReadOnlyList<string?>? Groups) : IRequestBody
+{
+    public void Check(ValidationErrors errors)
+    {
+        errors.Add("name", UserNames.DescribeError(Name), when: UserNames.Parse(Name) is null);
+        KeyBody.CheckPermissions(errors, Roles, Groups);
+    }
+
+    /// <summary>Call this only after <see cref="Check"/> has found no errors.</summary>
+    public InvitationSpec ToSpec() => new(
+        UserNames.Parse(Name)!,
+        Roles?.Aggregate(Domain.Principals.Roles.None, (all, role) => all | RoleNames.Find(role!)!.Value),
+        Groups?.Select(group => Principal.Group(KeyBody.NameOf(group!))).Distinct().ToList());
+}

@@ -1,0 +1,17 @@
+using Approvals.Domain.Principals;
+
+namespace Approvals.Api.Accounts;
+
+/// <summary>Reads a user name as people type it: with or without the <c>user:</c> prefix, and with spaces around it.</summary>
+public static class UserNames
+{
+    private const string Prefix = "user:";
+
+    /// <summary>Returns null for an invalid name, and for the name of a group or service.</summary>
+    public static Principal? Parse(string? text) =>
+        Principal.TryParse(text?.Trim(), out var principal) ? principal.IsUser ? principal : null
+        : Principal.TryParse(Prefix + text?.Trim(), out var user) ? user
+        : null;
+
+    public static string DescribeError(string? text) => Principal.DescribeError(Prefix + text?.Trim(), "Enter a user name, such as ann@example.com.");
+}

@@ -1,0 +1,20 @@
+namespace Approvals.Application.Accounts;
+
+/// <summary>The database stores these names, so do not rename them.</summary>
+public enum AccountChangeType
+{
+    Invited,
+    ResetRequested,
+
+    /// <summary>The user set a first password with a link.</summary>
+    Activated,
+
+    /// <summary>The user replaced the password with a link.</summary>
+    Reset,
+    PasswordChanged,
+    Edited,
+    Deactivated,
+
+    /// <summary>The account became an SSO or SCIM user.</summary>
+    Merged,
+}

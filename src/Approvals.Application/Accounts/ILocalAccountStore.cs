@@ -1,0 +1,26 @@
+using Approvals.Domain.Principals;
+
+namespace Approvals.Application.Accounts;
+
+/// <summary>
+/// Stores local accounts. Each change is recorded in the account's history in the same transaction. All methods throw
+/// <see cref="Journal.JournalUnavailableException"/> if the database is unavailable.
+/// </summary>
+public interface ILocalAccountStore
+{
+    Task<LocalAccount?> FindAsync(Principal name, CancellationToken cancellationToken);
+
+    /// <summary>The history of the person who holds the name, newest first. It outlives a merge into an SSO or SCIM user.</summary>
+    Task<IReadOnlyList<AccountChange>> HistoryAsync(Principal name, CancellationToken cancellationToken);
+
+    /// <summary>Stores the roles and groups of <paramref name="edited"/>.</summary>
+    /// <returns>False if the stored account has another version or is gone.</returns>
+    Task<bool> EditAsync(LocalAccount edited, Principal by, CancellationToken cancellationToken);
+
+    /// <summary>Removes the password, the sessions, and the unused links for and from the account.</summary>
+    Task DeactivateAsync(Principal name, Principal by, CancellationToken cancellationToken);
+
+    /// <summary>Replaces the password and ends the account's sessions.</summary>
+    /// <returns>False if the password is no longer <paramref name="current"/>.</returns>
+    Task<bool> ChangePasswordAsync(Principal name, Guid current, StoredPassword password, CancellationToken cancellationToken);
+}

@@ -1,0 +1,13 @@
+using Approvals.Domain.Principals;
+
+namespace Approvals.Application.Accounts;
+
+/// <summary>Counts password attempts per name across all nodes. Names without an account are counted and throttled in the same way.</summary>
+public interface ISignInAttempts
+{
+    /// <summary>Counts an attempt as failed before the password is checked, so that concurrent guesses cannot exceed the limit.</summary>
+    Task<SignInAttempt> BeginAsync(Principal name, CancellationToken cancellationToken);
+
+    /// <summary>Clears the failures and records the sign-in. Call this after the session is stored.</summary>
+    Task SucceedAsync(Principal name, CancellationToken cancellationToken);
+}

@@ -1,0 +1,61 @@
+using System.Security.Cryptography;
+using Approvals.Application.Cluster;
+using Approvals.Application.Keys;
+using Approvals.Domain.Principals;
+using Microsoft.Extensions.Logging;
+
+namespace Approvals.Application.Accounts;
+
+/// <summary>Issues and accepts the one-time links with which users of local accounts set their passwords.</summary>
+public sealed class Invitations(IInvitationStore store, IOlderVersions olderVersions, ILogger<Invitations> log)
+{
+    public const string PathPrefix = "/invite/";
+
+    /// <summary>Letters and digits only, so that chat programs and terminals select the whole link. A token has 238 random bits.</summary>
+    private const string Alphabet = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
+    private const int TokenLength = 40;
+
+    public static readonly TimeSpan Lifetime = TimeSpan.FromHours(72);
+
+    /// <summary>The issuer of links that the server prints for its administrator.</summary>
+    public static Principal Server { get; } = Principal.Service("approvals-server");
+
+    /// <summary>Invites a new user, or resets an existing local account. Nothing changes for the account until the link is used.</summary>
+    /// <returns>Null if the name belongs to an SSO or SCIM user.</returns>
+    /// <exception cref="OlderVersionException">A node is running that does not know local accounts.</exception>
+    public async Task<IssuedInvitation?> IssueAsync(InvitationSpec spec, Principal issuedBy, CancellationToken cancellationToken)
+    {
+        await olderVersions.ShutOutAsync(NewFeature.LocalAccounts, cancellationToken);
+        var token = NewToken();
+        if (await store.AddAsync(DigestOf(token), spec, issuedBy, Lifetime, cancellationToken) is not { } invitation)
+            return null;
+        log.LogInformation("{Operator} issued {Kind:l} link for {User}", issuedBy.Text, invitation.IsReset ? "a reset" : "an invitation", spec.Name.Text);
+        return new IssuedInvitation(PathPrefix + token, invitation);
+    }
+
+    /// <returns>Null if the first operator has been set up, or if an older version created the database.</returns>
+    public async Task<IssuedInvitation?> IssueSetupLinkAsync(CancellationToken cancellationToken)
+    {
+        var token = NewToken();
+        return await store.AddSetupLinkAsync(DigestOf(token), Server, Lifetime, cancellationToken) is { } link ? new IssuedInvitation(PathPrefix + token, link) : null;
+    }
+
+    /// <summary>Returns null unless the link is valid. This does not use the link up.</summary>
+    public async Task<Invitation?> FindAsync(string token, CancellationToken cancellationToken) =>
+        token.Length == TokenLength ? await store.FindAsync(DigestOf(token), cancellationToken) : null;
+
+    /// <inheritdoc cref="IInvitationStore.AcceptAsync"/>
+    /// <exception cref="OlderVersionException">A node is running that does not know local accounts.</exception>
+    public async Task<AcceptResult> AcceptAsync(string token, Principal name, StoredPassword password, CancellationToken cancellationToken)
+    {
+        await olderVersions.ShutOutAsync(NewFeature.LocalAccounts, cancellationToken);
+        var result = await store.AcceptAsync(DigestOf(token), name, password, cancellationToken);
+        if (result == AcceptResult.Accepted)
+            log.LogInformation("{User} set a password with a link", name.Text);
+        return result;
+    }
+
+    private static string NewToken() => RandomNumberGenerator.GetString(Alphabet, TokenLength);
+
+    private static string DigestOf(string token) => TokenDigest.Of(token).ToHex();
+}

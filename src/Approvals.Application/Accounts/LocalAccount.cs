@@ -1,0 +1,15 @@
+using Approvals.Domain.Principals;
+
+namespace Approvals.Application.Accounts;
+
+/// <summary>A user who signs in with a password that this server stores.</summary>
+/// <param name="Version">Increases with every change of the roles or groups.</param>
+public sealed record LocalAccount(Principal Name, Roles Roles, IReadOnlyList<Principal> Groups, int Version)
+{
+    public required AccountStatus Status { get; init; }
+
+    public required DateTimeOffset? SignedInAt { get; init; }
+
+    /// <summary>When the unused link expires, or null if there is none.</summary>
+    public required DateTimeOffset? LinkExpiresAt { get; init; }
+}

@@ -1,0 +1,33 @@
+using Approvals.Application.Access;
+using Approvals.Domain.Principals;
+using Microsoft.Extensions.Logging;
+
+namespace Approvals.Application.Accounts;
+
+/// <summary>Edits and deactivates local accounts for operators. Operators cannot lock themselves out, so one operator always remains.</summary>
+public sealed class LocalAccountService(ILocalAccountStore store, AccessCache cache, ILogger<LocalAccountService> log)
+{
+    /// <returns>Why nothing was changed, or null on success.</returns>
+    public async Task<string?> EditAsync(LocalAccount edited, Caller caller, CancellationToken cancellationToken)
+    {
+        if (caller.Is(edited.Name) && !edited.Roles.HasFlag(Roles.Operator))
+            return "You can't remove your own operator role. Ask another operator.";
+        if (!await store.EditAsync(edited, caller.Name, cancellationToken))
+            return "Someone else changed this account after you opened the page. Review the current values and save again.";
+        await cache.CommittedAsync();
+        log.LogInformation(
+            "{Operator} gave {User} the roles {Roles} and the groups {Groups}", caller.Name.Text, edited.Name.Text, edited.Roles, edited.Groups.Select(group => group.Name));
+        return null;
+    }
+
+    /// <returns>Why nothing was changed, or null on success.</returns>
+    public async Task<string?> DeactivateAsync(Principal name, Caller caller, CancellationToken cancellationToken)
+    {
+        if (caller.Is(name))
+            return "You can't deactivate your own account. Ask another operator.";
+        await store.DeactivateAsync(name, caller.Name, cancellationToken);
+        await cache.CommittedAsync();
+        log.LogInformation("{Operator} deactivated {User}", caller.Name.Text, name.Text);
+        return null;
+    }
+}

@@ -1,0 +1,65 @@
+using Approvals.Application.Accounts;
+using Approvals.Domain.Principals;
+using Approvals.Http.Authentication.Sessions;
+
+namespace Approvals.Http.Authentication.Passwords;
+
+/// <summary>Starts sessions for local accounts: with the password, with a link, or after a password change. Callers check new passwords against the rules first.</summary>
+public sealed class PasswordSignIn(PasswordHashes hashes, ISignInAttempts attempts, Invitations invitations, ILocalAccountStore accounts, ILogger<PasswordSignIn> log)
+{
+    public async Task<PasswordCheck> SignInAsync(HttpContext context, Principal name, string password)
+    {
+        var check = await CheckAsync(context, name, password);
+        if (check.PasswordId is { } id)
+            await StartSessionAsync(context, name, id);
+        return check;
+    }
+
+    public async Task<AcceptResult> AcceptAsync(HttpContext context, string token, Principal name, string password)
+    {
+        var stored = await HashAsync(password, context.RequestAborted);
+        var result = await invitations.AcceptAsync(token, name, stored, CancellationToken.None);
+        if (result == AcceptResult.Accepted)
+            await StartSessionAsync(context, name, stored.Id);
+        return result;
+    }
+
+    /// <summary>Replaces the password if <paramref name="current"/> is correct. The user's other sessions end.</summary>
+    public async Task<PasswordCheck> ChangeAsync(HttpContext context, Principal name, string current, string password)
+    {
+        var check = await CheckAsync(context, name, current);
+        if (check.PasswordId is not { } id)
+            return check;
+        var stored = await HashAsync(password, context.RequestAborted);
+        if (!await accounts.ChangePasswordAsync(name, id, stored, CancellationToken.None))
+            return default;
+        await StartSessionAsync(context, name, stored.Id);
+        return new PasswordCheck(stored.Id, TimeSpan.Zero);
+    }
+
+    private async Task<PasswordCheck> CheckAsync(HttpContext context, Principal name, string password)
+    {
+        // The reservation comes first, so that an attempt which is refused for overload does not count as a failure.
+        using var reservation = await hashes.ReserveAsync(context.RequestAborted);
+        var attempt = await attempts.BeginAsync(name, context.RequestAborted);
+        if (attempt.Wait > TimeSpan.Zero)
+            return new PasswordCheck(null, attempt.Wait);
+        if (hashes.Verify(password, attempt.Password))
+            return new PasswordCheck(attempt.Password!.Id, TimeSpan.Zero);
+        // A name without an account may be a password that was typed into the wrong field.
+        log.LogInformation("A sign-in as {User} from {Address} failed", attempt.Password is null ? "(no active account)" : name.Text, context.Connection.RemoteIpAddress);
+        return default;
+    }
+
+    private async Task<StoredPassword> HashAsync(string password, CancellationToken cancellationToken)
+    {
+        using var reservation = await hashes.ReserveAsync(cancellationToken);
+        return hashes.Hash(password);
+    }
+
+    private async Task StartSessionAsync(HttpContext context, Principal name, Guid passwordId)
+    {
+        await Session.StartAsync(context, new Identity(name, [], Roles.None) { PasswordId = passwordId });
+        await attempts.SucceedAsync(name, CancellationToken.None);
+    }
+}

@@ -1,0 +1,134 @@
+using System.Data.Common;
+using Approvals.Application.Accounts;
+using Approvals.Application.Callers;
+using Approvals.Domain.Principals;
+using Approvals.Storage.People;
+
+namespace Approvals.Storage.Accounts;
+
+/// <summary>Every write takes the lock on names, so it cannot overlap with an SSO sign-in or SCIM change that claims the same name.</summary>
+internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
+{
+    private const string IsSetupOpen = $"NOT EXISTS (SELECT 1 FROM completed_setup WHERE step = '{CompletedSetup.FirstOperator}')";
+
+    private const Roles AllRoles = Roles.Requester | Roles.Approver | Roles.Auditor | Roles.Operator;
+
+    private readonly PersonStore people = new(database);
+
+    public Task<Invitation?> AddAsync(string digest, InvitationSpec spec, Principal issuedBy, TimeSpan lifetime, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
+        async connection =>
+        {
+            await people.LockAsync(connection, cancellationToken);
+            // The transaction runs again if its connection broke before the answer.
+            if (await FindAsync(connection, digest, cancellationToken) is { } stored)
+                return stored.Invitation;
+            var existing = (await connection.QueryAsync(
+                "SELECT person_id FROM local_accounts WHERE name = @Text", new { spec.Name.Text }, row => (Guid?)row.GetGuid(0), cancellationToken)).SingleOrDefault();
+            var offered = existing is null ? spec with { Roles = spec.Roles ?? InvitationSpec.DefaultRoles, Groups = spec.Groups ?? [] } : spec;
+            if ((existing ?? await CreateAccountAsync(connection, offered, cancellationToken)) is not { } person)
+                return null;
+            await connection.ExecuteAsync(
+                """
+                DELETE FROM invitations WHERE person_id = @person;
+                INSERT INTO invitations (token_digest, person_id, roles, groups, issued_by, expires_at)
+                VALUES (@digest, @person, @roles, @groups, @issuer, date_trunc('milliseconds', clock_timestamp()) + @lifetime)
+                """,
+                new { digest, person, roles = (int?)offered.Roles, groups = LocalAccountRows.TextsOf(offered.Groups), issuer = issuedBy.Text, lifetime }, cancellationToken);
+            var invitation = (await FindAsync(connection, digest, cancellationToken))!.Invitation;
+            await LocalAccountRows.RecordAsync(
+                connection, person, invitation.IsReset ? AccountChangeType.ResetRequested : AccountChangeType.Invited, issuedBy, offered.Roles, offered.Groups, cancellationToken);
+            return invitation;
+        },
+        cancellationToken);
+
+    public async Task<Invitation?> AddSetupLinkAsync(string digest, Principal issuedBy, TimeSpan lifetime, CancellationToken cancellationToken)
+    {
+        // Most starts find the setup completed, and should not write.
+        if (!await database.Requests.QuerySingleOrDefaultAsync($"SELECT {IsSetupOpen}", null, row => row.GetBoolean(0), cancellationToken))
+            return null;
+        await database.Requests.ExecuteAsync(
+            """
+            DELETE FROM invitations WHERE person_id IS NULL AND expires_at < clock_timestamp();
+            INSERT INTO invitations (token_digest, issued_by, expires_at) VALUES (@digest, @Text, date_trunc('milliseconds', clock_timestamp()) + @lifetime) ON CONFLICT DO NOTHING
+            """,
+            new { digest, issuedBy.Text, lifetime }, cancellationToken);
+        return await FindAsync(digest, cancellationToken);
+    }
+
+    public async Task<Invitation?> FindAsync(string digest, CancellationToken cancellationToken) =>
+        (await database.Requests.ReadAsync(connection => FindAsync(connection, digest, cancellationToken), cancellationToken))?.Invitation;
+
+    public Task<AcceptResult> AcceptAsync(string digest, Principal name, StoredPassword password, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
+        async connection =>
+        {
+            await people.LockAsync(connection, cancellationToken);
+            if (await FindAsync(connection, digest, cancellationToken) is not { } link)
+            {
+                // The transaction runs again if its connection broke before the answer.
+                var isDone = await connection.QueryAsync("SELECT 1 FROM local_accounts WHERE password_id = @Id", new { password.Id }, _ => true, cancellationToken);
+                return isDone.Count > 0 ? AcceptResult.Accepted : AcceptResult.InvalidLink;
+            }
+
+            if ((link.Person ?? await CompleteSetupAsync(connection, name, link.Invitation.IssuedBy, cancellationToken)) is not { } person)
+                return AcceptResult.NameTaken;
+            await PersonStore.ReactivateAsync(connection, person, cancellationToken);
+            await LocalAccountRows.EndSessionsAsync(connection, name, cancellationToken);
+            await connection.ExecuteAsync(
+                """
+                UPDATE local_accounts SET password_hash = @Hash, password_id = @Id, failures = 0, invited_by = @issuer, version = version + 1,
+                  roles = coalesce((SELECT roles FROM invitations WHERE token_digest = @digest), roles),
+                  groups = coalesce((SELECT groups FROM invitations WHERE token_digest = @digest), groups),
+                  reset_at = CASE WHEN invited_by IS NOT NULL THEN date_trunc('milliseconds', clock_timestamp()) END
+                WHERE person_id = @person;
+                DELETE FROM invitations WHERE token_digest = @digest;
+                DELETE FROM sign_in_attempts WHERE name_digest = @nameDigest
+                """,
+                new { person, digest, password.Hash, password.Id, issuer = link.Invitation.IssuedBy.Text, nameDigest = SignOuts.DigestOf(name) }, cancellationToken);
+            await LocalAccountRows.RecordAsync(connection, person, link.Invitation.IsReset ? AccountChangeType.Reset : AccountChangeType.Activated, name, null, null, cancellationToken);
+            return AcceptResult.Accepted;
+        },
+        cancellationToken);
+
+    /// <summary>Creates the first operator, and invalidates all setup links. Returns null if the name is in use.</summary>
+    private static async Task<Guid?> CompleteSetupAsync(DbConnection connection, Principal name, Principal issuedBy, CancellationToken cancellationToken)
+    {
+        if (await CreateAccountAsync(connection, new InvitationSpec(name, AllRoles, []), cancellationToken) is not { } person)
+            return null;
+        await connection.ExecuteAsync(
+            $"INSERT INTO completed_setup (step) VALUES ('{CompletedSetup.FirstOperator}'); DELETE FROM invitations WHERE person_id IS NULL", null, cancellationToken);
+        await LocalAccountRows.RecordAsync(connection, person, AccountChangeType.Invited, issuedBy, AllRoles, [], cancellationToken);
+        return person;
+    }
+
+    /// <summary>Returns null if anyone has or had the name. Users of older versions and of tokens without a subject appear only in <c>known_people</c>.</summary>
+    private static async Task<Guid?> CreateAccountAsync(DbConnection connection, InvitationSpec spec, CancellationToken cancellationToken)
+    {
+        var holders = await connection.QueryAsync(
+            "SELECT 1 FROM person_names WHERE name = @Text UNION ALL SELECT 1 FROM known_people WHERE person = @Text", new { spec.Name.Text }, _ => true, cancellationToken);
+        if (holders.Count > 0)
+            return null;
+        var person = Guid.CreateVersion7();
+        await connection.ExecuteAsync(
+            """
+            INSERT INTO people (id, changed_at) VALUES (@person, clock_timestamp());
+            INSERT INTO person_names (name, since, person_id) VALUES (@Text, @since, @person);
+            INSERT INTO local_accounts (person_id, name, roles, groups, version, failures) VALUES (@person, @Text, @roles, @groups, 1, 0)
+            """,
+            new { person, spec.Name.Text, since = HeldName.Always, roles = (int?)spec.Roles, groups = LocalAccountRows.TextsOf(spec.Groups) }, cancellationToken);
+        return person;
+    }
+
+    private static async Task<Link?> FindAsync(DbConnection connection, string digest, CancellationToken cancellationToken) => (await connection.QueryAsync(
+        $"""
+        SELECT a.person_id, a.name, i.issued_by, i.expires_at, a.invited_by IS NOT NULL FROM invitations i LEFT JOIN local_accounts a ON a.person_id = i.person_id
+        WHERE i.token_digest = @digest AND i.expires_at > clock_timestamp() AND (a.person_id IS NOT NULL OR (i.person_id IS NULL AND {IsSetupOpen}))
+        """,
+        new { digest },
+        row => new Link(
+            row.IsDBNull(0) ? null : row.GetGuid(0),
+            new Invitation(row.IsDBNull(1) ? null : Principal.Parse(row.GetString(1)), Principal.Parse(row.GetString(2)), row.Time(3), row.GetBoolean(4))),
+        cancellationToken)).SingleOrDefault();
+
+    /// <param name="Person">Null for a setup link.</param>
+    private sealed record Link(Guid? Person, Invitation Invitation);
+}

@@ -1,0 +1,89 @@
+using System.Data.Common;
+using Approvals.Application.Accounts;
+using Approvals.Domain.Accounts;
+using Approvals.Domain.Principals;
+using Approvals.Storage.People;
+
+namespace Approvals.Storage.Accounts;
+
+internal sealed class LocalAccountStore(SqlDatabase database) : ILocalAccountStore
+{
+    private readonly PersonStore people = new(database);
+
+    public Task<LocalAccount?> FindAsync(Principal name, CancellationToken cancellationToken) => database.Requests.QuerySingleOrDefaultAsync(
+        """
+        SELECT a.roles, a.groups, a.version, p.left_at IS NOT NULL, a.password_id IS NULL, a.failures, a.signed_in_at, i.expires_at
+        FROM local_accounts a JOIN people p ON p.id = a.person_id LEFT JOIN invitations i ON i.person_id = a.person_id WHERE a.name = @Text
+        """,
+        new { name.Text },
+        row => new LocalAccount(name, (Roles)row.GetInt32(0), LocalAccountRows.GroupsOf(row, 1)!, row.GetInt32(2))
+        {
+            Status = row.GetBoolean(3) ? AccountStatus.Deactivated
+                : row.GetBoolean(4) ? AccountStatus.Invited
+                : row.GetInt32(5) >= SignInThrottle.MaxFailures ? AccountStatus.Locked
+                : AccountStatus.Active,
+            SignedInAt = row.TimeOrNull(6),
+            LinkExpiresAt = row.TimeOrNull(7),
+        },
+        cancellationToken);
+
+    public Task<IReadOnlyList<AccountChange>> HistoryAsync(Principal name, CancellationToken cancellationToken) => database.Requests.QueryAsync(
+        $"SELECT type, at, changed_by, roles, groups FROM account_changes WHERE person_id = {PersonRows.HolderOf("@Text")} ORDER BY number DESC",
+        new { name.Text },
+        row => new AccountChange(
+            Enum.Parse<AccountChangeType>(row.GetString(0), ignoreCase: true), row.Time(1), row.IsDBNull(2) ? null : Principal.Parse(row.GetString(2)),
+            LocalAccountRows.RolesOf(row, 3), LocalAccountRows.GroupsOf(row, 4)),
+        cancellationToken);
+
+    public Task<bool> EditAsync(LocalAccount edited, Principal by, CancellationToken cancellationToken) => ChangeAsync(
+        "UPDATE local_accounts SET roles = @roles, groups = @groups, version = version + 1 WHERE name = @Text AND version = @Version RETURNING person_id",
+        new { edited.Name.Text, edited.Version, roles = (int)edited.Roles, groups = LocalAccountRows.TextsOf(edited.Groups) },
+        async (connection, person) =>
+        {
+            // An unused link must not bring the old permissions back.
+            await connection.ExecuteAsync("UPDATE invitations SET roles = NULL, groups = NULL WHERE person_id = @person", new { person }, cancellationToken);
+            if (!edited.Roles.HasFlag(Roles.Operator))
+                await RevokeLinksFromAsync(connection, edited.Name, cancellationToken);
+            await LocalAccountRows.RecordAsync(connection, person, AccountChangeType.Edited, by, edited.Roles, edited.Groups, cancellationToken);
+        },
+        cancellationToken);
+
+    public Task DeactivateAsync(Principal name, Principal by, CancellationToken cancellationToken) => ChangeAsync(
+        "UPDATE local_accounts SET password_hash = NULL, password_id = NULL WHERE name = @Text RETURNING person_id",
+        new { name.Text },
+        async (connection, person) =>
+        {
+            await connection.ExecuteAsync("DELETE FROM invitations WHERE person_id = @person", new { person }, cancellationToken);
+            await RevokeLinksFromAsync(connection, name, cancellationToken);
+            await LocalAccountRows.EndSessionsAsync(connection, name, cancellationToken);
+            await people.DeactivateAsync(connection, (await people.ReadAsync(connection, [person], cancellationToken))[0], cancellationToken);
+            await LocalAccountRows.RecordAsync(connection, person, AccountChangeType.Deactivated, by, null, null, cancellationToken);
+        },
+        cancellationToken);
+
+    public Task<bool> ChangePasswordAsync(Principal name, Guid current, StoredPassword password, CancellationToken cancellationToken) => ChangeAsync(
+        "UPDATE local_accounts SET password_hash = @Hash, password_id = @Id WHERE name = @Text AND password_id IN (@current, @Id) RETURNING person_id",
+        new { name.Text, current, password.Hash, password.Id },
+        async (connection, person) =>
+        {
+            await LocalAccountRows.EndSessionsAsync(connection, name, cancellationToken);
+            await LocalAccountRows.RecordAsync(connection, person, AccountChangeType.PasswordChanged, name, null, null, cancellationToken);
+        },
+        cancellationToken);
+
+    /// <summary>A former operator may have kept the links, and could use them to get back in.</summary>
+    private static Task<int> RevokeLinksFromAsync(DbConnection connection, Principal issuer, CancellationToken cancellationToken) =>
+        connection.ExecuteAsync("DELETE FROM invitations WHERE issued_by = @Text", new { issuer.Text }, cancellationToken);
+
+    /// <summary>Runs an update that returns the person's id, and then the rest of the change. Returns false if the update matched no account.</summary>
+    private Task<bool> ChangeAsync(string update, object values, Func<DbConnection, Guid, Task> finish, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
+        async connection =>
+        {
+            await people.LockAsync(connection, cancellationToken);
+            if (await connection.QueryAsync(update, values, row => row.GetGuid(0), cancellationToken) is not [var person])
+                return false;
+            await finish(connection, person);
+            return true;
+        },
+        cancellationToken);
+}

@@ -1,0 +1,17 @@
+using Approvals.Application.Accounts;
+
+namespace Approvals.Web.Accounts;
+
+/// <param name="History">Newest first.</param>
+/// <param name="MayChange">False if the operator must sign in again before changing the account.</param>
+public sealed record AccountModel(LocalAccount Account, IReadOnlyList<AccountChange> History, AccountForm Form, bool MayChange, DateTimeOffset Now)
+{
+    public bool IsOwn { get; init; }
+
+    /// <summary>The link that was just created, or null.</summary>
+    public string? Link { get; init; }
+
+    public string? Confirmation { get; init; }
+
+    public string? Error { get; init; }
+}

@@ -1,0 +1,7 @@
+using Approvals.Application.Setup;
+
+namespace Approvals.Web.Setup;
+
+/// <param name="Channels">The configured channels that reach people outside this application.</param>
+/// <param name="Url">The URL at which the CLI reaches the server.</param>
+public sealed record ChecklistModel(SetupProgress Progress, IReadOnlyList<string> Channels, string Url);

@@ -1,0 +1,85 @@
+using Approvals.Application.Accounts;
+using Approvals.Application.Creation;
+using Approvals.Application.NamedPolicies;
+using Approvals.Application.Setup;
+using Approvals.Channels;
+using Approvals.Domain;
+using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+using Approvals.Http.Addresses;
+using Approvals.Http.Binding;
+using Approvals.Http.Errors;
+using Approvals.Web.Errors;
+using Approvals.Web.Guards;
+using Approvals.Web.Rendering;
+
+namespace Approvals.Web.Setup;
+
+/// <summary>The first-run checklist on an operator's empty inbox, and its forms.</summary>
+internal static class ChecklistPages
+{
+    private const string StarterPolicy = "starter";
+
+    public static void MapChecklistForms(this RouteGroupBuilder pages)
+    {
+        var forms = pages.MapForms().MapGroup("/setup").AddEndpointFilter(async (invocation, next) => invocation.HttpContext.Person().Is(Roles.Operator)
+            ? await next(invocation)
+            : Page.Of<ErrorPage>(ErrorModel.NotAllowed("operator"), StatusCodes.Status403Forbidden));
+        forms.MapPost("/test-message", SendTestMessage);
+        forms.MapPost("/policy", CreatePolicy);
+        forms.MapPost("/dismiss", Dismiss);
+    }
+
+    /// <summary>Returns null unless the caller is an operator and a step is left.</summary>
+    public static async Task<ChecklistModel?> ReadAsync(HttpContext context)
+    {
+        var services = context.RequestServices;
+        return context.Person().Is(Roles.Operator)
+            && await Part.TryAsync(services.GetRequiredService<ISetupChecklist>().ReadAsync(context.RequestAborted)) is { Value: { IsComplete: false } progress }
+            ? new ChecklistModel(progress, ChannelsOf(services.GetRequiredService<ChannelDirectory>()), context.Links().To("", context.Request))
+            : null;
+    }
+
+    /// <summary>The test is a real request, so it also exercises the buttons, and its page shows the result of each delivery.</summary>
+    private static async Task<IResult> SendTestMessage(HttpContext context, CreateApprovalHandler creates, ChannelDirectory channels)
+    {
+        var draft = new CreateApprovalRequest
+        {
+            Title = "Test message",
+            Description = "This request only tests your notification channels. Approving it has no effect.",
+            WorkflowId = SetupProgress.TestWorkflow,
+            Approvers = [context.Person().Name.Text],
+            NotifyChannels = [.. ChannelsOf(channels)],
+        };
+        // Users are not notified of their own actions, so the server is the requester.
+        var server = new Caller(Invitations.Server, [], Roles.Requester);
+        var result = await creates.HandleAsync(new CreateApprovalCommand(server, draft), context.RequestAborted);
+        return result.Refusal is { } refusal ? Refuse("The test message wasn't sent", refusal) : new SeeOther($"/approvals/{result.Approval!.Id}");
+    }
+
+    private static async Task<IResult> CreatePolicy(HttpContext context, NamedPolicyService policies)
+    {
+        if (!CallerFilters.HasRecentSignIn(context))
+            return Results.Redirect(context.Links().To(ReturnUrl.SignInFor(context, ReturnUrl.Home)));
+        var document = new PolicyDocument { Description = "Requests from ci need one approval.", Requesters = ["service:ci"], RequireMinApprovers = 1 };
+        // Version 0 leaves an existing policy of this name unchanged.
+        var result = await policies.PutAsync(StarterPolicy, document, context.Person(), versions: [0], isDryRun: false, context.RequestAborted);
+        return result.Errors is { } errors ? Refuse("The policy wasn't created", Refusal.Invalid(errors)) : new SeeOther(ReturnUrl.Home);
+    }
+
+    private static async Task<IResult> Dismiss(ISetupChecklist checklist, CancellationToken cancellationToken)
+    {
+        await checklist.DismissAsync(cancellationToken);
+        return new SeeOther(ReturnUrl.Home);
+    }
+
+    private static List<string> ChannelsOf(ChannelDirectory directory) =>
+        [.. directory.Channels.Where(channel => channel is { IsForPeople: true, Name: not ChannelNames.InApp }).Select(channel => channel.Name)];
+
+    private static IResult Refuse(string title, Refusal refusal)
+    {
+        var status = Problems.Of(refusal, null).Status;
+        return Page.Of<ErrorPage>(new ErrorModel(status, title, refusal.Detail) { Errors = [.. refusal.Errors?.Values.SelectMany(messages => messages) ?? []] }, status);
+    }
+}

@@ -1,0 +1,17 @@
+using Approvals.Application.Accounts;
+
+namespace Approvals.Web.SignIn;
+
+/// <param name="Path">The path of the link, to which the form is sent.</param>
+/// <param name="Invitation">Null if the link is not valid.</param>
+public sealed record InvitationModel(string Path, Invitation? Invitation)
+{
+    /// <summary>The name that the user typed into the form of a setup link.</summary>
+    public string Name { get; init; } = "";
+
+    public string? Error { get; init; }
+
+    public string? NameError { get; init; }
+
+    public string? PasswordError { get; init; }
+}

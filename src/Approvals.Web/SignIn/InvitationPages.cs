@@ -1,0 +1,67 @@
+using Approvals.Api.Accounts;
+using Approvals.Application.Accounts;
+using Approvals.Application.Cluster;
+using Approvals.Domain.Accounts;
+using Approvals.Http.Addresses;
+using Approvals.Http.Authentication;
+using Approvals.Http.Authentication.Passwords;
+using Approvals.Http.Binding;
+using Approvals.Web.Guards;
+using Approvals.Web.Rendering;
+using Microsoft.AspNetCore.Antiforgery;
+
+namespace Approvals.Web.SignIn;
+
+/// <summary>The page behind a setup, invitation or reset link. Only a submitted form uses the link up, so link previews and scanners are harmless.</summary>
+internal static class InvitationPages
+{
+    public static void MapInvitationPages(this RouteGroupBuilder pages)
+    {
+        var link = pages.MapGroup(Invitations.PathPrefix + "{token}").AddEndpointFilter(PageHeaders.AddAsync).AddEndpointFilter(PageFaults.CatchAsync);
+        link.MapGet("", Show);
+        link.MapPost("", Accept);
+    }
+
+    private static async Task<IResult> Show(HttpContext context, string token) => PageOf(await ReadAsync(context, token), StatusCodes.Status200OK);
+
+    private static async Task<IResult> Accept(HttpContext context, string token, PasswordSignIn signIn, IAntiforgery antiforgery)
+    {
+        var model = await ReadAsync(context, token);
+        if (model.Invitation is not { } invitation || !context.Request.HasFormContentType || !await antiforgery.IsRequestValidAsync(context))
+            return PageOf(model with { Error = "The form has expired. Please try again." }, StatusCodes.Status400BadRequest);
+        var form = await BodyReader.ReadFormAsync(context);
+        if (RepeatedFields.Find(form) is { } repeated)
+            return PageOf(model with { Error = RepeatedFields.Describe(repeated) }, StatusCodes.Status400BadRequest);
+        var password = form["password"].ToString();
+        model = model with { Name = form["name"].ToString() };
+        if ((invitation.Name ?? UserNames.Parse(model.Name)) is not { } name)
+            return PageOf(model with { NameError = UserNames.DescribeError(model.Name) }, StatusCodes.Status422UnprocessableEntity);
+        if (PasswordRules.FindError(password, name) is { } weak)
+            return PageOf(model with { PasswordError = weak }, StatusCodes.Status422UnprocessableEntity);
+        try
+        {
+            return await signIn.AcceptAsync(context, token, name, password) switch
+            {
+                AcceptResult.Accepted => new SeeOther(ReturnUrl.Home),
+                AcceptResult.NameTaken => PageOf(model with { NameError = "This name belongs to another user. Choose a different name." }, StatusCodes.Status409Conflict),
+                _ => PageOf(model with { Invitation = null }, StatusCodes.Status404NotFound),
+            };
+        }
+        catch (OlderVersionException upgrading)
+        {
+            return PageOf(model with { Error = upgrading.Message }, StatusCodes.Status503ServiceUnavailable);
+        }
+    }
+
+    private static async Task<InvitationModel> ReadAsync(HttpContext context, string token)
+    {
+        context.KeepOutOfCaches();
+        var services = context.RequestServices;
+        return new InvitationModel(
+            Invitations.PathPrefix + token,
+            services.GetRequiredService<AuthOptions>().LocalAccounts ? await services.GetRequiredService<Invitations>().FindAsync(token, context.RequestAborted) : null);
+    }
+
+    /// <summary>All invalid links get the same response, whatever the reason.</summary>
+    private static IResult PageOf(InvitationModel model, int status) => Page.Of<InvitationPage>(model, model.Invitation is null ? StatusCodes.Status404NotFound : status);
+}
