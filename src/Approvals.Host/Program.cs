@@ -10,8 +10,8 @@ using Approvals.Api.Redeeming;
 using Approvals.Api.Scim;
 using Approvals.Application.Audit;
 using Approvals.Application.PersonalData;
-using Approvals.Host.Auth;
 using Approvals.Host.Auth.Sessions;
+using Approvals.Host.CommandLine;
 using Approvals.Host.Configuration;
 using Approvals.Host.Demo;
 using Approvals.Host.Logging;
@@ -19,6 +19,7 @@ using Approvals.Host.Operations;
 using Approvals.Host.Operations.Commands;
 using Approvals.Http.Addresses;
 using Approvals.Http.Authentication;
+using Approvals.Http.Authentication.Passwords;
 using Approvals.Http.Authentication.Sessions;
 using Approvals.Http.Requests;
 using Approvals.Storage;
@@ -29,27 +30,21 @@ using Approvals.Web.SignIn;
 
 try
 {
-    // Settings and assets are beside the assembly, and data is in the working directory.
-    var builder = WebApplication.CreateBuilder(new WebApplicationOptions { Args = args, ContentRootPath = AppContext.BaseDirectory });
-    builder.Configuration.AddSources(AppContext.BaseDirectory);
-    if (OperatorCommands.IsRequested(args))
+    var arguments = ServerArguments.Of(args);
+    if (!arguments.StartsServer)
     {
         return await OperatorCommands.RunAsync(
-            args, () => ServiceSettings.Read(builder.Configuration, builder.Environment.IsDevelopment()), Console.Out, Console.Error,
-            terminal: Console.IsErrorRedirected ? null : Console.Error);
+            args, () => SettingsOf(ServerBuilder.Create(arguments)), Console.Out, Console.Error, terminal: Console.IsErrorRedirected ? null : Console.Error);
     }
 
-    var settings = ServiceSettings.Read(builder.Configuration, builder.Environment.IsDevelopment());
-    if (TokenCommand.IsRequested(args))
-        return TokenCommand.Run(args, settings.Auth.Jwt, TimeProvider.System, Console.Out, Console.Error);
-
-    if (DemoCommand.IsRequested(args))
-        return await DemoCommand.RunAsync(args, settings.Auth.Jwt, TimeProvider.System, Console.Out, Console.Error);
-
+    var builder = ServerBuilder.Create(arguments);
+    using var demo = arguments.IsDemo ? new DemoMode(builder.Configuration) : null;
+    var settings = SettingsOf(builder);
     builder.AddStructuredLogging(settings.Logging);
     builder.AddOperations(settings);
     builder.Services.AddLinks(settings.PublicUrl);
     builder.Services.AddAuth(settings.Auth, settings.RateLimits);
+    builder.Services.AddLocalAccounts();
     builder.Services.AddKeyProtection(settings);
     builder.Services.AddSessions(settings.Auth.Oidc, settings.PublicUrl, settings.Cors.Origins);
     builder.Services.AddStorage(settings.Database);
@@ -100,6 +95,8 @@ try
     app.Logger.LogInformation("Starting version {Version} as node {Node}", node.Version, node.Id);
     foreach (var notice in settings.Notices)
         app.Logger.LogWarning("{Notice}", notice);
+    if (demo is not null)
+        DemoMode.AddSampleData(app, settings);
     var schema = app.Services.GetRequiredService<SchemaPreparation>();
     var exit = app.Services.GetService<INodeExit>();
     await app.RunToEndAsync();
@@ -113,3 +110,5 @@ catch (Exception fault) when (StartupErrors.LinesOf(fault) is { } lines)
         await Console.Error.WriteLineAsync(line);
     return 1;
 }
+
+static ServiceSettings SettingsOf(WebApplicationBuilder builder) => ServiceSettings.Read(builder.Configuration, builder.Environment.IsDevelopment());

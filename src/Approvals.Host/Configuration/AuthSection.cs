@@ -10,12 +10,17 @@ internal static class AuthSection
 {
     public static AuthOptions Read(SectionReader section, bool development)
     {
+        var keys = ReadKeys(section);
+        var jwt = JwtSection.Read(section.Section(nameof(AuthOptions.Jwt)), section, development);
+        var oidc = OidcSection.Read(section.Section(nameof(AuthOptions.Oidc)));
+        var scim = ScimSection.Read(section.Section(nameof(AuthOptions.Scim)));
         var options = new AuthOptions
         {
-            ApiKeys = ReadKeys(section),
-            Jwt = JwtSection.Read(section.Section(nameof(AuthOptions.Jwt)), section, development),
-            Oidc = OidcSection.Read(section.Section(nameof(AuthOptions.Oidc))),
-            Scim = ScimSection.Read(section.Section(nameof(AuthOptions.Scim))),
+            ApiKeys = keys,
+            Jwt = jwt,
+            Oidc = oidc,
+            Scim = scim,
+            LocalAccounts = section.Section("Local").Flag("Enabled") ?? (oidc is null && jwt.Authority is null && scim is null),
             Roles = ReadGrants(section.Section(nameof(AuthOptions.Roles))),
             DevSignIn = section.Flag(nameof(AuthOptions.DevSignIn)) ?? development,
             IdleTimeout = section.PositiveDuration(nameof(AuthOptions.IdleTimeout)),

@@ -57,6 +57,8 @@ public static class ChannelsSection
         {
             Emails = section.List(nameof(GroupOptions.Emails)),
             SlackChannel = section.Text(nameof(GroupOptions.SlackChannel)),
+            TeamsWebhookUrl = section.SecretUrl(nameof(GroupOptions.TeamsWebhookUrl)),
+            DiscordWebhookUrl = section.SecretUrl(nameof(GroupOptions.DiscordWebhookUrl)),
             Users = section.Principals(nameof(GroupOptions.Users)),
         };
         foreach (var email in options.Emails.Where(email => !MailAddresses.IsAddress(email)))
@@ -70,15 +72,24 @@ public static class ChannelsSection
 /// <summary>Reads the section <c>Channels:Slack</c>.</summary>
 public static class SlackSection
 {
-    public static SlackOptions Read(SectionReader section) => new()
+    public static SlackOptions Read(SectionReader section)
     {
-        WebhookUrl = section.SecretUrl(nameof(SlackOptions.WebhookUrl)),
-        BotToken = section.Secret(nameof(SlackOptions.BotToken)),
-        SigningSecret = section.Secret(nameof(SlackOptions.SigningSecret)),
-        Channel = section.Text(nameof(SlackOptions.Channel)),
-        BaseUrl = section.Url(nameof(SlackOptions.BaseUrl)) ?? new SlackOptions().BaseUrl,
-        MembersAreApprovers = section.Flag(nameof(SlackOptions.MembersAreApprovers)) ?? false,
-    };
+        var options = new SlackOptions
+        {
+            WebhookUrl = section.SecretUrl(nameof(SlackOptions.WebhookUrl)),
+            BotToken = section.Secret(nameof(SlackOptions.BotToken)),
+            AppToken = section.Secret(nameof(SlackOptions.AppToken))?.Trim(),
+            SigningSecret = section.Secret(nameof(SlackOptions.SigningSecret)),
+            Channel = section.Text(nameof(SlackOptions.Channel)),
+            BaseUrl = section.Url(nameof(SlackOptions.BaseUrl)) ?? new SlackOptions().BaseUrl,
+            MembersAreApprovers = section.Flag(nameof(SlackOptions.MembersAreApprovers)) ?? false,
+        };
+        if (options.AppToken?.StartsWith("xapp-", StringComparison.Ordinal) == false)
+            section.AddError(nameof(SlackOptions.AppToken), "must be an app-level token, which starts with xapp-");
+        if (options is { AppToken: not null, BotToken: null })
+            section.AddError(nameof(SlackOptions.BotToken), "is missing. It is required when Channels:Slack:AppToken is set");
+        return options;
+    }
 }
 
 /// <summary>Reads the section <c>Channels:Teams</c>.</summary>

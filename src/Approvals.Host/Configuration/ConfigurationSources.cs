@@ -6,13 +6,13 @@ namespace Approvals.Host.Configuration;
 
 /// <summary>
 /// Adds the sources of the configuration in this order, of which the later ones win: appsettings.json, appsettings.ENVIRONMENT.json, cluster.hocon,
-/// the environment variables of this service's predecessor, the environment as <c>Section__Key</c>, the command line.
+/// the files of <c>--config</c>, the environment variables of this service's predecessor, the environment as <c>Section__Key</c>, the command line.
 /// </summary>
 public static class ConfigurationSources
 {
     public const string ClusterFile = "cluster.hocon";
 
-    public static void AddSources(this ConfigurationManager configuration, string directory)
+    public static void AddSources(this ConfigurationManager configuration, string directory, IReadOnlyList<string>? files = null)
     {
         var sources = ((IConfigurationBuilder)configuration).Sources;
         // Settings are read once, at the start, so a watcher for each file would only cost inotify handles.
@@ -27,6 +27,8 @@ public static class ConfigurationSources
         var environment = sources.ToList().FindLastIndex(source => source is EnvironmentVariablesConfigurationSource { Prefix: null or "" });
         var at = environment < 0 ? sources.Count : environment;
         sources.Insert(at, new LegacyEnvironmentVariables(Environment.GetEnvironmentVariables()));
+        foreach (var file in (files ?? []).Reverse())
+            sources.Insert(at, SettingsFile.ReadJson(file));
         sources.Insert(at, ClusterHocon(directory));
     }
 

@@ -11,10 +11,13 @@ internal static class FrameworkSettings
     /// <summary>The assembly is named, so that Serilog does not search every assembly for sinks at the start.</summary>
     public static ConfigurationReaderOptions LogReader { get; } = new(typeof(ConsoleLoggerConfigurationExtensions).Assembly);
 
+    public static string[] AddressesIn(IConfiguration configuration) =>
+        (configuration[Addresses] ?? "").Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+
     public static IEnumerable<string> FindErrors(IConfiguration configuration)
     {
         var endpoints = configuration.GetSection("Kestrel:Endpoints").GetChildren().Select(endpoint => (endpoint.Path + ":Url", endpoint["Url"]));
-        var addresses = (configuration[Addresses] ?? "").Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(address => (Addresses, (string?)address));
+        var addresses = AddressesIn(configuration).Select(address => (Addresses, (string?)address));
         foreach (var (key, address) in addresses.Concat(endpoints).Where(item => !IsAddress(item.Item2)))
             yield return $"{key} has an invalid value: '{address}'. Expected a URL such as http://0.0.0.0:8080.";
         if (LogError(configuration) is { } error)

@@ -10,7 +10,7 @@ public sealed class LoggingOptions
 
     public static LoggingOptions Read(SectionReader section, bool development) => new()
     {
-        Format = section.Choice(nameof(Format), development ? LogFormat.Text : LogFormat.Json),
+        Format = section.Choice(nameof(Format), development || !Console.IsOutputRedirected ? LogFormat.Text : LogFormat.Json),
         SlowRequest = section.Duration(nameof(SlowRequest)) ?? new LoggingOptions().SlowRequest,
     };
 }

@@ -57,6 +57,9 @@ public sealed class ServiceSettings
     /// <summary>The address at which people reach the pages; null: messages contain no links.</summary>
     public Uri? PublicUrl { get; init; }
 
+    /// <summary>The addresses in <c>--urls</c>.</summary>
+    public IReadOnlyList<string> ListenAddresses { get; init; } = [];
+
     /// <summary>
     /// Where metrics and traces are sent; null: nowhere. The name is that of the OpenTelemetry SDK, which reads its other settings itself.
     /// </summary>
@@ -113,6 +116,7 @@ public sealed class ServiceSettings
             Retention = RetentionSection.Read(root.Section(nameof(Retention))),
             Receipts = ReceiptOptions.Read(root.Section(nameof(Receipts))),
             PublicUrl = ReadPublicUrl(root),
+            ListenAddresses = FrameworkSettings.AddressesIn(configuration),
             OtlpEndpoint = root.Url("OTEL_EXPORTER_OTLP_ENDPOINT"),
             MetricsPort = root.Section("Metrics").Integer("Port", 1, ushort.MaxValue),
             ClockOffsetFile = configuration["Testing:ClockOffsetFile"],
@@ -132,7 +136,7 @@ public sealed class ServiceSettings
         return errors.Count == 0 ? settings : throw new ConfigurationException(errors);
     }
 
-    private string? LinkNotice => PublicUrl is null && (Channels.Email.IsConfigured || Channels.Slack.IsConfigured || Channels.Teams.WebhookUrl is not null || Channels.Discord.WebhookUrl is not null)
+    private string? LinkNotice => PublicUrl is null && (Channels.Email.IsConfigured || Channels.Slack.IsConfigured || Channels.TeamsWebhooks.IsConfigured || Channels.DiscordWebhooks.IsConfigured)
         ? "PublicUrl is not set, so notifications will not link to the request. Set it to the URL where users reach this server."
         : null;
 

@@ -37,6 +37,7 @@ public static class SettingCatalog
         ],
         ["authentication"] =
         [
+            new("Auth:Local:Enabled", "Enables [local accounts](local-accounts.md). Defaults to `false` if `Auth:Oidc`, `Auth:Jwt:Authority` or `Auth:Scim` is configured.", "true"),
             new("Auth:ApiKeys:N:Key", "The API key. It must start with `ak_` and be at least 20 characters long."),
             new("Auth:ApiKeys:N:Name", "The name of the service that uses the key. The caller acts as `service:NAME`."),
             new("Auth:ApiKeys:N:Roles", "The key's roles: any of `requester`, `approver`, `auditor` and `operator`."),
@@ -100,6 +101,8 @@ public static class SettingCatalog
             new("Channels:ApproveWhenTruncated", "Offers Approve in Slack and email even if the message cannot include the whole [artifact](artifacts.md).", "false"),
             new("Channels:Groups:NAME:Emails", "The email addresses that receive the group's notifications."),
             new("Channels:Groups:NAME:SlackChannel", "The Slack channel that receives the group's notifications."),
+            new("Channels:Groups:NAME:TeamsWebhookUrl", "The Microsoft Teams workflow that receives the group's notifications."),
+            new("Channels:Groups:NAME:DiscordWebhookUrl", "The Discord webhook that receives the group's notifications."),
             new("Channels:Groups:NAME:Users", "The group members to notify individually, each as `user:NAME`."),
             new("Channels:Teams:WebhookUrl", "The URL of a Microsoft Teams workflow that accepts calls from anyone."),
             new("Channels:Discord:WebhookUrl", "The URL of a Discord webhook."),
@@ -108,7 +111,8 @@ public static class SettingCatalog
         ["slack"] =
         [
             new("Channels:Slack:BotToken", "The bot token of your Slack app (`xoxb-…`)."),
-            new("Channels:Slack:SigningSecret", "The signing secret of your Slack app. Setting it enables voting buttons in messages."),
+            new("Channels:Slack:AppToken", "The app-level token of your Slack app (`xapp-…`). Setting it enables voting buttons through Socket Mode, which needs no public URL."),
+            new("Channels:Slack:SigningSecret", "The signing secret of your Slack app. Setting it enables voting buttons through a public request URL."),
             new("Channels:Slack:Channel", "The fallback channel for recipients who have no direct message or group channel."),
             new("Channels:Slack:WebhookUrl", "An incoming webhook URL to use instead of a bot token. It posts to one channel, without buttons or message updates."),
             new("Channels:Slack:BaseUrl", "The base URL of the Slack API.", "https://slack.com/api/"),
@@ -195,7 +199,7 @@ public static class SettingCatalog
         ["monitoring"] =
         [
             new("Metrics:Port", "The port that serves `/metrics` and nothing else. The server must also listen on it (`--urls`). By default, every port serves `/metrics`."),
-            new("Logging:Format", "The log format: `json` or `text`. Defaults to `text` in the Development environment.", "json"),
+            new("Logging:Format", "The log format: `json` or `text`. Defaults to `text` on a terminal and in the Development environment.", "json"),
             new("Logging:SlowRequest", "The duration above which a successful HTTP request is logged at the Information level.", "1s"),
         ],
     };

@@ -1,5 +1,6 @@
 extern alias AgentsLibrary;
 
+using System.CommandLine;
 using System.Globalization;
 using System.Net.Http.Headers;
 using System.Text;
@@ -8,7 +9,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Approvals.Host.Auth;
-using Approvals.Host.Configuration;
+using Approvals.Host.CommandLine;
 using Approvals.Http.Authentication.Tokens;
 using AgentsLibrary::Approvals.Agents.ToolCalls;
 
@@ -22,14 +23,23 @@ public static class DemoCommand
 {
     public const string Verb = "demo";
 
-    public static bool IsRequested(string[] args) => args is [Verb, ..];
-
     /// <returns>The exit code.</returns>
-    public static async Task<int> RunAsync(string[] args, JwtOptions jwt, TimeProvider time, TextWriter output, TextWriter errors)
+    public static Task<int> RunAsync(string[] args, JwtOptions jwt, TimeProvider time, TextWriter output, TextWriter errors) =>
+        CommandParser.Parse([Build(() => jwt, time, output, errors)], args)
+            .InvokeAsync(new InvocationConfiguration { Output = output, Error = errors, EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = null });
+
+    internal static Command Build(Func<JwtOptions> options, TimeProvider time, TextWriter output, TextWriter errors)
     {
-        var arguments = new ConfigurationBuilder().AddCommandLine(args[1..]).Build();
+        var url = new Option<string?>("--url") { Description = "The URL of the server, such as http://localhost:8080. Required.", HelpName = "URL" };
+        var command = new Command(Verb, "Add sample data to a running server that has no requests. Needs Auth:Jwt:SigningKey.") { url };
+        command.SetAction((parsed, _) => FillAsync(parsed.GetValue(url), options(), time, output, errors));
+        return command;
+    }
+
+    private static async Task<int> FillAsync(string? url, JwtOptions jwt, TimeProvider time, TextWriter output, TextWriter errors)
+    {
         var error = jwt.SigningKey is null ? "The demo requires Auth:Jwt:SigningKey to be set."
-            : Uri.TryCreate(arguments["url"], UriKind.Absolute, out _) ? null
+            : Uri.TryCreate(url, UriKind.Absolute, out _) ? null
             : "Usage: demo --url http://localhost:8080";
         if (error is not null)
         {
@@ -37,7 +47,7 @@ public static class DemoCommand
             return 1;
         }
 
-        using var http = new HttpClient { BaseAddress = new Uri(arguments["url"]!) };
+        using var http = new HttpClient { BaseAddress = new Uri(url!) };
         var script = DemoScript.Load();
         var stage = new DemoStage(http, script, jwt, time);
         await stage.ReadyAsync();

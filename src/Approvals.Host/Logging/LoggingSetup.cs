@@ -42,7 +42,7 @@ public static class LoggingSetup
         .CreateLogger();
 
     private static bool IsFailedStart(LogEvent entry) =>
-        entry is { MessageTemplate.Text: "Hosting failed to start", Exception: { } fault } && StartupErrors.LinesOf(fault) is not null;
+        entry is { MessageTemplate.Text: "Hosting failed to start", Exception: { } fault } && (fault is OperationCanceledException || StartupErrors.LinesOf(fault) is not null);
 
     /// <summary>Removes the path that the web server adds to each event of a request, because the paths of links in mails are secrets.</summary>
     public sealed class WithoutPath : ILogEventEnricher

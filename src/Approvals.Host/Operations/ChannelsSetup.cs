@@ -9,7 +9,12 @@ public static class ChannelsSetup
 {
     /// <summary>Registers the channels that notify people, and the options for votes that arrive through them.</summary>
     public static IServiceCollection AddChannels(this IServiceCollection services, ServiceSettings settings) => services
-        .AddSingleton(new AccessOptions { MembershipTrust = settings.Auth.MembershipTrust, MembersAreApprovers = settings.Channels.Slack.MembersAreApprovers })
+        .AddSingleton(new AccessOptions
+        {
+            MembershipTrust = settings.Auth.MembershipTrust,
+            MembersAreApprovers = settings.Channels.Slack.MembersAreApprovers,
+            LocalAccounts = settings.Auth.LocalAccounts,
+        })
         .AddChannels(settings.Channels, settings.PublicUrl, settings.Templates.Directory)
         .AddGitHub(settings.GitHub);
 }

@@ -29,6 +29,7 @@ public static class OperationsSetup
         builder.Services.AddSingleton<IStartupFilter>(provider => provider.GetRequiredService<PipelineAccessor>());
         builder.Services.AddHostedService<WarmUp>();
         builder.Services.AddHostedService(provider => ActivatorUtilities.CreateInstance<BootstrapKey>(provider, Console.Out));
+        builder.Services.AddHostedService(provider => ActivatorUtilities.CreateInstance<SetupLink>(provider, settings, Console.Out));
         builder.Services.AddSingleton<IHostLifetime, DrainingLifetime>();
         builder.Services.AddSingleton<INodeShutdown, HostShutdown>();
         builder.Services.AddHostedService<ClusterLifecycle>();

@@ -14,6 +14,8 @@ namespace Approvals.Host.Operations;
 /// </summary>
 public static class SignInLimit
 {
+    private static readonly PathString[] Forms = ["/sign-in", "/invite"];
+
     /// <summary>Must come before authentication, which carries out the sign-in at a provider.</summary>
     public static void UseSignInLimit(this IApplicationBuilder app, RateLimitOptions options)
     {
@@ -39,12 +41,12 @@ public static class SignInLimit
     }
 
     /// <summary>
-    /// Counts the form of Development, and the ways to an OpenID provider and back. Both ways lead to requests to the provider: to it, because the service
+    /// Counts the sign-in and invitation forms, and the ways to an OpenID provider and back. Both ways lead to requests to the provider: to it, because the service
     /// sends the authorization request itself where the provider accepts that (RFC 9126). They are counted separately, so that a sign-in counts once.
     /// </summary>
     private static string? StepOf(HttpRequest request) =>
         request.Path.StartsWithSegments(SignInEndpoints.ProviderPath, StringComparison.OrdinalIgnoreCase) ? "redirect "
         : request.Path.StartsWithSegments(OidcSignIn.CallbackPath, StringComparison.OrdinalIgnoreCase) ? "sign-in "
-        : HttpMethods.IsPost(request.Method) && request.Path.StartsWithSegments("/sign-in", StringComparison.OrdinalIgnoreCase) ? "sign-in "
+        : HttpMethods.IsPost(request.Method) && Array.Exists(Forms, form => request.Path.StartsWithSegments(form, StringComparison.OrdinalIgnoreCase)) ? "sign-in "
         : null;
 }

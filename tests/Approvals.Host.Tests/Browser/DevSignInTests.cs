@@ -69,10 +69,11 @@ public sealed class DevSignInTests(SharedBrowserTestHost shared)
     {
         using var ann = site.Visitor();
         var token = await ann.FormTokenAsync();
-        (await ann.GetAsync("/sign-in", (header, value))).Text.ShouldNotContain("action=\"/sign-in\"");
+        (await ann.GetAsync("/sign-in", (header, value))).Text.ShouldNotContain("name=\"roles\"");
         var answer = await ann.PostFormAsync("/sign-in", [token, ("name", "ann@company.com")], (header, value));
         answer.Status.ShouldBe(403);
         answer.SetCookie("approvals").ShouldBeNull();
+        (await ann.PostFormAsync("/sign-in", [token, ("name", "ann@company.com"), ("password", "")], (header, value))).SetCookie("approvals").ShouldBeNull();
     }
 
     [Fact]
@@ -80,8 +81,9 @@ public sealed class DevSignInTests(SharedBrowserTestHost shared)
     {
         await using var own = BrowserTestHost.StartIn("Production");
         using var ann = own.Visitor();
-        (await ann.GetAsync("/sign-in")).Text.ShouldNotContain("action=\"/sign-in\"");
+        (await ann.GetAsync("/sign-in")).Text.ShouldNotContain("name=\"roles\"");
         (await ann.SignInAsync("ann@company.com")).Status.ShouldBe(403);
+        (await ann.PostFormAsync("/sign-in", [await ann.FormTokenAsync(), ("name", "ann@company.com"), ("password", "")])).Status.ShouldBe(401);
     }
 
     [Fact]

@@ -20,6 +20,33 @@ public sealed class ReleaseTests(CleanDebian debian) : IClassFixture<CleanDebian
 
         """;
 
+    /// <summary>Steps 2 to 8 of the quick start. Each person has their own cookies, as in a browser profile.</summary>
+    private const string QuickStart = """
+        python3 - <<'PYTHON'
+        import http.cookiejar, re, subprocess, urllib.parse, urllib.request
+
+        def browser():
+            return urllib.request.build_opener(urllib.request.HTTPCookieProcessor(http.cookiejar.CookieJar()))
+
+        def submit(who, page, action, **fields):
+            fields["__RequestVerificationToken"] = re.search(r'__RequestVerificationToken" value="([^"]+)', who.open(page).read().decode())[1]
+            return who.open(action, urllib.parse.urlencode(fields).encode()).read().decode()
+
+        url, link, ann, bob = "http://localhost:8080", r"http://localhost:8080/invite/\w+", browser(), browser()
+        setup = re.search(link, open("log").read())[0]
+        submit(ann, setup, setup, name="olga@example.com", password="walnut ferry lantern")
+        invitation = re.search(link, submit(ann, url + "/people/invite", url + "/people/invite", name="bob@example.com", roles="approver"))[0]
+        submit(bob, invitation, invitation, password="granite meadow violin")
+        key = re.search(r'id="new-key">([^<]+)', submit(ann, url + "/keys", url + "/keys", name="ci", roles="requester", days=30))[1]
+        subprocess.run(["approvals", "login"], input=key, text=True, check=True)
+        waiting = subprocess.Popen(["approvals", "request", "--title", "Deploy 4711", "--wait"], stderr=subprocess.PIPE, text=True)
+        page = next(found[0] for line in waiting.stderr if (found := re.search(r"http://\S+/approvals/[\w-]+", line)))
+        submit(bob, page, page + "/approve", confirmed="yes")
+        waiting.communicate()
+        assert waiting.returncode == 0
+        PYTHON
+        """;
+
     private readonly Command command = new() { Limit = CleanDebian.Patience };
 
     public void Dispose() => command.Dispose();
@@ -41,6 +68,8 @@ public sealed class ReleaseTests(CleanDebian debian) : IClassFixture<CleanDebian
             {{LineFor("CLI")}}
             token() { approvals-server/approvals-server token --name "$1" --roles "$2"; }
             until (exec 3<>/dev/tcp/localhost/8080) 2>/dev/null; do kill -0 %1; done
+            until grep -q /invite/ log; do kill -0 %1; done
+            {{QuickStart}}
 
             ask() { APPROVALS_TOKEN=$(token ci@example.com requester) approvals request --title "Deploy" --approver user:ann@example.com --wait; }
             {{Ask}}

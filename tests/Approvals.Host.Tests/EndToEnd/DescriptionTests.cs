@@ -93,6 +93,8 @@ public sealed class DescriptionTests(SqliteServices services) : IClassFixture<Sq
         await Call(200, Root, "GET /api/approvals/{id}", id);
         await Call(201, Root, "POST /api/keys", body: JsonNode.Parse(Examples.CreateKey)!);
         await Call(200, Root, "GET /api/keys");
+        await Call(200, Root, "GET /api/me");
+        await Call(201, Root, "POST /api/invitations", body: new { name = "invited@company.com" });
         await Call(200, Root, "POST /api/agents/{name}/stop");
         await Call(201, Ann, "POST /api/embed-tokens", body: new { approvalId = id });
         await Call(400, Ci, "POST /api/approvals", body: new { title = "" });

@@ -191,7 +191,7 @@ public sealed class DoctorCommandTests : IAsyncLifetime
     [Fact]
     public async Task Service_at_which_no_person_can_sign_in_is_reported()
     {
-        var (code, text) = await RunAsync([.. Healthy.Where(setting => setting.Key != "Auth:Jwt:SigningKey")]);
+        var (code, text) = await RunAsync([.. Healthy.Where(setting => setting.Key != "Auth:Jwt:SigningKey"), ("Auth:Local:Enabled", "false")]);
         code.ShouldBe(1);
         text.ShouldContain("no sign-in method is configured");
     }

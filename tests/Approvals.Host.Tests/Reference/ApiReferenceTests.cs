@@ -32,6 +32,7 @@ public sealed class ApiReferenceTests
         [ErrorKind.InFlight] = "Retry after a short delay.",
         [ErrorKind.NotApproved] = "Create a new request. A rejected or cancelled request cannot be redeemed.",
         [ErrorKind.AlreadyRedeemed] = "Create a new request. The token for this audience has expired.",
+        [ErrorKind.NameTaken] = "Choose another name, or let the user sign in through the identity provider.",
         [ErrorKind.ContextMismatch] = "Request approval for the action that you are about to perform.",
         [ErrorKind.ExpiredByKey] = "Create a new request with a different idempotency key.",
         [ErrorKind.Expired] = "Create a new request.",

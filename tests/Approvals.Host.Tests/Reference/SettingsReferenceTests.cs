@@ -33,12 +33,12 @@ public sealed class SettingsReferenceTests
             ("Approvals:Policies:N:MaxRejections", "1"), ("Auth:ApiKeys:N:Key", "ak_00000000000000000000"), ("Auth:ApiKeys:N:Name", "ci"),
             ("Auth:Oidc:Authority", "https://login.example.com"), ("Auth:Oidc:ClientId", "approvals"), ("Auth:Scim:Token", "token"),
         ];
-        // The documented drain delay is the one for PostgreSQL.
+        // The documented drain delay is the one for PostgreSQL, and local accounts are on by default only without an identity provider.
         (string, string)[] postgres = [("Database:Provider", "postgres"), ("Database:ConnectionString", "Host=db.example.com")];
 
         foreach (var setting in Described.Where(setting => setting.Default is not null))
         {
-            (string, string)[] baseline = setting.Name == "Cluster:DrainDelay" ? postgres : entries;
+            (string, string)[] baseline = setting.Name is "Cluster:DrainDelay" or "Auth:Local:Enabled" ? postgres : entries;
             Text(Settings.Read([.. baseline, (setting.Name, setting.Default!)])).ShouldBe(Text(Settings.Read(baseline)), setting.Name);
         }
     }

@@ -21,6 +21,11 @@ internal sealed class ApiDescription
         var document = JsonNode.Parse(text.Replace("#/components/schemas/", "#/$defs/", StringComparison.Ordinal))!;
         paths = document["paths"]!.AsObject();
         definitions = document["components"]!["schemas"]!.AsObject();
+        foreach (var responses in paths.SelectMany(path => path.Value!.AsObject()).Select(call => call.Value!["responses"]!.AsObject()))
+        {
+            foreach (var (status, shared) in responses.Where(response => response.Value!["$ref"] is not null).ToList())
+                responses[status] = document["components"]!["responses"]![shared!["$ref"]!.ToString().Split('/')[^1]]!.DeepClone();
+        }
     }
 
     public IEnumerable<JsonObject> Schemas => Below(definitions).Concat(Below(paths));

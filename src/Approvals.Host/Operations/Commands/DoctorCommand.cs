@@ -162,9 +162,17 @@ internal static class DoctorChecks
             yield return new("slack", "check Channels:Slack:BotToken and the scopes of the Slack app", token => SlackAsync(settings.Channels, sendTo, token));
         if (settings.Channels.Slack.WebhookUrl is not null)
             yield return new("slack webhook", "create a new incoming webhook in Slack and update Channels:Slack:WebhookUrl", token => SlackWebhookAsync(settings.Channels.Slack, token));
-        var others = new (string Part, Uri? Url)[] { ("teams", settings.Channels.Teams.WebhookUrl), ("discord", settings.Channels.Discord.WebhookUrl) };
-        foreach (var (part, url) in others.Where(other => other.Url is not null))
-            yield return new(part, $"check the WebhookUrl setting for {part}, and make sure that this machine can reach the URL", token => ReachAsync(part, url!, guarded: false, token));
+        if (settings.Channels.Slack.AppToken is not null)
+            yield return new("slack socket", "check Channels:Slack:AppToken, which needs the connections:write scope, and turn on Socket Mode", token => SlackSocketAsync(settings.Channels.Slack, token));
+        foreach (var (channel, chats) in new[] { ("teams", settings.Channels.TeamsWebhooks), ("discord", settings.Channels.DiscordWebhooks) })
+        {
+            foreach (var (group, url) in chats.All)
+            {
+                var part = group is null ? channel : $"{channel} {group.Name}";
+                yield return new(part, $"check the WebhookUrl setting for {part}, and make sure that this machine can reach the URL", token => ReachAsync(part, url, guarded: false, token));
+            }
+        }
+
         var webhooks = settings.Channels.Webhook;
         foreach (var name in webhooks.Endpoints.Keys.Append(WebhookOptions.Default).Where(name => webhooks.Find(name)?.Url is not null).Distinct(StringComparer.OrdinalIgnoreCase))
         {
@@ -208,9 +216,11 @@ internal static class DoctorChecks
 
     private static IReadOnlyList<Finding> SignIn(AuthOptions auth)
     {
-        const string remedy = "configure your identity provider in Auth:Oidc";
+        const string remedy = "configure your identity provider in Auth:Oidc, or set Auth:Local:Enabled to true";
         if (auth.Oidc is not null || auth.DevSignIn)
             return [];
+        if (auth.LocalAccounts)
+            return [Finding.Ok("sign-in", "invited users sign in with a password")];
         return auth.Jwt.Authority is null && auth.Jwt.SigningKey is null
             ? [Finding.Wrong("sign-in", "no sign-in method is configured, so users cannot approve requests in the web UI", remedy)]
             : [Finding.Notice("sign-in", "users cannot sign in to the web UI; only tokens are accepted", remedy)];
@@ -356,6 +366,13 @@ internal static class DoctorChecks
             return [ready];
         await slack.PostAsync("chat.postMessage", new JsonObject { ["channel"] = sendTo, ["text"] = TestText, ["parse"] = "none", ["link_names"] = false }, cancellationToken);
         return [ready, Finding.Ok("slack", $"sent to {sendTo}")];
+    }
+
+    /// <summary>Requests a connection URL but does not connect, because a connection would receive users' clicks.</summary>
+    private static async Task<IReadOnlyList<Finding>> SlackSocketAsync(SlackOptions options, CancellationToken cancellationToken)
+    {
+        await new SlackApi(options, Http).OpenConnectionAsync(cancellationToken);
+        return [Finding.Ok("slack socket", "the app-level token is valid")];
     }
 
     /// <summary>Makes the calls of the service about nobody and nothing. Slack looks at the scope first, so every other refusal means that the app has it.</summary>

@@ -1,0 +1,58 @@
+using System.CommandLine;
+using Approvals.Api.Accounts;
+using Approvals.Application.Accounts;
+using Approvals.Application.Journal;
+using Approvals.Domain.Requests;
+using Approvals.Host.CommandLine;
+using Approvals.Host.Configuration;
+using Approvals.Http.Errors;
+using Approvals.Storage;
+
+namespace Approvals.Host.Operations.Commands;
+
+/// <summary><c>invite</c> writes an invitation directly to the database, for when every operator is locked out.</summary>
+internal static class InviteCommand
+{
+    public static Command Build(CommandContext context)
+    {
+        var name = new Argument<string>("NAME") { Description = "The user name, such as ann@example.com." };
+        var roles = ListOptions.Roles("Defaults to the roles of an existing account, or to requester and approver.");
+        var groups = ListOptions.Groups("Defaults to the groups of an existing account.");
+        var command = new Command("invite", "Print a one-time link that sets the password of a new or existing local account. The server can keep running.") { name, roles, groups };
+        command.SetAction((parsed, cancellationToken) => context.RunAsync(
+            () => RunAsync(context, new InvitationBody(parsed.GetValue(name), parsed.ValuesOf(roles), parsed.ValuesOf(groups)), cancellationToken)));
+        return command;
+    }
+
+    private static async Task<int> RunAsync(CommandContext context, InvitationBody body, CancellationToken cancellationToken)
+    {
+        var errors = new ValidationErrors();
+        body.Check(errors);
+        if (errors.ToErrors() is { Count: > 0 } invalid)
+        {
+            foreach (var (field, messages) in invalid)
+                await context.Errors.WriteLineAsync($"{field}: {messages[0]}");
+            return ExitCodes.Usage;
+        }
+
+        var settings = context.Settings;
+        if (!settings.Auth.LocalAccounts)
+            throw new InvalidOperationException(Problems.LocalAccountsOff.Detail);
+        await using var services = new ServiceCollection().AddLogging().AddStorage(settings.Database).AddSingleton<Invitations>().BuildServiceProvider();
+        // A link for a database that no server uses would never work, so a missing schema is not created.
+        if ((await services.GetRequiredService<ISchema>().CompareAsync(cancellationToken)).Missing.Count > 0)
+        {
+            throw new InvalidOperationException(
+                "The database is empty or has pending migrations. Run this command with the server's settings and in its working directory, or run 'db migrate' first.");
+        }
+
+        var issued = await services.GetRequiredService<Invitations>().IssueAsync(body.ToSpec(), Invitations.Server, cancellationToken)
+            ?? throw new InvalidOperationException(Problems.NameTaken.Detail);
+        var url = ServerUrl.Of(settings.PublicUrl, settings.ListenAddresses);
+        await context.Output.WriteLineAsync((url ?? ServerUrl.Fallback) + issued.Path);
+        await context.Errors.WriteLineAsync($"The link works once and expires in {Invitations.Lifetime.TotalHours:0} hours.");
+        if (url is null)
+            await context.Errors.WriteLineAsync($"PublicUrl is not set. If the server has another address, use it in place of {ServerUrl.Fallback}.");
+        return ExitCodes.Ok;
+    }
+}

@@ -1,0 +1,102 @@
+using System.Diagnostics;
+using System.Globalization;
+using Approvals.Cluster.Tests.Support;
+using Approvals.Testing;
+
+namespace Approvals.Cluster.Tests;
+
+/// <summary>Runs <c>approvals-server</c> as a process, with its options, files and signals.</summary>
+public sealed class ServerProgramTests : IDisposable
+{
+    private readonly DirectoryInfo directory = Directory.CreateTempSubdirectory("approvals-program-");
+    private readonly List<Process> processes = [];
+
+    public void Dispose()
+    {
+        foreach (var process in processes)
+        {
+            process.Kill();
+            process.WaitForExit();
+            process.Dispose();
+        }
+
+        directory.Delete(recursive: true);
+    }
+
+    [Theory]
+    [InlineData("--help", 0)]
+    [InlineData("--version", 0)]
+    [InlineData("serve", 2)]
+    public async Task Command_line_that_does_not_start_the_server_creates_no_files(string argument, int code)
+    {
+        (await EndAsync(Start([argument]))).Code.ShouldBe(code);
+        directory.GetFileSystemInfos().ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Real_environment_overrides_the_environment_file_which_overrides_the_config_file()
+    {
+        var url = $"http://127.0.0.1:{Ports.Free()}";
+        await File.WriteAllTextAsync(Path.Combine(directory.FullName, "a.json"), """{"urls": "http://127.0.0.1:1", "Logging": {"Format": "text"}, "Database": {"ConnectionString": "json.db"}}""");
+        await File.WriteAllTextAsync(Path.Combine(directory.FullName, "a.env"), "Database__ConnectionString=from file.db # comment\nPUBLICURL=https://file.example.com\n");
+        var server = Start(["--config", "a.json", "--env-file", "a.env"], ("ASPNETCORE_URLS", url), ("PublicUrl", "https://real.example.com"));
+        (await ReadUntilAsync(server, "Now listening")).ShouldSatisfyAllConditions(line => line.ShouldContain(url), line => line.ShouldNotStartWith("{"));
+        (await ReadUntilAsync(server, "/invite/")).ShouldContain("https://real.example.com/invite/");
+        directory.GetFiles("*.db").Select(file => file.Name).ShouldBe(["from file.db"]);
+    }
+
+    [Theory]
+    [InlineData("Starting version")]
+    [InlineData("No API key exists yet")]
+    public async Task Signal_during_startup_ends_the_process_without_a_stack_trace(string line)
+    {
+        var server = Start(["--urls", "http://127.0.0.1:0"]);
+        await ReadUntilAsync(server, line);
+        var (code, output) = await StopAsync(server);
+        code.ShouldBeOneOf(0, 143);
+        output.ShouldNotContain("Exception");
+    }
+
+    [Fact]
+    public async Task Demo_has_sample_data_and_leaves_neither_files_nor_changes_in_the_configured_database()
+    {
+        var server = Start(["--demo", "--urls", $"http://127.0.0.1:{Ports.Free()}"], ("TMPDIR", directory.FullName), ("Database__ConnectionString", "production.db"));
+        await ReadUntilAsync(server, "The demo is ready");
+        (await StopAsync(server)).Code.ShouldBe(0);
+        directory.GetFiles("*.db", SearchOption.AllDirectories).ShouldBeEmpty();
+    }
+
+    private static async Task<string> ReadUntilAsync(Process process, string text)
+    {
+        while (await process.StandardOutput.ReadLineAsync().WaitAsync(Eventually.DefaultDeadline) is { } line)
+        {
+            if (line.Contains(text, StringComparison.Ordinal))
+                return line;
+        }
+
+        throw new InvalidOperationException($"The server ended before it printed '{text}': {await process.StandardError.ReadToEndAsync()}");
+    }
+
+    /// <summary>Sends SIGTERM, which takes the same path as Ctrl-C. Children of a background job ignore SIGINT.</summary>
+    private static Task<(int Code, string Output)> StopAsync(Process process)
+    {
+        Shell.Run("kill", process.Id.ToString(CultureInfo.InvariantCulture));
+        return EndAsync(process);
+    }
+
+    private static async Task<(int Code, string Output)> EndAsync(Process process)
+    {
+        var output = await Task.WhenAll(process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync()).WaitAsync(Eventually.DefaultDeadline);
+        await process.WaitForExitAsync();
+        return (process.ExitCode, string.Concat(output));
+    }
+
+    private Process Start(string[] arguments, params (string Name, string Value)[] environment)
+    {
+        var start = new ProcessStartInfo("dotnet", [HostProcess.CurrentAssembly, .. arguments]) { UseShellExecute = false, WorkingDirectory = directory.FullName, RedirectStandardOutput = true, RedirectStandardError = true };
+        foreach (var (name, value) in environment)
+            start.Environment[name] = value;
+        processes.Add(Process.Start(start)!);
+        return processes[^1];
+    }
+}

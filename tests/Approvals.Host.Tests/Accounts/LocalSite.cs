@@ -1,0 +1,80 @@
+using System.Net.Http.Json;
+using Approvals.Application.Accounts;
+using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support;
+using Approvals.Storage;
+using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
+
+namespace Approvals.Host.Tests.Accounts;
+
+/// <summary>A server in the Production environment on a new database, with the calls that tests of local accounts share.</summary>
+internal sealed class LocalSite(BrowserTestHost host) : IAsyncDisposable
+{
+    public const string Password = "walnut ferry lantern";
+    public const string OtherPassword = "granite meadow violin";
+
+    public static readonly string Operator = Testing.Tokens.Create("op@example.com", ["operator", "requester", "auditor"], []);
+
+    public static TheoryData<string> Providers => ["sqlite", "postgres"];
+
+    public BrowserTestHost Host => host;
+
+    public Invitations Invitations => host.Services.GetRequiredService<Invitations>();
+
+    public DatabaseOptions Database => host.Services.GetRequiredService<DatabaseOptions>();
+
+    public static async Task<LocalSite> StartAsync(string provider, params (string Key, string Value)[] settings) => new(BrowserTestHost.StartIn(
+        "Production", provider == "sqlite" ? settings : [("Database:Provider", provider), ("Database:ConnectionString", await PreparedDatabase.OnPostgresAsync()), .. settings]));
+
+    public static async Task<BrowserResponse> SubmitAsync(BrowserClient browser, string path, params (string Name, string Value)[] fields) =>
+        await browser.PostFormAsync(path, [await browser.FormTokenAsync(path.StartsWith("/invite/", StringComparison.Ordinal) || path == "/sign-in" ? "/sign-in" : "/settings"), .. fields], ("Sec-Fetch-Site", "same-origin"));
+
+    public static Task<BrowserResponse> SignInAsync(BrowserClient browser, string name, string password) => SubmitAsync(browser, "/sign-in", ("name", name), ("password", password));
+
+    public async Task<BrowserResponse> CallAsync(string token, HttpMethod method, string path, object? body = null)
+    {
+        using var client = host.Visitor();
+        return await client.SendAsync(method, path, body is null ? null : JsonContent.Create(body), ("Authorization", "Bearer " + token));
+    }
+
+    /// <returns>The path of the link.</returns>
+    public async Task<string> InviteAsync(string name, string[]? roles = null, string[]? groups = null)
+    {
+        var answer = await CallAsync(Operator, HttpMethod.Post, "/api/invitations", new { name, roles, groups });
+        answer.Status.ShouldBe(201, answer.Text);
+        return new Uri(answer.Json.GetProperty("url").GetString()!).AbsolutePath;
+    }
+
+    /// <summary>Invites the user and returns the browser that has used the link.</summary>
+    public async Task<BrowserClient> JoinAsync(string name, string[]? roles = null, string[]? groups = null, string password = Password)
+    {
+        var browser = host.Visitor();
+        (await SubmitAsync(browser, await InviteAsync(name, roles, groups), ("password", password))).Status.ShouldBe(303);
+        return browser;
+    }
+
+    /// <returns>The API path of the request.</returns>
+    public async Task<string> AskAsync(params string[] approvers) =>
+        "/api/approvals/" + (await CallAsync(Operator, HttpMethod.Post, "/api/approvals", new { title = "Deploy", approvers })).Json.GetProperty("id").GetString();
+
+    public async Task<object?> SqlAsync(string sql)
+    {
+        await using System.Data.Common.DbConnection connection = Database.Provider == "sqlite"
+            ? new SqliteConnection(Database.ConnectionString + ";Pooling=False")
+            : new NpgsqlConnection(Database.ConnectionString + ";Pooling=false");
+        await connection.OpenAsync();
+        await using var command = connection.CreateCommand();
+#pragma warning disable CA2100 // The statements are those of tests.
+        command.CommandText = sql;
+#pragma warning restore CA2100
+        return await command.ExecuteScalarAsync();
+    }
+
+    /// <summary>Moves the times in a column into the past, because these limits use the clock of the database.</summary>
+    public Task AgeAsync(string table, string column, TimeSpan by) => SqlAsync(FormattableString.Invariant(
+        $"UPDATE {table} SET {column} = {column} - {(Database.Provider == "sqlite" ? $"{(long)by.TotalMilliseconds}" : $"interval '{(long)by.TotalSeconds} seconds'")}"));
+
+    public ValueTask DisposeAsync() => host.DisposeAsync();
+}
