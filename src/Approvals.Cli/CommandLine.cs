@@ -1,8 +1,9 @@
 using System.CommandLine;
+using System.CommandLine.Help;
 using System.CommandLine.Invocation;
-using System.CommandLine.Parsing;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Commands;
+using Approvals.Cli.Help;
 using Approvals.Cli.Hooks;
 using Approvals.Cli.Mcp;
 using Approvals.Cli.Output;
@@ -27,7 +28,7 @@ internal sealed class CommandLine(
         var isEarlier = false;
         try
         {
-            var parsed = Parse(Commands(session), args);
+            var parsed = Parse(Commands(session), args is ["help", .. var topic] ? [.. topic, "--help"] : args);
             // Only a line that means nothing today can have earlier words, because any word can also be the value of an option.
             if (parsed.Errors.Count > 0)
             {
@@ -70,39 +71,28 @@ internal sealed class CommandLine(
     /// <summary>All commands, in the order in which the help lists them.</summary>
     public static RootCommand Commands(Session session)
     {
-        var root = new RootCommand("Create approval requests, wait for decisions, and vote from the command line.")
-        {
-            RequestCommand.Build(session),
-            WaitCommand.Build(session),
-            ShowCommand.Build(session),
-            ListCommands.Pending(session),
-            ListCommands.History(session),
-            StatisticsCommand.Build(session),
-            WatchCommand.Build(session),
-            VoteCommands.Approve(session),
-            VoteCommands.Reject(session),
-            AllowancesCommand.Build(session),
-            DelegateCommand.Build(session),
-            CancelCommand.Build(session),
-            RedeemCommand.Build(session),
-            WorkflowCommand.Build(session),
-            ReceiptCommands.Build(session),
-            AuditCommands.Build(session),
-            PolicyCommands.Build(session),
-            KeyCommands.Build(session),
-            AgentCommands.Build(session),
-            PersonCommands.Build(session),
-            TemplateCommand.Build(session),
-            WebhookCommands.Build(session),
-            GitHubCommands.Build(session),
-            ClusterCommands.Build(session),
-            HostCommands.Database(session),
-            HostCommands.Rebuild(session),
-            HostCommands.Doctor(session),
-            McpCommand.Build(session),
-            HookCommand.Build(session),
-            CompletionCommand.Build(session),
-        };
+        CommandGroup[] groups =
+        [
+            new("Setup commands", [LoginCommands.Login(session), LoginCommands.Logout(session), LoginCommands.WhoAmI(session), VersionCommand.Build(session), CompletionCommand.Build(session)]),
+            new("Requester commands", [RequestCommand.Build(session), WaitCommand.Build(session), CancelCommand.Build(session), RedeemCommand.Build(session), WorkflowCommand.Build(session)]),
+            new("Approver commands",
+            [
+                ListCommands.Pending(session), ShowCommand.Build(session), WatchCommand.Build(session), VoteCommands.Approve(session), VoteCommands.Reject(session),
+                DelegateCommand.Build(session), AllowancesCommand.Build(session),
+            ]),
+            new("Audit commands", [ListCommands.History(session), StatisticsCommand.Build(session), ReceiptCommands.Build(session), AuditCommands.Build(session)]),
+            new("AI agent commands", [McpCommand.Build(session), HookCommand.Build(session), AgentCommands.Build(session)]),
+            new("Operator commands",
+            [
+                PolicyCommands.Build(session), KeyCommands.Build(session), PersonCommands.Build(session), TemplateCommand.Build(session), WebhookCommands.Build(session),
+                GitHubCommands.Build(session), ClusterCommands.Build(session),
+            ]),
+            new("Server commands", [HostCommands.Doctor(session), HostCommands.Database(session), HostCommands.Rebuild(session)]),
+        ];
+        var root = new RootCommand("Create approval requests, wait for decisions, and vote from the command line.");
+        foreach (var command in groups.SelectMany(group => group.Commands))
+            root.Subcommands.Add(command);
+        root.Options.OfType<HelpOption>().Single().Action = new GroupedHelp(groups);
         foreach (var option in session.Options)
             root.Options.Add(option);
         return root;
@@ -119,11 +109,11 @@ internal sealed class CommandLine(
         }
 
         // A word that is not understood leads to further errors, which say nothing more.
-        var messages = parsed.UnmatchedTokens.Count > 0 ? [$"Unrecognized command or argument '{parsed.UnmatchedTokens[0]}'."] : parsed.Errors.Select(fault => ErrorText.OnOneLine(fault.Message)).Distinct();
+        var messages = parsed.UnmatchedTokens is [var unknown, ..]
+            ? [$"Unrecognized command or argument '{unknown}'.{Suggestions.For(unknown, parsed.CommandResult)}"]
+            : parsed.Errors.Select(fault => ErrorText.OnOneLine(fault.Message)).Distinct();
         foreach (var message in messages)
-            error.WriteLine($"{message} See '{PathOf(parsed.CommandResult)} --help'.");
+            error.WriteLine($"{message} See '{CommandPath.Of(parsed.CommandResult)} --help'.");
         return ExitCodes.Usage;
     }
-
-    private static string PathOf(CommandResult result) => result.Parent is CommandResult parent ? $"{PathOf(parent)} {result.Command.Name}" : "approvals";
 }

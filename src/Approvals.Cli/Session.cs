@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Net.Http.Headers;
+using Approvals.Cli.Login;
 using Approvals.Cli.Output;
 using Approvals.Cli.Service;
 using Approvals.Client;
@@ -16,11 +17,11 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     /// <summary>With the delays of the client about a minute, in which a service restarts.</summary>
     private const int PatientAttempts = 14;
 
-    private readonly Option<string?> url = new("--url") { Description = $"The server URL. Default: APPROVALS_URL, or {DefaultAddress}.", HelpName = "URL", Recursive = true };
+    private readonly Option<string?> url = new("--url") { Description = $"The server URL. Default: APPROVALS_URL, the saved login, or {DefaultAddress}.", HelpName = "URL", Recursive = true };
 
     private readonly Option<string?> token = new("--token")
     {
-        Description = "An API key or JWT. Default: APPROVALS_TOKEN. Prefer the variable, because other users on the machine can see arguments.",
+        Description = "An API key or JWT. Default: APPROVALS_TOKEN, or the saved login. Avoid this option where other users on the machine can see arguments.",
         HelpName = "TOKEN",
         Recursive = true,
     };
@@ -50,6 +51,9 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     /// <summary>Whether JSON has line breaks and spaces. A terminal always gets them.</summary>
     public bool IndentsJson { get; set; }
 
+    /// <summary>The file of the saved login; null if the user has no home directory.</summary>
+    public string? LoginPath => SavedLogin.PathIn(Environment);
+
     public string? Environment(string name) => environment(name) is { Length: > 0 } value ? value : null;
 
     public bool IsJson(ParseResult parsed) => parsed.GetValue(format) == "json";
@@ -62,8 +66,12 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     public ApprovalsClient PatientClient(ParseResult parsed) => new(
         Connect(parsed, new OutageNotice(terminal) { InnerHandler = lastAnswer.Record(handler()) }), new ApprovalsClientOptions { MaxAttempts = PatientAttempts });
 
+    /// <param name="bearer">A token to use instead of the configured one.</param>
     /// <exception cref="UsageException">The address or the token cannot be used.</exception>
-    public ServiceApi Api(ParseResult parsed) => new(Connect(parsed, lastAnswer.Record(handler())));
+    public ServiceApi Api(ParseResult parsed, string? bearer = null) => new(Connect(parsed, lastAnswer.Record(handler()), bearer));
+
+    /// <summary>The token in <c>--token</c> or the environment.</summary>
+    public string? GivenToken(ParseResult parsed) => parsed.GetValue(token) ?? Environment("APPROVALS_TOKEN");
 
     /// <summary>Reads a text from any address. The request carries no token, because the address may belong to another service.</summary>
     public async Task<string> TextAsync(Uri address, CancellationToken cancellationToken)
@@ -104,17 +112,18 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
 
     private void PrintJson(string json) => terminal.Output.WriteLine(IndentsJson || terminal.IsOutputTerminal ? JsonText.Indent(json) : json);
 
-    private HttpClient Connect(ParseResult parsed, HttpMessageHandler through)
+    private HttpClient Connect(ParseResult parsed, HttpMessageHandler through, string? given = null)
     {
         var http = new HttpClient(through, disposeHandler: true) { BaseAddress = AddressOf(parsed) };
-        if (TokenOf(parsed) is { } bearer)
+        if (Checked(given ?? GivenToken(parsed) ?? SavedTokenFor(http.BaseAddress)) is { } bearer)
             http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", bearer);
         return http;
     }
 
-    private Uri AddressOf(ParseResult parsed)
+    /// <exception cref="UsageException">The address cannot be used.</exception>
+    public Uri AddressOf(ParseResult parsed)
     {
-        var root = parsed.GetValue(url) ?? Environment("APPROVALS_URL") ?? DefaultAddress;
+        var root = parsed.GetValue(url) ?? Environment("APPROVALS_URL") ?? SavedLogin.Read(LoginPath)?.Url ?? DefaultAddress;
         if (!Uri.TryCreate(root.TrimEnd('/') + "/", UriKind.Absolute, out var address) || address.Scheme is not ("http" or "https"))
             throw new UsageException($"'{root}' is not a valid http or https URL. Check --url or APPROVALS_URL.");
         // They are never sent, but would stand in every link that is printed.
@@ -123,9 +132,12 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
         return Address = address;
     }
 
-    private string? TokenOf(ParseResult parsed)
+    /// <summary>The saved token is sent only to the server that it was saved for.</summary>
+    private string? SavedTokenFor(Uri address) => SavedLogin.Read(LoginPath) is { } login && login.Url == address.AbsoluteUri ? login.Token : null;
+
+    private static string? Checked(string? text)
     {
-        var bearer = (parsed.GetValue(token) ?? Environment("APPROVALS_TOKEN"))?.Trim();
+        var bearer = text?.Trim();
         return bearer is null || bearer.All(character => character is > ' ' and <= '~')
             ? bearer
             : throw new UsageException("The token contains spaces or non-ASCII characters. Check --token or APPROVALS_TOKEN.");

@@ -20,6 +20,7 @@ public sealed class ApprovalsClient
     private readonly Repeater repeater;
     private readonly DecisionWaits waits;
     private readonly Func<EventStream> newStream;
+    private readonly HttpClient http;
 
     /// <summary>Creates a client with connections of its own.</summary>
     /// <param name="address">The root of the service, such as <c>https://approvals.example.com</c>.</param>
@@ -43,7 +44,11 @@ public sealed class ApprovalsClient
         repeater = new Repeater(exchange, options);
         waits = new DecisionWaits(http, exchange, options);
         newStream = () => new EventStream(http, exchange, options);
+        this.http = http;
     }
+
+    /// <summary>The page of an approval, without any user name or password in the address.</summary>
+    internal string PageOf(Guid id) => new Uri(http.BaseAddress!, $"approvals/{id:D}").GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped);
 
     /// <summary>
     /// Creates a request. Repeated with the same key and the same body, the call returns the approval that the first call created. When that approval has

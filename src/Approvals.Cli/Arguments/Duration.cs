@@ -1,14 +1,17 @@
 using System.CommandLine;
 using System.Globalization;
+using System.Text.RegularExpressions;
 
 namespace Approvals.Cli.Arguments;
 
-/// <summary>Reads durations as the configuration of the service does: <c>250ms</c>, <c>30s</c>, <c>5m</c>, <c>1h</c>, <c>7d</c>, <c>00:30:00</c>.</summary>
-internal static class Duration
+/// <summary>Reads durations as the configuration of the service does: <c>250ms</c>, <c>30s</c>, <c>5m</c>, <c>1h30m</c>, <c>7d</c>, <c>00:30:00</c>.</summary>
+internal static partial class Duration
 {
     public const string Never = "never";
 
-    private const string Examples = "such as 30s, 5m, 1h or 7d";
+    private const string Examples = "such as 30s, 5m, 1h30m or 7d";
+
+    private const long LongestMs = 3650 * TimeSpan.MillisecondsPerDay;
 
     public static Option<TimeSpan?> Option(string name, string description) => new(name)
     {
@@ -29,26 +32,39 @@ internal static class Duration
         error = $"'{text}' is not a valid duration. Use a value {Examples}.";
         if (text.Contains(':', StringComparison.Ordinal))
             return TimeSpan.TryParseExact(text, "c", CultureInfo.InvariantCulture, out var clock) && clock >= TimeSpan.Zero ? clock : null;
-        var digits = text.AsSpan().TrimEnd("abcdefghijklmnopqrstuvwxyz");
-        if (!decimal.TryParse(digits, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var count))
+        var parts = Part().Matches(text);
+        if (parts.Count == 0 || parts.Sum(part => part.Length) != text.Length)
             return null;
-        var unit = text[digits.Length..] switch
+        var milliseconds = 0m;
+        foreach (Match part in parts)
         {
-            "" or "ms" => TimeSpan.FromMilliseconds(1),
-            "s" => TimeSpan.FromSeconds(1),
-            "m" => TimeSpan.FromMinutes(1),
-            "h" => TimeSpan.FromHours(1),
-            "d" => TimeSpan.FromDays(1),
-            _ => TimeSpan.Zero,
-        };
-        // A bare number is in milliseconds everywhere else, which nobody means who writes --timeout 30.
-        if (digits.Length == text.Length && count is > 0 and < 1000)
-        {
-            error = $"'{text}' is missing a unit. Use {text}s, {text}m or {text}h.";
-            return null;
+            var unit = part.Groups["unit"].Value;
+            if (!decimal.TryParse(part.Groups["count"].ValueSpan, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var count)
+                || count > LongestMs || MillisecondsOf(unit) is not { } factor || (unit.Length == 0 && parts.Count > 1))
+                return null;
+            // A bare number is in milliseconds everywhere else, which nobody means who writes --timeout 30.
+            if (unit.Length == 0 && count is > 0 and < 1000)
+            {
+                error = $"'{text}' is missing a unit. Use {text}s, {text}m or {text}h.";
+                return null;
+            }
+
+            milliseconds += count * factor;
         }
 
-        var milliseconds = count * (decimal)unit.TotalMilliseconds;
-        return unit > TimeSpan.Zero && milliseconds <= (decimal)TimeSpan.FromDays(3650).TotalMilliseconds ? TimeSpan.FromMilliseconds((double)milliseconds) : null;
+        return milliseconds <= LongestMs ? TimeSpan.FromMilliseconds((double)milliseconds) : null;
     }
+
+    private static long? MillisecondsOf(string unit) => unit switch
+    {
+        "" or "ms" => 1,
+        "s" => TimeSpan.MillisecondsPerSecond,
+        "m" => TimeSpan.MillisecondsPerMinute,
+        "h" => TimeSpan.MillisecondsPerHour,
+        "d" => TimeSpan.MillisecondsPerDay,
+        _ => null,
+    };
+
+    [GeneratedRegex("(?<count>[0-9.]+)(?<unit>[a-z]*)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex Part();
 }

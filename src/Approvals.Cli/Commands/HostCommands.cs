@@ -36,8 +36,9 @@ internal static partial class HostCommands
     /// <exception cref="UsageException">It is not known where the assembly of the service is.</exception>
     private static async Task<int> RunAsync(Session session, IReadOnlyList<string> arguments, CancellationToken cancellationToken)
     {
-        var host = session.Environment(Variable)
-            ?? throw new UsageException($"'approvals {arguments[0]}' needs access to the server's settings and database. Run it on the server, with {Variable} set to the path of Approvals.Host.dll or approvals-server.");
+        var host = session.Environment(Variable) ?? FindOnPath(session)
+            ?? throw new UsageException(
+                $"'approvals {arguments[0]}' needs access to the server's settings and database. Run it on the server, with approvals-server on the PATH or {Variable} set to the path of Approvals.Host.dll or approvals-server.");
         if (!File.Exists(host))
             throw new UsageException($"{Variable} is set to '{host}', which does not exist.");
         // The program needs no .NET on the machine where it brings its own.
@@ -48,6 +49,12 @@ internal static partial class HostCommands
         await process.WaitForExitAsync(CancellationToken.None);
         return process.ExitCode;
     }
+
+    /// <summary>Relative entries are skipped, so that a file in the current directory is never run by accident.</summary>
+    private static string? FindOnPath(Session session) => (session.Environment("PATH") ?? "").Split(Path.PathSeparator).Where(Path.IsPathFullyQualified)
+        .Select(directory => Path.Combine(directory, OperatingSystem.IsWindows() ? "approvals-server.exe" : "approvals-server"))
+        .FirstOrDefault(path => File.Exists(path)
+            && (OperatingSystem.IsWindows() || (File.GetUnixFileMode(path) & (UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute)) != UnixFileMode.None));
 
     private static void Terminate(Process process)
     {

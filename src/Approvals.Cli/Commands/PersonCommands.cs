@@ -8,15 +8,41 @@ using Spectre.Console;
 
 namespace Approvals.Cli.Commands;
 
-/// <summary><c>approvals person</c>: the sessions of one person, and what the service knows about the person; for operators.</summary>
+/// <summary><c>approvals person</c>: invitations, sessions and personal data, for operators.</summary>
 internal static class PersonCommands
 {
-    public static Command Build(Session session) => new("person", "Sign a person out, or export or erase their data. Requires the operator role.") { SignOut(session), Export(session), Erase(session) };
+    public static Command Build(Session session) =>
+        new("person", "Invite a person, sign them out, or export or erase their data. Requires the operator role.") { Invite(session), SignOut(session), Export(session), Erase(session) };
 
     private static Argument<string> Name() => new("NAME") { Description = "The user name, with or without the user: prefix." };
 
     private static string PathOf(string name, string call, string? cursor) =>
         new Query($"api/people/{Uri.EscapeDataString(name)}/{call}").Add("cursor", cursor).ToString();
+
+    private static Command Invite(Session session)
+    {
+        var name = Name();
+        var roles = new Option<string[]>("--role")
+        {
+            Description = "A role to grant: requester, approver, auditor or operator. Can be repeated. Default: the roles of an existing account, or requester and approver.",
+            HelpName = "ROLE",
+        };
+        var groups = new Option<string[]>("--group") { Description = "A group to add the person to. Can be repeated. Default: the groups of an existing account.", HelpName = "NAME" };
+        var command = new Command("invite", "Print a one-time link that sets the password of a new or existing local account.") { name, roles, groups };
+        command.SetAction(async (parsed, cancellationToken) =>
+        {
+            var body = new InvitationBody(parsed.GetValue(name)!, ListOf(roles), ListOf(groups));
+            var link = await session.Api(parsed).PostAsync("api/invitations", body, AnswerJson.Default.InvitationBody, AnswerJson.Default.InvitationLink, cancellationToken);
+            session.Print(parsed, link.Url);
+            session.Terminal.Tell($"Send this link to {body.Name}. It works once and expires at {Format.Time(link.ExpiresAt)}.");
+            return ExitCodes.Ok;
+
+            string[]? ListOf(Option<string[]> option) => parsed.GetResult(option) is null
+                ? null
+                : [.. parsed.GetValue(option)!.SelectMany(value => value.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))];
+        });
+        return command;
+    }
 
     private static Command SignOut(Session session)
     {

@@ -5,6 +5,7 @@ using Approvals.Cli.Output;
 using Approvals.Cli.Service;
 using Approvals.Client.Workflows;
 using Spectre.Console;
+using YamlDotNet.Core;
 
 namespace Approvals.Cli.Commands;
 
@@ -17,7 +18,7 @@ internal static class WorkflowCommand
 
     private static Command Run(Session session)
     {
-        var file = new Argument<string>("FILE") { Description = "The workflow definition, as JSON. Use - to read standard input." };
+        var file = new Argument<string>("FILE") { Description = "The workflow definition, as JSON or YAML. Use - to read standard input." };
         var commands = Pairs.Option("--command", "The shell command for a job type, such as build='make all'. Can be repeated.");
         var journal = new Option<string?>("--journal")
         {
@@ -51,17 +52,29 @@ internal static class WorkflowCommand
         return command;
     }
 
-    private static Workflow Read(string json, string source)
+    private static Workflow Read(string text, string source)
     {
         try
         {
-            return Workflow.Parse(json);
+            return Workflow.Parse(IsYaml(text, source) ? YamlToJson.Convert(text) : text);
+        }
+        catch (YamlException fault)
+        {
+            throw new UsageException($"{source} is not valid YAML: line {fault.Start.Line}: {fault.Message}");
         }
         catch (JsonException fault)
         {
             throw new UsageException($"{source} is not a valid workflow: {ErrorText.Of(fault)}");
         }
     }
+
+    /// <summary>Without a known file extension, as on standard input, a line that starts with <c>jobs:</c> marks YAML.</summary>
+    private static bool IsYaml(string text, string source) => Path.GetExtension(source).ToLowerInvariant() switch
+    {
+        ".json" or ".jsonc" => false,
+        ".yaml" or ".yml" => true,
+        _ => text.Split('\n').Any(line => line.StartsWith("jobs:", StringComparison.Ordinal)),
+    };
 
     private static async Task<WorkflowResult> ExecuteAsync(WorkflowOrchestrator orchestrator, Workflow workflow, string? runId, CancellationToken cancellationToken)
     {

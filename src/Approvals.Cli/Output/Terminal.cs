@@ -38,6 +38,8 @@ internal sealed partial class Terminal
 
     public bool IsOutputTerminal => results.Profile.Out.IsTerminal;
 
+    private bool CanAsk => ReferenceEquals(input, Console.In) && !Console.IsInputRedirected && messages.Profile.Out.IsTerminal;
+
     /// <summary>Whether the program that read standard output has ended, as <c>head</c> does. A write does not tell, because the runtime hides that it failed.</summary>
     public bool HasLostReader()
     {
@@ -80,10 +82,21 @@ internal sealed partial class Terminal
     /// <summary>Asks the person at the terminal for a text. Returns null when there is nobody to ask.</summary>
     public async Task<string?> AskAsync(string question, CancellationToken cancellationToken)
     {
-        if (!ReferenceEquals(input, Console.In) || Console.IsInputRedirected || !messages.Profile.Out.IsTerminal)
+        if (!CanAsk)
             return null;
         Error.Write(question + " ");
         return await Task.Run(input.ReadLine, cancellationToken).WaitAsync(cancellationToken);
+    }
+
+    /// <summary>Like <see cref="AskAsync"/>, but the answer is not shown.</summary>
+    public async Task<string?> AskSecretAsync(string question, CancellationToken cancellationToken)
+    {
+        if (!CanAsk)
+            return null;
+        Error.Write(question + " ");
+        var secret = await Task.Run(ReadHiddenLine, cancellationToken).WaitAsync(cancellationToken);
+        Error.WriteLine();
+        return secret;
     }
 
     /// <summary>Reads the text that an argument names: a file, or standard input for <c>-</c>.</summary>
@@ -125,6 +138,21 @@ internal sealed partial class Terminal
         ConsoleOf(text, isPlain: true).Write(view);
         foreach (var line in text.ToString().TrimEnd('\n').Split('\n'))
             writer.WriteLine(line.TrimEnd());
+    }
+
+    /// <summary>Spectre.Console refuses to prompt on a terminal without colors, so the keys are read here.</summary>
+    private static string ReadHiddenLine()
+    {
+        var line = new StringBuilder();
+        while (Console.ReadKey(intercept: true) is { Key: not ConsoleKey.Enter } key)
+        {
+            if (key.Key == ConsoleKey.Backspace)
+                line.Length = Math.Max(0, line.Length - 1);
+            else if (!char.IsControl(key.KeyChar))
+                line.Append(key.KeyChar);
+        }
+
+        return line.ToString();
     }
 
     private static FileStream OpenFile(string path)

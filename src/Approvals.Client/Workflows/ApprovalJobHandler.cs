@@ -42,7 +42,8 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
             var approval = await CreateAsync(request, run, cancellationToken).ConfigureAwait(false);
             if (approval.Status != ApprovalStatus.Pending)
                 return approval;
-            run.Report($"approval {approval.Id} is waiting for {string.Join(", ", approval.Progress?.WaitingOn ?? [])}");
+            var approvers = approval.Progress?.WaitingOn is { Count: > 0 } names ? string.Join(", ", names) : "any approver";
+            run.Report($"approval {approval.Id} is waiting for {approvers}: {client.PageOf(approval.Id)}");
             try
             {
                 return await client.WaitForDecisionAsync(approval.Id, cancellationToken).ConfigureAwait(false);

@@ -1,3 +1,5 @@
+using System.Buffers;
+using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
@@ -16,12 +18,31 @@ public sealed partial record Workflow(string Id, IReadOnlyList<Job> Jobs)
     /// Reads a workflow from <c>{"id", "jobs": [{"id", "type", "dependencies": [], "config": {}}]}</c>. Fields that are wrong are not refused here:
     /// <see cref="WorkflowOrchestrator.Validate"/> returns them together with everything else that is wrong.
     /// </summary>
-    /// <param name="json">The text.</param>
+    /// <param name="json">The text. It may have comments and trailing commas.</param>
     /// <exception cref="JsonException">The text is not JSON, or an object has the same field twice.</exception>
     public static Workflow Parse(string json)
     {
-        using var document = JsonDocument.Parse(json, new JsonDocumentOptions { AllowDuplicateProperties = false });
-        return WorkflowReader.Read(document.RootElement.Clone());
+        JsonElement root;
+        try
+        {
+            root = JsonElement.Parse(json, new JsonDocumentOptions { AllowDuplicateProperties = false });
+        }
+        catch (JsonException)
+        {
+            root = WithoutComments(json);
+        }
+
+        return WorkflowReader.Read(root);
+    }
+
+    /// <summary>An element keeps its original text, so it is written again for the handlers, which read strict JSON.</summary>
+    private static JsonElement WithoutComments(string json)
+    {
+        var lenient = JsonElement.Parse(json, new JsonDocumentOptions { AllowDuplicateProperties = false, CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true });
+        var strict = new ArrayBufferWriter<byte>();
+        using (var writer = new Utf8JsonWriter(strict, new JsonWriterOptions { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping }))
+            lenient.WriteTo(writer);
+        return JsonElement.Parse(strict.WrittenSpan);
     }
 
     /// <summary>What is wrong with the ids and the dependencies.</summary>

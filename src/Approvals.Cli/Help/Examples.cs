@@ -1,0 +1,41 @@
+namespace Approvals.Cli.Help;
+
+/// <summary>The examples in the help. A test parses each of them.</summary>
+internal static class Examples
+{
+    private const string Id = "0199aaaa-0000-7000-8000-000000000001";
+
+    private const string Login = "approvals login --url https://approvals.example.com";
+    private const string Request = "approvals request --title \"Deploy 4711\" --approver group:ops --timeout 1h30m --wait";
+    private const string List = "approvals list --mine";
+    private const string Approve = $"approvals approve {Id} --comment \"Looks good.\"";
+
+    public static IReadOnlyList<string> All { get; } =
+    [
+        Login,
+        "approvals login --url https://approvals.example.com --with-token < key.txt",
+        "approvals whoami -o json",
+        Request,
+        "approvals request --title \"Migrate orders\" --policy database --context sql=@migration.sql --wait",
+        $"approvals wait {Id} --wait-for 10m",
+        $"approvals show {Id}",
+        $"approvals cancel {Id} --reason \"Replaced by build 4712.\"",
+        List,
+        "approvals list --tag team=payments -o json",
+        "approvals history --status rejected --from 7d",
+        Approve,
+        $"approvals reject {Id} --reason \"Tests are failing.\"",
+        "approvals workflow run deployment.yaml --command \"deploy=./deploy.sh\" --journal run-4711.jsonl",
+        "approvals receipt verify receipt.jws --jwks jwks.json",
+        "approvals policy apply policies/ --check",
+        "approvals policy show production-deploy -o json",
+        "approvals key create ci --role requester --expires 90d",
+        "approvals person invite bob@example.com --role approver --group ops",
+        "approvals cluster status",
+        "approvals completion bash",
+    ];
+
+    /// <param name="path">A command, such as <c>approvals key</c>. The examples of its subcommands are included.</param>
+    public static IReadOnlyList<string> For(string path) =>
+        path == "approvals" ? [Login, Request, List, Approve] : [.. All.Where(example => (example + " ").StartsWith(path + " ", StringComparison.Ordinal))];
+}

@@ -1,0 +1,58 @@
+using System.CommandLine;
+using System.CommandLine.Help;
+using System.CommandLine.Invocation;
+
+namespace Approvals.Cli.Help;
+
+/// <summary>Lists the top-level commands in groups, and adds examples and exit codes to the standard help of each command.</summary>
+internal sealed class GroupedHelp(IReadOnlyList<CommandGroup> groups) : SynchronousCommandLineAction
+{
+    private const string Codes = """
+        Exit codes:
+          0   success; a command that waits exits 0 only if the request was approved
+          1   error, such as an unreachable server or a refused call
+          2   invalid arguments
+          10  rejected
+          11  rejected by a timeout
+          12  cancelled
+          13  still pending
+          14  approved, but the approval has expired
+        """;
+
+    private static readonly string[] ReportDecisions = ["approvals request", "approvals wait", "approvals workflow run"];
+
+    public override bool ClearsParseErrors => true;
+
+    public override int Invoke(ParseResult parseResult)
+    {
+        var (output, command) = (parseResult.InvocationConfiguration.Output, parseResult.CommandResult.Command);
+        var path = CommandPath.Of(parseResult.CommandResult);
+        if (command is RootCommand)
+            WriteOverview(command, output);
+        else
+            new HelpAction().Invoke(parseResult);
+        if (Examples.For(path) is { Count: > 0 } examples)
+            output.WriteLine($"Examples:\n{string.Concat(examples.Select(example => $"  {example}\n"))}");
+        if (command is RootCommand || ReportDecisions.Contains(path))
+            output.WriteLine(Codes);
+        return ExitCodes.Ok;
+    }
+
+    private void WriteOverview(Command root, TextWriter output)
+    {
+        output.WriteLine($"{root.Description}\n\nUsage:\n  approvals <command> [options]\n  approvals <command> --help\n");
+        foreach (var group in groups)
+            WriteTable(group.Title, group.Commands.Select(command => (command.Name, command.Description)), output);
+        WriteTable("Options", root.Options.Select(option => (option.HelpName is null ? option.Name : $"{option.Name} <{option.HelpName}>", option.Description)), output);
+    }
+
+    /// <summary>Shows the first sentence of each description. The help of a command has the rest.</summary>
+    private static void WriteTable(string title, IEnumerable<(string Name, string? Description)> rows, TextWriter output)
+    {
+        var width = Math.Max(10, rows.Max(row => row.Name.Length));
+        output.WriteLine(title + ":");
+        foreach (var (name, description) in rows)
+            output.WriteLine($"  {name.PadRight(width)}  {description?.Split(". ")[0].TrimEnd('.')}");
+        output.WriteLine();
+    }
+}

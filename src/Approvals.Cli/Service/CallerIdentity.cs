@@ -1,0 +1,3 @@
+namespace Approvals.Cli.Service;
+
+internal sealed record CallerIdentity(string Principal, IReadOnlyList<string> Roles, IReadOnlyList<string> Groups);

@@ -1,0 +1,3 @@
+namespace Approvals.Cli.Service;
+
+internal sealed record InvitationBody(string Name, IReadOnlyList<string>? Roles, IReadOnlyList<string>? Groups);
