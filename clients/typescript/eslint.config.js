@@ -13,5 +13,5 @@ export default defineConfig(
     languageOptions: { parserOptions: { projectService: true } },
     rules: { "@typescript-eslint/no-unused-vars": ["error", { ignoreRestSiblings: true }] },
   },
-  { files: ["tests/**", "eslint.config.js"], languageOptions: { globals: Object.fromEntries(globals.map((name) => [name, "readonly"])) } },
+  { files: ["tests/**", "scripts/**", "eslint.config.js"], languageOptions: { globals: Object.fromEntries(globals.map((name) => [name, "readonly"])) } },
 );

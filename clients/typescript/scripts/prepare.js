@@ -1,0 +1,10 @@
+// Builds dist/ when npm installs this package from a folder. npm does not install the dev dependencies of such a folder, so this script does that first.
+import { execSync } from "node:child_process";
+import { existsSync } from "node:fs";
+
+// npm passes the options of the outer command, such as --global or --prefix, as variables. They must not apply to this folder.
+const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_config_(global|location|prefix|local_prefix|omit|save.*)$/i.test(name)));
+const run = (command) => execSync(command, { env, stdio: "inherit" });
+
+if (!existsSync("node_modules/typescript")) run("npm ci --include=dev --ignore-scripts");
+run("npm run build");
