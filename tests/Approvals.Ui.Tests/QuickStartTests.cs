@@ -1,0 +1,119 @@
+using System.Diagnostics;
+using System.Text.RegularExpressions;
+using Approvals.Testing;
+using Approvals.Ui.Tests.Support;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace Approvals.Ui.Tests;
+
+/// <summary>Follows the quick start of the README on a new server without settings, and checks the layout and accessibility of each page on the way.</summary>
+[Collection(OnAnotherSite.Name)]
+public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
+{
+    private const string Password = "walnut ferry lantern";
+
+    private readonly DirectoryInfo home = Directory.CreateTempSubdirectory("approvals-quick-start-");
+    private readonly List<string> faults = [];
+
+    public void Dispose() => home.Delete(recursive: true);
+
+    [Fact]
+    [Trait("Gate", "CI")]
+    public async Task Teammate_approves_a_request_from_the_CLI_after_eight_steps()
+    {
+        // 1. Start the server.
+        await using var server = await Node.StartAsync(home.FullName, ("ASPNETCORE_ENVIRONMENT", "Production"), ("Auth__Jwt__SigningKey", ""));
+        await Eventually.Async(() => server.Output.Contains("/invite/", StringComparison.Ordinal));
+        await using var first = await site.Browser.NewContextAsync();
+        await using var second = await site.Browser.NewContextAsync();
+        var (ann, bob) = (await first.NewPageAsync(), await second.NewPageAsync());
+
+        // 2. Open the setup link.
+        await ann.GotoAsync(Regex.Match(server.Output, @"http://\S+/invite/\w+", RegexOptions.None, TimeSpan.FromMinutes(1)).Value);
+        await CheckAsync(ann, "setup");
+        await ann.Locator("#name").FillAsync("ann@example.com");
+        await ann.Locator("#password").FillAsync(Password);
+        await ClickAsync(ann, "Create account");
+        await Expect(ann.Locator("[data-checklist]")).ToBeVisibleAsync();
+        await CheckAsync(ann, "checklist");
+
+        // 3. Invite a teammate.
+        await ann.GetByRole(AriaRole.Link, new() { Name = "Invite a person" }).ClickAsync();
+        await ann.Locator("#invite-name").FillAsync("bob@example.com");
+        await CheckAsync(ann, "invite");
+        await ClickAsync(ann, "Create invitation link");
+        var link = await ann.Locator("#new-link").InnerTextAsync();
+        await CheckAsync(ann, "account");
+
+        // 4. The teammate opens the link.
+        await bob.GotoAsync(link);
+        await CheckAsync(bob, "invitation");
+        await bob.Locator("#password").FillAsync(Password);
+        await ClickAsync(bob, "Create account");
+
+        // 5. Create an API key.
+        await ann.GotoAsync(server.Url);
+        await ann.GetByRole(AriaRole.Link, new() { Name = "Create a key" }).ClickAsync();
+        await ann.Locator("input[name=name]").FillAsync("ci");
+        await ClickAsync(ann, "Create key");
+        var key = await ann.Locator("#new-key").InnerTextAsync();
+
+        // 6. Log in with the CLI.
+        (await RunAsync(key, "login", "--url", server.Url)).ShouldBe(0);
+
+        // 7. Request approval.
+        var waiting = RunAsync("", "request", "--title", "Deploy 4711", "--wait");
+
+        // 8. The teammate approves.
+        await bob.Locator(".card", new() { HasText = "Deploy 4711" }).ClickAsync();
+        await ClickAsync(bob, "Approve");
+        await ClickAsync(bob, "Confirm");
+        (await waiting).ShouldBe(0);
+
+        foreach (var (name, path) in ((string, string)[])[("people", "/people"), ("password", "/settings/password"), ("used-link", new Uri(link).AbsolutePath)])
+        {
+            await ann.GotoAsync(server.Url + path);
+            await CheckAsync(ann, name);
+        }
+
+        await second.ClearCookiesAsync();
+        await bob.GotoAsync(server.Url);
+        await CheckAsync(bob, "sign-in");
+        await bob.Locator("#name").FillAsync("bob@example.com");
+        await bob.Locator("#password").FillAsync(Password);
+        await ClickAsync(bob, "Sign in");
+        await Expect(bob).ToHaveURLAsync(server.Url + "/");
+        faults.ShouldBeEmpty();
+    }
+
+    private static Task ClickAsync(IPage page, string button) => page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
+
+    /// <summary>Saves screenshots too, if <c>APPROVALS_SCREENSHOTS</c> names a directory.</summary>
+    private async Task CheckAsync(IPage page, string name)
+    {
+        await page.WaitForLoadStateAsync();
+        foreach (var (width, theme) in ((int, ColorScheme)[])[(390, ColorScheme.Dark), (390, ColorScheme.Light), (1280, ColorScheme.Dark), (1280, ColorScheme.Light)])
+        {
+            await page.SetViewportSizeAsync(width, 800);
+            await page.EmulateMediaAsync(new() { ColorScheme = theme, ReducedMotion = ReducedMotion.Reduce });
+            faults.AddRange((await page.ViolationsAsync()).Select(violation => $"{name}, {width}, {theme}: {violation}"));
+            if (await page.EvaluateAsync<bool>("document.documentElement.scrollWidth > innerWidth"))
+                faults.Add($"{name} is wider than {width} pixels");
+            if (Environment.GetEnvironmentVariable("APPROVALS_SCREENSHOTS") is { } directory)
+                await page.ScreenshotAsync(new() { Path = Path.Combine(directory, $"{name}-{width}-{theme}.png"), FullPage = true });
+        }
+    }
+
+    private async Task<int> RunAsync(string input, params string[] arguments)
+    {
+        var root = new DirectoryInfo(AppContext.BaseDirectory);
+        var cli = Path.Combine(root.FullName, $"../../../../../src/Approvals.Cli/bin/{root.Parent!.Name}/{root.Name}/approvals.dll");
+        var start = new ProcessStartInfo("dotnet", [cli, .. arguments]) { UseShellExecute = false, RedirectStandardInput = true, Environment = { ["XDG_CONFIG_HOME"] = home.FullName } };
+        using var process = Process.Start(start)!;
+        await process.StandardInput.WriteLineAsync(input);
+        process.StandardInput.Close();
+        await process.WaitForExitAsync();
+        return process.ExitCode;
+    }
+}
