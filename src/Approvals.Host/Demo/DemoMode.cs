@@ -36,8 +36,7 @@ public sealed class DemoMode : IDisposable
         {
             await DemoCommand.RunAsync([DemoCommand.Verb, "--url", url], settings.Auth.Jwt, TimeProvider.System, Console.Out, Console.Error);
             await Console.Out.WriteLineAsync($"\nOpen {url}/sign-in on this machine and sign in as one of these users. No password is needed.\n");
-            foreach (var person in DemoScript.Load().People.Where(person => person.Roles.Contains("approver")))
-                await Console.Out.WriteLineAsync($"  {person.Name,-22} roles: {string.Join(", ", person.Roles),-30} groups: {string.Join(", ", person.Groups)}");
+            await Console.Out.WriteLineAsync(DemoCommand.DescribeApprovers());
             await Console.Out.WriteLineAsync("\nPress Ctrl+C to stop the demo and delete its data.");
         }
         catch (Exception fault) when (fault is HttpRequestException or InvalidOperationException or TimeoutException or OperationCanceledException)

@@ -116,6 +116,12 @@ public sealed class ServerCommandLineTests : IDisposable
         }
     }
 
+    [Theory]
+    [InlineData("xoxb-1", "xoxb-1", "starts with xapp-")]
+    [InlineData("xapp-1", "", "Channels:Slack:BotToken is missing")]
+    public void Socket_Mode_needs_both_Slack_tokens(string appToken, string botToken, string message) =>
+        Should.Throw<ConfigurationException>(() => Settings.Read(("Channels:Slack:AppToken", appToken), ("Channels:Slack:BotToken", botToken))).Message.ShouldContain(message);
+
     private static async Task<(int Code, string Output, string Errors)> RunAsync(string line, Func<ServiceSettings> settings)
     {
         var (output, errors) = (new StringWriter(), new StringWriter());
