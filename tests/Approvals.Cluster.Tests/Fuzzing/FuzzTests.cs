@@ -37,6 +37,9 @@ public sealed class FuzzTests(ITestOutputHelper output)
             ("RateLimits__PermitsPerMinute", "10000000"),
             // Logs the reason of each 503.
             ("Serilog__MinimumLevel__Override__Approvals.Host.Api.Errors.ProblemMiddleware", "Warning"));
+        await Eventually.Async(() => node.Output.Contains("setup link", StringComparison.Ordinal));
+        var startup = node.Output.Trim();
+        startup.ShouldNotContain("\n", customMessage: "the start prints only the setup link");
         var known = new ExistingIds();
         await PrepareAsync(node, known);
         var routes = Route.Read((await Everybody.GetAsync(node.Client, "/openapi/v1.json")).Body!.Value);
@@ -58,7 +61,7 @@ public sealed class FuzzTests(ITestOutputHelper output)
             output.WriteLine(node.Output);
         breaches.ShouldBeEmpty();
         node.IsRunning.ShouldBeTrue();
-        node.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Where(line => !line.Contains("\"Level\":\"Warning\"", StringComparison.Ordinal))
+        node.Output[startup.Length..].Split('\n', StringSplitOptions.RemoveEmptyEntries).Where(line => !line.Contains("\"Level\":\"Warning\"", StringComparison.Ordinal))
             .ShouldBeEmpty("an error was logged");
         statuses.GetValueOrDefault(400).ShouldBeGreaterThan(rounds / 20);
         statuses.Where(pair => pair.Key is >= 200 and < 300).Sum(pair => pair.Value).ShouldBeGreaterThan(rounds / 20, "requests that all bounce off the first check prove little");

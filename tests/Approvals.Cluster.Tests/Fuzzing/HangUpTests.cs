@@ -19,7 +19,9 @@ public sealed class HangUpTests
             // On a busy machine the start warns that it was slow.
             ("Serilog__MinimumLevel__Override__Approvals.Host.Operations.WarmUp", "Error"), ("Logging__SlowRequest", "1h"),
             // Any file will do. Without one the start itself logs a warning.
-            ("DataProtection__KeyFile", typeof(HangUpTests).Assembly.Location));
+            ("DataProtection__KeyFile", typeof(HangUpTests).Assembly.Location),
+            // Otherwise the start prints the setup link.
+            ("Auth__Local__Enabled", "false"));
         for (var i = 0; i < 20; i++)
         {
             await HangUpAsync(node.Port, "POST /api/approvals", "application/json");
