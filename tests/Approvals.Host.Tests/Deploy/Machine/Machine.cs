@@ -26,7 +26,7 @@ internal sealed class Machine : IAsyncDisposable
         {
             var boot = machine.Start("unshare", "--mount", Repository.PathOf("tests/Approvals.Host.Tests/Deploy/Machine/machine.sh"), machine.directory);
             machine.id = await boot.StandardOutput.ReadLineAsync() ?? throw new InvalidOperationException("The machine does not start: " + await boot.StandardError.ReadToEndAsync());
-            await Eventually.Async(async () => (await machine.RunAsync("systemctl start basic.target", TimeSpan.FromSeconds(10))).ExitCode == 0, because: "systemd did not start");
+            await Eventually.Async(async () => (await machine.RunAsync("systemctl start basic.target", Eventually.DefaultDeadline)).ExitCode == 0, because: "systemd did not start");
             return machine;
         }
         catch (Exception)
