@@ -130,6 +130,9 @@ internal sealed partial class Terminal
         if (console.Profile.Out.IsTerminal)
         {
             console.Write(view);
+            // Tables end their last line, but plain text does not.
+            if (view is Text)
+                console.WriteLine();
             return;
         }
 
