@@ -15,7 +15,7 @@ public sealed class AdminGuideTests : IDisposable
     {
         Accept(Lines("sign-in", "Okta")).Auth.Oidc.ShouldNotBeNull();
         Accept(Lines("email")).Channels.Email.IsConfigured.ShouldBeTrue();
-        Accept(Lines("slack")).Channels.Slack.IsConfigured.ShouldBeTrue();
+        Accept(Lines("slack")).Channels.Slack.TakesDecisions.ShouldBeTrue();
         Accept(Lines("webhooks")).Channels.Webhook.Endpoints.Keys.ShouldBe(["deployments"]);
     }
 
@@ -63,6 +63,7 @@ public sealed class AdminGuideTests : IDisposable
         foreach (var secret in new[] { "oidc-secret", "slack-token", "slack-signing-secret", "smtp-password", "webhook-secret", "protection-key", "scim-token" })
             command.Write(secret, "whsec_c2VjcmV0LXNlY3JldC1zZWNyZXQtc2VjcmV0");
         command.Write("admin-key", "ak_" + new string('0', 48));
+        command.Write("slack-app-token", "xapp-1-token");
         command.Write("teams-url", "https://teams.example.com/workflow");
         command.Write("discord-url", "https://discord.example.com/api/webhooks/1/token");
         return Settings.Read([.. lines.Select(line => line.Replace("/etc/approvals", command.Directory, StringComparison.Ordinal).Split('=', 2))
