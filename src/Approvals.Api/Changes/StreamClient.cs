@@ -24,6 +24,7 @@ public sealed class StreamClient
     private readonly HashSet<string> inbox;
 
     private Dictionary<(Guid, string?), StreamMessage> waiting = [];
+    private long position;
     private bool isReset;
     private bool isSlow;
     private bool hasDecision;
@@ -77,6 +78,18 @@ public sealed class StreamClient
         }
     }
 
+    /// <summary>Adds the messages and their position in one step, so that a subscriber that is already awake cannot take them without it.</summary>
+    /// <param name="upTo">The position up to which the subscriber now has all events, or 0 if that is unknown.</param>
+    public void Put(IEnumerable<StreamMessage> messages, long upTo)
+    {
+        lock (gate)
+        {
+            foreach (var message in messages)
+                Put(message);
+            position = Math.Max(position, upTo);
+        }
+    }
+
     public void Wake()
     {
         Filled.Raise();
@@ -93,6 +106,7 @@ public sealed class StreamClient
         lock (gate)
         {
             waiting = [];
+            position = 0;
             isReset = true;
         }
     }
@@ -102,8 +116,9 @@ public sealed class StreamClient
         lock (gate)
         {
             // Messages about approvals come last, because the last message carries the position and only these messages belong to a position.
-            var taken = new Waiting([.. waiting.Values.OrderBy(message => message.Id != Guid.Empty)], isReset, isSlow);
+            var taken = new Waiting([.. waiting.Values.OrderBy(message => message.Id != Guid.Empty)], isReset, isSlow) { Position = position };
             waiting = [];
+            position = 0;
             isReset = false;
             hasDecision = false;
             Decided.Clear();

@@ -83,7 +83,7 @@ public sealed class StreamHub : IEventSubscriber, IDisposable
         }
 
         var known = client.Caller.ReadsEverything || page.Rows.Count == 0 ? NoAudiences : await AudiencesAsync(page.Rows, cancellationToken);
-        await PutAsync(page.Rows, known, _ => [client], cancellationToken);
+        await PutAsync(page.Rows, known, _ => [client], upTo: 0, cancellationToken);
         client.Wake();
     }
 
@@ -93,7 +93,7 @@ public sealed class StreamHub : IEventSubscriber, IDisposable
         try
         {
             var known = news.Count > 0 && index.NeedsAudience ? await AudiencesAsync(news, cancellationToken) : NoAudiences;
-            notified = await PutAsync(news, known, index.FindByAudience, cancellationToken);
+            notified = await PutAsync(news, known, index.FindByAudience, position, cancellationToken);
         }
         catch (Exception fault) when (!cancellationToken.IsCancellationRequested)
         {
@@ -121,9 +121,11 @@ public sealed class StreamHub : IEventSubscriber, IDisposable
     /// <summary>Gives each event to those of the candidates who may see its approval.</summary>
     /// <returns>Those who have something to send.</returns>
     private async Task<HashSet<StreamClient>> PutAsync(
-        IReadOnlyList<EventNotification> rows, IReadOnlyDictionary<Guid, Audience> known, Func<Audience?, IEnumerable<StreamClient>> candidates, CancellationToken cancellationToken)
+        IReadOnlyList<EventNotification> rows, IReadOnlyDictionary<Guid, Audience> known, Func<Audience?, IEnumerable<StreamClient>> candidates, long upTo,
+        CancellationToken cancellationToken)
     {
         var notified = new HashSet<StreamClient>();
+        var messages = new List<(StreamClient Client, StreamMessage Message)>();
         var unsure = new List<(StreamClient Client, EventNotification Row)>();
         foreach (var row in rows)
         {
@@ -154,11 +156,13 @@ public sealed class StreamHub : IEventSubscriber, IDisposable
             }
         }
 
+        foreach (var own in messages.GroupBy(one => one.Client, one => one.Message))
+            own.Key.Put(own, upTo);
         return notified;
 
         void Put(StreamClient client, EventNotification row)
         {
-            client.Put(new StreamMessage(row.Type, row.Id, row.Version));
+            messages.Add((client, new StreamMessage(row.Type, row.Id, row.Version)));
             notified.Add(client);
         }
     }

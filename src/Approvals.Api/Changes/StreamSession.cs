@@ -71,6 +71,7 @@ public sealed class StreamSession(StreamHub hub, DrainState drain, TimeProvider 
             // The position is read before the messages are taken. So all events up to it are among these messages, or were taken before.
             var reached = Math.Max(joined, hub.Position);
             var waiting = client.Take();
+            reached = Math.Max(reached, waiting.Position);
             if (waiting.IsSlow)
                 return;
             if (waiting.IsReset)

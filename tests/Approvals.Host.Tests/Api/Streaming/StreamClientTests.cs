@@ -24,6 +24,16 @@ public sealed class StreamClientTests
     }
 
     [Fact]
+    public void Messages_are_taken_with_their_position_unless_there_was_a_reset()
+    {
+        client.Put([new StreamMessage("requested", id, 1)], upTo: 7);
+        client.Take().Position.ShouldBe(7);
+        client.Put([new StreamMessage("decided", id, 3)], upTo: 9);
+        client.Reset();
+        client.Take().Position.ShouldBe(0, "the journal may have become shorter");
+    }
+
+    [Fact]
     public void Notification_message_is_not_merged_with_a_change_of_the_approval()
     {
         client.Put(new StreamMessage("decided", id, 3));
