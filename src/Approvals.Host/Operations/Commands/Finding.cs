@@ -1,0 +1,11 @@
+namespace Approvals.Host.Operations.Commands;
+
+/// <param name="Remedy">What an operator can do; null if nothing has to be done.</param>
+internal sealed record Finding(Severity Severity, string Part, string Text, string? Remedy)
+{
+    public static Finding Ok(string part, string text) => new(Severity.Ok, part, text, null);
+
+    public static Finding Notice(string part, string text, string? remedy = null) => new(Severity.Notice, part, text, remedy);
+
+    public static Finding Wrong(string part, string text, string remedy) => new(Severity.Wrong, part, text, remedy);
+}

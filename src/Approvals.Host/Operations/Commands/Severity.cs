@@ -1,0 +1,8 @@
+namespace Approvals.Host.Operations.Commands;
+
+internal enum Severity
+{
+    Ok,
+    Notice,
+    Wrong,
+}
