@@ -61,6 +61,7 @@ public static class StorageServices
             // A factory, because only maintenance commands register the row reader, and the server validates its constructor dependencies at startup.
             .AddSingleton<IChainReader>(provider => ActivatorUtilities.CreateInstance<ChainReader>(provider))
             .AddSingleton<IAuditRootStore, AuditRootStore>()
+            .AddSingleton<IAuditFrontierStore, AuditFrontierStore>()
             .AddSingleton<IJournalExport, JournalExport>()
             .AddSingleton<IEventLog, EventLog>()
             .AddSingleton<IDueTimerSource, DueTimerSource>()

@@ -11,18 +11,18 @@ namespace Approvals.Application.Audit;
 /// there, with the hashes of the rows that it adds.
 /// </summary>
 public sealed class AuditRootKeeper(
-    IAuditRootStore store, ReceiptKeys keys, IShards shards, AuditOptions options, Readiness readiness, BackgroundLoop loop, TimeProvider time, ILogger<AuditRootKeeper> log)
-    : BackgroundService
+    IAuditRootStore store, IAuditFrontierStore frontiers, ReceiptKeys keys, IShards shards, AuditOptions options, Readiness readiness, BackgroundLoop loop, TimeProvider time,
+    ILogger<AuditRootKeeper> log) : BackgroundService
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
 
-    /// <summary>Long, because an attempt reads the whole journal, and that of ten million approvals is larger than the memory of most servers.</summary>
+    /// <summary>Long, because an attempt without a stored frontier reads the whole journal, and that of ten million approvals is larger than the memory of most servers.</summary>
     private static readonly TimeSpan AttemptTimeout = TimeSpan.FromHours(12);
 
     /// <summary>How long an attempt waits for the transactions of the server, because other applications may have forgotten theirs.</summary>
     private static readonly TimeSpan SettlingTimeout = TimeSpan.FromHours(1);
 
-    /// <summary>Long, because each attempt reads the whole journal, and may have filled a disk.</summary>
+    /// <summary>Long, because each attempt may read the whole journal, and may have filled a disk.</summary>
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromHours(1);
 
     private int written;
@@ -70,21 +70,23 @@ public sealed class AuditRootKeeper(
         using var settling = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         settling.CancelAfter(SettlingTimeout);
         var position = await store.SettledPositionAsync(settling.Token);
-        var roots = await store.ComputeAsync(before is null ? [position] : [before.Position, position], _ => { }, cancellationToken);
+        var stored = newest is null ? null : await frontiers.FindAsync(newest, cancellationToken);
+        var (frontier, matchesPrevious) = await new AuditRootCalculator(frontiers).ComputeAsync(before, stored, position, cancellationToken);
         // An error, because nothing but a change of the database from outside leads here.
-        if (newest is not null && (before is null || roots[before.Position] != (before.Approvals, before.Root)))
+        if (newest is not null && !matchesPrevious)
             log.LogError("The audit log does not match audit root {Number}. Run 'audit verify' with the exported roots", newest.Number);
-        var (approvals, root) = roots[position];
         var next = new AuditRoot
         {
             Number = (newest?.Number ?? 0) + 1,
             At = now,
             Position = position,
-            Approvals = approvals,
-            Root = root,
+            Approvals = frontier.Leaves,
+            Root = frontier.ComputeRoot(),
             Previous = newest is null ? null : SignedRoots.DigestOf(newest.Text),
         };
-        await store.AddAsync(SignedRoots.Sign(next, signer), cancellationToken);
+        var signed = SignedRoots.Sign(next, signer);
+        await store.AddAsync(signed, cancellationToken);
+        await frontiers.SaveAsync(signed, frontier, cancellationToken);
     }
 
     /// <summary>Writes the roots that are not in the directory.</summary>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Approvals.Application.Audit;
 using Approvals.Domain.Audit;
 
@@ -6,19 +5,6 @@ namespace Approvals.Storage.Audit;
 
 internal sealed class AuditRootStore(SqlDatabase database, TimeProvider time) : IAuditRootStore
 {
-    /// <summary>The sum keeps the index of positions out: with old statistics it looks short, and would be read from its start for each approval.</summary>
-    private const string RowsSql = "FROM approval_audit_log l WHERE l.approval_id = first.approval_id AND l.position + 0 <= @last";
-
-    /// <summary>The positions and hashes of the rows of each approval, in a subquery, because with old statistics PostgreSQL would join the whole journal.</summary>
-    private readonly string hashesSql = $"""
-        SELECT first.position, {database.Dialect.Either(
-            postgres: $"ARRAY(SELECT l.position || ' ' || l.hash {RowsSql} ORDER BY l.position)",
-            sqlite: $"(SELECT json_group_array(l.position || ' ' || l.hash ORDER BY l.position) {RowsSql})")}
-        FROM approval_audit_log first
-        WHERE first.version = 1 AND first.position > @after AND first.position <= @last
-        ORDER BY first.position LIMIT @PageSize
-        """;
-
     public int PageSize { get; init; } = 10_000;
 
     public Task<IReadOnlyList<SignedRoot>> AllAsync(CancellationToken cancellationToken) => database.Background.QueryAsync(
@@ -44,24 +30,19 @@ internal sealed class AuditRootStore(SqlDatabase database, TimeProvider time) : 
         return position;
     }
 
-    /// <remarks>
-    /// Reads in pages, because PostgreSQL keeps every row that was deleted since the oldest running statement began, and reads of the queues would pass over
-    /// more and more of them. Up to a settled position no row appears and no hash changes, so the pages fit together.
-    /// </remarks>
     public async Task<IReadOnlyDictionary<long, (int Approvals, string Root)>> ComputeAsync(
         IReadOnlyCollection<long> positions, Action<long> progress, CancellationToken cancellationToken)
     {
-        var (roots, after, last, count) = (new MerkleRoots(positions), long.MinValue, positions.DefaultIfEmpty().Max(), 0L);
-        while (true)
+        var (roots, last, count) = (new MerkleRoots(positions), positions.DefaultIfEmpty().Max(), 0L);
+        await new AuditFrontierStore(database) { PageSize = PageSize }.ReadLeavesAsync(long.MinValue, last, last, Add, cancellationToken);
+        progress(count);
+        return roots.Complete();
+
+        void Add(IReadOnlyList<(long Position, string Text)> leaf)
         {
-            var approvals = await database.Unlimited.QueryAsync(
-                hashesSql, new { after, last, PageSize }, row => (First: row.GetInt64(0), Rows: row.Texts(1)), cancellationToken);
-            foreach (var approval in approvals)
-                roots.Add([.. approval.Rows.Select(RowOf)]);
-            progress(count += approvals.Count);
-            if (approvals.Count < PageSize)
-                return roots.Complete();
-            after = approvals[^1].First;
+            roots.Add(leaf);
+            if (++count % PageSize == 0)
+                progress(count);
         }
     }
 
@@ -78,12 +59,5 @@ internal sealed class AuditRootStore(SqlDatabase database, TimeProvider time) : 
                 return;
             after = rows[^1].Position;
         }
-    }
-
-    /// <param name="text">A position and a hash, with a space between them.</param>
-    private static (long Position, string Hash) RowOf(string text)
-    {
-        var parts = text.Split(' ');
-        return (long.Parse(parts[0], CultureInfo.InvariantCulture), parts[1]);
     }
 }

@@ -1,5 +1,6 @@
 using Approvals.Application.Audit;
 using Approvals.Application.Changes;
+using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
@@ -62,6 +63,46 @@ public abstract class EventLogContract : JournalContract
             roots[position].ShouldBe((5, RootOf(approvals)));
             roots[newest].ShouldBe((5, RootOf([approvals[0], vote.After, .. approvals[2..]])));
         }
+    }
+
+    [Fact]
+    public async Task Changed_approvals_and_a_range_of_leaves_are_found_by_their_first_positions()
+    {
+        var approvals = new List<(Approval Approval, long First)>();
+        for (var i = 0; i < 5; i++)
+            approvals.Add((await CreatedAsync(), await EventLog.NewestAsync(default)));
+        var votes = new List<JournalEntry>();
+        foreach (var index in new[] { 3, 1, 2 })
+        {
+            votes.Add(CommandSteps.Next(approvals[index].Approval, await NowAsync(), Some.Approve(Some.Ann)));
+            (await AppendAsync(votes[^1])).ShouldBeTrue();
+        }
+
+        var (store, newest) = (new AuditFrontierStore(Services.GetRequiredService<SqlDatabase>()) { PageSize = 2 }, await EventLog.NewestAsync(default));
+        var (changed, leaves) = (new List<long>(), new List<string>());
+        await store.ReadChangedAsync(approvals[3].First, newest, changed.Add, default);
+        await store.ReadLeavesAsync(approvals[0].First, approvals[3].First, newest, leaf => leaves.Add(leaf[^1].Text), default);
+        changed.Distinct().ShouldBe([approvals[3].First, approvals[1].First, approvals[2].First]);
+        leaves.ShouldBe([votes[1].After.HeadHash, votes[2].After.HeadHash, votes[0].After.HeadHash]);
+    }
+
+    [Fact]
+    public async Task Only_the_newest_stored_root_keeps_its_frontier()
+    {
+        var (roots, frontiers) = (Services.GetRequiredService<IAuditRootStore>(), Services.GetRequiredService<IAuditFrontierStore>());
+        var (first, second, lost) = (new SignedRoot(1, "first"), new SignedRoot(2, "second"), new SignedRoot(2, "signed by another node"));
+        var frontier = new MerkleFrontier([new MerkleBlock(7, 3, HashChain.Genesis)]);
+        foreach (var root in new[] { first, second })
+        {
+            await roots.AddAsync(root, default);
+            await frontiers.SaveAsync(root, frontier, default);
+        }
+
+        await frontiers.SaveAsync(lost, MerkleFrontier.Empty, default);
+        (await frontiers.FindAsync(first, default)).ShouldBeNull();
+        (await frontiers.FindAsync(second, default)).ShouldNotBeNull().Blocks.ShouldBe(frontier.Blocks);
+        await frontiers.SaveAsync(second, new MerkleFrontier([new MerkleBlock(7, 3, "not a hash")]), default);
+        (await frontiers.FindAsync(second, default)).ShouldBeNull();
     }
 
     private static string RootOf(IEnumerable<Approval> approvals)

@@ -58,7 +58,7 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
             INSERT INTO token_keys VALUES (1, 'k', '{}', 'p', 6);
             INSERT INTO policy_changes VALUES ('deploy', 1, 1, 'put', 12, '{}', '{}', '0', 'h');
             INSERT INTO data_protection_keys VALUES ('f', '<key/>', 7);
-            INSERT INTO audit_roots VALUES (1, 's');
+            INSERT INTO audit_roots VALUES (1, 's', '[]');
             INSERT INTO ended_sessions VALUES ('0199aaaa-0001-7000-8000-000000000004', 8);
             INSERT INTO signed_out_people VALUES ('d', 9, 'scope');
             INSERT INTO session_renewals VALUES ('0199aaaa-0001-7000-8000-000000000005', '0199aaaa-0001-7000-8000-000000000006', 10, 'a');

@@ -1,0 +1,2 @@
+-- Loses nothing.
+ALTER TABLE audit_roots DROP COLUMN frontier;
