@@ -7,7 +7,18 @@ namespace Approvals.Storage;
 /// <param name="Event">One of the notifications of this event. They differ only in the recipient.</param>
 internal readonly record struct OutboxRow(Notification Event, IReadOnlyList<string> Recipients)
 {
-    public static IEnumerable<OutboxRow> Of(JournalEntry entry) =>
-        entry.Notifications.GroupBy(notification => notification.Version)
-            .Select(same => new OutboxRow(same.First(), [.. same.Select(notification => notification.Recipient).Where(recipient => recipient != Notification.Nobody)]));
+    public static List<OutboxRow> Of(JournalEntry entry)
+    {
+        var (rows, recipients) = (new List<OutboxRow>(1), (List<string>?)null);
+        // The notifications are in the order of their events.
+        foreach (var notification in entry.Notifications)
+        {
+            if (recipients is null || rows[^1].Event.Version != notification.Version)
+                rows.Add(new OutboxRow(notification, recipients = []));
+            if (notification.Recipient != Notification.Nobody)
+                recipients.Add(notification.Recipient);
+        }
+
+        return rows;
+    }
 }

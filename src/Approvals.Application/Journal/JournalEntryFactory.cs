@@ -19,7 +19,7 @@ public static class JournalEntryFactory
     /// <param name="validUntil">From this time on the commands must not have an effect; null if there is no such time.</param>
     public static JournalEntry Create(Guid id, Approval? before, IReadOnlyList<DecisionResult> results, IdempotencyKey? createKey, DateTimeOffset? validUntil = null)
     {
-        var events = results.SelectMany(result => result.Events).ToList();
+        var events = results is [var only] ? only.Events : [.. results.SelectMany(result => result.Events)];
         var rows = HashChain.Seal(before?.HeadHash ?? "", events, Salt);
         var after = results[^1].After!;
         if (rows.Count > 0)
@@ -38,7 +38,7 @@ public static class JournalEntryFactory
             Votes = VoteRow.Of(events),
             Timers = timers.SequenceEqual(ScheduledTimer.Of(before)) ? null : timers,
             Allowances = allowances.SequenceEqual(AllowanceRow.Of(before)) ? null : allowances,
-            Notifications = NotificationRules.ForCommit(before, events),
+            Notifications = NotificationRules.ForCommit(before, events, after),
             CreateKey = createKey,
             ErasedVersions = [.. events.Select(recorded => recorded.Event).OfType<ApprovalEvent.Erased>().SelectMany(erased => erased.Versions)],
         };

@@ -23,6 +23,10 @@ public static class EventTypes
         ("erased", typeof(ApprovalEvent.Erased), DomainJson.Compact.Erased),
     ];
 
+    private static readonly Dictionary<Type, string> NamesByType = All.ToDictionary(entry => entry.Type, entry => entry.Name);
+
+    private static readonly Dictionary<string, JsonTypeInfo> JsonByName = All.ToDictionary(entry => entry.Name, entry => entry.Json, StringComparer.Ordinal);
+
     /// <summary>All names.</summary>
     public static IEnumerable<string> Names => All.Select(entry => entry.Name);
 
@@ -30,10 +34,10 @@ public static class EventTypes
     public static string NameOf(ApprovalEvent recorded) => NameOf(recorded.GetType());
 
     /// <summary>The name of an event type.</summary>
-    public static string NameOf(Type type) => Array.Find(All, entry => entry.Type == type).Name;
+    public static string NameOf(Type type) => NamesByType.GetValueOrDefault(type)!;
 
     /// <summary>How an event with this name is read and written.</summary>
     /// <exception cref="FormatException">The name is unknown.</exception>
-    public static JsonTypeInfo JsonOf(string name) => Array.Find(All, entry => entry.Name == name).Json
+    public static JsonTypeInfo JsonOf(string name) => JsonByName.GetValueOrDefault(name)
         ?? throw new FormatException($"The audit log contains an event of unknown type '{name}'.");
 }

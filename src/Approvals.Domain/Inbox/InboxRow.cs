@@ -18,8 +18,13 @@ public sealed record InboxRow(string Principal, bool Open, DateTimeOffset? Deadl
     public static IReadOnlyList<InboxRow> Of(Approval approval)
     {
         var deadline = (approval as Approval.Pending)?.Deadline;
-        HashSet<string> open = [.. OpenFor(approval)];
-        return [.. Visible(approval).Select(name => new InboxRow(name, open.Contains(name), deadline))];
+        var open = approval is Approval.Pending ? OpenFor(approval).ToHashSet(StringComparer.Ordinal) : null;
+        var rows = new List<InboxRow>();
+        foreach (var reader in Visibility.Readers(approval))
+            rows.Add(new InboxRow(reader.Text, open?.Contains(reader.Text) == true, deadline));
+        if (approval.Request.Stages.Any(stage => stage.Rules.Any(rule => rule.IsAnyone)))
+            rows.Add(new InboxRow(Anyone, open?.Contains(Anyone) == true, deadline));
+        return rows;
     }
 
     /// <summary>True if a vote of this principal counts in the open stage.</summary>
@@ -34,8 +39,16 @@ public sealed record InboxRow(string Principal, bool Open, DateTimeOffset? Deadl
         if (earlier.SequenceEqual(later))
             return InboxChanges.None;
         var known = earlier.ToDictionary(row => row.Principal, StringComparer.Ordinal);
-        var rows = later.ToLookup(row => known.ContainsKey(row.Principal));
-        return new InboxChanges([.. rows[false]], [.. rows[true].Where(row => row != known[row.Principal])]);
+        List<InboxRow> added = [], changed = [];
+        foreach (var row in later)
+        {
+            if (!known.TryGetValue(row.Principal, out var old))
+                added.Add(row);
+            else if (old != row)
+                changed.Add(row);
+        }
+
+        return new InboxChanges(added, changed);
     }
 
     /// <summary>If a voting right was delegated several times, only the last delegate in the chain gets a row for it.</summary>
@@ -53,6 +66,8 @@ public sealed record InboxRow(string Principal, bool Open, DateTimeOffset? Deadl
 
         foreach (var principal in approval.Joined)
             yield return principal.Text;
+        if (approval.Delegations.Count == 0)
+            yield break;
         var chain = DelegationChain.Of(approval);
         foreach (var delegation in chain.Active)
         {
@@ -60,9 +75,4 @@ public sealed record InboxRow(string Principal, bool Open, DateTimeOffset? Deadl
                 yield return chain.HolderOf(delegation.From).Text;
         }
     }
-
-    /// <summary>Each principal once.</summary>
-    private static IEnumerable<string> Visible(Approval approval) =>
-        Visibility.Readers(approval).Select(principal => principal.Text)
-            .Concat(approval.Request.Stages.Any(stage => stage.Rules.Any(rule => rule.IsAnyone)) ? [Anyone] : []);
 }

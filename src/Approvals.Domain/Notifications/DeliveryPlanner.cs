@@ -129,9 +129,9 @@ public sealed class DeliveryPlanner(IRecipientDirectory directory)
         if (Notification.IsEndpoint(recipient))
             return [ChannelNames.Webhook];
         // A service has no address, so it reads its notifications from the API, unless a channel tells it the decision.
-        if (Principal.TryParse(recipient, out var principal) && principal.Kind == PrincipalKind.Service)
+        if (recipient.StartsWith("service:", StringComparison.OrdinalIgnoreCase) && Principal.TryParse(recipient, out _))
             return message.Event == NotificationKind.Decided ? [.. ChannelsOfProgram(recipient).DefaultIfEmpty(ChannelNames.InApp)] : [ChannelNames.InApp];
-        var asked = message.Channels.Where(channel => channel != ChannelNames.Webhook).ToList();
+        var asked = message.Channels.Contains(ChannelNames.Webhook) ? [.. message.Channels.Where(channel => channel != ChannelNames.Webhook)] : message.Channels;
         if (recipient == InboxRow.Anyone)
             return [.. asked.Where(channel => Reaches(channel, recipient)).DefaultIfEmpty(ChannelNames.InApp)];
         return message.Preferences.GetValueOrDefault(recipient)?.ChannelsFor(message.Event) ?? asked;
@@ -218,6 +218,8 @@ public sealed class DeliveryPlanner(IRecipientDirectory directory)
     private DeliveryPlan PlanWithUpdates(PlannedDeliveries planned)
     {
         var message = planned.Message;
+        if (message.Earlier.Count == 0)
+            return new DeliveryPlan(message, planned.Deliveries, [], []);
         // The destination may get a message about the event too. The update has another event, because it needs another id.
         var updates = new PlannedDeliveries(message with { Event = NotificationKind.Requested }, this);
         planned.Add(CorrectableIn(message).Where(earlier => NotificationRelevance.CanAskForVote(earlier.Event))

@@ -14,14 +14,15 @@ public static class NotificationRules
     /// messages.
     /// </summary>
     /// <param name="before">The state before the events; null for a new approval.</param>
-    public static IReadOnlyList<Notification> ForCommit(Approval? before, IReadOnlyList<RecordedEvent> events)
+    /// <param name="after">The state after the last event, if the caller has it already.</param>
+    public static IReadOnlyList<Notification> ForCommit(Approval? before, IReadOnlyList<RecordedEvent> events, Approval? after = null)
     {
         var notifications = new List<Notification>();
         var decides = events.Any(recorded => recorded.Event is ApprovalEvent.Decided);
         var state = before;
         foreach (var recorded in events)
         {
-            state = Evolver.Evolve(state, recorded);
+            state = recorded.Version == after?.Version ? after : Evolver.Evolve(state, recorded);
             if (!decides || recorded.Event is not ApprovalEvent.VoteCast)
                 notifications.AddRange(For(state, recorded, asksNobody: decides));
         }

@@ -19,36 +19,50 @@ public sealed record QuorumProgress(int Approved, int Required, IReadOnlyList<Pr
     public static QuorumProgress Of(Approval approval)
     {
         var rules = approval.OpenStage.Rules;
-        var votes = approval.Votes.Where(vote => vote.Verdict == Verdict.Approve && vote.Stage == approval.Stage).ToList();
-        var people = votes.Count == 0 ? [] : RulesOfEach(approval, votes);
+        var people = RulesOfEachApprover(approval);
         int[] places = [.. rules.Select(rule => rule.Min)];
         var filled = Assignment.Fill(people, places);
         var (approved, required) = (filled.Sum(), places.Sum());
         if (approval is not Approval.Pending || approved == required)
             return new QuorumProgress(approved, required, []);
         // A vote for a filled rule helps too if somebody who counts for that rule can then count for another one.
-        var missing = rules.Where((rule, i) => filled[i] < rule.Min || Assignment.Fill([.. people, [i]], places).Sum() > approved).ToList();
+        var missing = new List<Rule>(1);
+        for (var i = 0; i < rules.Count; i++)
+        {
+            if (filled[i] < rules[i].Min || Assignment.Fill([.. people, [i]], places).Sum() > approved)
+                missing.Add(rules[i]);
+        }
+
         return new QuorumProgress(approved, required, WaitingOnOf(approval, missing)) { IsWaitingOnAnyone = missing.Exists(rule => rule.IsAnyone) };
     }
 
-    private static List<IReadOnlyList<int>> RulesOfEach(Approval approval, List<Vote> votes)
+    private static List<IReadOnlyList<int>> RulesOfEachApprover(Approval approval)
     {
-        var matcher = new RuleMatcher(approval.OpenStage.Rules, approval.Joined);
-        return [.. votes.Select(vote => matcher.RulesOf(vote.Principals, Eligibility.CountsForOpenRules(approval, vote.By)))];
+        var (people, matcher) = (new List<IReadOnlyList<int>>(approval.Votes.Count), (RuleMatcher?)null);
+        foreach (var vote in approval.Votes)
+        {
+            if (vote.Verdict == Verdict.Approve && vote.Stage == approval.Stage)
+                people.Add((matcher ??= new(approval.OpenStage.Rules, approval.Joined)).RulesOf(vote.Principals, Eligibility.CountsForOpenRules(approval, vote.By)));
+        }
+
+        return people;
     }
 
     private static List<Principal> WaitingOnOf(Approval approval, List<Rule> missing)
     {
         var chain = DelegationChain.Of(approval);
-        var voted = approval.VotedNames();
+        // Those who have voted, and then also those who are already listed.
+        var settled = approval.VotedNames();
         var named = missing.SelectMany(rule => rule.IsAnyone ? rule.From : rule.From.Concat(approval.Joined)).ToList();
         // The delegate of a group's member has to be named beside the group, because the delegate need not belong to it.
-        var delegates = chain.Active.Where(delegation => delegation.Principals.Any(named.Contains)).Select(delegation => chain.HolderOf(delegation.From));
-        return [.. named
-            .Select(chain.HolderOf)
-            .Concat(delegates)
-            .Where(principal => !voted.Contains(principal))
-            .Where(principal => !approval.Request.KeepsFromDeciding(principal))
-            .Distinct()];
+        var delegators = chain.Active.Count == 0 ? [] : chain.Active.Where(delegation => delegation.Principals.Any(named.Contains)).Select(delegation => delegation.From);
+        var waitingOn = new List<Principal>(named.Count);
+        foreach (var principal in named.Concat(delegators))
+        {
+            if (chain.HolderOf(principal) is var holder && !approval.Request.KeepsFromDeciding(holder) && settled.Add(holder))
+                waitingOn.Add(holder);
+        }
+
+        return waitingOn;
     }
 }

@@ -5,25 +5,26 @@ namespace Approvals.Domain.Policy;
 /// <summary>Finds the rules that a person counts for, by principal. A principal that joined by escalation counts for all rules.</summary>
 internal sealed class RuleMatcher
 {
-    private readonly Dictionary<Principal, List<int>> rulesOf = [];
-    private readonly HashSet<Principal> joined;
-    private readonly List<int> open = [];
-    private readonly int[] all;
+    private static readonly int[] OnlyFirst = [0];
+
+    private readonly Dictionary<Principal, int[]> rulesOf = [];
+    private readonly HashSet<Principal>? joined;
+    private readonly int[] open = [];
+    private readonly int count;
 
     public RuleMatcher(IReadOnlyList<Rule> rules, IEnumerable<Principal> joined)
     {
-        this.joined = [.. joined];
-        all = [.. Enumerable.Range(0, rules.Count)];
+        (this.joined, count) = (joined.Any() ? [.. joined] : null, rules.Count);
         for (var rule = 0; rule < rules.Count; rule++)
         {
             if (rules[rule].IsAnyone)
-                open.Add(rule);
+                open = [.. open, rule];
+            // Most people count for one rule, so they share this array.
+            var only = rule == 0 ? OnlyFirst : [rule];
             foreach (var principal in rules[rule].From)
             {
-                if (!rulesOf.TryGetValue(principal, out var known))
-                    rulesOf[principal] = known = [];
-                if (known.Count == 0 || known[^1] != rule)
-                    known.Add(rule);
+                if (!rulesOf.TryAdd(principal, only) && rulesOf[principal] is var known && known[^1] != rule)
+                    rulesOf[principal] = [.. known, rule];
             }
         }
     }
@@ -32,9 +33,9 @@ internal sealed class RuleMatcher
     /// <param name="countsForOpenRules">False if the person does not count for rules that name nobody.</param>
     public IReadOnlyList<int> RulesOf(IReadOnlyList<Principal> holds, bool countsForOpenRules = true)
     {
-        if (joined.Count > 0 && holds.Any(joined.Contains))
-            return all;
-        if (open.Count == 0 && holds.Count == 1)
+        if (joined is not null && holds.Any(joined.Contains))
+            return [.. Enumerable.Range(0, count)];
+        if (open.Length == 0 && holds.Count == 1)
             return rulesOf.GetValueOrDefault(holds[0]) is { } known ? known : [];
         var found = new SortedSet<int>(countsForOpenRules ? open : []);
         foreach (var principal in holds)

@@ -13,11 +13,22 @@ public sealed record VoteRow(Principal Principal, VoteRowVerdict Verdict, DateTi
     /// The rows that the events of one commit change. Only the last one of each person is needed, because a vote may be cast and retracted in one
     /// commit.
     /// </summary>
-    public static IReadOnlyList<VoteRow> Of(IEnumerable<RecordedEvent> events) =>
-        [.. events.SelectMany(recorded => OtherStarters(recorded).Append(Row(recorded))).OfType<VoteRow>().GroupBy(row => row.Principal).Select(rows => rows.Last())];
+    public static IReadOnlyList<VoteRow> Of(IEnumerable<RecordedEvent> events)
+    {
+        var rows = new List<VoteRow>(1);
+        foreach (var recorded in events)
+        {
+            foreach (var row in OtherStarters(recorded))
+                rows.Add(row);
+            if (Row(recorded) is { } own)
+                rows.Add(own);
+        }
+
+        return rows.Count < 2 ? rows : [.. rows.GroupBy(row => row.Principal).Select(same => same.Last())];
+    }
 
     /// <summary>Hides the request from starters who would see it through a group. Names that the request lists get no row, so that stored approvals replay unchanged.</summary>
-    private static IEnumerable<VoteRow?> OtherStarters(RecordedEvent recorded) =>
+    private static IEnumerable<VoteRow> OtherStarters(RecordedEvent recorded) =>
         recorded.Event is ApprovalEvent.Requested { Request: { OtherStarters: { } names, AllowSelfApproval: false } request }
             ? names.Except(request.NamedInRules().Concat(request.Escalation.SelectMany(level => level.To))).Select(name => new VoteRow(name, VoteRowVerdict.Delegated, recorded.At))
             : [];

@@ -63,13 +63,14 @@ internal sealed class DatabaseBreaker : IDisposable
     public Task RecordAnswerAsync() => IsOpen ? CountAsync(Outcome.FromResult(true)) : Task.CompletedTask;
 
     /// <exception cref="JournalUnavailableException">The database did not answer, or the breaker did not let the call through.</exception>
-    public async Task<T> RunAsync<TState, T>(Func<TState, CancellationToken, Task<T>> call, TState argument, CancellationToken cancellationToken)
+    public Task<T> RunAsync<TState, T>(Func<TState, CancellationToken, Task<T>> call, TState argument, CancellationToken cancellationToken) =>
+        state.CircuitState == CircuitState.Closed ? RunCountedAsync(call, argument, cancellationToken) : RunIfLetThroughAsync(call, argument, cancellationToken);
+
+    private async Task<T> RunIfLetThroughAsync<TState, T>(Func<TState, CancellationToken, Task<T>> call, TState argument, CancellationToken cancellationToken)
     {
         try
         {
-            return state.CircuitState == CircuitState.Closed
-                ? await RunCountedAsync(call, argument, cancellationToken)
-                : await pipeline.ExecuteAsync(static (work, token) => new ValueTask<T>(work.call(work.argument, token)), (call, argument), cancellationToken);
+            return await pipeline.ExecuteAsync(static (work, token) => new ValueTask<T>(work.call(work.argument, token)), (call, argument), cancellationToken);
         }
         catch (BrokenCircuitException refused)
         {
