@@ -1,8 +1,8 @@
+using System.Diagnostics;
 using Approvals.Api.Decisions;
 using Approvals.Host.Configuration;
 using Approvals.Http.Authentication;
-using Serilog;
-using Serilog.AspNetCore;
+using Serilog.Core;
 using Serilog.Events;
 
 namespace Approvals.Host.Operations;
@@ -15,27 +15,44 @@ public static class RequestLog
 {
     public const string Template = "{Method} {Route} {Status} in {DurationMs} ms, caller {Caller}, approval {ApprovalId}, request {RequestId}";
 
-    public static void UseRequestLog(this WebApplication app) => app.UseSerilogRequestLogging(
-        log => Configure(log, app.Services.GetRequiredService<Serilog.ILogger>(), app.Services.GetRequiredService<LoggingOptions>()));
+    /// <summary>Operators set the level of these events by this name.</summary>
+    private const string Category = "Serilog.AspNetCore.RequestLoggingMiddleware";
 
-    public static void Configure(RequestLoggingOptions log, Serilog.ILogger logger, LoggingOptions options)
+    /// <summary>Serilog's own middleware is not used, because it collects properties for every request, although hardly any is logged.</summary>
+    public static void UseRequestLog(this WebApplication app)
     {
-        log.Logger = logger;
-        log.MessageTemplate = Template;
-        log.GetLevel = (context, elapsed, _) => LevelOf(context, TimeSpan.FromMilliseconds(elapsed), options);
-        log.GetMessageTemplateProperties = (context, _, elapsed, status) =>
-        [
-            Property("Method", context.Request.Method),
-            Property("Route", (context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText ?? "(none)"),
-            Property("Status", status),
-            Property("DurationMs", Math.Round(elapsed, 2)),
-            Property("Caller", context.GetCaller()?.Self.Text),
-            Property("ApprovalId", Guid.TryParse(context.Request.RouteValues["id"] as string, out var id) ? id : null),
-            Property("RequestId", context.TraceIdentifier),
-        ];
+        var logger = app.Services.GetRequiredService<Serilog.ILogger>().ForContext(Constants.SourceContextPropertyName, Category);
+        var options = app.Services.GetRequiredService<LoggingOptions>();
+        app.Use(async (context, next) =>
+        {
+            var (began, status) = (Stopwatch.GetTimestamp(), StatusCodes.Status500InternalServerError);
+            try
+            {
+                await next(context);
+                status = context.Response.StatusCode;
+            }
+            finally
+            {
+                var took = Stopwatch.GetElapsedTime(began);
+                if (LevelOf(context, took, options) is var level && logger.IsEnabled(level))
+                    logger.Write(level, Template, ValuesOf(context, took, status));
+            }
+        });
     }
 
-    private static LogEventLevel LevelOf(HttpContext context, TimeSpan took, LoggingOptions options) => context.Response.StatusCode switch
+    /// <summary>The values for <see cref="Template"/>.</summary>
+    public static object?[] ValuesOf(HttpContext context, TimeSpan took, int status) =>
+    [
+        context.Request.Method,
+        (context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText ?? "(none)",
+        status,
+        Math.Round(took.TotalMilliseconds, 2),
+        context.GetCaller()?.Self.Text,
+        Guid.TryParse(context.Request.RouteValues["id"] as string, out var id) ? id : null,
+        context.TraceIdentifier,
+    ];
+
+    public static LogEventLevel LevelOf(HttpContext context, TimeSpan took, LoggingOptions options) => context.Response.StatusCode switch
     {
         _ when context.Features.Get<WarmUpMark>() is not null => LogEventLevel.Debug,
         // A failed health check is a correct answer. Its cause is logged where it happens.
@@ -51,6 +68,4 @@ public static class RequestLog
         _ when took > options.SlowRequest && !context.Request.Query.ContainsKey("wait") => LogEventLevel.Information,
         _ => LogEventLevel.Debug,
     };
-
-    private static LogEventProperty Property(string name, object? value) => new(name, new ScalarValue(value));
 }

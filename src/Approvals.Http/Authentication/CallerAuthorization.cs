@@ -13,6 +13,8 @@ public sealed class CallerAuthorization : IAuthorizationMiddlewareResultHandler
     public static void AddTo(IServiceCollection services)
     {
         services.AddSingleton<IAuthorizationMiddlewareResultHandler, CallerAuthorization>();
+        // The framework would create it and its five dependencies for every request, although they have no state.
+        services.AddSingleton<IPolicyEvaluator, PolicyEvaluator>();
         services.AddAuthorization(options => options.DefaultPolicy = new AuthorizationPolicyBuilder().RequireAssertion(asked => asked.Resource is HttpContext context && context.GetCaller() is not null).Build());
     }
 

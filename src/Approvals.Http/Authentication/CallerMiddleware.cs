@@ -4,6 +4,7 @@ using Approvals.Application.Journal;
 using Approvals.Domain.Principals;
 using Approvals.Http.Authentication.Embedding;
 using Approvals.Http.Authentication.Sessions;
+using Approvals.Http.Authentication.Tokens;
 using Approvals.Http.Errors;
 using Approvals.Http.Requests;
 using Microsoft.AspNetCore.Authentication;
@@ -19,10 +20,18 @@ public sealed class CallerMiddleware(RequestDelegate next, CallerResolver caller
 {
     public async Task InvokeAsync(HttpContext context)
     {
+        var refusal = await (context.Features.Get<ValidatedToken>() is { } token ? AcceptAsync(context, token.Identity) : AuthenticateAsync(context));
+        await (refusal?.ExecuteAsync(context) ?? next(context));
+    }
+
+    private async ValueTask<Problem?> AuthenticateAsync(HttpContext context)
+    {
         // The framework stores only successful results. Asking again returns the same result, and does not check the credential a second time.
         var result = context.Features.Get<IAuthenticateResultFeature>()?.AuthenticateResult ?? await context.AuthenticateAsync();
-        var refusal = result.Failure is { } failure ? RefusalOf(context.Features.Get<UnreadSession>()?.Failure ?? failure, context.Request) : await AcceptAsync(context, result);
-        await (refusal?.ExecuteAsync(context) ?? next(context));
+        if (result.Failure is { } failure)
+            return RefusalOf(context.Features.Get<UnreadSession>()?.Failure ?? failure, context.Request);
+        var identity = result.Principal is IdentityPrincipal { Proven: var proven } ? proven : Session.IdentityOf(result.Principal, result.Properties);
+        return identity is null ? null : await AcceptAsync(context, identity);
     }
 
     /// <summary>Returns null for an invalid credential, with which the request continues without a caller.</summary>
@@ -33,12 +42,9 @@ public sealed class CallerMiddleware(RequestDelegate next, CallerResolver caller
         _ => null,
     };
 
-    /// <summary>Returns why the credential is not accepted for this request; null when it is, and when there is none.</summary>
-    private async ValueTask<Problem?> AcceptAsync(HttpContext context, AuthenticateResult result)
+    /// <summary>Returns why the credential is not accepted for this request; null when it is.</summary>
+    private async ValueTask<Problem?> AcceptAsync(HttpContext context, Identity identity)
     {
-        var identity = result.Principal is IdentityPrincipal { Proven: var proven } ? proven : Session.IdentityOf(result.Principal, result.Properties);
-        if (identity is null)
-            return null;
         Resolution resolution;
         try
         {

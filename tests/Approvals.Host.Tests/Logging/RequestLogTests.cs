@@ -7,7 +7,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Routing.Patterns;
 using Serilog;
-using Serilog.AspNetCore;
 using Serilog.Events;
 
 namespace Approvals.Host.Tests.Logging;
@@ -17,14 +16,9 @@ public sealed class RequestLogTests
     private static readonly TimeSpan Quick = TimeSpan.FromMilliseconds(12);
     private static readonly TimeSpan Slow = TimeSpan.FromSeconds(2);
 
-    private readonly RequestLoggingOptions log = new();
     private readonly DefaultHttpContext context = new();
 
-    public RequestLogTests()
-    {
-        RequestLog.Configure(log, new LoggerConfiguration().CreateLogger(), new LoggingOptions());
-        (context.Request.Method, context.Request.Path) = ("GET", "/api/approvals");
-    }
+    public RequestLogTests() => (context.Request.Method, context.Request.Path) = ("GET", "/api/approvals");
 
     [Theory]
     [InlineData(200, LogEventLevel.Debug)]
@@ -93,12 +87,13 @@ public sealed class RequestLogTests
         TextAfter(Quick, 404).ShouldStartWith("\"GET\" \"(none)\" 404 in 12 ms, caller null, approval null");
     }
 
-    private LogEventLevel LevelAfter(TimeSpan took) => log.GetLevel(context, took.TotalMilliseconds, null);
+    private LogEventLevel LevelAfter(TimeSpan took) => RequestLog.LevelOf(context, took, new LoggingOptions());
 
     private string TextAfter(TimeSpan took, int status)
     {
-        var properties = log.GetMessageTemplateProperties(context, context.Request.Path, took.TotalMilliseconds, status);
-        return new LogEvent(DateTimeOffset.UnixEpoch, LogEventLevel.Information, null, new Serilog.Parsing.MessageTemplateParser().Parse(log.MessageTemplate), properties)
+        using var logger = new LoggerConfiguration().CreateLogger();
+        logger.BindMessageTemplate(RequestLog.Template, RequestLog.ValuesOf(context, took, status), out _, out var properties).ShouldBeTrue();
+        return new LogEvent(DateTimeOffset.UnixEpoch, LogEventLevel.Information, null, new Serilog.Parsing.MessageTemplateParser().Parse(RequestLog.Template), properties)
             .RenderMessage(System.Globalization.CultureInfo.InvariantCulture);
     }
 }

@@ -21,12 +21,11 @@ public sealed class JwtEvents(
 
     private static readonly string[] Types = ["JWT", "at+jwt", "application/jwt", "application/at+jwt"];
 
-    /// <summary>Because the check of a signature costs more than the rest of the authentication.</summary>
-    private static readonly MemoryCacheEntryOptions ForAMinute = new() { AbsoluteExpirationRelativeToNow = TimeSpan.FromMinutes(1), Size = 1 };
+    private readonly ValidatedTokens validated = new(cache, time);
 
     public override async Task MessageReceived(MessageReceivedContext context)
     {
-        if (cache.TryGetValue(TokenDigest.Of(BearerToken.Of(context.Request)), out Identity? identity) && identity!.Expires > time.GetUtcNow())
+        if (validated.Find(context.Request) is { } identity)
         {
             context.Principal = new IdentityPrincipal(identity);
             context.Success();
@@ -63,7 +62,7 @@ public sealed class JwtEvents(
             identity = await identity.WithKnownGroupsAsync(callers, context.HttpContext.RequestAborted);
         }
 
-        cache.Set(digest, identity, ForAMinute);
+        validated.Add(digest, identity);
         ignored.LogNewGroups(identity);
         context.Principal = new IdentityPrincipal(identity);
     }
