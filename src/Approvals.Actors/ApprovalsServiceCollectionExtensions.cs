@@ -61,6 +61,7 @@ public static class ApprovalsServiceCollectionExtensions
     {
         services.AddSingleton<PendingSignals>();
         services.AddSingleton<IReconcileSignals>(provider => provider.GetRequiredService<PendingSignals>());
+        services.AddSingleton<RecentCommits>();
         services.AddSingleton<ChangeFeed>();
         services.AddSingleton<IChangeFeed>(provider => provider.GetRequiredService<ChangeFeed>());
         services.AddSingleton<DeliveryTrigger>();

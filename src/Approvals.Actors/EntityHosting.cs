@@ -44,6 +44,7 @@ internal static class EntityHosting
             Region = registry.Get<ApprovalShards>(),
             Active = entities.Active,
             StandIns = LocalEntities.StartStandIns(system, entities),
+            HasStandIn = id => entities.Meters.StandIns?.Find(id) is not null,
             Members = services.GetRequiredService<ClusterMembers>(),
             Reads = entities.Reads,
             Clock = entities.Clock,

@@ -17,7 +17,8 @@ internal static class RowsParameter
 
 /// <summary>
 /// Objects as a parameter for <see cref="SqlDialect.Rows"/>; a property <c>ChangedAt</c> becomes the column <c>changed_at</c>. SQLite gets JSON. PostgreSQL gets an
-/// array of texts for each column, because it takes longer to read a row from JSON than to write it with all its indexes.
+/// array for each column, because it takes longer to read a row from JSON than to write it with all its indexes. Common types are sent in binary, the others
+/// as text.
 /// </summary>
 internal sealed class RowsParameter<T>(IEnumerable<T> rows) : SqlMapper.ICustomQueryParameter
     where T : notnull
@@ -38,7 +39,18 @@ internal sealed class RowsParameter<T>(IEnumerable<T> rows) : SqlMapper.ICustomQ
 
         var all = rows.ToList();
         foreach (var column in Type.Properties)
-            command.Parameters.Add(new NpgsqlParameter<string?[]>($"{name}.{column.Name}", [.. all.Select(row => TextOf(column.Get!(row)))]));
+            command.Parameters.Add(ArrayOf($"{name}.{column.Name}", column, all));
+    }
+
+    private static NpgsqlParameter ArrayOf(string name, JsonPropertyInfo column, List<T> all)
+    {
+        return column.PropertyType == typeof(Guid) ? Cells(value => (Guid)value!)
+            : column.PropertyType == typeof(int) ? Cells(value => (int)value!)
+            : column.PropertyType == typeof(bool) ? Cells(value => (bool)value!)
+            : column.PropertyType == typeof(DateTimeOffset) ? Cells(value => ((DateTimeOffset)value!).UtcDateTime)
+            : Cells(TextOf);
+
+        NpgsqlParameter<TCell[]> Cells<TCell>(Func<object?, TCell> convert) => new(name, [.. all.Select(row => convert(column.Get!(row)))]);
     }
 
     private static string? TextOf(object? value) => value switch
@@ -48,6 +60,7 @@ internal sealed class RowsParameter<T>(IEnumerable<T> rows) : SqlMapper.ICustomQ
         bool flag => flag ? "true" : "false",
         DateTimeOffset time => time.ToString("O", CultureInfo.InvariantCulture),
         IFormattable number => number.ToString(null, CultureInfo.InvariantCulture),
+        IReadOnlyCollection<string> { Count: 0 } => "{}",
         IEnumerable<string> texts => $"{{{string.Join(',', texts.Select(Quoted))}}}",
         _ => JsonSerializer.Serialize(value),
     };

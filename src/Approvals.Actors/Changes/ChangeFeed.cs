@@ -6,7 +6,7 @@ using Approvals.Domain;
 namespace Approvals.Actors.Changes;
 
 /// <summary>Publishes committed changes to the subscribers on this node, and queues the changes of this node for the other nodes.</summary>
-public sealed class ChangeFeed(PendingSignals? pendingSignals = null) : IChangeFeed
+public sealed class ChangeFeed(PendingSignals? pendingSignals = null, RecentCommits? recent = null) : IChangeFeed
 {
     private readonly ConcurrentDictionary<Guid, ChangeSubscribers> subscribersById = new();
 
@@ -36,8 +36,12 @@ public sealed class ChangeFeed(PendingSignals? pendingSignals = null) : IChangeF
     /// <summary>Publishes a change that this node has committed. Call it after the commit.</summary>
     public void Publish(Approval committed)
     {
-        Publish(new Change(committed.Id, committed.Version, committed as Approval.Decided, committed is Approval.Pending));
-        pendingSignals?.Add(new ApprovalChanged(committed.Id, committed.Version, committed is Approval.Pending));
+        // First, so that a new subscriber either finds this state or is notified of it.
+        recent?.Add(committed);
+        // If nobody waits for a decision here, its client probably waits on another node.
+        var isUrgent = committed is Approval.Decided && !subscribersById.ContainsKey(committed.Id);
+        Notify(new Change(committed.Id, committed.Version, committed as Approval.Decided, committed is Approval.Pending));
+        pendingSignals?.Add(new ApprovalChanged(committed.Id, committed.Version, committed is Approval.Pending), isUrgent);
         Committed?.Invoke();
     }
 
@@ -47,14 +51,21 @@ public sealed class ChangeFeed(PendingSignals? pendingSignals = null) : IChangeF
     /// <summary>Publishes a change to the subscribers of its approval on this node.</summary>
     public void Publish(Change change)
     {
-        if (subscribersById.TryGetValue(change.Id, out var subscribers))
-            subscribers.Notify(change);
+        if (recent?.Find(change.Id) is { } known && known.Version != change.Version)
+            recent.Remove(known);
+        Notify(change);
     }
 
     internal void Unsubscribe(Guid id, ChangeSubscribers subscribers, ChangeSubscription subscription)
     {
         if (subscribers.Remove(subscription))
             subscribersById.TryRemove(KeyValuePair.Create(id, subscribers));
+    }
+
+    private void Notify(Change change)
+    {
+        if (subscribersById.TryGetValue(change.Id, out var subscribers))
+            subscribers.Notify(change);
     }
 }
 

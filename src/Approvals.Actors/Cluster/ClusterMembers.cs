@@ -20,6 +20,8 @@ public sealed class ClusterMembers(TimeProvider time) : IReachability
 
     public bool AreChanging => !view.AreAllUp || hasRegionEnded || time.GetElapsedTime(Volatile.Read(ref changedAt)) < SettleTime;
 
+    public bool HasSeveral => view.Members.Count > 1;
+
     /// <summary>How many members there are, and how many of them this node cannot reach.</summary>
     public (int All, int Unreachable) Count => (view.Members.Count, view.Members.Values.Count(isReachable => !isReachable));
 

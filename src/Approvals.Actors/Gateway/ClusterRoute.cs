@@ -75,7 +75,11 @@ internal sealed class ClusterRoute : IDisposable
     /// <summary>
     /// Only the stand-ins receive this, and stop if their state is older. An entity of a shard notices the commits of others at its next write.
     /// </summary>
-    public void Invalidate(Guid id, int version) => services.StandIns.Tell(new ApprovalChanged(id, version, IsPending: true), ActorRefs.NoSender);
+    public void Invalidate(Guid id, int version)
+    {
+        if (services.HasStandIn(id))
+            services.StandIns.Tell(new ApprovalChanged(id, version, IsPending: true), ActorRefs.NoSender);
+    }
 
     public void Dispose() => meter.Dispose();
 

@@ -17,6 +17,9 @@ internal sealed record RouteServices
     /// <summary>The parent of the stand-ins on this node.</summary>
     public required IActorRef StandIns { get; init; }
 
+    /// <summary>False if an approval certainly has no stand-in on this node.</summary>
+    public Func<Guid, bool> HasStandIn { get; init; } = _ => true;
+
     public required ClusterMembers Members { get; init; }
 
     public required StateReads Reads { get; init; }

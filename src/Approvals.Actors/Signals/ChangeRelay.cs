@@ -23,16 +23,20 @@ internal sealed class ChangeRelay : ReceiveActor
     /// <summary>A change takes about 100 bytes, so a message stays far below the maximum frame size of remoting (16 MiB).</summary>
     private const int MostPerMessage = 2_000;
 
+    /// <summary>The pause after a message grows with its size, up to this many times <see cref="ActorOptions.PublishPause"/>.</summary>
+    private const int MaxPauseFactor = 5;
+
     private readonly Node thisNode;
+    private readonly ClusterMembers members;
     private readonly PendingSignals pendingSignals;
     private readonly ActorOptions options;
     private readonly IActorRef mediator = DistributedPubSub.Get(Context.System).Mediator;
 
     public ChangeRelay(
-        Node thisNode, PendingSignals pendingSignals, ActorOptions options, ApprovalGateway gateway, ChangeFeed feed,
+        Node thisNode, ClusterMembers members, PendingSignals pendingSignals, ActorOptions options, ApprovalGateway gateway, ChangeFeed feed,
         NotificationSubscriptions notifications, Reconciliation reconciliation, EventStreamReader eventStream)
     {
-        (this.thisNode, this.pendingSignals, this.options) = (thisNode, pendingSignals, options);
+        (this.thisNode, this.members, this.pendingSignals, this.options) = (thisNode, members, pendingSignals, options);
         Receive<ChangesCommitted>(OnChangesCommitted, committed => committed.Node != thisNode.Id);
         Receive<ChangesCommitted>(_ => { });
         Receive<SubscribeAck>(_ => { });
@@ -56,13 +60,13 @@ internal sealed class ChangeRelay : ReceiveActor
     protected override void PreStart()
     {
         mediator.Tell(new Subscribe(Topic, Self));
-        pendingSignals.Open();
+        pendingSignals.Open(hasReceivers: () => members.HasSeveral);
         Publishing().Run(Context.Materializer());
     }
 
     /// <summary>
-    /// Sends the first signal at once. Signals that arrive during <see cref="ActorOptions.PublishPause"/> share the next message, so the number of
-    /// messages does not grow with the number of commits.
+    /// Sends the first signal at once. Signals that arrive during the following pause share the next message. A message to another node costs as much as
+    /// a command, so a busy node pauses longer, unless a client is probably waiting for a decision on another node.
     /// </summary>
     private IRunnableGraph<NotUsed> Publishing() => ChannelSource.FromReader(pendingSignals.Waiting)
         .Batch(MostPerMessage, signal => new List<PendingSignals.Signal> { signal }, (batch, signal) =>
@@ -70,8 +74,18 @@ internal sealed class ChangeRelay : ReceiveActor
             batch.Add(signal);
             return batch;
         })
-        .Throttle(1, options.PublishPause, 1, ThrottleMode.Shaping)
-        .To(Sink.ForEach<List<PendingSignals.Signal>>(batch => mediator.Tell(new Publish(Topic, MessageOf(batch)))));
+        .SelectAsync(1, PublishAsync)
+        .To(Sink.Ignore<NotUsed>());
+
+    private async Task<NotUsed> PublishAsync(List<PendingSignals.Signal> batch)
+    {
+        var message = MessageOf(batch);
+        mediator.Tell(new Publish(Topic, message), ActorRefs.NoSender);
+        await Task.Delay(options.PublishPause);
+        if (message.Changes.Count > 1)
+            await pendingSignals.Urgent.WaitAsync(options.PublishPause * (Math.Min(message.Changes.Count, MaxPauseFactor) - 1), TimeProvider.System, CancellationToken.None);
+        return NotUsed.Instance;
+    }
 
     private ChangesCommitted MessageOf(List<PendingSignals.Signal> batch)
     {

@@ -14,9 +14,16 @@ namespace Approvals.Api.Decisions;
 /// Waits for a decision. While it waits, it holds a subscription and keeps no approval in memory. The caller's right to read the approval is checked
 /// again with the answer: a wait ends with the credential, and a group that was taken away in the meantime does not count.
 /// </summary>
-public sealed class DecisionWait(IApprovalReader reader, IChangeFeed feed, CredentialLifetimes lifetimes, DrainState drain, TimeProvider time)
+/// <remarks>
+/// Most waits begin right after their create. Such a wait postpones its read until the node next polls the versions of watched approvals, so that all of
+/// them share one query. It answers only with a committed decision, or after that read.
+/// </remarks>
+public sealed class DecisionWait(IApprovalReader reader, IChangeFeed feed, CredentialLifetimes lifetimes, DrainState drain, TimeProvider time, RecentCommits? recent = null)
 {
     public static readonly TimeSpan Longest = TimeSpan.FromSeconds(60);
+
+    /// <summary>An older state is too likely to be outdated, which would delay the answer until the next poll.</summary>
+    private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(5);
 
     public async Task<DecisionWaitResult> ForAsync(Guid id, HttpContext context, TimeSpan wait)
     {
@@ -33,7 +40,7 @@ public sealed class DecisionWait(IApprovalReader reader, IChangeFeed feed, Crede
             return await ReadAsync(id, context.GetRequiredCaller(), aborted);
         using var lifetime = lifetimes.Begin(context);
         using var subscription = feed.Subscribe(id);
-        var seen = await ReadAsync(id, lifetime.Caller, aborted);
+        var seen = RecentlyPending(id, lifetime.Caller) ?? await ReadAsync(id, lifetime.Caller, aborted);
         if (!seen.IsPending)
             return seen;
         using var timeout = new CancellationTokenSource(wait, time);
@@ -48,8 +55,13 @@ public sealed class DecisionWait(IApprovalReader reader, IChangeFeed feed, Crede
             // The time is up, the credential ends, or this node leaves. The approval is still pending, and the client has to ask again.
         }
 
-        return lifetime.HasLost && !lifetime.HasExpired ? await ReadAsync(id, lifetime.Caller, aborted) : seen with { HasExpired = lifetime.HasExpired };
+        return (seen.IsUnconfirmed || lifetime.HasLost) && !lifetime.HasExpired ? await ReadAsync(id, lifetime.Caller, aborted) : seen with { HasExpired = lifetime.HasExpired };
     }
+
+    private DecisionWaitResult? RecentlyPending(Guid id, Caller caller) =>
+        recent?.Find(id) is Approval.Pending pending && time.GetUtcNow() - pending.UpdatedAt < MaxAge && Visibility.MayRead(pending, caller)
+            ? new DecisionWaitResult(pending.Version, null) { IsUnconfirmed = true }
+            : null;
 
     private async Task<DecisionWaitResult> FollowAsync(DecisionWaitResult seen, Change change, CredentialLifetime lifetime, CancellationToken aborted)
     {
@@ -58,9 +70,9 @@ public sealed class DecisionWait(IApprovalReader reader, IChangeFeed feed, Crede
             throw new OperationCanceledException();
         if (change.Decided is { } decided)
             return Visibility.MayRead(decided, lifetime.Caller) ? new DecisionWaitResult(decided.Version, decided) : DecisionWaitResult.Unknown;
-        if (change.IsPending && change.Version > seen.Version)
-            return new DecisionWaitResult(change.Version, null);
-        return change.Version > seen.Version ? await ReadAsync(change.Id, lifetime.Caller, aborted) : seen;
+        if (change.IsPending)
+            return seen with { Version = Math.Max(seen.Version, change.Version) };
+        return change.Version > seen.Version || seen.IsUnconfirmed ? await ReadAsync(change.Id, lifetime.Caller, aborted) : seen;
     }
 
     private async Task<DecisionWaitResult> ReadAsync(Guid id, Caller caller, CancellationToken aborted)

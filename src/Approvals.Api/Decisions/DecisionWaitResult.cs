@@ -11,6 +11,9 @@ public readonly record struct DecisionWaitResult(int Version, Approval.Decided? 
     /// <summary>The credential of the caller expired or was revoked during the wait, so the caller may not see the approval.</summary>
     public bool HasExpired { get; init; }
 
+    /// <summary>The wait began with a state from this node's memory, and has not read the database yet.</summary>
+    internal bool IsUnconfirmed { get; init; }
+
     public bool IsKnown => Version > 0;
 
     public bool IsPending => IsKnown && Decided is null;

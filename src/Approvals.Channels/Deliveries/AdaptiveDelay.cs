@@ -1,7 +1,7 @@
 namespace Approvals.Channels.Deliveries;
 
 /// <summary>
-/// Makes a loop pause after each round, twice as long as the round took and at most 100 ms. Because each round has a fixed cost, one large round
+/// Makes a loop pause after each round, four times as long as the round took and at most 100 ms. Because each round has a fixed cost, one large round
 /// after a pause is cheaper than several small ones.
 /// </summary>
 /// <param name="isYielding">
@@ -53,7 +53,7 @@ internal sealed class AdaptiveDelay(TimeProvider time, Func<bool> isYielding)
             return 5 * round < LongestYield ? 5 * round : LongestYield;
         if (more)
             return TimeSpan.Zero;
-        return 2 * round < LongestRest ? 2 * round : LongestRest;
+        return 4 * round < LongestRest ? 4 * round : LongestRest;
     }
 
     private bool IsYielding()

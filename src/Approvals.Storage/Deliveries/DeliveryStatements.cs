@@ -14,13 +14,15 @@ internal sealed class DeliveryStatements(SqlDialect dialect)
     /// <summary>Every priority that a delivery can have, because an index finds what is due within one priority.</summary>
     public static readonly short[] Priorities = [.. Enum.GetValues<Priority>().Append(IDeliveryQueue.UpdatePriority).Select(priority => (short)priority)];
 
+    /// <summary>Inserts deliveries, and skips those that exist.</summary>
+    public string Insert => $"{InsertNew}\nWHERE true ON CONFLICT DO NOTHING";
+
     /// <summary>An in-app notification is delivered as soon as its row exists, so the row begins with one successful attempt: <c>@sentAtOnce</c>.</summary>
-    public string Insert { get; } = $"""
+    public string InsertNew { get; } = $"""
         INSERT INTO approval_notifications ({InsertedColumns}, next_attempt_at, sent_at, attempts, history)
         SELECT {InsertedColumns}, CASE WHEN status = 'pending' THEN coalesce(not_before, now()) END, CASE WHEN status = 'sent' THEN now() END,
           CASE WHEN status = 'sent' THEN 1 ELSE 0 END, CASE WHEN status = 'sent' THEN {dialect.Either("(SELECT CAST(@sentAtOnce AS jsonb))", "@sentAtOnce")} END
         FROM {dialect.Rows("@rows", "made", NewDeliveryRow.Columns)}
-        WHERE true ON CONFLICT DO NOTHING
         """;
 
     /// <summary>Changes the deliveries <c>n</c>, which it locks in order of id. <paramref name="join"/> can add a table to those that were <c>locked</c>.</summary>

@@ -1,16 +1,19 @@
 using System.Data;
 using System.Data.Common;
+using Approvals.Application.Changes;
 using Approvals.Application.Deliveries;
+using Approvals.Application.Journal;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Requests;
 using Approvals.Storage.Preferences;
+using Npgsql;
 
 namespace Approvals.Storage.Deliveries;
 
 /// <summary>The table <c>approval_intents</c>.</summary>
-internal sealed class Outbox(SqlDatabase database, QueueStarts starts) : IOutbox
+internal sealed class Outbox(SqlDatabase database, QueueStarts starts, RecentCommits? recent = null) : IOutbox
 {
     /// <summary>Events of a newer version must not take the places of the others in a batch.</summary>
     private static readonly string[] KnownEvents = [.. Enum.GetValues<NotificationKind>().Select(kind => EnumNames.Of(kind))];
@@ -42,10 +45,11 @@ internal sealed class Outbox(SqlDatabase database, QueueStarts starts) : IOutbox
                     """,
                     sqlite: $"SELECT approval_id FROM ({first} ORDER BY f.priority DESC, f.created_at LIMIT @Limit)")
                 : $"SELECT f.approval_id FROM ({first} ORDER BY f.priority DESC, f.created_at LIMIT @Limit) f";
-            var restored = new RestoredApprovals();
+            var restored = new RestoredApprovals(recent);
             var messages = await connection.QueryAsync(
                 $"""
-                SELECT i.approval_id, i.version, i.event, i.priority, i.channels, i.recipients, i.created_at, now() AS now, r.request, r.state, NULL AS comments, NULL AS remarks,
+                SELECT i.approval_id, i.version, i.event, i.priority, i.channels, i.recipients, i.created_at, now() AS now,
+                  r.head_hash, r.request, r.state, NULL AS comments, NULL AS remarks,
                   CASE WHEN i.event = 'commented' THEN (
                     SELECT l.payload FROM approval_audit_log l WHERE l.approval_id = i.approval_id AND l.version = i.version) END AS payload
                 FROM approval_intents i JOIN approval_requests r ON r.id = i.approval_id
@@ -72,7 +76,20 @@ internal sealed class Outbox(SqlDatabase database, QueueStarts starts) : IOutbox
         },
         cancellationToken);
 
-    public Task<IReadOnlySet<Guid>> WriteAsync(IReadOnlyList<DeliveryPlan> plans, CancellationToken cancellationToken) => Pool.TransactionAsync<IReadOnlySet<Guid>>(
+    public async Task<IReadOnlySet<Guid>> WriteAsync(IReadOnlyList<DeliveryPlan> plans, CancellationToken cancellationToken)
+    {
+        try
+        {
+            // The deliveries hardly ever exist already, and looking for each one first costs PostgreSQL a third of the insert.
+            return await WriteAsync(plans, dialect.Either(statements.InsertNew, statements.Insert), cancellationToken);
+        }
+        catch (JournalException failure) when (failure.InnerException is PostgresException { SqlState: PostgresErrorCodes.UniqueViolation })
+        {
+            return await WriteAsync(plans, statements.Insert, cancellationToken);
+        }
+    }
+
+    private Task<IReadOnlySet<Guid>> WriteAsync(IReadOnlyList<DeliveryPlan> plans, string insert, CancellationToken cancellationToken) => Pool.TransactionAsync<IReadOnlySet<Guid>>(
         async connection =>
         {
             // The oldest event stands for all events of its approval. If it is gone, another node has already written the deliveries.
@@ -81,7 +98,7 @@ internal sealed class Outbox(SqlDatabase database, QueueStarts starts) : IOutbox
                 $"SELECT approval_id FROM approval_intents WHERE {isGiven} {dialect.Lock("FOR UPDATE SKIP LOCKED")}",
                 new { ids, messages }, row => row.GetGuid(0), cancellationToken)).ToHashSet();
             if (locked.Count > 0)
-                await WriteAsync(connection, [.. plans.Where(plan => locked.Contains(plan.Message.ApprovalId))], cancellationToken);
+                await WriteAsync(connection, [.. plans.Where(plan => locked.Contains(plan.Message.ApprovalId))], insert, cancellationToken);
             return locked;
         },
         cancellationToken);
@@ -151,7 +168,7 @@ internal sealed class Outbox(SqlDatabase database, QueueStarts starts) : IOutbox
         })];
     }
 
-    private Task<int> WriteAsync(DbConnection connection, IReadOnlyList<DeliveryPlan> plans, CancellationToken cancellationToken)
+    private Task<int> WriteAsync(DbConnection connection, IReadOnlyList<DeliveryPlan> plans, string insert, CancellationToken cancellationToken)
     {
         var rows = plans.SelectMany(plan => plan.Deliveries.Select(
             made => new NewDeliveryRow(made, plan.Message.ApprovalId, plan.Message.Version, plan.Message.Priority, plan.Message.CreatedAt))).ToList();
@@ -161,7 +178,7 @@ internal sealed class Outbox(SqlDatabase database, QueueStarts starts) : IOutbox
         // PostgreSQL would read a whole partial index to find nothing.
         var changes = new[]
         {
-            rows.Count == 0 ? null : statements.Insert,
+            rows.Count == 0 ? null : insert,
             obsolete.Length == 0 ? null : statements.Change(
                 "status = 'dropped', last_error = 'The approval is decided.', next_attempt_at = NULL",
                 $"id {dialect.In("@obsolete")} AND status = 'pending' AND (lease_until IS NULL OR lease_until <= now())"),

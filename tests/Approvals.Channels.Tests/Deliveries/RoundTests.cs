@@ -10,10 +10,10 @@ public sealed class RoundTests
 
     [Theory]
     [InlineData(0, 0)]
-    [InlineData(4, 8)]
+    [InlineData(4, 16)]
     [InlineData(50, 100)]
     [InlineData(900, 100)]
-    public async Task Delay_after_a_round_is_twice_its_length_up_to_a_limit(int round, int expectedDelay)
+    public async Task Delay_after_a_round_is_four_times_its_length_up_to_a_limit(int round, int expectedDelay)
     {
         var delay = new AdaptiveDelay(time, () => false);
         delay.Remaining.ShouldBe(TimeSpan.Zero);

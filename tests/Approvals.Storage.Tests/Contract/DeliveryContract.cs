@@ -1,3 +1,4 @@
+using Approvals.Application.Changes;
 using Approvals.Application.Cluster;
 using Approvals.Application.Deliveries;
 using Approvals.Application.Journal;
@@ -56,6 +57,33 @@ public abstract class DeliveryContract : JournalContract
         (await Outbox.WriteAsync(late, default)).ShouldBeEmpty("what came later is planned with what was written meanwhile");
         (await PlanAsync("left")).Planned.ShouldBe(1);
         (await PlansAsync()).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Delivery_that_exists_does_not_keep_the_others_of_its_plan_from_being_written()
+    {
+        var (existing, other) = (MailTo("user:ann", NotificationKind.Commented), MailTo("user:bob", NotificationKind.Commented));
+        var commented = await CommentAsync(await AskedAsync(), existing);
+        (await AppendAsync(CommandSteps.Next(commented, await NowAsync(), Some.Comment(Some.Ann, "And?")))).ShouldBeTrue();
+        var message = (await Outbox.ReadAsync(WorkQuery.Of([commented.Id], 1), people => people, default)).ShouldHaveSingleItem();
+
+        (await Outbox.WriteAsync([new DeliveryPlan(message, [existing, other], [], [])], default)).ShouldBe([commented.Id]);
+
+        (await Database.CountAsync("approval_notifications", commented.Id)).ShouldBe(4);
+        (await Database.CountAsync("approval_intents", commented.Id)).ShouldBe(0);
+    }
+
+    [Fact]
+    public async Task Outbox_uses_a_state_from_memory_only_while_it_is_the_stored_one()
+    {
+        var (created, recent) = (await CreatedAsync(), new RecentCommits());
+        recent.Add(created);
+        var outbox = ActivatorUtilities.CreateInstance<Storage.Deliveries.Outbox>(Services, recent);
+        (await StateAsync()).ShouldBeSameAs(created);
+        (await AppendAsync(CommandSteps.Next(created, await NowAsync(), Some.Cancel()))).ShouldBeTrue();
+        (await StateAsync()).ShouldBeOfType<Approval.Decided>();
+
+        async Task<Approval> StateAsync() => (await outbox.ReadAsync(WorkQuery.Of([created.Id], 1), people => people, default))[0].Approval;
     }
 
     [Fact]

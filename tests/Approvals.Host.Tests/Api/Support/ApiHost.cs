@@ -47,7 +47,7 @@ public sealed class ApiHost : IDisposable
         var builder = WebApplication.CreateSlimBuilder();
         builder.WebHost.UseTestServer();
         builder.Logging.ClearProviders().AddProvider(Log);
-        builder.Services.AddSingleton<TimeProvider>(Time).AddSingleton(minimum).AddSingleton(defaults);
+        builder.Services.AddSingleton<TimeProvider>(Time).AddSingleton(minimum).AddSingleton(defaults).AddSingleton(Recent);
         builder.Services.AddSingleton<IApprovalGateway>(World).AddSingleton<IChangeFeed>(World.Feed).AddSingleton<IApprovalReader>(Reader).AddSingleton<IRecentCreates>(Reader);
         builder.Services.AddSingleton<INotificationStore>(Deliveries).AddSingleton<IDeliveryLog>(Deliveries).AddSingleton<IPreferenceStore>(Deliveries)
             .AddSingleton<IIdempotencyKeyStore>(Deliveries).AddSingleton<ICollectedDecisions>(Deliveries);
@@ -79,6 +79,8 @@ public sealed class ApiHost : IDisposable
     internal InMemoryGateway World { get; } = new();
 
     internal FakeReader Reader { get; }
+
+    internal RecentCommits Recent { get; } = new();
 
     internal FakeDeliveries Deliveries { get; } = new();
 
