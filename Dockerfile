@@ -25,4 +25,6 @@ USER 1654
 EXPOSE 8080
 # The image sets it to 8080, and the service would warn at every start that --urls wins.
 ENV ASPNETCORE_HTTP_PORTS=
+# Without this 4 MiB limit, finished requests pile up to about 90 MiB before .NET collects them.
+ENV DOTNET_GCGen1MaxBudget=0x400000
 ENTRYPOINT ["dotnet", "Approvals.Host.dll", "--urls", "http://+:8080"]
