@@ -18,7 +18,7 @@ internal sealed class Balancer : IAsyncDisposable
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-balancer-").FullName;
     private readonly Process process;
 
-    private Balancer(IReadOnlyList<TestNode> nodes)
+    private Balancer(IReadOnlyList<TestNode> nodes, bool routesByShard)
     {
         var port = Ports.Free();
         Address = new Uri($"http://127.0.0.1:{port}");
@@ -26,7 +26,7 @@ internal sealed class Balancer : IAsyncDisposable
         File.WriteAllLines(servers,
         [
             "frontend approvals", $"  bind 127.0.0.1:{port}", "  default_backend nodes",
-            "backend nodes", .. nodes.Select(node => $"  server node{node.Number} 127.0.0.1:{node.Host.Port}"),
+            "backend nodes", .. routesByShard ? ShardRules() : [], .. nodes.Select(node => $"  server node{node.Number} 127.0.0.1:{node.Host.Port}"),
             "global", $"  stats socket {SocketPath} level user",
         ]);
         process = Process.Start(new ProcessStartInfo("/usr/sbin/haproxy", ["-db", "-f", Settings, "-f", servers]) { RedirectStandardError = true, RedirectStandardOutput = true, UseShellExecute = false })!;
@@ -38,9 +38,9 @@ internal sealed class Balancer : IAsyncDisposable
 
     private string SocketPath => Path.Combine(directory, "stats");
 
-    public static async Task<Balancer> StartAsync(IReadOnlyList<TestNode> nodes)
+    public static async Task<Balancer> StartAsync(IReadOnlyList<TestNode> nodes, bool routesByShard = false)
     {
-        var balancer = new Balancer(nodes);
+        var balancer = new Balancer(nodes, routesByShard);
         using var probe = balancer.NewClient();
         await Eventually.Async(() => IsReadyAsync(probe), because: "the balancer did not become ready");
         return balancer;
@@ -58,8 +58,16 @@ internal sealed class Balancer : IAsyncDisposable
         .Where(row => row["svname"].StartsWith("node", StringComparison.Ordinal))
         .ToDictionary(row => Number(row["svname"][4..]), row => Number(row["scur"]));
 
+    /// <summary>How many requests each node has received.</summary>
+    public async Task<IReadOnlyDictionary<int, int>> RequestsByNodeAsync() => (await StatisticsAsync("nodes", 4))
+        .Where(row => row["svname"].StartsWith("node", StringComparison.Ordinal))
+        .ToDictionary(row => Number(row["svname"][4..]), row => Number(row["stot"]));
+
     /// <summary>The number of requests that clients have sent so far.</summary>
     public async Task<int> RequestsAsync() => Number((await StatisticsAsync("approvals", 1)).Single()["req_tot"]);
+
+    private static IEnumerable<string> ShardRules() =>
+        File.ReadLines(Path.Combine(Path.GetDirectoryName(Settings)!, "servers.tls.cfg")).Where(line => line.StartsWith("  stick", StringComparison.Ordinal));
 
     private static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);
 
