@@ -38,10 +38,16 @@ internal sealed record BenchOptions
 
     public string? HostAssembly { get; init; }
 
-    /// <summary>The assemblies of the hosts that <c>compare</c> measures beside ours.</summary>
+    /// <summary>The other hosts that <c>compare</c> measures, each as <c>PATH</c> or <c>NAME=PATH</c>.</summary>
     public IReadOnlyList<string> OtherHosts { get; init; } = [];
 
+    /// <summary>The CPU cores that each node of <c>scale</c> may use.</summary>
+    public double Quota { get; init; } = 0.25;
+
     public string? JsonFile { get; init; }
+
+    /// <summary>The SVG file for the scenario's chart, if it has one.</summary>
+    public string? ChartFile { get; init; }
 
     public bool IsPostgres => Database == "postgres";
 

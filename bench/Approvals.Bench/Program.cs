@@ -17,14 +17,16 @@ var rate = new Option<int>("--rate") { DefaultValueFactory = _ => defaults.Rate,
 var nodes = new Option<int>("--nodes") { DefaultValueFactory = _ => defaults.Nodes, Description = "nodes of deliver; more than one only on PostgreSQL" };
 var writers = new Option<int?>("--writers") { Description = "connections of a node that commit; else as shipped" };
 var quick = new Option<bool>("--quick") { Description = "a few seconds, for CI" };
-var statements = new Option<bool>("--statements") { Description = "journal, api and nodes: also what the database spends its time on" };
+var statements = new Option<bool>("--statements") { Description = "journal, api, compare and nodes: also what the database spends its time on" };
 var host = new Option<string?>("--host") { Description = "path of Approvals.Host.dll; else the Release build of this repository" };
-var against = new Option<string[]>("--against") { Description = "compare: path of another host; may be given several times" };
+var against = new Option<string[]>("--against") { Description = "compare: another host, as PATH or NAME=PATH; can be repeated" };
 var json = new Option<string?>("--json") { Description = "also write the JSON to this file" };
+var quota = new Option<double>("--quota") { DefaultValueFactory = _ => defaults.Quota, Description = "scale: CPU cores for each node" };
+var chart = new Option<string?>("--chart") { Description = "compare, warmup, wait and deaths: also write a chart to this SVG file" };
 
 var root = new RootCommand("Measures the approval service against a baseline of the same run.")
 {
-    scenario, database, connections, pairs, seconds, warmup, count, rate, nodes, writers, quick, statements, host, against, json,
+    scenario, database, connections, pairs, seconds, warmup, count, rate, nodes, writers, quick, statements, host, against, json, quota, chart,
 };
 root.SetAction(async (parsed, cancellationToken) =>
 {
@@ -45,6 +47,8 @@ root.SetAction(async (parsed, cancellationToken) =>
         HostAssembly = parsed.GetValue(host),
         OtherHosts = parsed.GetValue(against) ?? [],
         JsonFile = parsed.GetValue(json),
+        Quota = parsed.GetValue(quota),
+        ChartFile = parsed.GetValue(chart),
     }.WithQuickLimits();
     var report = new Report(options);
     var passed = await Scenario.All[options.Scenario](options, report, cancellationToken);

@@ -16,6 +16,9 @@ internal sealed class Report(BenchOptions options)
     /// <summary>Says how far a long run is. It goes to the error output, so that the other output has only the results.</summary>
     public static void Progress(string text) => Console.Error.WriteLine($"{TimeProvider.System.GetLocalNow():HH:mm:ss} {text}");
 
+    /// <summary>The chart that <c>--chart</c> writes.</summary>
+    public Chart? Chart { get; set; }
+
     public void Figure(string name, double value, string unit = "") => Figure(name, JsonValue.Create(Math.Round(value, 3)), Text(value) + (unit.Length > 0 ? " " + unit : ""));
 
     public void Figure(string name, string value) => Figure(name, JsonValue.Create(value), value);
@@ -81,6 +84,8 @@ internal sealed class Report(BenchOptions options)
         await output.WriteLineAsync(text);
         if (file is not null)
             await File.WriteAllTextAsync(file, text);
+        if (options.ChartFile is not null && Chart is not null)
+            await File.WriteAllTextAsync(options.ChartFile, Chart.ToSvg());
     }
 
     private static string Text(double value) => value.ToString(value >= 1000 ? "N0" : "0.##", CultureInfo.InvariantCulture);

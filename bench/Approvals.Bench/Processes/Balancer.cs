@@ -27,6 +27,9 @@ internal sealed class Balancer : IAsyncDisposable
         Addresses = addresses;
     }
 
+    /// <summary>The rules of the shipped configuration that send each call to the node that hosts its approval.</summary>
+    public static string ByShard { get; } = ReadShardRules();
+
     public IReadOnlyDictionary<string, IPEndPoint> Addresses { get; }
 
     public int Id => process.Id;
@@ -61,5 +64,11 @@ internal sealed class Balancer : IAsyncDisposable
         }
 
         process.Dispose();
+    }
+
+    private static string ReadShardRules()
+    {
+        using var shipped = new StreamReader(typeof(Balancer).Assembly.GetManifestResourceStream("servers.tls.cfg")!);
+        return string.Join('\n', shipped.ReadToEnd().Split('\n').Where(line => line.StartsWith("  stick", StringComparison.Ordinal)).Prepend("balance roundrobin"));
     }
 }

@@ -63,6 +63,8 @@ internal sealed class BenchEnvironment : IAsyncDisposable
             ["Auth__Jwt__SigningKey"] = signingKey,
             // As good as none. Released versions do not take 0.
             ["RateLimits__PermitsPerMinute"] = "10000000",
+            // As in the container image and the systemd unit.
+            ["DOTNET_GCGen1MaxBudget"] = "0x400000",
         };
         foreach (var (key, value) in settings ?? new Dictionary<string, string>(StringComparer.Ordinal))
             environment[key] = value;

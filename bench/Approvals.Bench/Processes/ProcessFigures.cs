@@ -10,6 +10,9 @@ internal static class ProcessFigures
 
     public static double ResidentMiB(int id) => Status(id, "VmRSS:");
 
+    /// <summary>Resident memory without the pages of program files, which the kernel shares between processes and can reclaim. It includes compiled code.</summary>
+    public static double AnonymousMiB(int id) => Status(id, "RssAnon:") + Status(id, "RssShmem:");
+
     public static double PeakResidentMiB(int id) => Status(id, "VmHWM:");
 
     /// <summary>Seconds of processor time, user and system, of the process and of the ended children that it has waited for.</summary>

@@ -14,6 +14,7 @@ internal static class DeathsScenario
 {
     private const int Nodes = 3;
     private const int Approvals = 30;
+    private const string Oldest = "answered again after the death of the oldest", Youngest = "answered again after the death of the youngest";
 
     /// <summary>
     /// The wait before each kill, because for some time after a membership change the nodes answer for each other sooner than usual.
@@ -40,7 +41,7 @@ internal static class DeathsScenario
 
                 if (!options.Quick)
                     await Task.Delay(SettlingTime, cancellationToken);
-                var (name, victim) = death % 2 == 0 ? ("answered again after the death of the oldest", nodes[0]) : ("answered again after the death of the youngest", nodes[^1]);
+                var (name, victim) = death % 2 == 0 ? (Oldest, nodes[0]) : (Youngest, nodes[^1]);
                 var hosted = await CreateApprovalsAsync(environment, victim, cancellationToken);
                 nodes.Remove(victim);
                 await victim.KillAsync();
@@ -53,6 +54,8 @@ internal static class DeathsScenario
 
             recorder.Print(report);
             report.Figure("deaths of each", deaths);
+            report.Chart = Chart.Percentiles(
+                "Time from kill -9 until another node accepts the vote", [("Coordinator killed", recorder.Of(Oldest)), ("Other node killed", recorder.Of(Youngest))]);
             return true;
         }
         finally

@@ -17,7 +17,15 @@ internal sealed class Load(BenchEnvironment environment, IPEndPoint address, IRe
     {
     }
 
-    public async Task<Phase> RunAsync(TimeSpan length, CancellationToken cancellationToken)
+    public Task<Phase> RunAsync(TimeSpan length, CancellationToken cancellationToken) => RunAsync(length, () => Task.CompletedTask, cancellationToken);
+
+    /// <summary>Also waits until the outbox is empty and counts that CPU time, so that a host saves nothing by postponing notifications.</summary>
+    public Task<Phase> RunWithNotificationsAsync(TimeSpan length, CancellationToken cancellationToken, string database = "approvals") =>
+        RunAsync(length, () => OutboxBacklog.WaitUntilEmptyAsync(environment.Postgres, database, cancellationToken), cancellationToken);
+
+    public void Dispose() => loops.ForEach(loop => loop.Dispose());
+
+    private async Task<Phase> RunAsync(TimeSpan length, Func<Task> finish, CancellationToken cancellationToken)
     {
         var hostBefore = hosts.Sum(ProcessFigures.ProcessorSeconds);
         var databaseBefore = ProcessFigures.ProcessorSecondsOfTree(environment.Postgres.ProcessId);
@@ -25,13 +33,15 @@ internal sealed class Load(BenchEnvironment environment, IPEndPoint address, IRe
         var clock = Stopwatch.StartNew();
         var recorders = await Task.WhenAll(loops.Select(loop => Task.Run(() => loop.RunAsync(() => clock.Elapsed < length, cancellationToken), cancellationToken)));
         var seconds = clock.Elapsed.TotalSeconds;
+        await finish();
         return new Phase(
             Recorder.Sum(recorders),
             seconds,
             (hosts.Sum(ProcessFigures.ProcessorSeconds) - hostBefore) / seconds,
             (ProcessFigures.ProcessorSecondsOfTree(environment.Postgres.ProcessId) - databaseBefore) / seconds,
-            (ProcessFigures.ProcessorSeconds(Environment.ProcessId) - benchBefore) / seconds);
+            (ProcessFigures.ProcessorSeconds(Environment.ProcessId) - benchBefore) / seconds)
+        {
+            OutboxSeconds = clock.Elapsed.TotalSeconds - seconds,
+        };
     }
-
-    public void Dispose() => loops.ForEach(loop => loop.Dispose());
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Net;
 using Approvals.Bench.Measuring;
 using Approvals.Bench.Processes;
@@ -13,9 +12,6 @@ namespace Approvals.Bench.Scenarios;
 internal static class NodesScenario
 {
     private const string One = "one", RoundRobin = "round_robin", ByApproval = "by_approval";
-
-    // The fourth field of /api/approvals/{id}/... is the id. A create has no id, so it may go to any node.
-    private const string Hash = "balance hash path,field(4,/)\n  hash-type consistent";
 
     public static async Task<bool> RunAsync(BenchOptions options, Report report, CancellationToken cancellationToken)
     {
@@ -34,7 +30,7 @@ internal static class NodesScenario
                 {
                     [One] = ("balance roundrobin", [nodes[0].Address]),
                     [RoundRobin] = ("balance roundrobin", addresses),
-                    [ByApproval] = (Hash, addresses),
+                    [ByApproval] = (Balancer.ByShard, addresses),
                 },
                 cancellationToken);
             return await MeasureAsync(options, report, environment, balancer, nodes, cancellationToken);
@@ -52,12 +48,13 @@ internal static class NodesScenario
         var three = nodes.Skip(1).ToList();
         var routings = new Dictionary<string, Routing>(StringComparer.Ordinal)
         {
-            [One] = new(new Load(environment, balancer.Addresses[One], [nodes[0].Id], options.Connections), [nodes[0]]),
-            [RoundRobin] = new(new Load(environment, balancer.Addresses[RoundRobin], [.. three.Select(node => node.Id)], options.Connections), three),
-            [ByApproval] = new(new Load(environment, balancer.Addresses[ByApproval], [.. three.Select(node => node.Id)], options.Connections), three),
+            [One] = new(new Load(environment, balancer.Addresses[One], [nodes[0].Id], options.Connections), [nodes[0]], "approvals"),
+            [RoundRobin] = new(new Load(environment, balancer.Addresses[RoundRobin], [.. three.Select(node => node.Id)], options.Connections), three, "nodes"),
+            [ByApproval] = new(new Load(environment, balancer.Addresses[ByApproval], [.. three.Select(node => node.Id)], options.Connections), three, "nodes"),
         };
+        await environment.WaitUntilSettledAsync(three, cancellationToken);
         foreach (var routing in routings.Values)
-            await routing.Load.RunAsync(TimeSpan.FromSeconds(options.Warmup), cancellationToken);
+            await routing.WarmUpAsync(options, cancellationToken);
         if (options.Statements)
             await StatementCosts.StartAsync(environment.Postgres, cancellationToken);
         var roundRobin = new List<Pair>();
@@ -78,6 +75,7 @@ internal static class NodesScenario
             routing.Recorder.Print(report, name + ": ");
             report.Figure($"{name}: version conflicts per 100 commits", routing.Commits > 0 ? routing.Conflicts * 100 / routing.Commits : 0);
             report.Figure($"{name}: nodes, processor ms per command", routing.HostSeconds * 1000 / routing.Commands);
+            report.Figure($"{name}: nodes, processor time relative to one node", routing.HostSeconds / routing.Commands / (routings[One].HostSeconds / routings[One].Commands));
             report.Figure($"{name}: database, processor ms per command", routing.DatabaseSeconds * 1000 / routing.Commands);
             routing.Load.Dispose();
         }
@@ -92,7 +90,7 @@ internal static class NodesScenario
     }
 
     /// <summary>One routing of the requests, with the measurements of its nodes.</summary>
-    private sealed class Routing(Load load, IReadOnlyList<HostProcess> nodes)
+    private sealed class Routing(Load load, IReadOnlyList<HostProcess> nodes, string database)
     {
         private readonly List<Recorder> recorders = [];
 
@@ -110,10 +108,14 @@ internal static class NodesScenario
 
         public Recorder Recorder => Recorder.Sum(recorders);
 
+        /// <summary>Three nodes need longer, because each compiles its own code on the same processors.</summary>
+        public Task<Phase> WarmUpAsync(BenchOptions options, CancellationToken cancellationToken) =>
+            load.RunWithNotificationsAsync(TimeSpan.FromSeconds(options.Warmup * (nodes.Count > 1 ? 2 : 1)), cancellationToken, database);
+
         public async Task<double> RunAsync(BenchOptions options, CancellationToken cancellationToken)
         {
             var before = await CountAsync(cancellationToken);
-            var phase = await load.RunAsync(TimeSpan.FromSeconds(options.Seconds), cancellationToken);
+            var phase = await load.RunWithNotificationsAsync(TimeSpan.FromSeconds(options.Seconds), cancellationToken, database);
             var after = await CountAsync(cancellationToken);
             Commits += after.Commits - before.Commits;
             Conflicts += after.Conflicts - before.Conflicts;
@@ -126,18 +128,14 @@ internal static class NodesScenario
 
         private async Task<(double Commits, double Conflicts)> CountAsync(CancellationToken cancellationToken)
         {
-            using var http = new HttpClient();
             var sum = (Commits: 0d, Conflicts: 0d);
             foreach (var node in nodes)
             {
-                var text = await http.GetStringAsync(new Uri($"http://{node.Address}/metrics"), cancellationToken);
-                sum = (sum.Commits + Value(text, "approvals_commits_total"), sum.Conflicts + Value(text, "approvals_version_conflicts_total"));
+                var metrics = await HostMetrics.ReadAsync(node, cancellationToken);
+                sum = (sum.Commits + metrics.Sum("approvals_commits_total"), sum.Conflicts + metrics.Sum("approvals_version_conflicts_total"));
             }
 
             return sum;
         }
-
-        private static double Value(string metrics, string name) => metrics.Split('\n').Where(line => line.StartsWith(name, StringComparison.Ordinal))
-            .Sum(line => double.Parse(line.Split(' ')[^1], CultureInfo.InvariantCulture));
     }
 }

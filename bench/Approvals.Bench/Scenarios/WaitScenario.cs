@@ -28,6 +28,8 @@ internal static class WaitScenario
         report.Latency("told after the voter, votes spread over 500 ms", paced);
         report.Latency("told after the voter, all votes at once", together);
         report.Figure("waiters", options.Connections);
+        report.Chart = Chart.Percentiles(
+            "Delay between the voter's response and the waiter's", [("Votes spread over 500 ms", paced), ($"{options.Connections} votes at once", together)]);
         return true;
     }
 
