@@ -40,7 +40,7 @@ public sealed class DecisionWait(IApprovalReader reader, IChangeFeed feed, Crede
             return await ReadAsync(id, context.GetRequiredCaller(), aborted);
         using var lifetime = lifetimes.Begin(context);
         using var subscription = feed.Subscribe(id);
-        var seen = RecentlyPending(id, lifetime.Caller) ?? await ReadAsync(id, lifetime.Caller, aborted);
+        var seen = RecentlyPending(id, lifetime.Caller, context.GetCallerEnd()) ?? await ReadAsync(id, lifetime.Caller, aborted);
         if (!seen.IsPending)
             return seen;
         using var timeout = new CancellationTokenSource(wait, time);
@@ -58,10 +58,14 @@ public sealed class DecisionWait(IApprovalReader reader, IChangeFeed feed, Crede
         return (seen.IsUnconfirmed || lifetime.HasLost) && !lifetime.HasExpired ? await ReadAsync(id, lifetime.Caller, aborted) : seen with { HasExpired = lifetime.HasExpired };
     }
 
-    private DecisionWaitResult? RecentlyPending(Guid id, Caller caller) =>
-        recent?.Find(id) is Approval.Pending pending && time.GetUtcNow() - pending.UpdatedAt < MaxAge && Visibility.MayRead(pending, caller)
-            ? new DecisionWaitResult(pending.Version, null) { IsUnconfirmed = true }
-            : null;
+    /// <summary>Returns null if the wait has to read now. A credential that is about to expire might not last until the postponed read.</summary>
+    private DecisionWaitResult? RecentlyPending(Guid id, Caller caller, DateTimeOffset? expires)
+    {
+        var now = time.GetUtcNow();
+        if (expires - now < MaxAge || recent?.Find(id) is not Approval.Pending pending)
+            return null;
+        return now - pending.UpdatedAt < MaxAge && Visibility.MayRead(pending, caller) ? new DecisionWaitResult(pending.Version, null) { IsUnconfirmed = true } : null;
+    }
 
     private async Task<DecisionWaitResult> FollowAsync(DecisionWaitResult seen, Change change, CredentialLifetime lifetime, CancellationToken aborted)
     {

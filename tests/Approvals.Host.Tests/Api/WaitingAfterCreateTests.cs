@@ -78,6 +78,19 @@ public sealed class WaitingAfterCreateTests : IDisposable
         answer.StatusCode.ShouldBe(HttpStatusCode.OK);
     }
 
+    [Fact]
+    public async Task Caller_whose_credential_is_expiring_gets_the_stored_state()
+    {
+        var created = await CreateAsync();
+        using var vote = await host.As("ann").PostAsync($"/api/approvals/{created.Id}/approve");
+        var client = host.As("ci");
+        client.DefaultRequestHeaders.Add("X-Expires-Now", "true");
+
+        using var answer = await client.GetAsync($"/api/approvals/{created.Id}/decision?wait=30").WaitAsync(Calls.Patience);
+
+        answer.StatusCode.ShouldBe(HttpStatusCode.OK);
+    }
+
     private async Task<Approval> CreateAsync()
     {
         host.World.Now = host.Time.GetUtcNow();

@@ -66,6 +66,8 @@ public sealed class ApiHost : IDisposable
         {
             if (context.Request.Headers["X-User"] is [{ } user])
                 context.SetCaller(CallerOf(user, context.Request.Headers["X-Groups"], context.Request.Headers["X-Roles"]));
+            if (context.Request.Headers.ContainsKey("X-Expires-Now"))
+                context.SetCallerEnd(Time.GetUtcNow());
             return next(context);
         });
         app.UseRequestBodies();
