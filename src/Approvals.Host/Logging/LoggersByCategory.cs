@@ -20,7 +20,7 @@ internal sealed class LoggersByCategory(ILoggerFactory loggers) : ILoggerFactory
     public void Dispose() => loggers.Dispose();
 
     /// <summary>
-    /// The web server opens a scope for every request, even if nothing is logged. The events of one request still share its trace id.
+    /// Skips the scope that the web server opens for every request, even if nothing is logged. The events of one request still share its trace id.
     /// </summary>
     private sealed class WithoutScopes(ILogger logger) : ILogger
     {

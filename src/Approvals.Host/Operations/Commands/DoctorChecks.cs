@@ -123,7 +123,7 @@ internal static class DoctorChecks
             : [Finding.Notice("sign-in", "users cannot sign in to the web UI; only tokens are accepted", remedy)];
     }
 
-    /// <summary>Without a minimum policy for every workflow whoever creates a request can name the own second key as approver, or let a timeout approve.</summary>
+    /// <summary>Unless a minimum policy covers every workflow, a requester can name another of their own keys as the approver, or let a timeout approve.</summary>
     private static IReadOnlyList<Finding> Policies(ApprovalsOptions approvals) => approvals.PolicyRequired || approvals.Policies.Rules.Any(rule => rule is { Policy: null, WorkflowId: "*" })
         ? []
         : [Finding.Notice(
