@@ -54,6 +54,7 @@ public static class ApprovalsServiceCollectionExtensions
         services.AddHostedService<DueProcessor>();
         services.AddHostedService<DueScanner>();
         services.AddHostedService<OverdueScanner>();
+        services.AddHostedService<MovingShardScanner>();
         return services;
     }
 

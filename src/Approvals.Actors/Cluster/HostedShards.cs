@@ -5,7 +5,7 @@ namespace Approvals.Actors.Cluster;
 /// <summary>
 /// The shards that this node hosts, updated every second. The host of a shard does its background work, such as timers and deliveries.
 /// </summary>
-public sealed class HostedShards(TimeProvider time) : IShards
+public sealed class HostedShards(TimeProvider time, ClusterMembers? members = null) : IShards
 {
     /// <summary>A shard that no node has named for this long has no live host.</summary>
     private static readonly TimeSpan Silence = TimeSpan.FromSeconds(3);
@@ -32,6 +32,8 @@ public sealed class HostedShards(TimeProvider time) : IShards
                 return [.. Shard.All.Where(shard => IsSilent(shard) || (foundAt[shard] is { } found && time.GetElapsedTime(found) < Probation)).Except(hosted)];
         }
     }
+
+    public bool MayBeMoving => members?.AreChanging == true;
 
     /// <summary>How many shards have come to this node or left it since the start.</summary>
     public long Moves => Volatile.Read(ref moves);

@@ -11,4 +11,7 @@ public interface IShards
 
     /// <summary>The shards that no live node hosts, as far as this node knows.</summary>
     IReadOnlyList<short> Unhosted { get; }
+
+    /// <summary>True while the cluster membership is changing. A shard may then have no host before <see cref="Unhosted"/> lists it.</summary>
+    bool MayBeMoving => false;
 }

@@ -101,6 +101,7 @@ internal sealed class Node : IAsyncDisposable
         {
             services.Add(new DueScanner(Journal, Shards, DueTimers, Clock, Options, Loop, Time));
             services.Add(new OverdueScanner(Journal, Shards, DueTimers, Clock, Options, Loop, Time));
+            services.Add(new MovingShardScanner(Journal, Shards, DueTimers, Clock, Options, Loop, Time));
         }
 
         foreach (var service in services)

@@ -201,6 +201,17 @@ public sealed class DeadlineTests
     }
 
     [Fact]
+    public async Task Deadline_of_a_moving_shard_is_applied_within_three_seconds_before_the_shard_is_known_to_have_no_host()
+    {
+        var (_, there) = await TwoPassiveApprovals();
+        await using var node = new Node(journal, time) { Shards = new ChangeableShards { MayBeMoving = true } };
+        await node.StartTimers();
+        await time.PassUntil(TimeSpan.FromMilliseconds(100), () => IsDecided(there), "another node takes it");
+        var decided = (Approval.Decided)journal.Stored(there)!;
+        (decided.Decision.At - decided.CreatedAt).TotalSeconds.ShouldBeInRange(5 + 1, 5 + 3);
+    }
+
+    [Fact]
     public async Task Overdue_deadline_is_applied_by_another_node_when_its_host_does_not_run_it()
     {
         var (_, there) = await TwoPassiveApprovals();
@@ -275,6 +286,8 @@ public sealed class DeadlineTests
         public IReadOnlyList<short> Hosted { get; set; } = shards;
 
         public IReadOnlyList<short> Unhosted { get; init; } = [];
+
+        public bool MayBeMoving { get; init; }
     }
 
     private sealed class Nodes : List<Node>, IAsyncDisposable
