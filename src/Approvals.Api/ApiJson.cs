@@ -19,6 +19,7 @@ using Approvals.Api.Redeeming;
 using Approvals.Api.Requests;
 using Approvals.Api.Voting;
 using Approvals.Application.Agents;
+using Approvals.Application.Creation;
 using Approvals.Application.Signing;
 using Approvals.Application.Statistics;
 using Approvals.Domain;
@@ -51,6 +52,7 @@ namespace Approvals.Api;
 [JsonSerializable(typeof(OverrideBody))]
 [JsonSerializable(typeof(CommentBody))]
 [JsonSerializable(typeof(EraseBody))]
+[JsonSerializable(typeof(RevokeBody))]
 [JsonSerializable(typeof(RedeemBody))]
 [JsonSerializable(typeof(ErasePersonBody))]
 [JsonSerializable(typeof(BatchBody))]
@@ -62,6 +64,8 @@ namespace Approvals.Api;
 [JsonSerializable(typeof(PersonalPreferences))]
 [JsonSerializable(typeof(PolicyDocument))]
 [JsonSerializable(typeof(PolicyList))]
+[JsonSerializable(typeof(ReplayPage))]
+[JsonSerializable(typeof(CreatePreview))]
 [JsonSerializable(typeof(ApprovalView))]
 [JsonSerializable(typeof(ApprovalPage))]
 [JsonSerializable(typeof(AllowanceList))]

@@ -60,7 +60,7 @@ internal sealed class CommandLine(
         catch (Exception fault)
         {
             error.WriteLine(fault is ApprovalsException refusal ? ErrorText.Of(refusal, session.Address) : ErrorText.OnOneLine(fault.Message));
-            return CodeOf(fault is ApprovalsException { Code: ErrorCodes.Expired } ? ExitCodes.Expired : ExitCodes.Error);
+            return CodeOf(fault is ApprovalsException { Code: ErrorCodes.Expired or ErrorCodes.Revoked } ? ExitCodes.Expired : ExitCodes.Error);
         }
 
         int CodeOf(int code) => isEarlier ? EarlierWords.CodeOf(code) : code;
@@ -74,7 +74,7 @@ internal sealed class CommandLine(
         CommandGroup[] groups =
         [
             new("Setup commands", [LoginCommands.Login(session), LoginCommands.Logout(session), LoginCommands.WhoAmI(session), VersionCommand.Build(session), CompletionCommand.Build(session)]),
-            new("Requester commands", [RequestCommand.Build(session), WaitCommand.Build(session), CancelCommand.Build(session), RedeemCommand.Build(session), WorkflowCommand.Build(session)]),
+            new("Requester commands", [RequestCommand.Build(session), WaitCommand.Build(session), CancelCommand.Build(session), RevokeCommand.Build(session), RedeemCommand.Build(session), WorkflowCommand.Build(session)]),
             new("Approver commands",
             [
                 ListCommands.Pending(session), ShowCommand.Build(session), WatchCommand.Build(session), VoteCommands.Approve(session), VoteCommands.Reject(session),

@@ -63,7 +63,7 @@ public sealed class ApprovalsClient
     /// <returns>The approval, which an automatic approval may have decided already.</returns>
     /// <exception cref="ApprovalsException">
     /// 400 <c>invalid-request</c> with an error for each invalid field, 403 <c>policy-violation</c> when a policy of the operator does not allow such a request,
-    /// or 422 <c>idempotency-key-reused</c> when the key was used with another body.
+    /// 409 <c>revoked</c> when the key's approval was revoked, or 422 <c>idempotency-key-reused</c> when the key was used with another body.
     /// </exception>
     public Task<Approval> CreateAsync(CreateApproval request, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
         AskAsync(Call.Post("api/approvals", request, ClientJson.Default.CreateApproval, idempotencyKey), cancellationToken);
@@ -132,6 +132,17 @@ public sealed class ApprovalsClient
     /// <exception cref="ApprovalsException">403 for other callers, or 409 <c>already-decided</c>.</exception>
     public Task<Approval> CancelAsync(Guid id, string? reason = null, CancellationToken cancellationToken = default) =>
         ChangeAsync(Call.Post(PathOf(id, "/cancel"), new ReasonBody(reason), ClientJson.Default.ReasonBody), cancellationToken);
+
+    /// <summary>Revokes an approval, so that it opens no gate and cannot be redeemed. Tokens and receipts that were already issued remain valid.</summary>
+    /// <param name="id">The approval.</param>
+    /// <param name="reason">Why, 1 to 4000 characters.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    /// <returns>The approval with <see cref="Approval.Revoked"/> set.</returns>
+    /// <exception cref="ApprovalsException">
+    /// 403 unless the caller is the requester, the initiator, an approver who voted to approve, or an operator; or 409 <c>not-decided</c> or <c>not-approved</c>.
+    /// </exception>
+    public Task<Approval> RevokeAsync(Guid id, string reason, CancellationToken cancellationToken = default) =>
+        ChangeAsync(Call.Post(PathOf(id, "/revoke"), new ReasonBody(reason), ClientJson.Default.ReasonBody), cancellationToken);
 
     /// <summary>Decides without votes, for an emergency. The caller needs the role operator.</summary>
     /// <param name="id">The approval.</param>

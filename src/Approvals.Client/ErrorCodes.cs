@@ -60,6 +60,9 @@ public static class ErrorCodes
     /// <summary>410, and 409 for a create request: the request was approved, but the approval counts no more.</summary>
     public const string Expired = "expired";
 
+    /// <summary>409: the idempotency key of a create request matches a revoked approval.</summary>
+    public const string Revoked = "revoked";
+
     /// <summary>410: the approval was erased.</summary>
     public const string Erased = "erased";
 

@@ -5,6 +5,7 @@ using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Redeeming;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Revoking;
 
 namespace Approvals.Domain;
 
@@ -100,8 +101,8 @@ public abstract record Approval
     /// <summary>Hash of the newest journal row; the next row is chained to it.</summary>
     public required string HeadHash { get; init; }
 
-    /// <summary>The stage that is open; after the decision, the stage that was open last.</summary>
-    public Stage OpenStage => Request.Stages[Stage];
+    /// <summary>The stage that is open; after the decision, the stage that was open last. It has no rules if no stage applies.</summary>
+    public Stage OpenStage => Request.Stages.Count == 0 ? new(null, []) : Request.Stages[Stage];
 
     /// <summary>The principals of the escalation levels that were taken.</summary>
     public IEnumerable<Principal> Joined => EscalationLevel == 0 ? [] : Request.Escalation.Take(EscalationLevel).SelectMany(level => level.To);
@@ -145,8 +146,13 @@ public abstract record Approval
         /// <summary>What those who approved allow for later requests, also after it has ended; null: nothing.</summary>
         public Allowance? Allowance { get; init; }
 
-        /// <summary>The time after which an approval does not count any more; null: for ever, or not approved.</summary>
-        public DateTimeOffset? ValidUntil => Decision.Outcome == Outcome.Approved && Request.ValidForMs is { } time ? Decision.At.AddMilliseconds(time) : null;
+        /// <summary>Null unless the approval was revoked.</summary>
+        public Revocation? Revocation { get; init; }
+
+        /// <summary>The earlier of the expiration and the revocation; null if the approval is valid indefinitely, or the request was not approved.</summary>
+        public DateTimeOffset? ValidUntil => ExpiresAt < Revocation?.At ? ExpiresAt : Revocation?.At ?? ExpiresAt;
+
+        private DateTimeOffset? ExpiresAt => Decision.Outcome == Outcome.Approved && Request.ValidForMs is { } time ? Decision.At.AddMilliseconds(time) : null;
 
         /// <summary>What the requester got for this audience; null if nothing.</summary>
         public Redemption? RedemptionFor(string audience) => Redemptions.FirstOrDefault(redemption => redemption.Audience == audience);

@@ -113,6 +113,9 @@ public abstract record ApprovalCommand
     /// <param name="By">The newer approval.</param>
     public sealed record Supersede(Guid By) : ApprovalCommand;
 
+    /// <summary>Withdraws an approval, so that it opens no gate and cannot be redeemed.</summary>
+    public sealed record Revoke(Caller Caller, string Reason) : ApprovalCommand;
+
     /// <summary>Exchanges an approval for a token.</summary>
     public sealed record Redeem(Caller Caller, string Audience) : ApprovalCommand
     {
@@ -143,6 +146,10 @@ public abstract record ApprovalCommand
     {
         /// <summary>The <see cref="CallTarget"/> of the request.</summary>
         public string? Target { get; init; }
+
+        /// <summary>The indexes of the policy's stages that do not apply to the request; null if the policy has no conditions.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public IReadOnlyList<int>? SkippedStages { get; init; }
 
         /// <summary>The users who started the run, under each of their names. Only the first has a <see cref="Participant.Person"/>.</summary>
         public IReadOnlyList<Participant> Starters { get; init; } = [];

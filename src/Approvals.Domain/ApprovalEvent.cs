@@ -122,6 +122,9 @@ public abstract record ApprovalEvent
         public Guid? Allowance { get; init; }
     }
 
+    /// <summary>The approval was withdrawn.</summary>
+    public sealed record Revoked(Principal By, string Reason) : ApprovalEvent;
+
     /// <summary>The requester exchanged the approval for a token.</summary>
     public sealed record Redeemed(Redemption Redemption) : ApprovalEvent;
 

@@ -5,6 +5,7 @@ using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Redeeming;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Revoking;
 
 namespace Approvals.Domain;
 
@@ -81,6 +82,9 @@ public sealed record ApprovalSnapshot
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Allowance? Allowance { get; init; }
 
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Revocation? Revocation { get; init; }
+
     /// <summary>The snapshot of a state, including its remarks.</summary>
     public static ApprovalSnapshot Of(Approval approval) => new()
     {
@@ -108,6 +112,7 @@ public sealed record ApprovalSnapshot
         Erased = approval is Approval.Decided { Erased: true },
         Redemptions = approval is Approval.Decided { Redemptions: { Count: > 0 } redemptions } ? redemptions : null,
         Allowance = (approval as Approval.Decided)?.Allowance,
+        Revocation = (approval as Approval.Decided)?.Revocation,
     };
 
     /// <summary>The snapshot for a state row whose remarks are stored separately.</summary>
@@ -138,6 +143,7 @@ public sealed record ApprovalSnapshot
                 Erased = Erased,
                 Redemptions = Redemptions ?? [],
                 Allowance = Allowance,
+                Revocation = Revocation,
             }
             : new Approval.Pending
             {

@@ -7,6 +7,8 @@ using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Revoking;
+using Approvals.Domain.Routing;
 
 namespace Approvals.Domain;
 
@@ -81,8 +83,12 @@ public sealed record ApprovalView
     /// <summary>Every principal that a rule of any stage names.</summary>
     public required IReadOnlyList<Principal> Approvers { get; init; }
 
-    /// <summary>In the order in which they open.</summary>
+    /// <summary>The stages that apply, in the order in which they open.</summary>
     public required IReadOnlyList<Stage> Stages { get; init; }
+
+    /// <summary>Why each conditional stage applies or was skipped. Omitted if there are no conditional stages, and in lists.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<StageRoutingView>? Routing { get; init; }
 
     /// <summary>Zero-based index of the open stage; after the decision, of the stage that was open last.</summary>
     public required int Stage { get; init; }
@@ -146,6 +152,10 @@ public sealed record ApprovalView
     /// <summary>The time after which the approval does not count any more; null: for ever, or not approved.</summary>
     public required DateTimeOffset? ValidUntil { get; init; }
 
+    /// <summary>Omitted unless the approval was revoked.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Revocation? Revoked { get; init; }
+
     /// <summary>The audiences for which the requester has exchanged the approval for a token.</summary>
     public required IReadOnlyList<string> Redeemed { get; init; }
 
@@ -184,6 +194,7 @@ public sealed record ApprovalView
             Link = request.Link,
             Approvers = [.. request.NamedInRules().Distinct()],
             Stages = request.Stages,
+            Routing = StageRoutingView.Of(request),
             Stage = approval.Stage,
             Progress = new ProgressView(progress.Approved, progress.Required, progress.WaitingOn),
             RequireMinRejections = request.RequireMinRejections,
@@ -202,6 +213,7 @@ public sealed record ApprovalView
             Decision = (approval as Approval.Decided)?.Decision,
             ValidForMs = request.ValidForMs,
             ValidUntil = (approval as Approval.Decided)?.ValidUntil,
+            Revoked = (approval as Approval.Decided)?.Revocation,
             Redeemed = [.. ((approval as Approval.Decided)?.Redemptions ?? []).Select(redemption => redemption.Audience)],
             Allowance = AllowanceView.Of(approval),
             CreatedAt = approval.CreatedAt,
@@ -212,7 +224,7 @@ public sealed record ApprovalView
     /// <summary>The approval as an item of a list. Large parts are left out, so that the size of a list stays bounded.</summary>
     public static ApprovalView InList(Approval approval)
     {
-        var view = Of(approval);
+        var view = Of(approval.Request.Routing is null ? approval : approval with { Request = approval.Request with { Routing = null } });
         var omitsContext = approval.Request.Context.Size > MaxContextInList;
         var omitsRemarks = approval.AreRemarksLeftOut || Remarks.AreLarge(approval);
         return view with

@@ -52,6 +52,9 @@ public sealed class AvailableActions
     /// <summary>Approving without votes, as an operator.</summary>
     public AvailableAction Override => field ??= Try(new ApprovalCommand.Override(caller, Outcome.Approved, "-"));
 
+    /// <summary>Revoking the approval.</summary>
+    public AvailableAction RevokeApproval => field ??= Try(new ApprovalCommand.Revoke(caller, "-"));
+
     /// <summary>Ending what the approval allows for later requests.</summary>
     public AvailableAction EndAllowance => field ??= Try(new ApprovalCommand.EndAllowance(caller));
 

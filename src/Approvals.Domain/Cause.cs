@@ -13,7 +13,7 @@ public enum Cause
     [JsonStringEnumMemberName("timeout")]
     Timeout,
 
-    /// <summary>The request's auto-approval condition held.</summary>
+    /// <summary>The request's auto-approval condition or one of its auto-rejection rules matched.</summary>
     [JsonStringEnumMemberName("auto")]
     Auto,
 

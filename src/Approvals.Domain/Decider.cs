@@ -3,6 +3,7 @@ using Approvals.Domain.Comments;
 using Approvals.Domain.Creation;
 using Approvals.Domain.Delegations;
 using Approvals.Domain.Redeeming;
+using Approvals.Domain.Revoking;
 using Approvals.Domain.Stages;
 using Approvals.Domain.Voting;
 
@@ -39,6 +40,7 @@ public static class Decider
             ApprovalCommand.Override decide => CompletionRules.Override(context, decide),
             ApprovalCommand.Supersede supersede => CompletionRules.Supersede(context, supersede),
             ApprovalCommand.Redeem redeem => RedemptionRules.Redeem(context, redeem),
+            ApprovalCommand.Revoke revoke => RevocationRules.Revoke(context, revoke),
             ApprovalCommand.UseAllowance use => AllowanceRules.Use(context, use),
             ApprovalCommand.EndAllowance end => AllowanceRules.End(context, end),
             ApprovalCommand.Erase erase => CompletionRules.Erase(context, erase),

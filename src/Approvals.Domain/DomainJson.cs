@@ -36,6 +36,7 @@ namespace Approvals.Domain;
 [JsonSerializable(typeof(ApprovalEvent.Escalated))]
 [JsonSerializable(typeof(ApprovalEvent.Decided))]
 [JsonSerializable(typeof(ApprovalEvent.Redeemed))]
+[JsonSerializable(typeof(ApprovalEvent.Revoked))]
 [JsonSerializable(typeof(ApprovalEvent.AllowanceUsed))]
 [JsonSerializable(typeof(ApprovalEvent.AllowanceEnded))]
 [JsonSerializable(typeof(ApprovalEvent.Erased))]

@@ -13,7 +13,7 @@ public static class Eraser
 
     /// <summary>True if another erasure would remove nothing. An older version may have erased the approval and kept the concurrency group or input defaults.</summary>
     public static bool IsComplete(Approval approval) =>
-        approval is Approval.Decided { Erased: true, Request.Concurrency: null } && approval.Request.Inputs.All(input => input.Default is null);
+        approval is Approval.Decided { Erased: true, Request.Concurrency: null, Revocation: null or { Reason: null } } && approval.Request.Inputs.All(input => input.Default is null);
 
     /// <summary>
     /// The state without description, context, highlights, concurrency group, input defaults, comments and addresses, and without the texts
@@ -28,6 +28,7 @@ public static class Eraser
                 Title = Placeholder,
                 Description = null,
                 Context = RawJson.EmptyObject,
+                Routing = approval.Request.Routing?.WithoutValues(),
                 Highlights = null,
                 Link = null,
                 NotifyUsers = [],
@@ -44,6 +45,7 @@ public static class Eraser
             bare = decided with
             {
                 Erased = true,
+                Revocation = decided.Revocation is { } revocation ? revocation with { Reason = null } : null,
                 Decision = decided.Decision with { Reason = null, Inputs = null },
                 // Whoever guesses the values of the context could prove them with this hash, because it has no salt.
                 Allowance = decided.Allowance is { } allowance ? allowance with { Call = null } : null,

@@ -1,3 +1,5 @@
+using Approvals.Domain.Revoking;
+
 namespace Approvals.Domain;
 
 /// <summary>Why a command had no effect, for the caller.</summary>
@@ -20,11 +22,23 @@ public sealed record Refusal(RefusalCode Code, string Detail, IReadOnlyDictionar
     /// </summary>
     public static Refusal StaleCreate { get; } = new(RefusalCode.PolicyViolation, "The policies changed while the request was being processed. Try again.");
 
+    /// <summary>For a request whose stages are all skipped, and that no rule decides.</summary>
+    public static Refusal NoStageApplies { get; } = new(
+        RefusalCode.PolicyViolation,
+        "No approval stage applies to this request, and no rule decides it automatically.",
+        new Dictionary<string, string[]>(StringComparer.Ordinal) { ["stages"] = ["The when condition of every stage is false. Check the context, or add a stage without a condition."] });
+
     /// <summary>For a request that cannot be read.</summary>
     public static Refusal Invalid(IReadOnlyDictionary<string, string[]> errors) => new(RefusalCode.InvalidRequest, "One or more fields are missing or invalid. See errors for details.", errors);
 
-    /// <summary>For an approval that counts no more.</summary>
-    public static Refusal Expired(Approval.Decided approval) => new(RefusalCode.Expired, $"The approval expired at {approval.ValidUntil:yyyy-MM-ddTHH:mm:ss.fffZ}. Create a new request.");
+    /// <summary>For an approval that has expired or was revoked. Both have one code, so that clients that know only expiration also stop.</summary>
+    public static Refusal Expired(Approval.Decided approval) => approval.Revocation is { } revocation
+        ? Revoked(revocation) with { Code = RefusalCode.Expired }
+        : new(RefusalCode.Expired, $"The approval expired at {approval.ValidUntil:yyyy-MM-ddTHH:mm:ss.fffZ}. Create a new request.");
+
+    /// <summary>For a create whose Idempotency-Key matches a revoked approval.</summary>
+    public static Refusal Revoked(Revocation revocation) => new(
+        RefusalCode.Revoked, $"The approval was revoked by {revocation.By} at {revocation.At:yyyy-MM-ddTHH:mm:ss.fffZ}.{(revocation.Reason is { } reason ? $" Reason: {reason}" : "")}");
 
     /// <summary>For a caller who expects another version.</summary>
     public static Refusal OtherVersion(Approval approval) => new(RefusalCode.VersionMismatch, $"The approval has changed and is now at version {approval.Version}. Fetch it again and retry.");

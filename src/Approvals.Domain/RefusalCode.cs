@@ -68,4 +68,7 @@ public enum RefusalCode
 
     /// <summary>Fields of the request are missing or not valid; see <see cref="Refusal.Errors"/>.</summary>
     InvalidRequest,
+
+    /// <summary>The Idempotency-Key of a create matches a revoked approval.</summary>
+    Revoked,
 }

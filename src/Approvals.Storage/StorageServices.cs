@@ -84,6 +84,7 @@ public static class StorageServices
             .AddSingleton<IAccessStore, AccessStore>()
             .AddSingleton<IPersonStore, PersonStore>()
             .AddSingleton<IPeopleList, PeopleList>()
+            .AddSingleton<IKnownMembers, KnownMembers>()
             .AddSingleton<ILocalAccountStore, LocalAccountStore>()
             .AddSingleton<IInvitationStore, InvitationStore>()
             .AddSingleton<ISignInAttempts, SignInAttempts>()

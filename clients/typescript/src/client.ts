@@ -89,6 +89,11 @@ export class ApprovalsClient {
     return this.change("POST", id, "/cancel", { reason });
   }
 
+  /** Revokes an approval, so that it opens no gate and cannot be redeemed. Tokens and receipts that were already issued remain valid. */
+  revoke(id: string, reason: string): Promise<Approval> {
+    return this.change("POST", id, "/revoke", { reason });
+  }
+
   /** Decides without votes, for an emergency. The caller needs the role operator. */
   override(id: string, outcome: Extract<ApprovalStatus, "approved" | "rejected">, reason: string): Promise<Approval> {
     return this.change("POST", id, "/override", { outcome, reason });

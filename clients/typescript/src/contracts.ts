@@ -19,6 +19,8 @@ export interface Rule {
 export interface Stage {
   name?: string | null | undefined;
   rules: Rule[];
+  /** The stage is skipped if this condition is false. */
+  when?: Json | undefined;
 }
 
 /** A value that people fill in when they approve. */
@@ -66,6 +68,8 @@ export interface CreateApproval {
   escalation?: readonly { afterMs: number; to: readonly Principal[] }[] | undefined;
   remindBeforeMs?: readonly number[] | undefined;
   autoApprove?: Json | undefined;
+  /** The first rule that matches rejects the request with its reason. */
+  autoReject?: readonly { when: Json; reason: string }[] | undefined;
   inputs?: readonly InputDefinition[] | undefined;
   priority?: Priority | undefined;
   /** The person who started the run, as `user:NAME`. They do not vote. */
@@ -137,6 +141,8 @@ export interface Approval {
   decision: Decision | null;
   /** Until when an approval counts; null: for ever. */
   validUntil: string | null;
+  /** Present only if the approval was revoked. `status` stays `approved`. */
+  revoked?: { by: Principal; reason: string | null; at: string };
   /** null: the policy offers none. */
   allowance: Allowance | null;
   workflowId: string | null;

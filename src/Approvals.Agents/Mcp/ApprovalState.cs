@@ -66,13 +66,14 @@ public sealed record ApprovalState
         if (call is not null && !call.IsFrozenIn(approval))
             throw new RefusedException("tool-call-changed", $"This tool call does not match the call in request {state.Id}. Do not make it. Make exactly the call you submitted, or call request_approval for the new call.");
         var isUnchecked = call is null && ToolCall.IsPartOf(approval);
-        var hasExpired = state.ValidUntil <= now;
+        var hasExpired = approval.Revoked is not null || state.ValidUntil <= now;
         return state with
         {
             MayProceed = state.Status == "approved" && !isUnchecked && !hasExpired,
             Next = state.Status switch
             {
                 "pending" => "Still pending: call wait_for_approval with this id until the status is no longer pending. Do not proceed yet.",
+                "approved" when approval.Revoked is { } revoked => $"The approval was revoked by {revoked.By}: do not proceed, and tell the user. Reason: {revoked.Reason ?? "none given."}",
                 "approved" when hasExpired => "Approved, but the approval has expired: call request_approval again.",
                 "approved" when isUnchecked => "Approved for one exact tool call: pass that call as toolCall to get_approval before you make it.",
                 "approved" => "Approved: perform exactly the approved action, once.",

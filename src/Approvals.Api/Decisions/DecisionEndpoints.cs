@@ -44,7 +44,7 @@ public static class DecisionEndpoints
         var seen = await waiting.ForAsync(request.Id, request.Context, request.Wait);
         if (!seen.IsKnown)
             return Problems.NotFound;
-        if (ExpiredIn(seen, clock, request.Context) is { } expired)
+        if (ExpiredIn(seen.Decided, clock, request.Context) is { } expired)
             return expired;
         if (seen.Decided is { } decided)
             return new ApprovalAnswer(decided);
@@ -55,23 +55,23 @@ public static class DecisionEndpoints
     private static async Task<Results<ApprovalAnswer, Problem>> Gate(GateRequest request, DecisionWait waiting, IApprovalReader reader, DatabaseClock clock)
     {
         var seen = await waiting.ForAsync(request.Id, request.Context, request.Wait);
-        if (ExpiredIn(seen, clock, request.Context) is { } expired)
-            return expired;
         if (seen is { IsPending: true, HasExpired: true })
             return Problems.Unauthenticated;
         // A pending approval is read once more for the body. If it was decided in the meantime, that decision is the answer.
         var approval = seen.IsPending ? await reader.FindAsync(request.Id, request.Context.GetRequiredCaller(), request.Context.RequestAborted) : seen.Decided;
         if (approval is null)
             return Problems.NotFound with { OtherStatus = StatusCodes.Status410Gone };
+        if (ExpiredIn(approval, clock, request.Context) is { } expired)
+            return expired;
         var status = ApprovalView.StatusOf(approval);
         request.Context.Response.Headers[StatusHeader] = status.ToString().ToLowerInvariant();
         return new ApprovalAnswer(approval, request.CodeOf(status));
     }
 
-    /// <summary>An approval that counts no more must open no gate, whatever codes the caller chose.</summary>
-    private static Problem? ExpiredIn(DecisionWaitResult seen, DatabaseClock clock, HttpContext context)
+    /// <summary>An expired or revoked approval must open no gate, whatever codes the caller chose.</summary>
+    private static Problem? ExpiredIn(Approval? approval, DatabaseClock clock, HttpContext context)
     {
-        if (seen.Decided is not { } decided || !clock.HasReached(decided.ValidUntil))
+        if (approval is not Approval.Decided decided || !clock.HasLapsed(decided))
             return null;
         context.Response.Headers[StatusHeader] = "expired";
         return Problems.Of(Refusal.Expired(decided), null);

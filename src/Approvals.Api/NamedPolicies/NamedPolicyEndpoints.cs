@@ -20,7 +20,8 @@ internal static class NamedPolicyEndpoints
     private const string Tag = "The version of the policy, in quotes.";
 
     public static IServiceCollection AddNamedPolicies(this IServiceCollection services) => services
-        .AddSingleton<NamedPolicyService>().AddSingleton<ICurrentPolicies>(provider => provider.GetRequiredService<NamedPolicyService>()).AddSingleton<AdmissionService>();
+        .AddSingleton<NamedPolicyService>().AddSingleton<ICurrentPolicies>(provider => provider.GetRequiredService<NamedPolicyService>()).AddSingleton<AdmissionService>()
+        .AddSingleton<PolicyReplay>();
 
     public static void MapNamedPolicies(this RouteGroupBuilder api)
     {
@@ -33,6 +34,7 @@ internal static class NamedPolicyEndpoints
             .ProducesProblem(ErrorKind.NotFound);
         policies.MapGet("/{name}/audit", Audit).WithName("PolicyAudit").WithSummary("Lists the audit log of a policy, with the hash chain entry for each change.")
             .ProducesProblem(ErrorKind.NotFound);
+        policies.MapReplay();
         var changes = policies.MapGroup("").RequireRole(Roles.Operator, "operator").RequireRecentSignIn();
         changes.MapPut("/{name}", Put).WithName("PutPolicy")
             .WithSummary("Creates or updates a policy. The new version applies to requests created afterward. Requires the operator role.")

@@ -168,7 +168,7 @@ internal static class OpenApiFields
             {
                 ["op"] = _ => new OpenApiSchema
                 {
-                    Description = "The comparison operator. Null when all, any, or not is used.",
+                    Description = "The comparison operator. Null when all, any, not, some, or every is used.",
                     OneOf =
                     [
                         new OpenApiSchema { Type = JsonSchemaType.Null },

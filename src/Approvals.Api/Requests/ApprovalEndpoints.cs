@@ -1,5 +1,6 @@
 using Approvals.Api.Commands;
 using Approvals.Api.Creation;
+using Approvals.Application.Creation;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Requests;
@@ -11,15 +12,18 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Approvals.Api.Requests;
 
-/// <summary>Creates, reads, reminds, cancels, overrides and erases an approval. Votes, delegations and comments have their own endpoints.</summary>
+/// <summary>Creates, previews, reads, reminds, cancels, overrides, revokes and erases an approval. Votes, delegations and comments have their own endpoints.</summary>
 internal static class ApprovalEndpoints
 {
     public static void MapApprovals(this RouteGroupBuilder approvals)
     {
         approvals.MapPost("", Create).WithName("Create").WithSummary("Creates an approval request.")
-            .Accepts<CreateApprovalRequest>(JsonAnswer.ContentType).Produces<ApprovalView>(201).ProducesProblem(ErrorKind.Forbidden, ErrorKind.PolicyViolation, ErrorKind.ExpiredByKey)
+            .Accepts<CreateApprovalRequest>(JsonAnswer.ContentType).Produces<ApprovalView>(201).ProducesProblem(ErrorKind.Forbidden, ErrorKind.PolicyViolation, ErrorKind.ExpiredByKey, ErrorKind.Revoked)
             .WithResponseHeader("201", "Location", "The URL of the approval.").WithResponseHeader("200", "Location", "The URL of the approval.")
             .WithQuery("untilCollected", "If true, the Idempotency-Key returns the same request until its decision is collected. After that, the key creates a new request.");
+        approvals.MapPost("/preview", Preview).WithName("PreviewRequest")
+            .WithSummary("Shows who would be asked for a create request, or why it would be decided immediately. Nothing is stored or sent.")
+            .Accepts<CreateApprovalRequest>(JsonAnswer.ContentType).ProducesProblem(ErrorKind.Forbidden, ErrorKind.PolicyViolation);
         approvals.MapGet("/{id}", Get).WithName("Get").WithSummary("Retrieves an approval.")
             .Produces(304, "Not modified. The current version matches If-None-Match.").WithResponseHeader("304", "ETag", ResponseHeader.Version)
             .ProducesProblem(ErrorKind.VersionMismatch)
@@ -34,12 +38,20 @@ internal static class ApprovalEndpoints
         approvals.MapPost("/{id}/override", Override).WithName("Override")
             .WithSummary("Approves or rejects a request without votes (break-glass override). Requires the operator role.")
             .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.SelfApproval);
+        approvals.MapPost("/{id}/revoke", Revoke).WithName("RevokeApproval").WithSummary("Revokes an approval, so that it opens no gate and cannot be redeemed.")
+            .ProducesProblem(ErrorKind.Forbidden, ErrorKind.VersionMismatch, ErrorKind.NotDecided, ErrorKind.NotApproved);
         approvals.MapPost("/{id}/erase", Erase).WithName("Erase")
             .WithSummary("Erases user-provided content from a decided approval and its audit log. Hashes, votes, and the decision are kept. Requires the operator role.")
             .ProducesProblem(ErrorKind.Forbidden, ErrorKind.VersionMismatch, ErrorKind.NotDecided);
     }
 
     private static Task<Results<ApprovalAnswer, Problem>> Create(CreateRequest request, HttpCommands commands) => commands.CreateAsync(request);
+
+    private static async Task<Results<JsonAnswer<CreatePreview>, Problem>> Preview(CreateRequest request, CreatePreviewService previews)
+    {
+        var (preview, refusal) = await previews.PreviewAsync(request.Context.GetRequiredCaller(), request.Draft, request.Context.RequestAborted);
+        return preview is null ? Problems.Of(refusal!, null) : JsonAnswer.Of(preview);
+    }
 
     private static async Task<Results<ApprovalAnswer, StatusCodeHttpResult, Problem>> Get(ReadRequest request, IApprovalReader reader)
     {
@@ -64,6 +76,9 @@ internal static class ApprovalEndpoints
         commands.SendAsync(request, request.Body.CommandOf(request.Caller));
 
     private static Task<Results<ApprovalAnswer, Problem>> Override(CommandRequest<OverrideBody> request, HttpCommands commands) =>
+        commands.SendAsync(request, request.Body.CommandOf(request.Caller));
+
+    private static Task<Results<ApprovalAnswer, Problem>> Revoke(CommandRequest<RevokeBody> request, HttpCommands commands) =>
         commands.SendAsync(request, request.Body.CommandOf(request.Caller));
 
     private static Task<Results<ApprovalAnswer, Problem>> Erase(CommandRequest<EraseBody> request, HttpCommands commands) =>

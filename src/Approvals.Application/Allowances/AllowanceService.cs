@@ -40,11 +40,14 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
     }
 
     /// <summary>Whether <see cref="UseAsync"/> would find an allowance now, by the same rules. Another request may take its last use first.</summary>
-    public async Task<bool> CoversAsync(ApprovalRequest request, CancellationToken cancellationToken)
+    public Task<bool> CoversAsync(ApprovalRequest request, CancellationToken cancellationToken) => CoversAsync(request, null, cancellationToken);
+
+    /// <inheritdoc cref="CoversAsync(ApprovalRequest, CancellationToken)"/>
+    internal async Task<bool> CoversAsync(ApprovalRequest request, Caller? requester, CancellationToken cancellationToken)
     {
         if (CoveredCall.Of(minimum.Restrict(request)) is not { } call)
             return false;
-        var command = await CommandForAsync(request, null, Guid.Empty, call, cancellationToken).ConfigureAwait(false);
+        var command = await CommandForAsync(request, requester, Guid.Empty, call, cancellationToken).ConfigureAwait(false);
         foreach (var approval in await allowances.CoveringAsync(call, null, cancellationToken).ConfigureAwait(false))
         {
             var use = command with { WithoutSay = await WithoutSayAsync(approval, cancellationToken).ConfigureAwait(false) };
@@ -145,7 +148,7 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
             starters = [Participant.Of(name, person), .. otherNames.Select(other => new Participant(other))];
         }
 
-        return new(requester ?? new Caller(request.Requester, [], Roles.Requester), id, call) { Target = CallTarget.Of(request), Starters = starters };
+        return new(requester ?? new Caller(request.Requester, [], Roles.Requester), id, call) { Target = CallTarget.Of(request), Starters = starters, SkippedStages = request.Routing?.SkippedStages.ToList() };
     }
 
     private Task<IReadOnlyList<Principal>> WithoutSayAsync(Approval approval, CancellationToken cancellationToken) => WithoutSayAsync(approval, [], cancellationToken);

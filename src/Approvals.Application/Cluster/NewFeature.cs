@@ -14,4 +14,10 @@ public enum NewFeature
 
     /// <summary>Users with a password, whose sessions, resets and merges older versions would ignore.</summary>
     LocalAccounts,
+
+    /// <summary>Conditional stages, auto-rejection and list conditions.</summary>
+    Routing,
+
+    /// <summary>Revoked approvals, which older versions would treat as valid.</summary>
+    Revocations,
 }

@@ -1,4 +1,5 @@
 using Approvals.Application.Allowances;
+using Approvals.Application.Cluster;
 using Approvals.Application.Deliveries;
 using Approvals.Application.Gateway;
 using Approvals.Application.Journal;
@@ -20,9 +21,9 @@ namespace Approvals.Application.Commands;
 /// <remarks>All methods throw what <see cref="IApprovalGateway.AskAsync"/> throws, unless they say otherwise.</remarks>
 public sealed class ApprovalCommandService(
     IApprovalGateway gateway, IApprovalReader reader, IDeliveryLog deliveries, ICollectedDecisions collected, PersonDirectory people, MinimumPolicy minimum, DatabaseClock clock,
-    WaitingRequestApprover waiting)
+    WaitingRequestApprover waiting, IOlderVersions older)
 {
-    /// <summary>Votes, retracts a vote, delegates, comments, reminds, cancels, overrides or erases. The approval's entity checks the caller's rights.</summary>
+    /// <summary>Votes, retracts a vote, delegates, comments, reminds, cancels, overrides, revokes or erases. The approval's entity checks the caller's rights.</summary>
     /// <returns>Without the approval if the caller may not see it.</returns>
     public async Task<CommandResult> SendAsync(Guid id, ApprovalCommand command, CancellationToken cancellationToken)
     {
@@ -39,6 +40,8 @@ public sealed class ApprovalCommandService(
             };
         }
 
+        if (command is ApprovalCommand.Revoke revoke && await PrepareAsync(id, revoke, cancellationToken) is { } refused)
+            return refused;
         var result = await gateway.AskAsync(id, command, cancellationToken);
         // Also after a repeated command: if a node ended between the two steps, the repeat erases the texts of the deliveries.
         if (command is ApprovalCommand.Erase && result.Refusal is null)
@@ -74,10 +77,25 @@ public sealed class ApprovalCommandService(
             null => Refusal.NotFound,
             _ when !approval.IsRequester(caller) => new Refusal(RefusalCode.Forbidden, "Only the requester can collect the decision."),
             Approval.Pending => new Refusal(RefusalCode.NotDecided, "The request is still pending. Wait for the decision and try again."),
-            Approval.Decided decided when clock.HasReached(decided.ValidUntil) => Refusal.Expired(decided),
+            Approval.Decided decided when clock.HasLapsed(decided) => Refusal.Expired(decided),
             _ when await collected.CollectAsync(id, collector ?? Guid.NewGuid().ToString("N"), cancellationToken) => null,
             _ => new Refusal(RefusalCode.AlreadyCollected, "An earlier run already collected this decision. Create a new request for this run."),
         };
         return new CommandResult(approval, refusal, Changed: refusal is null);
+    }
+
+    /// <summary>
+    /// Excludes older versions, which would ignore the revocation. The command is tried on the stored state first, because a refused command must not
+    /// prevent a rollback.
+    /// </summary>
+    /// <returns>The refusal; null if the command can be sent.</returns>
+    /// <exception cref="OlderVersionException">A node of an older version is up.</exception>
+    private async Task<CommandResult?> PrepareAsync(Guid id, ApprovalCommand.Revoke command, CancellationToken cancellationToken)
+    {
+        var approval = await reader.FindAsync(id, command.Caller, cancellationToken);
+        if (Decider.Decide(id, approval, command, approval?.UpdatedAt ?? default).Refusal is { } refusal)
+            return new CommandResult(approval, refusal, Changed: false);
+        await older.ShutOutAsync(NewFeature.Revocations, cancellationToken);
+        return null;
     }
 }

@@ -2,9 +2,9 @@ using Approvals.Application.Allowances;
 using Approvals.Application.Gateway;
 using Approvals.Application.Keys;
 using Approvals.Domain;
-using Approvals.Domain.Conditions;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Routing;
 
 namespace Approvals.Application.Creation;
 
@@ -28,7 +28,7 @@ public sealed class AgentGuard(CreateCounts counts, IApiKeyStore keys, Allowance
     {
         if (limits.Calls is { } calls && await calls.TakeAsync() is { } exceeded)
             return exceeded;
-        return limits.Questions is { } questions && !await IsApprovedAutomaticallyAsync(request, cancellationToken) ? await questions.TakeAsync() : null;
+        return limits.Questions is { } questions && !await IsDecidedAutomaticallyAsync(request, cancellationToken) ? await questions.TakeAsync() : null;
     }
 
     /// <summary>Keeps the reservations that the create used.</summary>
@@ -63,8 +63,8 @@ public sealed class AgentGuard(CreateCounts counts, IApiKeyStore keys, Allowance
         throw new RevokedKeyException();
     }
 
-    private async Task<bool> IsApprovedAutomaticallyAsync(ApprovalRequest request, CancellationToken cancellationToken) =>
-        (request.AutoApprove is { } condition && ConditionEvaluator.Evaluate(condition, request.Context).Held) || await allowances.CoversAsync(request, cancellationToken);
+    private async Task<bool> IsDecidedAutomaticallyAsync(ApprovalRequest request, CancellationToken cancellationToken) =>
+        AutomaticDecision.Of(request) is not null || await allowances.CoversAsync(request, cancellationToken);
 
     /// <returns>Null if the key has no such limit.</returns>
     private async Task<HourlyLimit?> ReadLimitAsync(Principal agent, int? most, string what, bool onlyAsked)

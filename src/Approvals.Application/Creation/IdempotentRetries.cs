@@ -42,19 +42,19 @@ public sealed class IdempotentRetries(IJournal journal, IApprovalReader reader, 
         return (id, new IdempotencyKey(scope, scope, key.BodyHash));
     }
 
-    /// <summary>Replaces the result with a refusal if the key led to another person's approval or to an expired approval.</summary>
+    /// <summary>Replaces the result with a refusal if the key led to another person's approval or to an expired or revoked approval.</summary>
     internal async ValueTask<CommandResult> VerifyAsync(CreateApprovalCommand command, CommandResult result, CancellationToken cancellationToken)
     {
         if (result is not { Changed: false, Approval: { } earlier })
             return result;
         if (IsOfPreviousOwner(earlier, command.Caller))
             return new CommandResult(null, KeyOfPreviousOwner, Changed: false);
-        if (earlier is not Approval.Decided decided || !clock.HasReached(decided.ValidUntil))
+        if (earlier is not Approval.Decided decided || !clock.HasLapsed(decided))
             return result;
-        // An expired decision cannot be collected, so the key is released here.
+        // Such a decision cannot be collected, so the key is released here.
         if (command.UntilCollected)
             await collected.CollectAsync(decided.Id, "expired", cancellationToken);
-        return new CommandResult(null, Refusal.Expired(decided), Changed: false);
+        return new CommandResult(null, decided.Revocation is { } revocation ? Refusal.Revoked(revocation) : Refusal.Expired(decided), Changed: false);
     }
 
     /// <summary>Keys belong to user names, and a name can pass to another person.</summary>

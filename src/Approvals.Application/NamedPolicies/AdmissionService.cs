@@ -26,11 +26,19 @@ public sealed class AdmissionService(IOlderVersions older, PersonDirectory peopl
     /// <exception cref="Journal.JournalUnavailableException">The database did not answer.</exception>
     public async ValueTask<Admission> AdmitAsync(CreateApprovalRequest draft, Starters starters, PolicySet policies, CancellationToken cancellationToken)
     {
-        var caller = await WithKnownGroupsAsync(starters.Requester, policies, cancellationToken).ConfigureAwait(false);
-        var admission = Admission.Of(draft, caller, policies, defaults, options.IsPolicyRequired, starters.Initiator, starters.Others);
-        if (admission.Request is { IsMisreadByOlderVersions: true } request)
+        var admission = await EvaluateAsync(draft, starters, policies, cancellationToken).ConfigureAwait(false);
+        if (admission.Request is { UsesRouting: true })
+            await older.ShutOutAsync(NewFeature.Routing, cancellationToken).ConfigureAwait(false);
+        else if (admission.Request is { IsMisreadByOlderVersions: true } request)
             await older.ShutOutAsync(request.Allowance is null ? NewFeature.NamedPolicies : NewFeature.Allowances, cancellationToken).ConfigureAwait(false);
         return admission;
+    }
+
+    /// <summary>Like <see cref="AdmitAsync"/>, but for a request that will not be stored. It leaves older versions able to start.</summary>
+    public async ValueTask<Admission> EvaluateAsync(CreateApprovalRequest draft, Starters starters, PolicySet policies, CancellationToken cancellationToken)
+    {
+        var caller = await WithKnownGroupsAsync(starters.Requester, policies, cancellationToken).ConfigureAwait(false);
+        return Admission.Of(draft, caller, policies, defaults, options.IsPolicyRequired, starters.Initiator, starters.Others);
     }
 
     /// <summary>

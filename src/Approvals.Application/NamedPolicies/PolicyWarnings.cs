@@ -51,6 +51,7 @@ public static partial class PolicyWarnings
     {
         { All: { } all } => all.SelectMany(part => UnsafePrefixes(policy, part)),
         { Any: { } any } => any.SelectMany(part => UnsafePrefixes(policy, part)),
+        { Where: { } where } => UnsafePrefixes(policy, where),
         { Not: { } negated } => UnsafePrefixes(policy, negated),
         { Op: "startsWith", Path: { } path } when FieldHasWord(path, CommandWords) => [Prefix(policy, path, "a command can continue with \"; rm -rf ~\"")],
         { Op: "startsWith", Path: { } path } when FieldHasWord(path, PathWords) || ComparesWithPath(condition) => [Prefix(policy, path, "a path can continue with \"/../\"")],

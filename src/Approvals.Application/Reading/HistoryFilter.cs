@@ -23,6 +23,9 @@ public sealed record HistoryFilter
 
     public string? WorkflowId { get; init; }
 
+    /// <summary>The name of a named policy, in any version.</summary>
+    public string? Policy { get; init; }
+
     /// <summary>A tag as people see it, <c>key:value</c>. Both the key and the value may contain colons.</summary>
     public string? Tag { get; init; }
 

@@ -17,6 +17,9 @@ public sealed record PendingFilter
 
     public string? WorkflowId { get; init; }
 
+    /// <summary>The name of a named policy, in any version.</summary>
+    public string? Policy { get; init; }
+
     public Principal? Requester { get; init; }
 
     /// <summary>A tag as people see it, <c>key:value</c>. Both the key and the value may contain colons.</summary>

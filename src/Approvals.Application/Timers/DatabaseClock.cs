@@ -1,4 +1,5 @@
 using Approvals.Application.Journal;
+using Approvals.Domain;
 
 namespace Approvals.Application.Timers;
 
@@ -35,6 +36,9 @@ public sealed class DatabaseClock(TimeProvider time)
     /// <exception cref="JournalUnavailableException">There was no reading yet.</exception>
     public bool HasReached(DateTimeOffset? time) =>
         time is { } known && (IsKnown ? Now >= known : throw new JournalUnavailableException("The database time is not available yet. Try again shortly."));
+
+    /// <summary>True if the approval has expired or was revoked. A revocation counts even if this node's estimate is still behind its time.</summary>
+    public bool HasLapsed(Approval.Decided approval) => approval.Revocation is not null || HasReached(approval.ValidUntil);
 
     /// <summary>Takes a reading from an answer of the database.</summary>
     /// <param name="askedAt">

@@ -275,7 +275,7 @@ internal sealed class ChannelPool : ReceiveActor, IWithTimers
 
         var destination = StateOf(delivery.Destination, now);
         var permit = destination.TryAcquire(
-            now, services.Rules.MayWait(delivery, channel!, now), isDecision: delivery.Event == NotificationKind.Decided, isUpdate: delivery.UpdateOnly);
+            now, services.Rules.MayWait(delivery, channel!, now), isDecision: delivery.Event is NotificationKind.Decided or NotificationKind.Revoked, isUpdate: delivery.UpdateOnly);
         if (!permit.IsGranted)
         {
             pass.Dispose();

@@ -68,7 +68,7 @@ internal sealed class OutcomeRules(DeliveryPlanner planner, ChannelsOptions opti
     /// </summary>
     private static bool IsOvertaken(LeasedDelivery delivery)
     {
-        if (delivery is not { Approval: Approval.Decided, Event: not (NotificationKind.Decided or NotificationKind.Commented or NotificationKind.Undelivered) })
+        if (delivery is not { Approval: Approval.Decided, Event: not (NotificationKind.Decided or NotificationKind.Revoked or NotificationKind.Commented or NotificationKind.Undelivered) })
             return false;
         return delivery.Event is NotificationKind.StageOpened or NotificationKind.Escalated && !Notification.IsEndpoint(delivery.Recipient)
             || !delivery.IsManualRetry && (delivery.Attempts > 0 || delivery.DatabaseTime - delivery.CreatedAt > LateAfter);
@@ -84,6 +84,9 @@ internal sealed class OutcomeRules(DeliveryPlanner planner, ChannelsOptions opti
     public bool MayWait(LeasedDelivery delivery, IChannel channel, DateTimeOffset now)
     {
         if (delivery.IsManualRetry || delivery.IsHeld || delivery.Digest is not null || !channel.IsForPeople || delivery.Priority >= Priority.High || delivery.UpdateOnly)
+            return false;
+        // The recipient may be about to act on the approval.
+        if (delivery.Event == NotificationKind.Revoked)
             return false;
         // Whoever has the question in a chat learns of its decision at once.
         if (channel.CorrectsMessages && delivery is { Event: NotificationKind.Decided, Reference: not null })
@@ -152,7 +155,7 @@ internal sealed class OutcomeRules(DeliveryPlanner planner, ChannelsOptions opti
             return new DeliveryOutcome
             {
                 Delivery = delivery,
-                Status = delivery.Event == NotificationKind.Decided ? DeliveryStatus.Failed : DeliveryStatus.Dropped,
+                Status = delivery.Event is NotificationKind.Decided or NotificationKind.Revoked ? DeliveryStatus.Failed : DeliveryStatus.Dropped,
                 Attempt = attempt,
                 Error = error,
             };

@@ -15,7 +15,7 @@ internal static partial class DecisionText
     public static string Comment(Approval.Decided approval, bool counts, string? page)
     {
         var (said, link) = (Sentence(approval, counts, name => Code(name, Principal.MaxName)), page is null ? "" : "\n" + page);
-        return approval.Decision.Reason is { Length: > 0 } reason
+        return (approval.Revocation?.Reason ?? approval.Decision.Reason) is { Length: > 0 } reason
             ? $"{said}: {Code(reason, DeploymentReview.LongestComment - said.Length - link.Length - 2)}{link}"
             : said + link;
     }
@@ -26,6 +26,8 @@ internal static partial class DecisionText
     private static string Sentence(Approval.Decided approval, bool counts, Func<string, string> quote)
     {
         var decision = approval.Decision;
+        if (approval.Revocation is { } revocation)
+            return $"The approval was revoked by {quote(NameOf(revocation.By))}";
         if (decision.Outcome == Outcome.Approved && !counts)
             return $"The approval expired at {approval.ValidUntil:yyyy-MM-dd HH:mm} UTC. Re-run the workflow to request a new one";
         var names = decision.By.Take(MostNames).Select(person => quote(NameOf(person))).ToList();

@@ -73,7 +73,7 @@ public sealed class DeploymentRequests(
             && run.RunStartedAt <= approval.Decision.At
             && await journal.FindByKeyAsync(requester.Text, current.KeyOf(1).Text, cancellationToken) is null
             && (approval.Decision.Outcome == Outcome.Approved
-                ? !clock.HasReached(approval.ValidUntil) && !await starters.HaveApprovedAsync(approval, run, cancellationToken)
+                ? !clock.HasLapsed(approval) && !await starters.HaveApprovedAsync(approval, run, cancellationToken)
                 : IsAgainst(approval));
     }
 
@@ -84,7 +84,7 @@ public sealed class DeploymentRequests(
         for (var number = 1; ; number++)
         {
             var result = await admission.CreateAsync(deployment, RunStarters.AccountsOf(run), policy => RunScope.Of(run, policy).KeyOf(number), cancellationToken);
-            if (result.Refusal is { Code: RefusalCode.Expired } || result is { Changed: false, Approval: Approval.Decided decided } && await NeedsNewRequestAsync(decided, number, run, cancellationToken))
+            if (result.Refusal is { Code: RefusalCode.Expired or RefusalCode.Revoked } || result is { Changed: false, Approval: Approval.Decided decided } && await NeedsNewRequestAsync(decided, number, run, cancellationToken))
             {
                 // An event can be redelivered long after its run was answered.
                 if (!await github.IsWaitingAsync(repository, run.Id, environment, cancellationToken))
@@ -169,7 +169,7 @@ public sealed class DeploymentRequests(
             accounts.Insert(0, new WorkflowRun.Account(creator, null));
         var asked = deployment with { Deployment = created.Deployment, Workflow = created.Workflow, WorkflowBranch = created.Branch, StartedBy = accounts.FirstOrDefault()?.Login };
         var key = $"github-deployment-{created.Deployment}";
-        return (await admission.CreateAsync(asked, accounts, _ => new IdempotencyKey(key, key, ""), cancellationToken)).Refusal is { Code: not RefusalCode.Expired } refusal ? refusal : null;
+        return (await admission.CreateAsync(asked, accounts, _ => new IdempotencyKey(key, key, ""), cancellationToken)).Refusal is { Code: not (RefusalCode.Expired or RefusalCode.Revoked) } refusal ? refusal : null;
     }
 
     /// <summary>Withdraws the requests for which no run waits any more.</summary>

@@ -60,6 +60,7 @@ internal sealed record MinimalMessage(string Headline, IReadOnlyList<MinimalMess
     private static string HeadlineOf(OutgoingMessage message) => message switch
     {
         { Event: NotificationKind.Undelivered } => "A notification could not be delivered",
+        { Approval: Approval.Decided { Revocation: not null } } => "Approval revoked",
         { Approval: Approval.Decided decided } => $"Request {decided.Decision.Outcome.ToString().ToLowerInvariant()}",
         { IsVoteRequest: true } => "Approval needed",
         _ => "Request pending",

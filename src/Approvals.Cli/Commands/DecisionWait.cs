@@ -55,7 +55,7 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
         // Whoever stops the command does not want what would follow an approval, even if it was there at that moment.
         cancellationToken.ThrowIfCancellationRequested();
         if (code == ExitCodes.Expired)
-            session.Terminal.Tell("The approval has expired. Create a new request.");
+            session.Terminal.Tell(approval.Revoked is null ? "The approval has expired. Create a new request." : "The approval was revoked.");
         var view = ApprovalView.Details(approval, session.PageOf(approval.Id));
         if (audience is null)
             session.Print(parsed, view);

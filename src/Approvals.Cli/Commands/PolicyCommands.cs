@@ -14,7 +14,7 @@ internal static class PolicyCommands
     private const string Policies = "api/policies";
 
     public static Command Build(Session session) =>
-        new("policy", "Manage named policies, which set who must approve a request.") { List(session), Show(session), Apply(session), Delete(session) };
+        new("policy", "Manage named policies, which set who must approve a request.") { List(session), Show(session), Apply(session), PolicyReplayCommand.Build(session), Delete(session) };
 
     private static string PathOf(string name) => $"{Policies}/{name}";
 

@@ -20,7 +20,8 @@ internal static class RequestCommand
         var limit = DecisionWait.LimitOption();
         var cancelsOnExit = new Option<bool>("--cancel-on-exit") { Description = "Cancel the request if the command exits before a decision is made. Requires --wait." };
         var audience = new Option<string?>("--redeem") { Description = "Exchange the approval for a token for this audience, and print only the token. Requires --wait.", HelpName = "AUDIENCE" };
-        var command = new Command("request", "Create an approval request.") { key, wait, limit, cancelsOnExit, audience };
+        var dryRun = new Option<bool>("--dry-run") { Description = "Show who would be asked, or why the request would be decided immediately, without creating it." };
+        var command = new Command("request", "Create an approval request.") { key, wait, limit, cancelsOnExit, audience, dryRun };
         options.AddTo(command);
         command.SetAction(async (parsed, cancellationToken) =>
         {
@@ -31,6 +32,15 @@ internal static class RequestCommand
                 throw new UsageException("--cancel-on-exit requires --wait.");
             if (parsed.GetValue(audience) is not null && !isWaiting)
                 throw new UsageException("--redeem requires --wait.");
+            if (parsed.GetValue(dryRun))
+            {
+                // Exit code 0 of a waiting command means "approved", so a dry run must not return it.
+                if (isWaiting)
+                    throw new UsageException("--dry-run cannot be combined with --wait or --wait-for.");
+                session.Print(parsed, ApprovalView.Preview(await session.Api(parsed).PreviewAsync(request, cancellationToken)));
+                return ExitCodes.Ok;
+            }
+
             var client = isWaiting ? session.PatientClient(parsed) : session.Client(parsed);
             var chosen = parsed.GetValue(key) ?? Guid.NewGuid().ToString("N");
             // It is said before the request is sent, because whoever is interrupted from then on needs it to find the same request again.

@@ -16,7 +16,7 @@ internal sealed class GroupedHelp(IReadOnlyList<CommandGroup> groups) : Synchron
           11  rejected by a timeout
           12  cancelled
           13  still pending
-          14  approved, but the approval has expired
+          14  approved, but the approval has expired or was revoked
         """;
 
     private static readonly string[] ReportDecisions = ["approvals request", "approvals wait", "approvals workflow run"];

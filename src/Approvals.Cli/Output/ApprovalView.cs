@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Approvals.Cli.Service;
 using Approvals.Client.Contracts;
 using Spectre.Console;
 using Spectre.Console.Rendering;
@@ -12,8 +13,9 @@ internal static class ApprovalView
     /// <param name="page">The address at which people decide.</param>
     public static IRenderable Details(Approval approval, Uri page) => Format.Facts(
         ("Title", Format.Text(approval.Title)),
-        ("Status", new Text(StatusOf(approval), StyleOf(approval.Status))),
+        ("Status", new Text(StatusOf(approval), StyleOf(approval))),
         ("Reason", Format.Text(approval.Decision?.Reason)),
+        ("Revoked by", Format.Text(approval.Revoked is { } revoked ? $"{revoked.By}, {Format.Time(revoked.At)}{Suffix(revoked.Reason)}" : null)),
         ("Pre-approved by", approval.Decision?.Allowance is { } earlier ? new Text(new Uri(page, earlier.ToString()).ToString()) : null),
         ("Replaced by", approval.Decision?.SupersededBy is { } newer ? new Text(new Uri(page, newer.ToString()).ToString()) : null),
         ("Requester", Format.Text(approval.Requester)),
@@ -23,6 +25,7 @@ internal static class ApprovalView
         ("Concurrency", Format.Text(approval.Concurrency)),
         ("Link", Format.Text(approval.Link)),
         ("Tags", Format.Text(string.Join(", ", approval.Tags.Select(tag => $"{tag.Key}={tag.Value}")))),
+        ("Routing", Lines((approval.Routing ?? []).Select(stage => stage.Explanation))),
         ("Progress", Format.Text(ProgressOf(approval))),
         ("Waiting on", Format.Text(WaitingOn(approval))),
         ("Deadline", approval.Deadline is null || approval.Decision is not null ? null : Format.Text($"{Format.Time(approval.Deadline)} ({Format.Distance(approval.Deadline)}), then {ActionOf(approval.TimeoutAction)}")),
@@ -40,6 +43,15 @@ internal static class ApprovalView
         ("Id", new Text(approval.Id.ToString())),
         ("Page", new Text(page.ToString())));
 
+    /// <summary>What a request would lead to.</summary>
+    public static IRenderable Preview(RequestPreview preview) => Format.Facts(
+        ("Dry run", new Text("No request was created.")),
+        ("Would be", new Text(preview.Status.ToString().ToLowerInvariant() + (preview.Cause is { } cause ? $" ({cause})" : ""), StyleOf(preview.Status))),
+        ("Reason", Format.Text(preview.Reason)),
+        ("Policy", Format.Text(PolicyOf(preview.Policy))),
+        ("Would ask", Lines(preview.Status == ApprovalStatus.Pending ? preview.Stages.Select(StageLine) : [])),
+        ("Routing", Lines(preview.Status == ApprovalStatus.Pending ? (preview.Routing ?? []).Select(stage => stage.Explanation) : [])));
+
     public static IRenderable Pending(IReadOnlyList<Approval> approvals)
     {
         var table = Format.Table("Id", "Title", "Approved", "Waiting on", "Deadline");
@@ -54,7 +66,7 @@ internal static class ApprovalView
         foreach (var approval in approvals)
         {
             table.AddRow(
-                Format.Cell(approval.Id.ToString()), Format.Cell(approval.Title), Format.Cell(StatusOf(approval), StyleOf(approval.Status)),
+                Format.Cell(approval.Id.ToString()), Format.Cell(approval.Title), Format.Cell(StatusOf(approval), StyleOf(approval)),
                 Format.Cell(string.Join(", ", approval.Decision?.By ?? [])), Format.Cell(Format.Time(approval.Decision?.At)));
         }
 
@@ -64,6 +76,8 @@ internal static class ApprovalView
     /// <summary>The status, and the cause where the status does not say it: <c>rejected (timeout)</c>.</summary>
     public static string StatusOf(Approval approval)
     {
+        if (approval.Revoked is not null)
+            return "revoked";
         var status = approval.Status.ToString().ToLowerInvariant();
         return approval.Decision is { Cause: not ("votes" or "cancel") and var cause } ? $"{status} ({cause})" : status;
     }
@@ -95,6 +109,9 @@ internal static class ApprovalView
         : approval.Progress?.WaitingOn is { Count: > 0 } names ? string.Join(", ", names)
         : "any approver";
 
+    private static string StageLine(Stage stage) => (stage.Name is null ? "" : stage.Name + ": ")
+        + string.Join(" and ", stage.Rules.Select(rule => $"{rule.Min} of {(rule.From.Count == 0 ? "all approvers" : string.Join(", ", rule.From))}"));
+
     private static string VoteLine(Vote vote) =>
         $"{vote.Verdict.ToString().ToLowerInvariant()} by {vote.By}{(vote.OnBehalfOf is { } delegator ? $" on behalf of {delegator}" : "")}, {Format.Time(vote.At)}"
         + Suffix(vote.Reason) + Suffix(vote.Comment) + Suffix(vote.Inputs is { ValueKind: JsonValueKind.Object } inputs ? inputs.GetRawText() : null);
@@ -113,6 +130,8 @@ internal static class ApprovalView
         TimeoutAction.Escalate => "escalated",
         _ => "rejected",
     };
+
+    private static Style StyleOf(Approval approval) => StyleOf(approval.Revoked is null ? approval.Status : ApprovalStatus.Rejected);
 
     private static Style StyleOf(ApprovalStatus status) => status switch
     {

@@ -84,6 +84,8 @@ internal static class PolicyText
     private static string Stage(JsonElement stage)
     {
         var rules = string.Join(" and ", ValueOf(stage, "rules").EnumerateArray().Select(rule => Rule(ValueOf(rule, "from"), ValueOf(rule, "min"))));
+        if (!IsEmpty(ValueOf(stage, "when")))
+            rules += $" when {ValueOf(stage, "when")}";
         return IsEmpty(ValueOf(stage, "name")) ? rules : $"{ValueOf(stage, "name")}: {rules}";
     }
 

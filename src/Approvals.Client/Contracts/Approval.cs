@@ -72,6 +72,12 @@ public sealed record Approval
     /// <summary>Until when the approval counts; null when the request is not approved, or for ever.</summary>
     public DateTimeOffset? ValidUntil { get; set; }
 
+    /// <summary>Null unless the approval was revoked. The status of a revoked approval stays approved, and <see cref="ValidUntil"/> is in the past.</summary>
+    public Revocation? Revoked { get; set; }
+
+    /// <summary>Why each conditional stage applies or was skipped; null without conditional stages, and for an item of a list.</summary>
+    public IReadOnlyList<StageRouting>? Routing { get; set; }
+
     /// <summary>The audiences for which the approval was exchanged for a token; see <see cref="ApprovalsClient.RedeemAsync"/>.</summary>
     public IReadOnlyList<string> Redeemed { get; set; } = [];
 

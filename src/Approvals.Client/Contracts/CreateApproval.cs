@@ -96,10 +96,13 @@ public sealed record CreateApproval
     public IReadOnlyList<long>? RemindBeforeMs { get; set; }
 
     /// <summary>
-    /// A condition over the context; when it holds, the request is approved at once. An expression of <c>all</c>, <c>any</c>, <c>not</c> and
+    /// A condition over the context; when it holds, the request is approved at once. An expression of <c>all</c>, <c>any</c>, <c>not</c>, <c>some</c>, <c>every</c> and
     /// <c>{path, op, value}</c>, where <c>path</c> is a JSON Pointer (RFC 6901).
     /// </summary>
     public JsonElement? AutoApprove { get; set; }
+
+    /// <summary>At most 20 rules that reject the request immediately. They are evaluated before <see cref="AutoApprove"/>.</summary>
+    public IReadOnlyList<AutoRejectRule>? AutoReject { get; set; }
 
     /// <summary>At most 50 values that an approver fills in.</summary>
     public IReadOnlyList<InputDefinition>? Inputs { get; set; }

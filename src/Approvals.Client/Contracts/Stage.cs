@@ -1,6 +1,12 @@
+using System.Text.Json;
+
 namespace Approvals.Client.Contracts;
 
 /// <summary>Rules that must all hold before the next stage opens.</summary>
 /// <param name="Name">One line of at most 200 characters; null for a stage without a name.</param>
 /// <param name="Rules">1 to 20 rules.</param>
-public sealed record Stage(string? Name, IReadOnlyList<Rule> Rules);
+public sealed record Stage(string? Name, IReadOnlyList<Rule> Rules)
+{
+    /// <summary>The stage is skipped if this condition is false; null if it always applies. The format is that of <see cref="CreateApproval.AutoApprove"/>.</summary>
+    public JsonElement? When { get; init; }
+}

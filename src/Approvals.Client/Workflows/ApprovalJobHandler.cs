@@ -10,7 +10,7 @@ namespace Approvals.Client.Workflows;
 /// anew. When the run is cancelled, the approval stays pending.
 /// </summary>
 /// <param name="client">The client that creates the approval.</param>
-public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHandler
+public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHandler, IRevocableJobHandler
 {
     /// <summary>Checks the settings of the job as far as this is possible without the service.</summary>
     /// <param name="job">The job; its <see cref="Job.Config"/> is the body of the create request, with the fields of <see cref="CreateApproval"/>.</param>
@@ -35,11 +35,17 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
         return approval.Status == ApprovalStatus.Approved ? JobResult.Success(output) : JobResult.Failure(ReasonOf(approval), output);
     }
 
+    async Task<JobResult?> IRevocableJobHandler.FindRevocationAsync(JobResult result, Action<string> report, CancellationToken cancellationToken)
+    {
+        var approval = await RetryAsync(() => client.GetAsync(ApprovalOutput.Of(result).ApprovalId, cancellationToken), report, cancellationToken).ConfigureAwait(false);
+        return approval.Revoked is { } revoked ? JobResult.Failure($"The approval was revoked by {revoked.By}{(revoked.Reason is { } reason ? $": {reason}" : ".")}", result.Output) : null;
+    }
+
     private async Task<Approval> DecideAsync(CreateApproval request, JobRun run, CancellationToken cancellationToken)
     {
         while (true)
         {
-            var approval = await CreateAsync(request, run, cancellationToken).ConfigureAwait(false);
+            var approval = await RetryAsync(() => client.CreateAsync(request, run.IdempotencyKey, cancellationToken), run.Report, cancellationToken).ConfigureAwait(false);
             if (approval.Status != ApprovalStatus.Pending)
                 return approval;
             var approvers = approval.Progress?.WaitingOn is { Count: > 0 } names ? string.Join(", ", names) : "any approver";
@@ -50,24 +56,25 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
             }
             catch (ApprovalsException late) when (late.Code == ErrorCodes.Expired)
             {
-                // It was approved, and expired while the service could not be reached. Created again, the request finds that out and asks anew.
-                run.Report($"approval {approval.Id} has expired; creating a new request");
+                // The next create asks again if the approval has expired, and fails if it was revoked.
+                if (!late.Message.Contains(ErrorCodes.Revoked, StringComparison.Ordinal))
+                    run.Report($"approval {approval.Id} has expired; creating a new request");
             }
         }
     }
 
     /// <summary>Goes on while the service does not answer, because the wait for the decision survives an outage too.</summary>
-    private async Task<Approval> CreateAsync(CreateApproval request, JobRun run, CancellationToken cancellationToken)
+    private static async Task<Approval> RetryAsync(Func<Task<Approval>> call, Action<string> report, CancellationToken cancellationToken)
     {
         while (true)
         {
             try
             {
-                return await client.CreateAsync(request, run.IdempotencyKey, cancellationToken).ConfigureAwait(false);
+                return await call().ConfigureAwait(false);
             }
             catch (ApprovalsException unanswered) when (Exchange.CanRetry(unanswered))
             {
-                run.Report($"retrying: {unanswered.Message}");
+                report($"retrying: {unanswered.Message}");
                 await Task.Delay(unanswered.RetryAfter ?? TimeSpan.FromSeconds(1), cancellationToken).ConfigureAwait(false);
             }
         }
@@ -165,11 +172,11 @@ internal static class ApprovalConfig
 
     private static bool IsObject(JsonElement value) => value.ValueKind == JsonValueKind.Object;
 
-    /// <summary>In approvers, stages and escalation every text that stands in a list is a principal.</summary>
+    /// <summary>In approvers, stages and escalation every text that stands in a list is a principal, except in a condition.</summary>
     private static bool HasOnlyPrincipals(JsonElement value) => value.ValueKind switch
     {
         JsonValueKind.Array => value.EnumerateArray().All(item => item.ValueKind == JsonValueKind.String ? IsPrincipal(item.GetString()!) : HasOnlyPrincipals(item)),
-        JsonValueKind.Object => value.EnumerateObject().All(member => HasOnlyPrincipals(member.Value)),
+        JsonValueKind.Object => value.EnumerateObject().All(member => member.NameEquals("when") || HasOnlyPrincipals(member.Value)),
         _ => true,
     };
 

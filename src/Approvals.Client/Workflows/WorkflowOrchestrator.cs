@@ -68,6 +68,9 @@ public sealed class WorkflowOrchestrator(WorkflowOptions? options = null)
     {
         private readonly Dictionary<string, Job> jobs = workflow.Jobs.ToDictionary(job => job.Id, StringComparer.Ordinal);
 
+        /// <summary>For each job, the jobs with a revocable result on which it depends, directly or indirectly.</summary>
+        private readonly Dictionary<string, string[]> revocable = new(StringComparer.Ordinal);
+
         private readonly Lock gate = new();
 
         /// <summary>The newest run of each job.</summary>
@@ -78,6 +81,12 @@ public sealed class WorkflowOrchestrator(WorkflowOptions? options = null)
 
         public async Task<IReadOnlyDictionary<string, JobResult>> ExecuteAsync()
         {
+            foreach (var job in workflow.InOrder())
+            {
+                var direct = job.Dependencies.Where(id => handlers[jobs[id].Type] is IRevocableJobHandler);
+                revocable[job.Id] = [.. direct.Union(job.Dependencies.SelectMany(id => revocable[id]), StringComparer.Ordinal)];
+            }
+
             var first = new List<Task<JobResult>>();
             foreach (var job in workflow.InOrder())
             {
@@ -122,6 +131,8 @@ public sealed class WorkflowOrchestrator(WorkflowOptions? options = null)
                     results[id] = await CurrentAsync(id).ConfigureAwait(false);
             }
 
+            if (results.Values.All(result => result.Status == JobStatus.Succeeded) && await FindRevokedAsync(job).ConfigureAwait(false) is { } revoked)
+                return Ended(job, JobStage.Skipped, new JobResult(JobStatus.Skipped, $"'{revoked}' did not succeed."));
             if (results.FirstOrDefault(result => result.Value.Status != JobStatus.Succeeded).Key is { } missing)
                 return Ended(job, JobStage.Skipped, new JobResult(JobStatus.Skipped, $"'{missing}' did not succeed."));
 
@@ -131,6 +142,38 @@ public sealed class WorkflowOrchestrator(WorkflowOptions? options = null)
             if (result.Status == JobStatus.Succeeded)
                 Record(job, result);
             return Ended(job, result.Status == JobStatus.Succeeded ? JobStage.Succeeded : JobStage.Failed, result);
+        }
+
+        /// <summary>Rereads the approvals that a job depends on. A revoked approval fails its own job.</summary>
+        /// <returns>The id of the first job whose approval was revoked or cannot be read; null if there is none.</returns>
+        private async Task<string?> FindRevokedAsync(Job job)
+        {
+            foreach (var id in revocable[job.Id])
+            {
+                var result = await RunOf(id).ConfigureAwait(false);
+                if (result.Status != JobStatus.Succeeded)
+                    return id;
+                if (await RevocationOfAsync(jobs[id], result).ConfigureAwait(false) is not { } failure)
+                    continue;
+                lock (gate)
+                    runs[id] = Task.FromResult(failure);
+                Ended(jobs[id], JobStage.Failed, failure);
+                return id;
+            }
+
+            return null;
+        }
+
+        private async Task<JobResult?> RevocationOfAsync(Job job, JobResult result)
+        {
+            try
+            {
+                return await ((IRevocableJobHandler)handlers[job.Type]).FindRevocationAsync(result, message => Report(job, JobStage.Running, message), stop.Token).ConfigureAwait(false);
+            }
+            catch (ApprovalsException unreadable)
+            {
+                return JobResult.Failure($"The approval could not be checked for a revocation: {ReasonOf(unreadable)}");
+            }
         }
 
         /// <summary>The result of a job for one that is about to start. A job whose result counts no more runs again, once for all that wait for it.</summary>

@@ -24,4 +24,8 @@ public enum AllowanceEnd
     /// <summary>The approval was erased.</summary>
     [JsonStringEnumMemberName("erasure")]
     Erasure,
+
+    /// <summary>The approval was revoked.</summary>
+    [JsonStringEnumMemberName("revocation")]
+    Revocation,
 }

@@ -33,6 +33,8 @@ internal static class AllowanceRules
             return GuardResult.Refused(RefusalCode.Expired, "The allowance does not exist or is no longer active.");
         if (allowance.Call != command.Call || CallTarget.Of(approval.Request) != command.Target)
             return GuardResult.Refused(RefusalCode.Forbidden, "The allowance does not cover this request.");
+        if (approval.Request.Routing?.SkippedStages.Except(command.SkippedStages ?? []).Any() == true)
+            return GuardResult.Refused(RefusalCode.Forbidden, "The request needs a stage that did not apply to the request that granted the allowance.");
         if (command.WithoutSay.Any(approval.Decision.By.Contains))
         {
             context.Raise(new ApprovalEvent.AllowanceEnded(AllowanceEnd.Rights));

@@ -18,6 +18,7 @@ public static class EventTypes
         ("escalated", typeof(ApprovalEvent.Escalated), DomainJson.Compact.Escalated),
         ("decided", typeof(ApprovalEvent.Decided), DomainJson.Compact.Decided),
         ("redeemed", typeof(ApprovalEvent.Redeemed), DomainJson.Compact.Redeemed),
+        ("revoked", typeof(ApprovalEvent.Revoked), DomainJson.Compact.Revoked),
         ("allowance-used", typeof(ApprovalEvent.AllowanceUsed), DomainJson.Compact.AllowanceUsed),
         ("allowance-ended", typeof(ApprovalEvent.AllowanceEnded), DomainJson.Compact.AllowanceEnded),
         ("erased", typeof(ApprovalEvent.Erased), DomainJson.Compact.Erased),

@@ -3,7 +3,7 @@ using Approvals.Domain.Json;
 
 namespace Approvals.Domain.Conditions;
 
-/// <summary>One node of an auto-approval expression. It has exactly one of: all, any, not, or path with op.</summary>
+/// <summary>One node of a condition. It has exactly one of: all, any, not, some with where, every with where, or path with op.</summary>
 public sealed record Condition
 {
     /// <summary>Holds if every condition in the list holds.</summary>
@@ -18,6 +18,18 @@ public sealed record Condition
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Condition? Not { get; init; }
 
+    /// <summary>A JSON Pointer to a list. Holds if <see cref="Where"/> holds for at least one entry.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Some { get; init; }
+
+    /// <summary>A JSON Pointer to a list. Holds if <see cref="Where"/> holds for every entry.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Every { get; init; }
+
+    /// <summary>The condition for each list entry. Its paths are relative to the entry.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Condition? Where { get; init; }
+
     /// <summary>A JSON Pointer (RFC 6901) into the context.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Path { get; init; }
@@ -30,4 +42,7 @@ public sealed record Condition
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     [JsonConverter(typeof(NullableJsonConverter))]
     public RawJson? Value { get; init; }
+
+    /// <summary>This node and all nodes below it.</summary>
+    public IEnumerable<Condition> Nodes() => (All ?? []).Concat(Any ?? []).Append(Not).Append(Where).OfType<Condition>().SelectMany(part => part.Nodes()).Prepend(this);
 }

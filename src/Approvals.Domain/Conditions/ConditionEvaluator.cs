@@ -6,10 +6,10 @@ using Approvals.Domain.Json;
 namespace Approvals.Domain.Conditions;
 
 /// <summary>
-/// Evaluates an auto-approval expression against a context. What cannot be judged, such as a value that is missing or of another type, is neither true nor
+/// Evaluates conditions against one context. What cannot be judged, such as a value that is missing or of another type, is neither true nor
 /// false: it is null here, and the operators of <see cref="Nullable{Boolean}"/> combine it as the three-valued logic of SQL does.
 /// </summary>
-public static class ConditionEvaluator
+public sealed class ConditionEvaluator(RawJson context)
 {
     /// <summary>Bytes of UTF-8. Many conditions may read the same large value, and the journal keeps what each of them saw.</summary>
     private const int MostRecorded = 1024;
@@ -17,35 +17,83 @@ public static class ConditionEvaluator
     /// <summary>The most characters of a text that is compared with a pattern. <see cref="PatternBudget"/> limits all of them together.</summary>
     private const int MostMatched = 4000;
 
+    /// <summary>Limits the work in lists. A comparison takes one step, plus one for every <see cref="BytesPerStep"/> of its path and operand.</summary>
+    private const int MaxSteps = 1_000_000;
+
+    private const int BytesPerStep = 16;
+
+    private readonly JsonElement root = Canonical(context);
+    private readonly PatternBudget patterns = new();
+    private readonly Dictionary<RawJson, JsonElement> operands = new(ReferenceEqualityComparer.Instance);
+    private int steps;
+
+    /// <inheritdoc cref="Evaluate(Condition)"/>
+    public static ConditionEvaluation Evaluate(Condition condition, RawJson context) => new ConditionEvaluator(context).Evaluate(condition);
+
     /// <summary>Evaluates a condition in which <see cref="ConditionValidator.FindError"/> finds no error.</summary>
-    public static ConditionEvaluation Evaluate(Condition condition, RawJson context)
+    public ConditionEvaluation Evaluate(Condition condition)
     {
         var findings = new List<ConditionResult>();
-        var held = Judge(condition, Canonical(context), findings, new PatternBudget());
+        var held = Judge(condition, root, findings);
         return new ConditionEvaluation(held is true, findings, held is null);
     }
 
     /// <summary>Evaluates every part, because the record must contain every leaf and not only those that determined the result.</summary>
-    private static bool? Judge(Condition condition, JsonElement context, List<ConditionResult> findings, PatternBudget patterns) => condition switch
+    private bool? Judge(Condition condition, JsonElement scope, List<ConditionResult> findings) => condition switch
     {
-        { All: { } all } => all.Select(part => Judge(part, context, findings, patterns)).Aggregate((bool?)true, (held, next) => held & next),
-        { Any: { } any } => AnyOf(any.Select(part => Judge(part, context, findings, patterns))),
-        { Not: { } not } => !Judge(not, context, findings, patterns),
-        _ => Leaf(condition, context, findings, patterns),
+        { All: { } all } => all.Select(part => Judge(part, scope, findings)).Aggregate((bool?)true, (held, next) => held & next),
+        { Any: { } any } => AnyOf(any.Select(part => Judge(part, scope, findings))),
+        { Not: { } not } => !Judge(not, scope, findings),
+        { Where: not null } => ForEachEntry(condition, scope, findings),
+        _ => Leaf(condition, scope, findings),
     };
 
     private static bool? AnyOf(IEnumerable<bool?> parts) => parts.Aggregate((bool?)false, (held, next) => held | next);
 
-    private static bool? Leaf(Condition condition, JsonElement context, List<ConditionResult> findings, PatternBudget patterns)
+    /// <summary>Evaluates <c>some</c> or <c>every</c>. Only one entry is recorded, so that the record does not grow with the list.</summary>
+    private bool? ForEachEntry(Condition condition, JsonElement scope, List<ConditionResult> findings)
     {
-        var actual = JsonPointer.Find(context, condition.Path!);
+        // One true entry decides "some", and one false entry decides "every".
+        var decisive = condition.Some is not null;
+        var result = new ConditionResult(condition.Some ?? condition.Every!, decisive ? "some" : "every", null, null) { Held = !decisive };
+        var unknown = result with { Held = false, Unknown = true };
+        steps += 1 + result.Path.Length / BytesPerStep;
+        if (JsonPointer.Find(scope, result.Path) is not { ValueKind: JsonValueKind.Array } list)
+            return Record(unknown);
+        foreach (var (index, entry) in list.EnumerateArray().Index())
+        {
+            if (steps > MaxSteps)
+                return Record(unknown);
+            var ofEntry = new List<ConditionResult>();
+            var held = Judge(condition.Where!, entry, ofEntry);
+            if (held == decisive)
+                return Record(result with { Held = decisive, Unknown = false, Entry = index, Findings = ofEntry });
+            if (held is null && !result.Unknown)
+                result = unknown with { Entry = index, Findings = ofEntry };
+        }
+
+        return Record(result);
+
+        bool? Record(ConditionResult final)
+        {
+            findings.Add(final);
+            return final.Unknown ? null : final.Held;
+        }
+    }
+
+    private bool? Leaf(Condition condition, JsonElement scope, List<ConditionResult> findings)
+    {
+        steps += 1 + (condition.Path!.Length + (condition.Value?.Text.Length ?? 0)) / BytesPerStep;
+        var actual = JsonPointer.Find(scope, condition.Path!);
         var held = condition.Op == "exists"
             ? actual is not null
-            : actual is { } value && condition.Value is { } operand ? Compare(condition.Op!, value, Canonical(operand), patterns) : null;
+            : actual is { } value && condition.Value is { } operand ? Compare(condition.Op!, value, OperandOf(operand), patterns) : null;
         var recorded = actual is { } seen && JsonMarshal.GetRawUtf8Value(seen).Length <= MostRecorded ? new RawJson(seen.GetRawText()) : null;
         findings.Add(new ConditionResult(condition.Path!, condition.Op!, condition.Value, recorded) { Held = held is true, Unknown = held is null });
         return held;
     }
+
+    private JsonElement OperandOf(RawJson operand) => operands.TryGetValue(operand, out var known) ? known : operands[operand] = Canonical(operand);
 
     /// <summary>
     /// The value whose hash a receipt names. We compare only such values, because otherwise two contexts with the same hash could be decided differently:

@@ -15,4 +15,12 @@ public sealed record ConditionResult(string Path, string Op, RawJson? Value, Raw
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Unknown { get; init; }
+
+    /// <summary>For <c>some</c> and <c>every</c>: the index of the first list entry that determined the result; null if no single entry did.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Entry { get; init; }
+
+    /// <summary>The results of <c>where</c> for <see cref="Entry"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<ConditionResult>? Findings { get; init; }
 }

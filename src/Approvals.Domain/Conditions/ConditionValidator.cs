@@ -3,7 +3,7 @@ using Approvals.Domain.Json;
 
 namespace Approvals.Domain.Conditions;
 
-/// <summary>Finds errors in an auto-approval expression before it is stored.</summary>
+/// <summary>Finds errors in a condition before it is stored.</summary>
 public static class ConditionValidator
 {
     /// <summary>The values that <see cref="Condition.Op"/> may have.</summary>
@@ -15,36 +15,47 @@ public static class ConditionValidator
     /// <summary>The most conditions with <c>matches</c>. A pattern costs much more than a comparison.</summary>
     public const int MaxPatterns = 20;
 
+    /// <summary>How deeply <c>some</c> and <c>every</c> can be nested.</summary>
+    public const int MaxListDepth = 2;
+
     /// <summary>A sentence about the first error; null if there is none.</summary>
-    public static string? FindError(Condition? condition)
+    public static string? FindError(Condition? condition) => FindSizeError(condition is null ? [] : [condition]) ?? ErrorIn(condition, listDepth: 0);
+
+    /// <summary>Checks the limits for these conditions together.</summary>
+    internal static string? FindSizeError(IEnumerable<Condition> conditions)
     {
-        if (Count(condition, _ => true) > MaxConditions)
+        var nodes = conditions.SelectMany(condition => condition.Nodes()).Take(MaxConditions + 1).ToList();
+        if (nodes.Count > MaxConditions)
             return $"Must have at most {MaxConditions} conditions.";
-        return Count(condition, part => part.Op == "matches") > MaxPatterns ? $"At most {MaxPatterns} conditions can use the matches operator." : ErrorIn(condition);
+        return nodes.Count(node => node.Op == "matches") > MaxPatterns ? $"At most {MaxPatterns} conditions can use the matches operator." : null;
     }
 
-    private static int Count(Condition? condition, Func<Condition, bool> isCounted) => condition is null
-        ? 0
-        : (isCounted(condition) ? 1 : 0) + Count(condition.Not, isCounted)
-            + (condition.All ?? []).Sum(part => Count(part, isCounted)) + (condition.Any ?? []).Sum(part => Count(part, isCounted));
-
-    private static string? ErrorIn(Condition? condition)
+    private static string? ErrorIn(Condition? condition, int listDepth)
     {
         if (condition is null)
             return "A condition must not be null.";
+        if (condition is not { Some: null, Every: null, Where: null })
+            return ErrorInListCondition(condition, listDepth + 1);
         var kinds = new object?[] { condition.All, condition.Any, condition.Not, condition.Op ?? condition.Path }.Count(part => part is not null);
         if (kinds != 1)
             return "A condition must have exactly one of: all, any, not, or path with op.";
-        if (condition.All is { } all)
-            return ErrorInList(all);
-        if (condition.Any is { } any)
-            return ErrorInList(any);
-        return condition.Not is { } not ? ErrorIn(not) : ErrorInLeaf(condition);
+        if ((condition.All ?? condition.Any) is { } parts)
+            return ErrorInList(parts, listDepth);
+        return condition.Not is { } not ? ErrorIn(not, listDepth) : ErrorInLeaf(condition);
     }
 
     // An empty "all" would hold for every context, and nobody intends that.
-    private static string? ErrorInList(IReadOnlyList<Condition> parts) =>
-        parts.Count == 0 ? "all and any require at least one condition." : parts.Select(ErrorIn).FirstOrDefault(fault => fault is not null);
+    private static string? ErrorInList(IReadOnlyList<Condition> parts, int listDepth) =>
+        parts.Count == 0 ? "all and any require at least one condition." : parts.Select(part => ErrorIn(part, listDepth)).FirstOrDefault(fault => fault is not null);
+
+    private static string? ErrorInListCondition(Condition condition, int listDepth)
+    {
+        if (condition is not { Where: { } where, All: null, Any: null, Not: null, Path: null, Op: null, Value: null } || (condition.Some is null) == (condition.Every is null))
+            return "A list condition must have where, either some or every, and no other fields.";
+        if (!JsonPointer.IsValid(condition.Some ?? condition.Every!))
+            return "some and every require a JSON Pointer to a list, such as /items.";
+        return listDepth > MaxListDepth ? $"some and every can be nested at most {MaxListDepth} levels deep." : ErrorIn(where, listDepth);
+    }
 
     private static string? ErrorInLeaf(Condition leaf)
     {

@@ -1,10 +1,10 @@
 using Approvals.Domain.Allowances;
-using Approvals.Domain.Conditions;
 using Approvals.Domain.Json;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Routing;
 
 namespace Approvals.Domain.Creation;
 
@@ -34,7 +34,13 @@ public static class CreateRequestValidator
         request = request with { OtherStarters = starters?.OtherNamesIn(request), InitiatorPerson = request.Initiator is null ? null : starters?.Initiator?.Id };
         if (hasOwnHighlights && request.ContextHash.Length > 0)
             HighlightSpecReader.CheckValues(errors, request.Highlights ?? [], request.Context);
-        CheckWhole(errors, draft, request);
+        if (!errors.Any)
+            TimingSpecReader.CheckLevels(errors, request);
+        if (!errors.Any)
+            request = Router.Route(request);
+        // Nobody votes on a rejected request, and the requester needs the rule's reason.
+        if (AutomaticDecision.RejectionOf(request) is null)
+            CheckReachable(errors, draft, request);
         return errors.Any ? (null, errors.ToErrors()) : (request, errors.ToErrors());
     }
 
@@ -65,6 +71,7 @@ public static class CreateRequestValidator
             Escalation = timing.Escalation,
             RemindBeforeMs = draft.RemindBeforeMs ?? [],
             AutoApprove = draft.AutoApprove,
+            AutoReject = ConditionSpecReader.AutoReject(draft),
             Inputs = InputSpecReader.Read(errors, draft.Inputs ?? []),
             Priority = EnumParser.Read(errors, "priority", draft.Priority, EnumParser.Priorities, Priority.Normal),
             NotifyUsers = NotifyUsers(errors, draft),
@@ -78,11 +85,9 @@ public static class CreateRequestValidator
         };
     }
 
-    /// <summary>Finds what can never have an effect, which only the whole request shows.</summary>
-    internal static void CheckWhole(ValidationErrors errors, RequestTerms terms, ApprovalRequest request)
+    /// <summary>Checks that the named approvers can meet the quorum, unless there are other errors.</summary>
+    internal static void CheckReachable(ValidationErrors errors, RequestTerms terms, ApprovalRequest request)
     {
-        if (!errors.Any)
-            TimingSpecReader.CheckLevels(errors, request);
         if (!errors.Any && !Reachability.IsReachable(request))
             errors.Add(terms.Stages is null ? "approvers" : "stages", $"There are not enough approvers to reach the quorum. The requester{(request.Initiator is null ? "" : " and the initiator")} cannot vote unless self-approval is allowed.");
     }
@@ -110,8 +115,7 @@ public static class CreateRequestValidator
         TextRules.OneLine(errors, "callback", request.Callback, TextRules.MaxId);
         TextRules.OneLine(errors, "link", request.Link, MaxLink);
         errors.Add("link", "Must be an absolute http or https URL.", when: request.Link is { } link && !WebAddress.IsValid(link));
-        if (request.AutoApprove is { } condition && ConditionValidator.FindError(condition) is { } fault)
-            errors.Add("autoApprove", fault);
+        ConditionSpecReader.Check(errors, request);
     }
 
     private static string HashOf(ValidationErrors errors, RawJson context)

@@ -1,5 +1,5 @@
-using Approvals.Domain.Conditions;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Routing;
 
 namespace Approvals.Domain.Creation;
 
@@ -23,11 +23,14 @@ internal static class CreateRules
     private static GuardResult Begin(DecisionContext context, ApprovalCommand.Create command)
     {
         var request = command.Request;
-        var evaluation = request.AutoApprove is { } condition ? ConditionEvaluator.Evaluate(condition, request.Context) : null;
+        var evaluation = AutomaticDecision.AutoApprovalOf(request);
+        var automatic = AutomaticDecision.Of(request, evaluation);
+        if (automatic is null && request.Stages.Count == 0)
+            return GuardResult.Refused(Refusal.NoStageApplies);
         DateTimeOffset? deadline = request.FirstDeadlineMs is { } timeout ? context.Now.AddMilliseconds(timeout) : null;
         var result = context.Accept(command, command.Caller, new ApprovalEvent.Requested(context.Id, request, deadline, evaluation));
-        if (evaluation is { Held: true })
-            context.Raise(new ApprovalEvent.Decided(Outcome.Approved, Cause.Auto, []));
+        if (automatic is not null)
+            context.Raise(new ApprovalEvent.Decided(automatic.Outcome, Cause.Auto, []) { Reason = automatic.Reason });
         else if (command.Allowance is { } allowance)
             context.Raise(new ApprovalEvent.Decided(Outcome.Approved, Cause.Allowance, allowance.By) { Allowance = allowance.Approval });
         return result;

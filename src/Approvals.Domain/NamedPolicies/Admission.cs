@@ -1,6 +1,7 @@
 using Approvals.Domain.Creation;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Routing;
 
 namespace Approvals.Domain.NamedPolicies;
 
@@ -46,7 +47,7 @@ public sealed record Admission
         if (request is null)
             return new Admission { Errors = errors };
         if (draft.Policy is null && !policies.IsBound(caller) && !isPolicyRequired)
-            return draft.Allowance is null ? new Admission { Request = request } : new Admission { Errors = OnlyPoliciesOffer };
+            return draft.Allowance is null ? Accept(request, caller) : new Admission { Errors = OnlyPoliciesOffer };
         return Refuse(caller, WithoutPolicy(draft.Policy, open.Count), new Dictionary<string, string[]>(StringComparer.Ordinal) { ["policy"] = [Advice(open, policies.DeletedFor(caller), caller.ShownGroups)] });
     }
 
@@ -92,8 +93,12 @@ public sealed record Admission
 
         return policy.Document.RequireInitiator == true && request.StartedBy is null
             ? Refuse(caller, $"Policy {policy.Name} requires an initiator.", new Dictionary<string, string[]>(StringComparer.Ordinal) { ["initiator"] = ["Specify the user who started the run, as user:NAME."] })
-            : new Admission { Request = WithVetoChannels(request, policy, defaults) };
+            : Accept(WithVetoChannels(request, policy, defaults), caller);
     }
+
+    private static Admission Accept(ApprovalRequest request, Caller caller) => request.Stages.Count == 0 && AutomaticDecision.Of(request) is null
+        ? Refuse(caller, Refusal.NoStageApplies.Detail, Refusal.NoStageApplies.Errors!)
+        : new Admission { Request = request };
 
     /// <summary>
     /// Keeps the default channels on a request that a timeout approves, because approvers can veto only a request that they were notified of. Channels that

@@ -31,6 +31,7 @@ internal static class PolicyTerms
         TimeoutAction = terms.TimeoutAction,
         Escalation = terms.Escalation,
         AutoApprove = terms.AutoApprove,
+        AutoReject = terms.AutoReject,
         Inputs = terms.Inputs,
         ValidForMs = terms.ValidForMs,
         Allowance = terms.Allowance,
@@ -48,9 +49,13 @@ internal static class PolicyTerms
     {
         var names = new List<string>();
         TimingSpecReader.CheckTimeout(errors, sent);
+        // An invalid condition may have no canonical form to compare.
+        ConditionSpecReader.Check(errors, sent);
+        if (errors.Any)
+            return names;
         var stages = PolicySpecReader.Stages(errors, sent);
         // The short form says one rule, so it can only repeat a policy that has one.
-        var only = held.Stages is [{ Rules: [var rule] }] ? rule : null;
+        var only = held.Stages is [{ Rules: [var rule], When: null }] ? rule : null;
         Add("stages", sent.Stages is not null && TextOf(stages) != TextOf(held.Stages));
         Add("approvers", sent.Approvers is not null && TextOf(stages is [var asked, ..] ? asked.Rules[0].From : null) != TextOf(only?.From));
         Add("requireMinApprovers", sent.RequireMinApprovers is { } min && min != only?.Min);
@@ -61,6 +66,7 @@ internal static class PolicyTerms
         Add("timeoutAction", sent.TimeoutAction is not null && !IsHeld(EnumParser.Read(errors, "timeoutAction", sent.TimeoutAction, EnumParser.TimeoutActions, TimeoutAction.Reject)));
         Add("escalation", sent.Escalation is not null && TextOf(TimingSpecReader.Levels(errors, sent)) != TextOf(held.Escalation));
         Add("autoApprove", sent.AutoApprove is { } condition && TextOf(condition) != TextOf(held.AutoApprove));
+        Add("autoReject", sent.AutoReject is not null && (sent.AutoReject.Count != (held.AutoReject?.Count ?? 0) || TextOf(ConditionSpecReader.AutoReject(sent)) != TextOf(held.AutoReject)));
         Add("inputs", sent.Inputs is not null && TextOf(InputSpecReader.Read(errors, sent.Inputs)) != TextOf(held.Inputs));
         Add("validForMs", sent.ValidForMs is { } valid && valid != held.ValidForMs);
         Add("allowance", sent.Allowance is not null && AllowanceSpecReader.Read(errors, sent.Allowance)?.IsSameAs(held.Allowance) == false);
@@ -90,9 +96,11 @@ internal static class PolicyTerms
         people is null ? "-" : string.Join('\n', people.Select(person => person.Text).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal));
 
     private static string TextOf(IEnumerable<Stage> stages) => string.Join("\n\n", stages.Select(stage =>
-        stage.Name + "\n" + string.Join("\n;", stage.Rules.Select(rule => $"{rule.Min} of {TextOf(rule.From)}").Order(StringComparer.Ordinal))));
+        stage.Name + "\n" + TextOf(stage.When) + "\n" + string.Join("\n;", stage.Rules.Select(rule => $"{rule.Min} of {TextOf(rule.From)}").Order(StringComparer.Ordinal))));
 
     private static string TextOf(IEnumerable<EscalationLevel> levels) => string.Join("\n\n", levels.Select(level => $"{level.AfterMs}: {TextOf(level.To)}"));
+
+    private static string TextOf(IEnumerable<AutoRejectRule>? rules) => string.Join('\0', (rules ?? []).Select(rule => TextOf(rule.When) + rule.Reason));
 
     private static string TextOf(Condition? condition) => condition is null ? "" : CanonicalJson.Write(JsonSerializer.SerializeToElement(condition, DomainJson.Compact.Condition));
 

@@ -28,14 +28,18 @@ public static class PolicyValidator
     {
         var errors = new ValidationErrors();
         TextRules.Lines(errors, "description", draft.Description, TextRules.MaxRemark);
-        CheckAutoApprove(errors, draft);
+        ConditionSpecReader.Check(errors, draft);
         var requesters = Requesters(errors, draft.Requesters ?? []);
         CheckAudiences(errors, draft.Audiences ?? []);
         CheckRedeemCauses(errors, draft.RedeemCauses);
         TextRules.OneLine(errors, "callback", draft.Callback, TextRules.MaxId);
         // Nobody is kept from deciding here, because each request has another requester.
         var request = CreateRequestValidator.Read(errors, PolicyTerms.RequestOf(draft), Nobody, defaults) with { AllowSelfApproval = true };
-        CreateRequestValidator.CheckWhole(errors, draft, request);
+        if (!errors.Any)
+            TimingSpecReader.CheckLevels(errors, request);
+        // Conditional stages may exclude each other, so each is checked with the unconditional stages only. A create checks the stages that apply to it.
+        foreach (var stage in request.Stages)
+            CreateRequestValidator.CheckReachable(errors, draft, request with { Stages = [.. request.Stages.Where(other => other.When is null || ReferenceEquals(other, stage))] });
         if (errors.Any)
             return (null, errors.ToErrors());
         return (
@@ -46,6 +50,7 @@ public static class PolicyValidator
                 UpdatedAt = null,
                 UpdatedBy = null,
                 Requesters = requesters,
+                AutoReject = draft.AutoReject is { Count: > 0 } ? draft.AutoReject : null,
                 RedeemCauses = draft.RedeemCauses?.Distinct(StringComparer.Ordinal).ToList(),
                 Approvers = Folded(draft.Approvers),
                 Stages = draft.Stages?.Select(stage => stage! with { Rules = [.. stage.Rules!.Select(rule => rule! with { From = Folded(rule.From) })] }).ToList(),
@@ -54,12 +59,6 @@ public static class PolicyValidator
                 TimeoutAction = EnumParser.TimeoutActions.Single(word => word.Value == request.TimeoutAction).Key,
             },
             errors.ToErrors());
-    }
-
-    private static void CheckAutoApprove(ValidationErrors errors, PolicyDocument draft)
-    {
-        if (draft.AutoApprove is { } condition && Conditions.ConditionValidator.FindError(condition) is { } fault)
-            errors.Add("autoApprove", fault);
     }
 
     private static List<string> Requesters(ValidationErrors errors, IReadOnlyList<string?> names)

@@ -14,7 +14,7 @@ public static class MessageTemplates
     /// <summary>Informs about an escalation, and asks the principals who joined for a vote.</summary>
     public const string Escalated = "approval-escalated";
 
-    /// <summary>Informs about the decision.</summary>
+    /// <summary>Informs about the decision, or about its revocation.</summary>
     public const string Decided = "approval-decided";
 
     /// <summary>Informs about a vote, a comment, a stage or a delegation.</summary>
@@ -37,7 +37,7 @@ public static class MessageTemplates
         NotificationKind.StageOpened or NotificationKind.Delegated => asks ? Requested : Progress,
         NotificationKind.Reminder => Reminder,
         NotificationKind.Escalated => Escalated,
-        NotificationKind.Decided => Decided,
+        NotificationKind.Decided or NotificationKind.Revoked => Decided,
         NotificationKind.Undelivered => Undelivered,
         _ => Progress,
     };

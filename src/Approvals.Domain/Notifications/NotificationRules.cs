@@ -59,6 +59,7 @@ public static class NotificationRules
         ApprovalEvent.Reminded => NotificationKind.Reminder,
         ApprovalEvent.Escalated => NotificationKind.Escalated,
         ApprovalEvent.Decided => NotificationKind.Decided,
+        ApprovalEvent.Revoked => NotificationKind.Revoked,
         _ => null,
     };
 
@@ -75,6 +76,7 @@ public static class NotificationRules
         ApprovalEvent.Commented => Texts(after.Comments.Select(comment => comment.By)).Concat(AskedByName(after)).Append(after.Request.Requester.Text),
         ApprovalEvent.Decided { Cause: Cause.Auto or Cause.Allowance } => NotifiedUsers(after).Append(after.Request.Requester.Text),
         ApprovalEvent.Decided => Informed(after),
+        ApprovalEvent.Revoked => InvolvedIn((Approval.Decided)after),
         _ => [after.Request.Requester.Text],
     };
 
@@ -105,9 +107,14 @@ public static class NotificationRules
         return Texts(Visibility.Readers(opened)).Append(approval.Request.Requester.Text);
     }
 
+    /// <summary>The recipients of the decision, the people who made it, and the initiator.</summary>
+    private static IEnumerable<string> InvolvedIn(Approval.Decided approval) =>
+        (approval.Decision.Cause == Cause.Auto ? NotifiedUsers(approval).Append(approval.Request.Requester.Text) : Informed(approval))
+        .Concat(Texts(approval.Decision.By)).Concat(Texts(approval.Request.Initiator is { } initiator ? [initiator] : []));
+
     private static IEnumerable<string> Endpoints(Approval approval, NotificationKind kind)
     {
-        if (kind is not (NotificationKind.Requested or NotificationKind.Escalated or NotificationKind.Reminder or NotificationKind.Decided))
+        if (kind is not (NotificationKind.Requested or NotificationKind.Escalated or NotificationKind.Reminder or NotificationKind.Decided or NotificationKind.Revoked))
             yield break;
         if (approval.Request.NotifyChannels.Contains(ChannelNames.Webhook))
             yield return Notification.DefaultWebhook;

@@ -30,7 +30,7 @@ public static class Eligibility
     /// <param name="stage">Zero-based index of the stage.</param>
     /// <param name="countsForOpenRules">See <see cref="CountsForOpenRules"/>.</param>
     public static bool CountsInStage(Approval approval, int stage, IReadOnlyList<Principal> principals, bool countsForOpenRules = true) =>
-        Counts(approval, approval.Request.Stages[stage].Rules, principals, countsForOpenRules);
+        stage < approval.Request.Stages.Count && Counts(approval, approval.Request.Stages[stage].Rules, principals, countsForOpenRules);
 
     /// <summary>True if a person with these principals counts for any rule.</summary>
     /// <param name="countsForOpenRules">See <see cref="CountsForOpenRules"/>.</param>

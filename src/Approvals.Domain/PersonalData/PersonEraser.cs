@@ -58,7 +58,7 @@ public static class PersonEraser
         Policy = request.Policy,
         ValidForMs = request.ValidForMs,
         Allowance = request.Allowance,
-        Stages = [.. request.Stages.Select(stage => stage with { Name = null })],
+        Stages = [.. request.Stages.Select(stage => stage with { Name = null, When = null })],
         RequireMinRejections = request.RequireMinRejections,
         AllowSelfApproval = request.AllowSelfApproval,
         RequireComment = request.RequireComment,

@@ -1,5 +1,13 @@
+using System.Text.Json.Serialization;
+using Approvals.Domain.Conditions;
+
 namespace Approvals.Domain.Policy;
 
 /// <summary>Rules that must all be met before the next stage opens.</summary>
 /// <param name="Name">For people; null if it has none.</param>
-public sealed record Stage(string? Name, IReadOnlyList<Rule> Rules);
+public sealed record Stage(string? Name, IReadOnlyList<Rule> Rules)
+{
+    /// <summary>The stage is skipped if this condition is false; null if the stage always applies.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Condition? When { get; init; }
+}

@@ -16,4 +16,5 @@ public enum NotificationKind
 
     /// <summary>Not an event of the approval: the requester is notified that somebody could not be reached.</summary>
     Undelivered,
+    Revoked,
 }

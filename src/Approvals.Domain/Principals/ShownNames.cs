@@ -49,6 +49,7 @@ public sealed class ShownNames
             .Concat(approval.Comments.Select(comment => comment.By))
             .Concat(approval.RetractedBy)
             .Concat((approval as Approval.Decided)?.Decision.By ?? [])
+            .Concat(approval is Approval.Decided { Revocation: { } revocation } ? [revocation.By] : [])
             .Append(request.Requester)
             .Concat(request.Initiator is { } initiator ? [initiator] : [])
             .Distinct();

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Approvals.Domain.Conditions;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.Json;
@@ -26,6 +27,10 @@ public sealed record PolicyView
 
     public required Condition? AutoApprove { get; init; }
 
+    /// <summary>Omitted if there are no rules, so that the hashes of other policies do not change.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<AutoRejectRule>? AutoReject { get; init; }
+
     public required IReadOnlyList<InputDefinition> Inputs { get; init; }
 
     /// <summary>The policy of a request.</summary>
@@ -39,6 +44,7 @@ public sealed record PolicyView
         TimeoutAction = request.TimeoutAction,
         Escalation = request.Escalation,
         AutoApprove = request.AutoApprove,
+        AutoReject = request.AutoReject,
         Inputs = request.Inputs,
     };
 

@@ -77,7 +77,7 @@ public sealed record ApprovalRequest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Link { get; init; }
 
-    /// <summary>At least one, in the order in which they open.</summary>
+    /// <summary>The stages that apply, in the order in which they open. Only a request that is decided automatically can have none.</summary>
     public required IReadOnlyList<Stage> Stages { get; init; }
 
     /// <summary>How many rejections end the approval as rejected.</summary>
@@ -108,6 +108,14 @@ public sealed record ApprovalRequest
     /// <summary>If the context meets this condition, the request is approved when it is created. Null: people decide.</summary>
     public Condition? AutoApprove { get; init; }
 
+    /// <summary>The rules that reject the request when it is created; null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<AutoRejectRule>? AutoReject { get; init; }
+
+    /// <summary>The results of the stage conditions and of <see cref="AutoReject"/>; null if the request has neither.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RoutingResult? Routing { get; init; }
+
     /// <summary>The values that people fill in when they vote.</summary>
     public IReadOnlyList<InputDefinition> Inputs { get; init; } = [];
 
@@ -136,6 +144,10 @@ public sealed record ApprovalRequest
     /// <summary>True if the versions before the named policies would misread the request, because they ignore these fields.</summary>
     [JsonIgnore]
     public bool IsMisreadByOlderVersions => Initiator is not null || Policy is not null || Concurrency is not null || ValidForMs is not null || WaitsForMs is not null;
+
+    /// <inheritdoc cref="RequestTerms.UsesRouting"/>
+    [JsonIgnore]
+    public bool UsesRouting => Routing is not null || AutoApprove?.Nodes().Any(node => node.Where is not null) == true;
 
     /// <summary>The person who started what asks; null if nobody is known.</summary>
     [JsonIgnore]

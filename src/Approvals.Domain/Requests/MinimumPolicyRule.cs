@@ -64,6 +64,9 @@ public sealed record MinimumPolicyRule
             return "The minimum policy for this workflow does not allow approval on timeout.";
         if (MinTimeoutMs is { } least && request.TimeoutMs is { } asked && asked < least)
             return $"The minimum policy for this workflow requires a timeout of at least {least} ms.";
+        // A request without stages is decided automatically or refused, so it has no votes to count.
+        if (request.Stages.Count == 0)
+            return null;
         // A rejection must not need more people than an approval, because otherwise nobody could reject.
         var rejections = Math.Min(MaxRejections ?? int.MaxValue, request.Stages.Sum(stage => stage.Rules.Sum(rule => rule.Min)));
         if (request.RequireMinRejections > rejections)

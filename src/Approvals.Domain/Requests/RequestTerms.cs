@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Approvals.Domain.Conditions;
 
 namespace Approvals.Domain.Requests;
@@ -35,6 +36,9 @@ public abstract record RequestTerms
 
     public Condition? AutoApprove { get; init; }
 
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<AutoRejectSpec?>? AutoReject { get; init; }
+
     public IReadOnlyList<InputSpec?>? Inputs { get; init; }
 
     /// <summary>Null: the approval counts for ever.</summary>
@@ -51,4 +55,8 @@ public abstract record RequestTerms
     public IReadOnlyList<string?>? NotifyChannels { get; init; }
 
     public string? Callback { get; init; }
+
+    /// <summary>True if the terms use <c>when</c>, <c>autoReject</c>, <c>some</c> or <c>every</c>, which older versions would ignore.</summary>
+    public bool UsesRouting() =>
+        AutoReject is { Count: > 0 } || Stages?.Any(stage => stage?.When is not null) == true || AutoApprove?.Nodes().Any(node => node.Where is not null) == true;
 }

@@ -25,6 +25,7 @@ public sealed record ErrorKind(string Code, int Status, string Title)
     public static readonly ErrorKind ContextMismatch = new("context-mismatch", 409, "The context does not match what was approved");
     public static readonly ErrorKind NameTaken = new("name-taken", 409, "The name belongs to an SSO or SCIM user");
     public static readonly ErrorKind ExpiredByKey = new("expired", 409, "The approval for this Idempotency-Key has expired");
+    public static readonly ErrorKind Revoked = new("revoked", 409, "The approval for this Idempotency-Key was revoked");
     public static readonly ErrorKind Expired = new("expired", 410, "The approval has expired");
     public static readonly ErrorKind Erased = new("erased", 410, "The approval was erased");
     public static readonly ErrorKind VersionMismatch = new("version-mismatch", 412, "The approval has changed");
@@ -40,7 +41,7 @@ public sealed record ErrorKind(string Code, int Status, string Title)
     public static IReadOnlyList<ErrorKind> All { get; } =
     [
         InvalidRequest, Unauthenticated, Forbidden, NotAnApprover, SelfApproval, PolicyViolation, NotFound, MethodNotAllowed, AlreadyDecided, AlreadyCollected, NotDecided, NotVerified,
-        AlreadyVoted, TooMany, StageNotOpen, DelegationRefused, InFlight, NotApproved, AlreadyRedeemed, ContextMismatch, NameTaken, ExpiredByKey, Expired, Erased, VersionMismatch, TooLarge, UnsupportedMediaType, IdempotencyKeyReused, CommentRequired,
+        AlreadyVoted, TooMany, StageNotOpen, DelegationRefused, InFlight, NotApproved, AlreadyRedeemed, ContextMismatch, NameTaken, ExpiredByKey, Revoked, Expired, Erased, VersionMismatch, TooLarge, UnsupportedMediaType, IdempotencyKeyReused, CommentRequired,
         InvalidInputs, RateLimited, Internal, Unavailable,
     ];
 

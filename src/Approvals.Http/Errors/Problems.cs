@@ -93,6 +93,7 @@ public static class Problems
         RefusalCode.AlreadyRedeemed => ErrorKind.AlreadyRedeemed,
         RefusalCode.ContextMismatch => ErrorKind.ContextMismatch,
         RefusalCode.Expired => ErrorKind.Expired,
+        RefusalCode.Revoked => ErrorKind.Revoked,
         RefusalCode.Erased => ErrorKind.Erased,
         RefusalCode.InvalidRequest => ErrorKind.InvalidRequest,
         _ => ErrorKind.Internal,

@@ -11,6 +11,8 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time) : I
         [NewFeature.Allowances] = new(database, time, since: 26),
         [NewFeature.RedeemCauses] = new(database, time, since: 29),
         [NewFeature.LocalAccounts] = new(database, time, since: 32),
+        [NewFeature.Routing] = new(database, time, since: 34),
+        [NewFeature.Revocations] = new(database, time, since: 34),
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)

@@ -27,6 +27,7 @@ internal static class ApprovalLists
     public static IEnumerable<Func<ListPage, ListQuery>> History(ListDialect dialect, Caller reader, HistoryFilter filter)
     {
         var (conditions, names) = Conditions(dialect, reader, filter.Words, filter.Priority, filter.WorkflowId, filter.Requester, filter.Tag, filter.Only);
+        MatchPolicy(dialect, conditions, filter.Policy);
         if (filter.Status is { } status)
             conditions.And("r.status = @status", "status", EnumNames.Of(status));
         if (filter.Approver is { } approver)
@@ -48,6 +49,7 @@ internal static class ApprovalLists
     private static ListQuery Pending(ListDialect dialect, Caller reader, PendingFilter filter, SortOrder order, KeysetRange range, ListPage page)
     {
         var (conditions, names) = Conditions(dialect, reader, filter.Words, filter.Priority, filter.WorkflowId, filter.Requester, filter.Tag, filter.Only);
+        MatchPolicy(dialect, conditions, filter.Policy);
         var list = new ListBuilder(dialect, order, range, conditions) { Parts = PartsOf(filter) };
         if (filter.Mine)
             return list.Assigned(AssigneesOf(reader), $"a.open AND {names.HasNotVoted} AND {names.NotOwn}{names.NotOfPredecessor("a")}").Page(page);
@@ -104,6 +106,18 @@ internal static class ApprovalLists
         if ((words.Count > 0 && prefixes.Count + ids.Length == 0) || ids.Length > 1)
             conditions.And("1 = 0");
         return (conditions, names);
+    }
+
+    /// <summary>The expression is that of the index <c>approval_requests_policy</c>, because a database finds an index only by the same expression.</summary>
+    private static void MatchPolicy(ListDialect dialect, SqlConditions conditions, string? policy)
+    {
+        if (policy is null)
+            return;
+        conditions.And(
+            dialect.Sql.Either(
+                """r.request LIKE '%"policy":{%' AND (replace(r.request, '\u0000', '\ufffd')::json -> 'policy' ->> 'name') COLLATE "C" = @policy""",
+                "json_extract(r.request, '$.policy.name') = @policy"),
+            "policy", policy);
     }
 
     /// <summary>The principals in <c>approval_assignees</c> that include the reader; none without the role approver.</summary>

@@ -40,7 +40,7 @@ internal sealed class ApprovalReader(SqlDatabase database, IJournal journal, Tim
                 approval.Request.Concurrency is null ? ApprovedBeforeSql(database.Dialect) : ApprovedBeforeInGroupSql(database.Dialect),
                 new { workflowId, jobId = approval.Request.JobId ?? "", approval.Id, concurrency = approval.Request.Concurrency },
                 row => StateRow.Restore(row.GetGuid(0), row.GetString(1), row.GetString(2)), cancellationToken)
-                .FirstOrDefaultAsync(found => found is not Approval.Decided { Erased: true } && Visibility.MayRead(found, reader), cancellationToken),
+                .FirstOrDefaultAsync(found => found is Approval.Decided { Erased: false, Revocation: null } && Visibility.MayRead(found, reader), cancellationToken),
             cancellationToken);
 
     /// <summary>

@@ -10,7 +10,7 @@ internal static class DecisionText
     {
         Cause.Votes => $"{Capital(decision.Outcome)} by {Names(decision, names)},",
         Cause.Timeout => $"{Capital(decision.Outcome)} because the deadline passed,",
-        Cause.Auto => $"{Capital(decision.Outcome)} automatically by an auto-approval rule,",
+        Cause.Auto => $"{Capital(decision.Outcome)} automatically by an {RuleOf(decision.Outcome)} rule,",
         Cause.Cancel => $"Cancelled by {Names(decision, names)},",
         Cause.Override => $"{Capital(decision.Outcome)} in an override by {Names(decision, names)},",
         Cause.Unreachable => $"{Capital(decision.Outcome)} because too few eligible approvers remained,",
@@ -18,6 +18,9 @@ internal static class DecisionText
         Cause.Allowance => $"{Capital(decision.Outcome)} under an allowance granted by {Names(decision, names)},",
         _ => $"{Capital(decision.Outcome)},",
     };
+
+    /// <summary>The kind of rule that decides a request automatically with this outcome.</summary>
+    public static string RuleOf(Outcome outcome) => outcome == Outcome.Approved ? "auto-approval" : "auto-rejection";
 
     private static string Capital(Outcome outcome) => outcome.ToString();
 

@@ -16,10 +16,13 @@ public sealed record PolicyDifference(string Field, string Now, string? Before)
     public static IReadOnlyList<PolicyDifference> Between(NamedPolicy before, NamedPolicy after)
     {
         var (old, terms, oldTerms) = (JsonOf(before), after.Terms(), before.Terms());
-        return [.. JsonOf(after).EnumerateObject()
-            .Where(field => !JsonElement.DeepEquals(field.Value, old.GetProperty(field.Name)))
-            .Select(field => Between(field.Name, old.GetProperty(field.Name), field.Value, PolicyText.Field(field.Name, oldTerms), PolicyText.Field(field.Name, terms)))];
+        var now = JsonOf(after);
+        return [.. now.EnumerateObject().Concat(old.EnumerateObject()).Select(field => field.Name).Distinct(StringComparer.Ordinal)
+            .Where(field => !JsonElement.DeepEquals(ValueOf(now, field), ValueOf(old, field)))
+            .Select(field => Between(field, ValueOf(old, field), ValueOf(now, field), PolicyText.Field(field, oldTerms), PolicyText.Field(field, terms)))];
     }
+
+    private static JsonElement ValueOf(JsonElement policy, string field) => policy.TryGetProperty(field, out var value) ? value : JsonElement.Parse("null");
 
     /// <summary>In words where both values have some that differ. Otherwise the JSON shows what is different, such as the name of a stage.</summary>
     private static PolicyDifference Between(string field, JsonElement before, JsonElement after, string? oldWords, string? words) => oldWords == words

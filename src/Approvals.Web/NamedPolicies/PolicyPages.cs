@@ -1,5 +1,6 @@
 using System.Globalization;
 using Approvals.Application.NamedPolicies;
+using Approvals.Application.People;
 using Approvals.Application.Scim;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Web.Errors;
@@ -18,7 +19,7 @@ internal static class PolicyPages
         pages.MapGet("/policies/{name}", Show);
     }
 
-    private static async Task<IResult> Show(string name, HttpContext context, NamedPolicyService policies, IDirectoryGroupStore groups, DirectoryOptions directory)
+    private static async Task<IResult> Show(string name, HttpContext context, NamedPolicyService policies, IDirectoryGroupStore groups, DirectoryOptions directory, IKnownMembers members)
     {
         var history = PolicyValidator.IsName(name) ? await policies.HistoryAsync(name, context.Person(), context.RequestAborted) : [];
         var version = int.TryParse(context.Request.Query["version"], NumberStyles.None, CultureInfo.InvariantCulture, out var asked) ? asked : (int?)null;
@@ -26,8 +27,8 @@ internal static class PolicyPages
         if (history.FirstOrDefault(change => version is null || change.Version == version) is not { } policy)
             return Page.Of<ErrorPage>(ErrorModel.Unknown, StatusCodes.Status404NotFound);
         // Requesters do not see the warnings, because a warning describes a way around the policy.
-        var warnings = context.Person().ReadsEverything && !policy.IsDeleted
-            ? await PolicyWarnings.FindAsync([policy], directory.IsUsed ? groups : null, context.RequestAborted)
+        IReadOnlyList<PolicyWarning> warnings = context.Person().ReadsEverything && !policy.IsDeleted
+            ? [.. await PolicyWarnings.FindAsync([policy], directory.IsUsed ? groups : null, context.RequestAborted), .. await StageWarnings.FindAsync([policy], members, context.RequestAborted)]
             : [];
         return Page.Of<PolicyPage>(new PolicyModel(policy, history) { Warnings = warnings });
     }

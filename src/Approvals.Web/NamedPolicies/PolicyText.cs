@@ -13,28 +13,16 @@ internal static class PolicyText
 {
     private static readonly string[] Numbers = ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve"];
 
-    private static readonly Dictionary<string, string> Operators = new(StringComparer.Ordinal)
-    {
-        ["eq"] = "is",
-        ["ne"] = "is not",
-        ["lt"] = "is less than",
-        ["le"] = "is at most",
-        ["gt"] = "is greater than",
-        ["ge"] = "is at least",
-        ["in"] = "is one of",
-        ["contains"] = "contains",
-        ["startsWith"] = "starts with",
-        ["matches"] = "matches",
-    };
-
     /// <summary>Who decides and until when: "two of security (group) and one of legal (group), within 30 min, else rejected".</summary>
     public static string Decides(ApprovalRequest terms) => $"{Stages(terms)}, {Deadline(terms)}";
 
     /// <summary>Everything else that the policy says.</summary>
     public static IEnumerable<string> Further(NamedPolicy policy, ApprovalRequest terms)
     {
+        foreach (var rule in Rejections(terms))
+            yield return $"Rejected automatically {rule}";
         if (terms.AutoApprove is { } condition)
-            yield return $"Approved automatically when {Of(condition)}.";
+            yield return $"Approved automatically when {ConditionText.Of(condition)}.";
         foreach (var level in Levels(terms))
             yield return $"Escalation {level}.";
         if (terms.RequireMinRejections > 1)
@@ -75,7 +63,8 @@ internal static class PolicyText
         "stages" => Stages(terms),
         "escalation" when terms.Escalation.Count > 0 => string.Join('\n', Levels(terms)),
         "allowance" when terms.Allowance is { } offer => Allowance(offer),
-        "autoApprove" when terms.AutoApprove is { } condition => $"when {Of(condition)}",
+        "autoApprove" when terms.AutoApprove is { } condition => $"when {ConditionText.Of(condition)}",
+        "autoReject" when terms.AutoReject is not null => string.Join('\n', Rejections(terms)),
         "highlights" when terms.Highlights is { Count: > 0 } highlights =>
             string.Join('\n', highlights.Select(highlight => $"{highlight.Label ?? highlight.Path ?? highlight.After}: {highlight.Path ?? $"{highlight.Before} → {highlight.After}"}")),
         _ => null,
@@ -90,9 +79,12 @@ internal static class PolicyText
     }
 
     private static string Allowance(AllowanceOffer offer) =>
-        $"up to {Number(offer.Uses)} more requests for up to {Duration(offer.ForMs)} from the same requester and workflow, where {All(offer.SameAs.Select(Name))} {(offer.SameAs.Count == 1 ? "is" : "are")} the same, excluding requests with a different server or sandbox setting";
+        $"up to {Number(offer.Uses)} more requests for up to {Duration(offer.ForMs)} from the same requester and workflow, where {All(offer.SameAs.Select(ConditionText.NameOf))} {(offer.SameAs.Count == 1 ? "is" : "are")} the same, excluding requests with a different server or sandbox setting";
 
-    private static string Stages(ApprovalRequest terms) => string.Join(", then ", terms.Stages.Select(stage => All(stage.Rules.Select(Rule))));
+    private static string Stages(ApprovalRequest terms) => string.Join(", then ", terms.Stages.Select(stage =>
+        All(stage.Rules.Select(Rule)) + (stage.When is { } when ? $" if {ConditionText.Of(when)}" : "")));
+
+    private static IEnumerable<string> Rejections(ApprovalRequest terms) => (terms.AutoReject ?? []).Select(rule => $"when {ConditionText.Of(rule.When)}: “{rule.Reason}”");
 
     private static IEnumerable<string> Levels(ApprovalRequest terms) => terms.Escalation.Select((level, i) =>
         $"{i + 1}: {Names(level.To, "and")} {(level.AfterMs is { } after ? $"after {Duration(after)}" : "when the deadline passes or too few approvers remain")}");
@@ -113,19 +105,6 @@ internal static class PolicyText
         { TimeoutAction: TimeoutAction.Escalate } => $"within {Duration(terms.TimeoutMs.Value)}, otherwise escalated, and rejected after the last level",
         _ => $"within {Duration(terms.TimeoutMs.Value)}, otherwise rejected",
     };
-
-    private static string Of(Condition condition) => condition switch
-    {
-        { All: { } all } => string.Join(" and ", all.Select(Part)),
-        { Any: { } any } => string.Join(" or ", any.Select(Part)),
-        { Not: { } not } => $"not ({Of(not)})",
-        { Op: "exists" } => $"{Name(condition.Path!)} {(condition.Value?.Text == "false" ? "is absent" : "is present")}",
-        _ => $"{Name(condition.Path!)} {Operators[condition.Op!]} {condition.Value?.Text ?? "null"}",
-    };
-
-    private static string Part(Condition condition) => condition.All is null && condition.Any is null ? Of(condition) : $"({Of(condition)})";
-
-    private static string Name(string pointer) => pointer.Length == 0 ? "the context" : string.Join(" / ", pointer[1..].Split('/').Select(part => part.Replace("~1", "/", StringComparison.Ordinal).Replace("~0", "~", StringComparison.Ordinal)));
 
     private static string Names(IEnumerable<Principal> people, string last) => All(people.Select(ShownNames.Alone.Text), last);
 

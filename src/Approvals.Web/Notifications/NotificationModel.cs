@@ -48,6 +48,7 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
         "reminder" => "Reminder",
         "escalated" => "Escalated",
         "decided" => "Decided",
+        "revoked" => "Approval revoked",
         "undelivered" => "Delivery failed",
         _ => kind,
     };
@@ -63,6 +64,7 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
         "stageOpened" => "stage",
         "delegated" or "delegationRevoked" => "hand",
         "voteCast" or "voteRetracted" => "people",
+        "revoked" => "undo",
         "undelivered" => "cross",
         _ => "bell",
     };

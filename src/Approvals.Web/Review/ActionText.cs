@@ -16,15 +16,18 @@ public sealed record ActionText(string Key, string Button, string After)
     /// <summary>True when the decision bar asks before the action. The question has an address of its own, which works without a script.</summary>
     public bool IsConfirmed { get; init; }
 
+    public bool NeedsReason { get; init; }
+
     public static IReadOnlyList<ActionText> All { get; } =
     [
         new("approve", "Approve", "Approved") { Question = "Approve", Kind = "approve", IsConfirmed = true },
         new("reject", "Reject", "Rejected") { Question = "Reject", Kind = "reject", IsConfirmed = true },
         new("allow", "Approve and allow more", "Approved") { Question = "Approve", Kind = "approve", IsConfirmed = true },
         new("cancel", "Cancel request", "Request cancelled.") { Question = "Cancel this request?", Kind = "reject", IsConfirmed = true },
-        new("override", "Override", "Request decided by override.") { Question = "Override the approvers?", Kind = "reject", IsConfirmed = true },
+        new("override", "Override", "Request decided by override.") { Question = "Override the approvers?", Kind = "reject", IsConfirmed = true, NeedsReason = true },
         new("delegate", "Delegate my vote", "Your vote was delegated.") { Question = "Who should vote on your behalf?", IsConfirmed = true },
         new("replace", "Replace an approver", "Approver replaced.") { Question = "Who should vote instead?", IsConfirmed = true },
+        new("revoke-approval", "Revoke approval", "Approval revoked.") { Question = "Revoke this approval?", Kind = "reject", IsConfirmed = true, NeedsReason = true },
         new("retract", "Retract my vote", "Your vote was retracted."),
         new("revoke", "Revoke my delegation", "Delegation revoked. You can vote again."),
         new("remind", "Send reminder", "Reminder sent to approvers who haven't voted."),
@@ -50,6 +53,7 @@ public sealed record ActionText(string Key, string Button, string After)
             "retract" => approval.HasRetracted(self),
             "delegate" => approval.OwnDelegationFrom(self) is not null,
             "end-allowance" => approval is Approval.Decided { Allowance.Ended: not null },
+            "revoke-approval" => approval is Approval.Decided { Revocation: not null },
             "cancel" or "override" => approval is Approval.Decided,
             _ => true,
         };

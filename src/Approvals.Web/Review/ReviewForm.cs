@@ -52,6 +52,7 @@ public sealed class ReviewForm(IFormCollection form)
             "replace" => Checked(new ReplaceBody(Text("from") is { } from ? PersonField.Principal(from) : null, Delegate is { } other ? PersonField.Principal(other) : null, Text("reason"), Revision), errors)?.CommandOf(caller),
             "cancel" => Checked(new CancelBody(Text("reason"), Revision), errors)?.CommandOf(caller),
             "override" => Checked(new OverrideBody(Text("outcome"), Text("reason"), Revision), errors)?.CommandOf(caller),
+            "revoke-approval" => Checked(new RevokeBody(Text("reason"), Revision), errors)?.CommandOf(caller),
             "comment" => Checked(new CommentBody(Text("text"), Revision), errors)?.CommandOf(caller),
             "retract" => new ApprovalCommand.RetractVote(caller),
             "end-allowance" => new ApprovalCommand.EndAllowance(caller),

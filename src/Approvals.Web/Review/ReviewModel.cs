@@ -71,6 +71,7 @@ public sealed record ReviewModel
         "allow" => AllowanceText.Offer(Approval.Request) is null ? AvailableAction.Unavailable(null) : Actions.Approve,
         "reject" => Actions.Reject,
         "cancel" => Actions.Cancel,
+        "revoke-approval" => Actions.RevokeApproval,
         "override" => Actions.Override,
         "delegate" => CanDelegate ? AvailableAction.Available(Approval) : Actions.Delegate,
         "replace" => Replaceable.Count > 0 ? AvailableAction.Available(Approval) : null,

@@ -78,8 +78,9 @@ public sealed record TimelineText
         ApprovalEvent.StageOpened opened => ("stage", "plain", $"Stage {opened.Stage + 1} opened", null),
         ApprovalEvent.Escalated up => ("up", "warn", $"Escalated to {Names(up.To, names)}{Because(up.Trigger)}", null),
         ApprovalEvent.Decided decided => (decided.Outcome == Outcome.Approved ? "check" : "cross", decided.Outcome == Outcome.Approved ? "good" : "bad",
-            $"{decided.Outcome}{CauseOf(decided.Cause)}", decided.Cause == Cause.Votes ? null : decided.Reason),
+            $"{decided.Outcome}{CauseOf(decided)}", decided.Cause == Cause.Votes ? null : decided.Reason),
         ApprovalEvent.Redeemed redeemed => ("lock", "plain", $"redeemed this approval for {redeemed.Redemption.Audience}", null),
+        ApprovalEvent.Revoked revoked => ("undo", "bad", "revoked this approval", revoked.Reason),
         ApprovalEvent.AllowanceUsed => ("check", "plain", "used the allowance for a similar request", null),
         ApprovalEvent.AllowanceEnded { Reason: AllowanceEnd.Person } => ("undo", "plain", "ended the allowance", null),
         ApprovalEvent.AllowanceEnded ended => ("lock", "plain", $"Allowance ended{Because(ended.Reason)}", null),
@@ -104,6 +105,7 @@ public sealed record TimelineText
     {
         AllowanceEnd.Time => ": it expired",
         AllowanceEnd.Rights => ": an approver is no longer eligible",
+        AllowanceEnd.Revocation => ": the approval was revoked",
         AllowanceEnd.Policy => ": the policy changed",
         _ => "",
     };
@@ -115,11 +117,11 @@ public sealed record TimelineText
         _ => "",
     };
 
-    private static string CauseOf(Cause cause) => cause switch
+    private static string CauseOf(ApprovalEvent.Decided decided) => decided.Cause switch
     {
         Cause.Votes => "",
         Cause.Timeout => ": the deadline passed",
-        Cause.Auto => ": an auto-approval rule matched",
+        Cause.Auto => $": an {DecisionText.RuleOf(decided.Outcome)} rule matched",
         Cause.Cancel => "",
         Cause.Override => ": override",
         Cause.Unreachable => ": too few approvers remained",

@@ -47,7 +47,7 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
         var allowances = new AllowanceService(this, this, this, this, people, minimum);
         var waiting = new WaitingRequestApprover(this, allowances, this, this, this);
         var clock = new DatabaseClock(TimeProvider.System);
-        approvals = new ApprovalCommandService(this, this, null!, collected!, people, minimum, clock, waiting);
+        approvals = new ApprovalCommandService(this, this, null!, collected!, people, minimum, clock, waiting, this);
         creates = new CreateApprovalHandler(
             this, this, new AdmissionService(this, people, null!, new RequestDefaults(), new AdmissionOptions()), limit!, new InFlightRequests(),
             new AgentGuard(null!, null!, allowances, this, TimeProvider.System), allowances, new IdempotentRetries(this, this, collected!, clock), minimum);

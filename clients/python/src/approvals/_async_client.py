@@ -137,6 +137,9 @@ class AsyncApprovalsClient:
     async def cancel(self, id: str, reason: Optional[str] = None) -> Approval:
         return await self.run(self._client.cancel, id, reason)
 
+    async def revoke(self, id: str, reason: str) -> Approval:
+        return await self.run(self._client.revoke, id, reason)
+
     async def override(self, id: str, outcome: str, reason: str) -> Approval:
         return await self.run(self._client.override, id, outcome, reason)
 

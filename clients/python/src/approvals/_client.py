@@ -196,6 +196,10 @@ class ApprovalsClient:
         """Withdraws the request."""
         return self._change(id, "cancel", reason=reason)
 
+    def revoke(self, id: str, reason: str) -> Approval:
+        """Revokes an approval: it opens no gate and cannot be redeemed."""
+        return self._change(id, "revoke", reason=reason)
+
     def override(self, id: str, outcome: str, reason: str) -> Approval:
         """Decides without votes: `approved` or `rejected`; for operators."""
         return self._change(id, "override", outcome=outcome, reason=reason)

@@ -138,6 +138,14 @@ class GrantedAllowance(JsonObject):
     until: datetime.datetime
 
 
+class Revocation(JsonObject):
+    """The withdrawal of an approval."""
+
+    by: str
+    reason: Optional[str]
+    at: datetime.datetime
+
+
 class Approval(JsonObject):
     """An approval as the service returns it."""
 
@@ -160,6 +168,8 @@ class Approval(JsonObject):
     link: Optional[str]
     valid_until: Optional[datetime.datetime]
     """After this time it counts no more; None: it counts for ever."""
+    revoked: Optional[Revocation]
+    """None unless the approval was revoked. `status` stays `approved`."""
     redeemed: List[str]
     allowance: Optional[Allowance]
     approvers: List[str]
@@ -240,8 +250,8 @@ class CreateApproval:
 
     Only `title` is required. The service's default holds for what is None;
     for `timeout_ms` that is 0, and None means never. Values inside of
-    `stages`, `escalation`, `auto_approve`, `inputs` and `highlights` are
-    written as in POST /api/approvals.
+    `stages`, `escalation`, `auto_approve`, `auto_reject`, `inputs` and
+    `highlights` are written as in POST /api/approvals.
     """
 
     title: str
@@ -273,6 +283,7 @@ class CreateApproval:
     notify_channels: Optional[Sequence[str]] = None
     callback: Optional[str] = None
     waits_for_ms: Optional[int] = None
+    auto_reject: Optional[Sequence[Mapping[str, Any]]] = None
 
     def to_json(
         self, default: Callable[[Any], Any] = refuse

@@ -26,6 +26,7 @@ class ErrorCodes:
     ALREADY_REDEEMED = "already-redeemed"
     CONTEXT_MISMATCH = "context-mismatch"
     EXPIRED = "expired"
+    REVOKED = "revoked"
     ERASED = "erased"
     VERSION_MISMATCH = "version-mismatch"
     TOO_LARGE = "too-large"

@@ -127,6 +127,7 @@ internal static class EventSentence
                 : "A comment was added",
             NotificationKind.Reminder => "This request is still waiting for a decision",
             NotificationKind.Escalated => "The request was escalated",
+            NotificationKind.Decided or NotificationKind.Revoked when approval is Approval.Decided { Revocation: { } revocation } => $"Revoked by {names.Text(revocation.By)}",
             NotificationKind.Decided => approval is Approval.Decided decided ? $"{decided.Decision.Outcome} {DecisionModel.How(decided.Decision, names)}" : "A decision was made",
             NotificationKind.Undelivered => Unreached(approval, names),
             _ => "The request was updated",
@@ -215,7 +216,7 @@ internal static class DecisionModel
     public static Dictionary<string, object?> Of(Approval.Decided approval, ShownNames names, TimeZoneInfo zone)
     {
         var decision = approval.Decision;
-        return new(StringComparer.Ordinal)
+        var variables = new Dictionary<string, object?>(StringComparer.Ordinal)
         {
             ["outcome"] = decision.Outcome.ToString().ToLowerInvariant(),
             ["title"] = decision.Outcome.ToString(),
@@ -227,13 +228,25 @@ internal static class DecisionModel
             ["at"] = DisplayTime.Of(decision.At, zone),
             ["until"] = approval.ValidUntil is { } end ? DisplayTime.Of(end, zone) : null,
         };
+        // The revocation replaces the decision, so that no template can present a revoked approval as valid.
+        return approval.Revocation is not { } revocation ? variables : new(variables, StringComparer.Ordinal)
+        {
+            ["outcome"] = "revoked",
+            ["title"] = "Revoked",
+            ["approved"] = false,
+            ["how"] = "by " + names.Text(revocation.By),
+            ["by"] = names.Text(revocation.By),
+            ["reason"] = Credentials.Mask(revocation.Reason),
+            ["at"] = DisplayTime.Of(revocation.At, zone),
+            ["until"] = null,
+        };
     }
 
     /// <summary>The words that complete the sentence "Approved …", such as "by ann and bob".</summary>
     public static string How(Decision decision, ShownNames names) => decision.Cause switch
     {
         Cause.Timeout => "because the deadline passed",
-        Cause.Auto => "automatically by an auto-approval rule",
+        Cause.Auto => $"automatically by an auto-{(decision.Outcome == Outcome.Approved ? "approval" : "rejection")} rule",
         Cause.Unreachable => "because too few eligible approvers remain",
         Cause.Superseded => "because a newer request replaced it",
         Cause.Allowance => $"under an allowance granted by {Names(decision, names)}",

@@ -1,0 +1,24 @@
+using System.Text.Json.Serialization;
+using Approvals.Domain;
+using Approvals.Domain.Policy;
+using Approvals.Domain.Routing;
+
+namespace Approvals.Application.Creation;
+
+/// <summary>What a create request would lead to.</summary>
+/// <param name="Cause">Null if the request would be pending.</param>
+/// <param name="Reason">The reason of an automatic rejection; otherwise null.</param>
+/// <param name="Stages">The stages that apply.</param>
+public sealed record CreatePreview(ApprovalStatus Status, Cause? Cause, string? Reason, IReadOnlyList<Stage> Stages, PolicyReference? Policy)
+{
+    /// <summary>Why each conditional stage applies or is skipped. Omitted if there are no conditional stages.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<StageRoutingView>? Routing { get; init; }
+
+    /// <summary>The preview of a new approval.</summary>
+    public static CreatePreview Of(Approval created)
+    {
+        var decision = (created as Approval.Decided)?.Decision;
+        return new(ApprovalView.StatusOf(created), decision?.Cause, decision?.Reason, created.Request.Stages, created.Request.Policy) { Routing = StageRoutingView.Of(created.Request) };
+    }
+}

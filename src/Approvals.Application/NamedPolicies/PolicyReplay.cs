@@ -1,0 +1,35 @@
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+
+namespace Approvals.Application.NamedPolicies;
+
+/// <summary>Runs a draft policy over the past requests of a policy, one batch per call, so that memory stays bounded.</summary>
+public sealed class PolicyReplay(IApprovalReader reader, RequestDefaults defaults, MinimumPolicy minimum, TimeProvider time)
+{
+    private const int BatchSize = 250;
+
+    /// <summary>A batch is followed by a pause this many times as long as the batch, which leaves the node and the database free for votes.</summary>
+    private const int PauseFactor = 2;
+
+    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(1);
+
+    /// <param name="draft">A policy that <see cref="PolicyValidator"/> has accepted.</param>
+    /// <param name="since">Excludes requests that were decided earlier; null includes all.</param>
+    /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
+    public async Task<ReplayBatch> NextAsync(string name, PolicyDocument draft, Caller caller, DateTimeOffset? since, ReplayPosition position, CancellationToken cancellationToken)
+    {
+        var started = time.GetTimestamp();
+        var page = position.IsInPending
+            ? await reader.PendingAsync(caller, new PendingFilter { Policy = name, Sort = PendingSort.Created, Limit = BatchSize, After = position.After }, cancellationToken)
+            : await reader.HistoryAsync(caller, new HistoryFilter { Policy = name, From = since, Limit = BatchSize, After = position.After }, cancellationToken);
+        var comparable = page.Items.Where(past => past is not Approval.Decided { Erased: true }).ToList();
+        List<ReplayDifference> differences = [.. comparable.Select(past => ReplayDifference.Of(past, draft, defaults, minimum)).OfType<ReplayDifference>()];
+        if (page.Next is not null)
+            await Task.Delay(TimeSpan.FromTicks(Math.Min((PauseFactor * time.GetElapsedTime(started)).Ticks, MaxPause.Ticks)), time, cancellationToken);
+        var next = page.Next is not null ? position with { After = page.Next } : position.IsInPending ? null : new ReplayPosition(IsInPending: true, null);
+        return new ReplayBatch(comparable.Count, page.Items.Count - comparable.Count + page.Unreadable.Count, differences, next);
+    }
+}

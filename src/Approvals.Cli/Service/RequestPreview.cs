@@ -1,0 +1,6 @@
+using Approvals.Client.Contracts;
+
+namespace Approvals.Cli.Service;
+
+/// <summary>What a create request would lead to.</summary>
+internal sealed record RequestPreview(ApprovalStatus Status, string? Cause, string? Reason, IReadOnlyList<Stage> Stages, PolicyReference? Policy, IReadOnlyList<StageRouting>? Routing);

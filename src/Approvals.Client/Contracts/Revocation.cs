@@ -1,0 +1,7 @@
+namespace Approvals.Client.Contracts;
+
+/// <summary>The withdrawal of an approval.</summary>
+/// <param name="By">The principal who revoked the approval.</param>
+/// <param name="Reason">Why the approval was revoked; null after an erasure.</param>
+/// <param name="At">When the approval was revoked.</param>
+public sealed record Revocation(string By, string? Reason, DateTimeOffset At);

@@ -1,0 +1,100 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Approvals.Domain.Json;
+using Approvals.Domain.Text;
+
+namespace Approvals.Domain.Conditions;
+
+/// <summary>States the facts that determined a recorded result, such as <c>amount (12,400) is over 10,000</c>.</summary>
+public static partial class ConditionExplanation
+{
+    private const int MaxFacts = 3;
+
+    /// <summary>Longer values are not quoted, because the context shows them.</summary>
+    private const int MaxQuoted = 80;
+
+    private static readonly Dictionary<string, (string True, string False)> Verbs = new(StringComparer.Ordinal)
+    {
+        ["eq"] = ("is", "is not"),
+        ["ne"] = ("is not", "is"),
+        ["lt"] = ("is under", "is not under"),
+        ["le"] = ("is at most", "is over"),
+        ["gt"] = ("is over", "is not over"),
+        ["ge"] = ("is at least", "is under"),
+        ["in"] = ("is one of", "is not one of"),
+        ["contains"] = ("contains", "does not contain"),
+        ["startsWith"] = ("starts with", "does not start with"),
+        ["matches"] = ("matches", "does not match"),
+    };
+
+    /// <param name="context">The context from which values are quoted.</param>
+    /// <returns>A clause that can follow "because".</returns>
+    public static string Of(Condition condition, ConditionEvaluation result, JsonElement context)
+    {
+        var facts = Explain(condition, new Queue<ConditionResult>(result.Findings), "", context).Facts.Distinct(StringComparer.Ordinal).ToList();
+        var more = facts.Count - MaxFacts;
+        return string.Join(" and ", facts.Take(MaxFacts)) + (more > 0 ? $" (and {more} more {(more == 1 ? "reason" : "reasons")})" : "");
+    }
+
+    /// <param name="root">The pointer of the list entry to which the condition's paths are relative.</param>
+    private static Explained Explain(Condition condition, Queue<ConditionResult> findings, string root, JsonElement context)
+    {
+        if (condition.Not is { } not)
+        {
+            var inner = Explain(not, findings, root, context);
+            return inner with { Value = !inner.Value };
+        }
+
+        if ((condition.All ?? condition.Any) is { } list)
+        {
+            var parts = list.Select(part => Explain(part, findings, root, context)).ToList();
+            var value = parts.Select(part => part.Value).Aggregate((left, right) => condition.All is null ? left | right : left & right);
+            return new Explained(value, [.. parts.Where(part => part.Value == value).SelectMany(part => part.Facts)]);
+        }
+
+        // A damaged record may have too few findings.
+        if (!findings.TryDequeue(out var finding))
+            return new Explained(null, []);
+        bool? held = finding.Unknown ? null : finding.Held;
+        var pointer = root + finding.Path;
+        if (finding is { Entry: { } entry, Findings: { } ofEntry })
+            return new Explained(held, Explain(condition.Where!, new Queue<ConditionResult>(ofEntry), $"{pointer}/{entry}", context).Facts);
+        return new Explained(held, [Fact(condition, held, ConditionText.NameOf(pointer), JsonPointer.Find(context, pointer))]);
+    }
+
+    private static string Fact(Condition condition, bool? held, string name, JsonElement? actual)
+    {
+        if (actual is not { } value)
+            return $"{name} is missing";
+        if (condition.Where is { } where)
+        {
+            return value.ValueKind != JsonValueKind.Array ? $"{name} is not a list"
+                : held is not { } all ? $"{name} is too long to check"
+                : value.GetArrayLength() == 0 ? $"{name} is empty"
+                : $"{(all ? "every" : "no")} entry of {name} matches ({ConditionText.OfEntry(where)})";
+        }
+
+        if (condition.Op == "exists")
+            return $"{name} is present";
+        var operand = Quoted(condition.Value!.Parse()) ?? "the policy's value";
+        var subject = Quoted(value) is { } quoted ? $"{name} ({quoted})" : name;
+        if (held is not { } isTrue)
+            return $"{subject} cannot be compared with {operand}";
+        var verb = isTrue ? Verbs[condition.Op!].True : Verbs[condition.Op!].False;
+        return $"{(verb == "is" ? name : subject)} {verb} {operand}";
+    }
+
+    private static string? Quoted(JsonElement value)
+    {
+        var text = value.ValueKind == JsonValueKind.Number ? value.GetRawText() : CanonicalJson.Write(value);
+        if (Encoding.UTF8.GetByteCount(text) > MaxQuoted)
+            return null;
+        return value.ValueKind == JsonValueKind.Number ? ThousandsSeparator().Replace(text, ",") : Credentials.Mask(text);
+    }
+
+    [GeneratedRegex(@"(?<=\A-?[0-9]+)(?=([0-9]{3})+(\.|\z))", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex ThousandsSeparator();
+
+    private sealed record Explained(bool? Value, IReadOnlyList<string> Facts);
+}

@@ -1,0 +1,45 @@
+namespace Approvals.Domain.Conditions;
+
+/// <summary>Describes a condition in words, such as <c>amount is greater than 10000</c>.</summary>
+public static class ConditionText
+{
+    private static readonly Dictionary<string, string> Operators = new(StringComparer.Ordinal)
+    {
+        ["eq"] = "is",
+        ["ne"] = "is not",
+        ["lt"] = "is less than",
+        ["le"] = "is at most",
+        ["gt"] = "is greater than",
+        ["ge"] = "is at least",
+        ["in"] = "is one of",
+        ["contains"] = "contains",
+        ["startsWith"] = "starts with",
+        ["matches"] = "matches",
+    };
+
+    /// <summary>Describes a valid condition.</summary>
+    public static string Of(Condition condition) => Of(condition, "the context");
+
+    /// <summary>The segments of a JSON Pointer, such as <c>toolCall / name</c>.</summary>
+    public static string NameOf(string pointer) => NameOf(pointer, "the context");
+
+    /// <summary>Describes the <c>where</c> condition of <c>some</c> or <c>every</c>.</summary>
+    internal static string OfEntry(Condition where) => Of(where, "the entry");
+
+    private static string Of(Condition condition, string root) => condition switch
+    {
+        { All: { } all } => string.Join(" and ", all.Select(part => Part(part, root))),
+        { Any: { } any } => string.Join(" or ", any.Select(part => Part(part, root))),
+        { Not: { } not } => $"not ({Of(not, root)})",
+        { Some: { } list } => $"at least one entry of {NameOf(list, root)} matches ({OfEntry(condition.Where!)})",
+        { Every: { } list } => $"every entry of {NameOf(list, root)} matches ({OfEntry(condition.Where!)})",
+        { Op: "exists" } => $"{NameOf(condition.Path!, root)} {(condition.Value?.Text == "false" ? "is absent" : "is present")}",
+        _ => $"{NameOf(condition.Path!, root)} {Operators[condition.Op!]} {condition.Value?.Text ?? "null"}",
+    };
+
+    private static string Part(Condition condition, string root) => condition.All is null && condition.Any is null ? Of(condition, root) : $"({Of(condition, root)})";
+
+    private static string NameOf(string pointer, string root) => pointer.Length == 0
+        ? root
+        : string.Join(" / ", pointer[1..].Split('/').Select(part => part.Replace("~1", "/", StringComparison.Ordinal).Replace("~0", "~", StringComparison.Ordinal)));
+}

@@ -1,0 +1,31 @@
+using System.Text.Json.Serialization;
+
+namespace Approvals.Domain.NamedPolicies;
+
+/// <summary>How a draft policy would treat a past request differently. The most dangerous change comes first.</summary>
+public enum ReplayChange
+{
+    /// <summary>People rejected the request, and the draft would approve it automatically.</summary>
+    [JsonStringEnumMemberName("approves-rejected")]
+    ApprovesRejected,
+
+    /// <summary>The draft would approve the request automatically.</summary>
+    [JsonStringEnumMemberName("approves")]
+    Approves,
+
+    /// <summary>The draft would ask other approvers, or require another quorum.</summary>
+    [JsonStringEnumMemberName("reroutes")]
+    Reroutes,
+
+    /// <summary>A rule decided the request, and the draft would ask people.</summary>
+    [JsonStringEnumMemberName("asks")]
+    Asks,
+
+    /// <summary>The draft would reject the request automatically.</summary>
+    [JsonStringEnumMemberName("rejects")]
+    Rejects,
+
+    /// <summary>Creating the request would fail.</summary>
+    [JsonStringEnumMemberName("refuses")]
+    Refuses,
+}

@@ -1,0 +1,75 @@
+using Approvals.Domain.Creation;
+using Approvals.Domain.Policy;
+using Approvals.Domain.Requests;
+using Approvals.Domain.Routing;
+using Approvals.Domain.Text;
+
+namespace Approvals.Domain.NamedPolicies;
+
+/// <summary>A past request that a draft policy would route or decide differently.</summary>
+/// <param name="Before">What happened to the request, in words.</param>
+/// <param name="After">What the draft would do, in words.</param>
+public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset CreatedAt, ReplayChange Change, string Before, string After)
+{
+    private const int MaxStagesText = 300;
+
+    /// <summary>Validates and routes the request again, as a create under the draft would. Allowances are not replayed.</summary>
+    /// <param name="past">A request that was made under a named policy and was not erased.</param>
+    /// <param name="draft">A policy that <see cref="PolicyValidator"/> has accepted.</param>
+    /// <returns>Null if the draft would treat the request in the same way.</returns>
+    public static ReplayDifference? Of(Approval past, PolicyDocument draft, RequestDefaults defaults, MinimumPolicy minimum)
+    {
+        var original = past.Request;
+        var sent = new CreateApprovalRequest { Title = original.Title, Context = original.Context, WorkflowId = original.WorkflowId, Initiator = original.Initiator?.Text };
+        var (request, errors) = CreateRequestValidator.Validate(PolicyTerms.Apply(draft, sent), original.Requester, defaults, original.Policy, hasOwnHighlights: false);
+        var refusal = request is null ? errors.First().Value[0]
+            : draft.RequireInitiator == true && request.StartedBy is null ? "The policy requires an initiator."
+            : minimum.Violation(request);
+        return (refusal is null ? Compare(past, request!) : (ReplayChange.Refuses, $"refused: {refusal}")) is var (change, after)
+            ? new ReplayDifference(past.Id, Credentials.Mask(original.Title), past.CreatedAt, change, Describe(past), after)
+            : null;
+    }
+
+    private static (ReplayChange Change, string After)? Compare(Approval past, ApprovalRequest request)
+    {
+        var decision = (past as Approval.Decided)?.Decision;
+        var earlier = decision?.Cause == Cause.Auto ? decision.Outcome : (Outcome?)null;
+        var automatic = AutomaticDecision.Of(request);
+        if (automatic is null && request.Stages.Count == 0)
+            return (ReplayChange.Refuses, "refused: no stage applies");
+        if (automatic is null)
+        {
+            var isSame = earlier is null && request.Stages.Select(QuorumOf).SequenceEqual(past.Request.Stages.Select(QuorumOf), StringComparer.Ordinal);
+            return isSame ? null : (earlier is null ? ReplayChange.Reroutes : ReplayChange.Asks, $"asks {Describe(request.Stages)}");
+        }
+
+        if (automatic.Outcome == earlier)
+            return null;
+        return automatic.Outcome == Outcome.Rejected
+            ? (ReplayChange.Rejects, $"rejected automatically: {automatic.Reason}")
+            : (WasRefusedByPeople(past) ? ReplayChange.ApprovesRejected : ReplayChange.Approves, "approved automatically");
+    }
+
+    private static bool WasRefusedByPeople(Approval past) =>
+        past is Approval.Decided { Decision: { Outcome: Outcome.Rejected, Cause: Cause.Votes or Cause.Override or Cause.Unreachable } } or Approval.Decided { Revocation: not null };
+
+    private static string Describe(Approval past) => past switch
+    {
+        Approval.Decided { Decision: { Cause: Cause.Auto } decision } => $"{Lower(decision.Outcome)} automatically",
+        Approval.Decided decided => $"{(decided.Revocation is null ? Lower(decided.Decision.Outcome) : "revoked")} ({Lower(decided.Decision.Cause)}), needed {Describe(past.Request.Stages)}",
+        _ => $"pending, needs {Describe(past.Request.Stages)}",
+    };
+
+    private static string Describe(IReadOnlyList<Stage> stages)
+    {
+        var text = string.Join(", then ", stages.Select(QuorumOf));
+        return text.Length <= MaxStagesText ? text : $"{stages.Sum(stage => stage.Rules.Sum(rule => rule.Min))} approvals in {stages.Count} stage(s)";
+    }
+
+    /// <summary>The stage's rules in a form that does not depend on their order or on the stage's name.</summary>
+    private static string QuorumOf(Stage stage) => string.Join(" and ", stage.Rules
+        .Select(rule => $"{rule.Min} of {(rule.IsAnyone ? "all approvers" : string.Join(", ", rule.From.Select(name => name.Text).Order(StringComparer.Ordinal)))}")
+        .Order(StringComparer.Ordinal));
+
+    private static string Lower(Enum value) => value.ToString().ToLowerInvariant();
+}

@@ -1,0 +1,22 @@
+using System.Text.Json.Serialization;
+using Approvals.Domain.Conditions;
+
+namespace Approvals.Domain.Policy;
+
+/// <summary>The results of a request's <c>when</c> and <c>autoReject</c> conditions, with the values that they saw.</summary>
+/// <param name="Stages">One entry for each conditional stage.</param>
+/// <param name="AutoReject">One entry for each rule, in the order of the rules.</param>
+public sealed record RoutingResult(IReadOnlyList<StageCondition> Stages, IReadOnlyList<ConditionEvaluation> AutoReject)
+{
+    /// <summary>The <see cref="StageCondition.Index"/> of each stage that does not apply.</summary>
+    [JsonIgnore]
+    public IEnumerable<int> SkippedStages => Stages.Where(stage => !stage.Applies).Select(stage => stage.Index);
+
+    /// <summary>True if an <c>autoReject</c> rule matched or could not be evaluated. Only people can approve such a request.</summary>
+    [JsonIgnore]
+    public bool BlocksAutomaticApproval => AutoReject.Any(result => result.Held || result.Unknown);
+
+    /// <summary>The results without the context values, for an erasure.</summary>
+    public RoutingResult WithoutValues() => new(
+        [.. Stages.Select(stage => stage with { Result = stage.Result with { Findings = [] } })], [.. AutoReject.Select(result => result with { Findings = [] })]);
+}

@@ -1,0 +1,7 @@
+using Approvals.Domain.Principals;
+
+namespace Approvals.Domain.Revoking;
+
+/// <summary>The withdrawal of an approval.</summary>
+/// <param name="Reason">Null after an erasure.</param>
+public sealed record Revocation(Principal By, string? Reason, DateTimeOffset At);

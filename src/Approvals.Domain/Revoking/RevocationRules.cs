@@ -1,0 +1,35 @@
+using Approvals.Domain.Allowances;
+using Approvals.Domain.Participants;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Domain.Revoking;
+
+/// <summary>The rules for revoking an approval.</summary>
+internal static class RevocationRules
+{
+    public static GuardResult Revoke(DecisionContext context, ApprovalCommand.Revoke command) =>
+        Guard.MustBeVisible(context, command.Caller)
+        ?? Guard.Replay(context, command)
+        ?? MustBeInvolved(context, command.Caller)
+        ?? (context.Approval is Approval.Decided { Revocation: not null } ? GuardResult.Done : null)
+        ?? Guard.MustMatchVersion(context, command)
+        ?? MustBeApproved(context)
+        ?? Record(context, command);
+
+    private static GuardResult? MustBeInvolved(DecisionContext context, Caller caller) => context.Approval!.OwnVoteOf(caller)?.Verdict == Verdict.Approve
+        ? null
+        : Guard.MustBeStarterOrOperator(context, caller, "Only the requester, the initiator, an approver who voted to approve, or an operator can revoke this approval.");
+
+    private static GuardResult? MustBeApproved(DecisionContext context) => context.Approval switch
+    {
+        Approval.Decided { Decision.Outcome: Outcome.Approved } => null,
+        Approval.Decided decided => GuardResult.Refused(RefusalCode.NotApproved, $"The request was {decided.Decision.Outcome.ToString().ToLowerInvariant()}, so there is no approval to revoke."),
+        _ => GuardResult.Refused(RefusalCode.NotDecided, "The request is still pending. Cancel the request or retract your vote instead."),
+    };
+
+    private static GuardResult Record(DecisionContext context, ApprovalCommand.Revoke command)
+    {
+        AllowanceRules.EndBecause(context, AllowanceEnd.Revocation);
+        return context.Accept(command, command.Caller, new ApprovalEvent.Revoked(context.Approval!.NameOf(command.Caller), command.Reason));
+    }
+}

@@ -1,0 +1,25 @@
+using Approvals.Domain.Conditions;
+using Approvals.Domain.Requests;
+
+namespace Approvals.Domain.Routing;
+
+/// <summary>A decision that a routed request's own rules make at creation.</summary>
+/// <param name="Reason">The reason of the matching <c>autoReject</c> rule; null for an approval.</param>
+public sealed record AutomaticDecision(Outcome Outcome, string? Reason)
+{
+    /// <returns>Null if people or an allowance must decide.</returns>
+    public static AutomaticDecision? Of(ApprovalRequest request) => Of(request, AutoApprovalOf(request));
+
+    /// <param name="autoApproval">The result of <see cref="AutoApprovalOf"/>.</param>
+    internal static AutomaticDecision? Of(ApprovalRequest request, ConditionEvaluation? autoApproval) =>
+        RejectionOf(request) ?? (autoApproval is { Held: true } && request.Routing?.BlocksAutomaticApproval != true ? new(Outcome.Approved, null) : null);
+
+    /// <returns>Null if the request has no <c>autoApprove</c> condition.</returns>
+    internal static ConditionEvaluation? AutoApprovalOf(ApprovalRequest request) =>
+        request.AutoApprove is { } condition ? ConditionEvaluator.Evaluate(condition, request.Context) : null;
+
+    /// <returns>The rejection by the first matching rule; null if no rule matches.</returns>
+    internal static AutomaticDecision? RejectionOf(ApprovalRequest request) => request is { AutoReject: { } rules, Routing: { } routing }
+        ? rules.Zip(routing.AutoReject).Where(pair => pair.Second.Held).Select(pair => new AutomaticDecision(Outcome.Rejected, pair.First.Reason)).FirstOrDefault()
+        : null;
+}

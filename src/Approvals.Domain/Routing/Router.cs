@@ -1,0 +1,29 @@
+using Approvals.Domain.Conditions;
+using Approvals.Domain.Policy;
+using Approvals.Domain.Requests;
+
+namespace Approvals.Domain.Routing;
+
+/// <summary>Evaluates a new request's <c>when</c> and <c>autoReject</c> conditions against its context.</summary>
+internal static class Router
+{
+    /// <returns>The request with only the stages that apply, and with the results in <see cref="ApprovalRequest.Routing"/>.</returns>
+    public static ApprovalRequest Route(ApprovalRequest request)
+    {
+        if (request.AutoReject is null && request.Stages.All(stage => stage.When is null))
+            return request;
+        var evaluator = new ConditionEvaluator(request.Context);
+        List<ConditionEvaluation> rejections = [.. (request.AutoReject ?? []).Select(rule => evaluator.Evaluate(rule.When))];
+        List<StageCondition> conditions =
+        [
+            .. request.Stages.Index().Where(stage => stage.Item.When is not null)
+                .Select(stage => new StageCondition(stage.Index, stage.Item.Name, stage.Item.When!, evaluator.Evaluate(stage.Item.When!))),
+        ];
+        var routing = new RoutingResult(conditions, rejections);
+        var routed = request with { Routing = routing, Stages = [.. request.Stages.Where((_, index) => !routing.SkippedStages.Contains(index))] };
+        // A request without an allowance offer neither matches an allowance nor grants one.
+        return routing.BlocksAutomaticApproval
+            ? routed with { Allowance = null, TimeoutAction = request.TimeoutAction == TimeoutAction.Approve ? TimeoutAction.Reject : request.TimeoutAction }
+            : routed;
+    }
+}
