@@ -148,7 +148,6 @@ public abstract record ApprovalCommand
         public string? Target { get; init; }
 
         /// <summary>The indexes of the policy's stages that do not apply to the request; null if the policy has no conditions.</summary>
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public IReadOnlyList<int>? SkippedStages { get; init; }
 
         /// <summary>The users who started the run, under each of their names. Only the first has a <see cref="Participant.Person"/>.</summary>

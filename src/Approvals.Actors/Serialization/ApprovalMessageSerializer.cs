@@ -191,15 +191,19 @@ internal sealed class UseAllowanceConverter : JsonConverter<ApprovalCommand.UseA
     {
         var wire = JsonSerializer.Deserialize(ref reader, WireJson.Compact.UseAllowanceMembers)!;
         var starters = wire.StarterNames.Select((name, index) => Participant.Of(name, index == 0 ? wire.Starter : null));
-        return new(wire.Caller, wire.By, wire.Call) { Target = wire.Target, Starters = [.. starters], WithoutSay = wire.WithoutSay, Key = wire.Key };
+        return new(wire.Caller, wire.By, wire.Call) { Target = wire.Target, Starters = [.. starters], WithoutSay = wire.WithoutSay, Key = wire.Key, SkippedStages = wire.SkippedStages };
     }
 
     public override void Write(Utf8JsonWriter writer, ApprovalCommand.UseAllowance value, JsonSerializerOptions options) => JsonSerializer.Serialize(
         writer,
-        new Members(value.Caller, value.By, value.Call, value.Target, [.. value.Starters.Select(starter => starter.Name)], value.Starters is [var first, ..] ? first.Person : null, value.WithoutSay, value.Key),
+        new Members(
+            value.Caller, value.By, value.Call, value.Target, [.. value.Starters.Select(starter => starter.Name)], value.Starters is [var first, ..] ? first.Person : null, value.WithoutSay, value.Key,
+            value.SkippedStages),
         WireJson.Compact.UseAllowanceMembers);
 
-    internal sealed record Members(Caller Caller, Guid By, string Call, string? Target, IReadOnlyList<Principal> StarterNames, Person? Starter, IReadOnlyList<Principal> WithoutSay, IdempotencyKey? Key);
+    internal sealed record Members(
+        Caller Caller, Guid By, string Call, string? Target, IReadOnlyList<Principal> StarterNames, Person? Starter, IReadOnlyList<Principal> WithoutSay, IdempotencyKey? Key,
+        IReadOnlyList<int>? SkippedStages = null);
 }
 
 /// <summary>

@@ -15,6 +15,8 @@ namespace Approvals.Api.OpenApi;
 /// </summary>
 internal static class OpenApiOperations
 {
+    private static readonly ErrorKind[] CommonErrors = [ErrorKind.TooLarge, ErrorKind.UnsupportedMediaType, ErrorKind.IdempotencyKeyReused, ErrorKind.RateLimited];
+
     public static Task Describe(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken cancellationToken)
     {
         var metadata = context.Description.ActionDescriptor.EndpointMetadata;
@@ -60,8 +62,12 @@ internal static class OpenApiOperations
 
     private static void Add(OpenApiResponses responses, ResponseHeader header)
     {
-        if (!responses.TryGetValue(header.Status, out var found) || found is not OpenApiResponse response)
-            return;
+        if (responses.TryGetValue(header.Status, out var found) && found is OpenApiResponse response)
+            Add(response, header);
+    }
+
+    private static void Add(OpenApiResponse response, ResponseHeader header)
+    {
         response.Headers ??= new Dictionary<string, IOpenApiHeader>(StringComparer.Ordinal);
         response.Headers.TryAdd(header.Name, new OpenApiHeader
         {
@@ -75,7 +81,6 @@ internal static class OpenApiOperations
         yield return new ResponseHeader("401", "WWW-Authenticate", "Always Bearer.");
         if (method is "POST" or "DELETE")
             yield return new ResponseHeader("409", "Retry-After", "In seconds (in-flight only).");
-        yield return new ResponseHeader("429", "Retry-After", "In seconds.");
         yield return new ResponseHeader("503", "Retry-After", "In seconds.");
         foreach (var approval in metadata.OfType<IProducesResponseTypeMetadata>().Where(produced => produced.Type == typeof(ApprovalView)))
             yield return new ResponseHeader(Text(approval.StatusCode), "ETag", ResponseHeader.Version);
@@ -122,12 +127,15 @@ internal static class OpenApiOperations
         yield return ErrorKind.Unavailable;
     }
 
-    /// <summary>Every operation with a body has the same two errors about that body, so the document defines them once.</summary>
+    /// <summary>Errors that are the same in many operations are defined once.</summary>
     private static IOpenApiResponse SharedIfCommon(IReadOnlyList<ErrorKind> kinds, IOpenApiSchema problem, OpenApiDocument document)
     {
-        if (kinds is not [var kind] || (kind != ErrorKind.TooLarge && kind != ErrorKind.UnsupportedMediaType))
-            return Refusal(kinds, problem);
-        document.AddComponent<IOpenApiResponse>(kind.Code, Refusal(kinds, problem));
+        var response = Refusal(kinds, problem);
+        if (kinds.Contains(ErrorKind.RateLimited))
+            Add(response, new ResponseHeader("429", "Retry-After", "In seconds."));
+        if (kinds is not [var kind] || !CommonErrors.Contains(kind))
+            return response;
+        document.AddComponent<IOpenApiResponse>(kind.Code, response);
         return new OpenApiResponseReference(kind.Code, document);
     }
 

@@ -79,6 +79,8 @@ public sealed class SerializerTests : IAsyncLifetime
             Key = new IdempotencyKey("k", "scope", "hash"),
             Starters = [Participant.Of(Ann.Self, WithAliases), new(Principal.User("rita"))],
         }),
+        ["use-allowance.1-skipped"] = Execute(new ApprovalCommand.UseAllowance(Ann, CommandId, "digest") { SkippedStages = [1] }),
+        ["revoke-approval.1"] = Execute(new ApprovalCommand.Revoke(Ann, "Wrong build")),
         ["end-allowance.1"] = Execute(new ApprovalCommand.EndAllowance(Ann)),
         ["erase.1"] = Execute(new ApprovalCommand.Erase(Ann, "Article 17")),
         ["wake.1"] = Execute(new ApprovalCommand.RunDueTimers()),
