@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Builds the server of an earlier commit into the cache folder, and prints the path of its assembly.
+# The CLI and the Python client of that commit are next to it, in cli/ and python/.
 #   scripts/test/released-server.sh COMMIT
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -7,13 +8,16 @@ source scripts/test/setup.sh
 
 commit=${1:?Name the commit to build.}
 server="$cache/servers/$commit"
-if [ ! -d "$server" ]; then
+if [ ! -d "$server/cli" ]; then
   # A shallow clone lacks the commit.
   git cat-file -e "$commit" 2>/dev/null || git fetch --quiet --depth 1 origin "$commit"
   source=$(mktemp -d)
   trap 'rm -rf "$source" "$server.new"' EXIT
   git archive "$commit" | tar -x -C "$source"
   dotnet publish "$source/src/Approvals.Host" -c Release --nologo --verbosity quiet -p:RunAnalyzers=false -o "$server.new" >&2
+  dotnet publish "$source/src/Approvals.Cli" -c Release --nologo --verbosity quiet -p:RunAnalyzers=false -o "$server.new/cli" >&2
+  cp -r "$source/clients/python/src" "$server.new/python"
+  rm -rf "$server"
   mv "$server.new" "$server"
 fi
 echo "$server/Approvals.Host.dll"

@@ -33,6 +33,7 @@ public sealed class CallTests : IAsyncLifetime
         { "POST", "/delegate", """{"to":"user:bob","reason":"away"}""", (client, id) => client.DelegateAsync(id, "user:bob", "away") },
         { "DELETE", "/delegate", "", (client, id) => client.RevokeDelegationAsync(id) },
         { "POST", "/cancel", """{"reason":"obsolete"}""", (client, id) => client.CancelAsync(id, "obsolete") },
+        { "POST", "/revoke", """{"reason":"mistake"}""", (client, id) => client.RevokeAsync(id, "mistake") },
         { "POST", "/override", """{"outcome":"approved","reason":"fire"}""", (client, id) => client.OverrideAsync(id, ApprovalStatus.Approved, "fire") },
         { "POST", "/remind", "", (client, id) => client.RemindAsync(id) },
         { "POST", "/comments", """{"text":"hello"}""", (client, id) => client.CommentAsync(id, "hello") },

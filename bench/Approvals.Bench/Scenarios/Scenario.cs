@@ -14,6 +14,7 @@ internal static class Scenario
         ["compare"] = CompareScenario.RunAsync,
         ["warmup"] = WarmUpScenario.RunAsync,
         ["size"] = SizeScenario.RunAsync,
+        ["replay"] = ReplayScenario.RunAsync,
         ["wait"] = WaitScenario.RunAsync,
         ["steady"] = SteadyScenario.RunAsync,
         ["burst"] = BurstScenario.RunAsync,

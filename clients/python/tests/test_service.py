@@ -92,6 +92,25 @@ class Service(unittest.TestCase):
         self.in_background(vote)
 
 
+class Revocations(Service):
+    def test_revoked_approval_is_not_requested_again(self) -> None:
+        client = ApprovalsClient()
+        request = CreateApproval(self.title, approvers=OPS)
+        id = client.create(request, self.title).id
+        people().approve(id)
+        revoked = people().revoke(id, "Wrong build.").revoked
+        assert revoked is not None
+        self.assertEqual(revoked.reason, "Wrong build.")
+        with self.assertRaises(ApprovalsException) as failure:
+            client.create(request, self.title)
+        self.assertEqual(failure.exception.code, ErrorCodes.REVOKED)
+
+    def test_rejection_by_rule_raises_with_its_reason(self) -> None:
+        rule = {"when": {"path": "", "op": "exists"}, "reason": "Never."}
+        with self.assertRaisesRegex(Rejected, "Never."):
+            gate.ask(self.title, auto_reject=[rule])
+
+
 class Allowances(Service):
     def test_matching_requests_are_approved_until_it_is_revoked(self) -> None:
         # PythonClientTests creates this policy.

@@ -48,10 +48,14 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
         var waiting = new WaitingRequestApprover(this, allowances, this, this, this);
         var clock = new DatabaseClock(TimeProvider.System);
         approvals = new ApprovalCommandService(this, this, null!, collected!, people, minimum, clock, waiting, this);
+        var admissions = new AdmissionService(this, people, null!, new RequestDefaults(), new AdmissionOptions());
+        Previews = new CreatePreviewService(this, admissions, allowances, minimum, TimeProvider.System);
         creates = new CreateApprovalHandler(
-            this, this, new AdmissionService(this, people, null!, new RequestDefaults(), new AdmissionOptions()), limit!, new InFlightRequests(),
+            this, this, admissions, limit!, new InFlightRequests(),
             new AgentGuard(null!, null!, allowances, this, TimeProvider.System), allowances, new IdempotentRetries(this, this, collected!, clock), minimum);
     }
+
+    public CreatePreviewService Previews { get; }
 
     /// <summary>If set, <see cref="AppendAsync"/> throws this exception.</summary>
     public Exception? AppendFailure { get; set; }

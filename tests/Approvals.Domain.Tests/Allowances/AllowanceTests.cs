@@ -209,6 +209,14 @@ public sealed class AllowanceTests
         Given().When(Create(automatic, by: Ci) with { Allowance = new AllowanceReference(Id(9), [Ann.Self]) }).Then(Opened(), Decided(Outcome.Approved, Cause.Auto));
     }
 
+    [Fact]
+    public void Revoking_the_approval_ends_its_allowance()
+    {
+        var scenario = Given(Asked(Request), Allowed(Ann, 5), Done(new ApprovalCommand.Revoke(Ann, "Mistake")));
+        scenario.Decision().Allowance!.Ended.ShouldBe(AllowanceEnd.Revocation);
+        scenario.When(Use(1)).Last!.Refusal.ShouldNotBeNull();
+    }
+
     private static ApprovalRequest Asking(string context) => Some.Request(1) with
     {
         Requester = Ci.Self,

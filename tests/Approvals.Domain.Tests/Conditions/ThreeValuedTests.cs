@@ -5,6 +5,7 @@ using Approvals.Domain.Json;
 using Approvals.Testing;
 using FsCheck;
 using FsCheck.Fluent;
+using static Approvals.Testing.NaiveEvaluator;
 
 namespace Approvals.Domain.Tests.Conditions;
 
@@ -12,14 +13,6 @@ namespace Approvals.Domain.Tests.Conditions;
 [Trait("Kind", "Property")]
 public sealed class ThreeValuedTests
 {
-    /// <summary>In this order the least of several parts is the answer of "all", and the greatest that of "any".</summary>
-    private enum Answer
-    {
-        No,
-        Unknown,
-        Yes,
-    }
-
     private static readonly int Expressions = Rounds.Of(5_000);
 
     private static readonly string[] Names = ["a", "b", "missing"];
@@ -69,64 +62,8 @@ public sealed class ThreeValuedTests
          from value in Gen.Elements(Values)
          select new Condition { Path = "/" + name, Op = op, Value = op == "exists" ? null : new RawJson(value) }).Where(leaf => ConditionValidator.FindError(leaf) is null);
 
+    private static Answer Judge(Condition condition, JsonObject context) => Evaluate(JsonSerializer.SerializeToNode(condition, DomainJson.Compact.Condition)!, context);
+
     private static IEnumerable<Condition> Leaves(Condition condition) =>
         condition.Op is not null ? [condition] : (condition.All ?? condition.Any ?? [condition.Not!]).SelectMany(Leaves);
-
-    private static Answer Judge(Condition condition, JsonObject context)
-    {
-        if (condition.All is { } all)
-            return all.Min(part => Judge(part, context));
-        if (condition.Any is { } any)
-            return any.Max(part => Judge(part, context));
-        if (condition.Not is { } not)
-            return Answer.Yes - (int)Judge(not, context);
-        var isThere = context.TryGetPropertyValue(condition.Path![1..], out var actual);
-        if (condition.Op == "exists")
-            return isThere ? Answer.Yes : Answer.No;
-        return isThere ? Compare(condition.Op!, actual, JsonNode.Parse(condition.Value!.Text)) : Answer.Unknown;
-    }
-
-    private static Answer Compare(string op, JsonNode? actual, JsonNode? value)
-    {
-        switch (op)
-        {
-            case "eq":
-                return Equal(actual, value);
-            case "ne":
-                return Answer.Yes - (int)Equal(actual, value);
-            case "in":
-                return value!.AsArray().Max(item => Equal(actual, item));
-            case "contains" when actual is JsonArray list:
-                return list.Count == 0 ? Answer.No : list.Max(item => Equal(item, value));
-            case "contains" or "startsWith" or "matches":
-                if (TypeOf(actual) != "text" || TypeOf(value) != "text")
-                    return Answer.Unknown;
-                var at = actual!.GetValue<string>().IndexOf(value!.GetValue<string>(), StringComparison.Ordinal);
-                return (op == "startsWith" ? at == 0 : at >= 0) ? Answer.Yes : Answer.No;
-        }
-
-        if (PlaceOf(actual) is not { } left || PlaceOf(value) is not { } right || TypeOf(actual) != TypeOf(value))
-            return Answer.Unknown;
-        return (op is "le" or "ge" && left == right) || (op is "lt" or "le" ? left < right : left > right) ? Answer.Yes : Answer.No;
-    }
-
-    private static Answer Equal(JsonNode? left, JsonNode? right) =>
-        TypeOf(left) != TypeOf(right) ? Answer.Unknown : JsonNode.DeepEquals(left, right) ? Answer.Yes : Answer.No;
-
-    private static string TypeOf(JsonNode? value) => value?.GetValueKind() switch
-    {
-        null => "null",
-        JsonValueKind.True or JsonValueKind.False => "boolean",
-        JsonValueKind.String => "text",
-        var other => other.ToString()!,
-    };
-
-    /// <summary>Where a number or a time stands among its like; null for values without an order.</summary>
-    private static decimal? PlaceOf(JsonNode? value) => value?.ToJsonString().Trim('"') switch
-    {
-        "2027-01-31T01:00:00-08:00" => 900,
-        "2027-01-31T09:30:00Z" => 930,
-        _ when TypeOf(value) == nameof(JsonValueKind.Number) => value!.GetValue<decimal>(),
-        _ => null,
-    };
 }

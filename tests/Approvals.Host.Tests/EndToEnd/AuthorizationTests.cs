@@ -43,6 +43,8 @@ public sealed partial class AuthorizationTests : IAsyncLifetime
     private static readonly Dictionary<string, string?> Bodies = new(StringComparer.Ordinal)
     {
         ["POST /api/approvals"] = """{"title":"Another","approvers":["user:zoe@company.com"]}""",
+        ["POST /api/approvals/preview"] = """{"title":"Another","approvers":["user:zoe@company.com"]}""",
+        ["POST /api/approvals/{id}/revoke"] = """{"reason":"mistake"}""",
         ["POST /api/approvals/{id}/approve"] = null,
         ["POST /api/approvals/{id}/reject"] = """{"reason":"no"}""",
         ["DELETE /api/approvals/{id}/vote"] = null,
@@ -63,6 +65,7 @@ public sealed partial class AuthorizationTests : IAsyncLifetime
         ["POST /api/deliveries/{id}/retry"] = null,
         ["PUT /api/preferences"] = "{}",
         ["PUT /api/policies/{name}"] = """{"approvers":["group:security"]}""",
+        ["POST /api/policies/{name}/replay"] = """{"approvers":["group:security"]}""",
         ["DELETE /api/policies/{name}"] = null,
         ["POST /api/cluster/drain"] = """{"node":"unknown"}""",
         ["POST /api/people/{name}/erase"] = """{"reason":"asked for"}""",
@@ -93,6 +96,7 @@ public sealed partial class AuthorizationTests : IAsyncLifetime
         ["POST /approvals/{id}/delegate"] = "to=new@company.com",
         ["POST /approvals/{id}/replace"] = "confirmed=yes&from=ann@company.com&to=new@company.com",
         ["POST /approvals/{id}/revoke"] = "",
+        ["POST /approvals/{id}/revoke-approval"] = "confirmed=yes&reason=mistake",
         ["POST /approvals/{id}/cancel"] = "confirmed=yes&reason=no",
         ["POST /approvals/{id}/override"] = "confirmed=yes&outcome=approved&reason=urgent",
         ["POST /approvals/{id}/remind"] = "",

@@ -73,7 +73,10 @@ public sealed class DescriptionTests(SqliteServices services) : IClassFixture<Sq
         await Call(200, Ci, "POST /api/approvals/{id}/collect", id);
         await Call(200, Ci, "GET /api/approvals/{id}/gate", id, query: "?rejected=200");
         await Call(200, Ci, "POST /api/approvals/{id}/cancel", await AskAsync(), new { reason = "Superseded." });
-        await Call(200, Root, "POST /api/approvals/{id}/override", await AskAsync(), new { outcome = "approved", reason = "Incident 77." });
+        var overridden = await AskAsync();
+        await Call(200, Root, "POST /api/approvals/{id}/override", overridden, new { outcome = "approved", reason = "Incident 77." });
+        await Call(200, Ci, "POST /api/approvals/{id}/revoke", overridden, new { reason = "Wrong build." });
+        await Call(200, Ci, "POST /api/approvals/preview", body: JsonNode.Parse("""{"title":"Deploy","stages":[{"when":{"path":"/a","op":"eq","value":1},"rules":[{"min":1}]}]}""")!);
         await Call(200, Ann, "POST /api/approvals/batch", body: new { decisions = new[] { new { id = await AskAsync(), verdict = "approve" }, new { id = Guid.NewGuid().ToString(), verdict = "approve" } } });
         await Call(200, Root, "GET /api/approvals/history");
         await Call(200, Root, "GET /api/approvals/{id}/audit", id);
@@ -82,6 +85,7 @@ public sealed class DescriptionTests(SqliteServices services) : IClassFixture<Sq
         await Call(200, Ann, "GET /api/preferences");
         await Call(200, Ann, "PUT /api/preferences", body: JsonNode.Parse(Examples.Preferences)!);
         await Call(201, Root, "PUT /api/policies/{name}", body: JsonNode.Parse(Examples.PutPolicy)!);
+        await Call(200, Root, "POST /api/policies/{name}/replay", body: JsonNode.Parse(Examples.PutPolicy)!);
         await Call(200, Root, "GET /api/policies");
         await Call(200, Root, "GET /api/policies/{name}");
         await Call(200, Root, "GET /api/policies/{name}/audit");

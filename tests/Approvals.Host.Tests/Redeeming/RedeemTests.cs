@@ -232,6 +232,39 @@ public sealed class RedeemTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemT
         ((int)discovery.StatusCode).ShouldBe(404);
     }
 
+    [Fact]
+    public async Task No_token_is_issued_after_a_revocation_was_acknowledged()
+    {
+        await Policies.PutAsync(nodes.One.Services, "race", Document);
+        await Parallel.ForAsync(0, Rounds.Of(200), new ParallelOptions { MaxDegreeOfParallelism = 4 }, async (round, _) =>
+        {
+            var (revoking, redeeming) = round % 2 == 0 ? (nodes.One, nodes.Two) : (nodes.Two, nodes.One);
+            var approval = await ApprovedAsync("race");
+            var revoked = revoking.PostAsync(Ann, $"/api/approvals/{approval.Id}/revoke", new { reason = "Mistake" });
+            var tokens = new HashSet<string>(StringComparer.Ordinal);
+            do
+            {
+                // The second audience is first requested later than the first, so that some races issue a new token and others repeat one.
+                foreach (var audience in new[] { "vault", "aws" })
+                {
+                    var isAcknowledged = revoked.IsCompleted;
+                    var answer = await RedeemAsync(redeeming, approval, new { audience });
+                    if (isAcknowledged || answer.Status != 200)
+                        answer.ExpectProblem(410, "expired");
+                    else
+                        tokens.Add(audience);
+                }
+            }
+            while (!revoked.IsCompleted);
+
+            var listed = (await revoked).Expect(200).Json.GetProperty("redeemed").EnumerateArray().Select(audience => audience.GetString()!);
+            tokens.ShouldBeSubsetOf(listed, "the revocation lists every token that was issued");
+            foreach (var node in new[] { redeeming, revoking })
+                (await RedeemAsync(node, approval, new { audience = "vault" })).ExpectProblem(410, "expired");
+            (await approval.Get(Root, "/audit")).Json.GetProperty("items").EnumerateArray().Last().GetProperty("type").GetString().ShouldBe("revoked");
+        });
+    }
+
     private static Task<Reply> RedeemAsync(Service node, Approval approval, object body, string? key = null) =>
         node.SendAsync(Ci, HttpMethod.Post, $"/api/approvals/{approval.Id}/redeem", body, key is null ? [] : [("Idempotency-Key", key)]);
 

@@ -65,11 +65,14 @@ public sealed class LimitsReferenceTests
         ["Highlights", Count("HighlightSpecReader.MaxHighlights")],
         ["JSON Pointer of a highlight", Length("TextRules.MaxPointer")],
         ["Currency of a highlight", Length("TextRules.MaxCurrency")],
-        ["Conditions in `autoApprove`", Count("ConditionValidator.MaxConditions")],
-        ["Conditions that use `matches`", Count("ConditionValidator.MaxPatterns")],
+        ["`autoReject` rules", Count("ConditionSpecReader.MaxAutoRejectRules")],
+        ["Conditions in `autoApprove`, or in all `when` and `autoReject` conditions combined", Count("ConditionValidator.MaxConditions")],
+        ["Conditions that use `matches`, counted in the same way", Count("ConditionValidator.MaxPatterns")],
+        ["Nesting depth of `some` and `every`", Count("ConditionValidator.MaxListDepth")],
+        ["Comparisons in lists, after which a list condition is unknown; long operands count several times", Count("ConditionEvaluator.MaxSteps")],
         ["Regular expression", Length("SafePattern.MaxLength")],
         ["Context value that `matches` can check", Length("ConditionEvaluator.MostMatched")],
-        ["All text checked by regular expressions in one `autoApprove` or one vote", Length("PatternBudget.MaxCharacters")],
+        ["All text checked by regular expressions in one `autoApprove`, one request's routing or one vote", Length("PatternBudget.MaxCharacters")],
         ["Description that is rendered as Markdown", Length("Markdown.MaxFormatted")]);
 
     private static string Activity() => Table(

@@ -34,6 +34,7 @@ public sealed class RequestsReferenceTests
         ("requireComment", "Requires a comment or reason with every vote. Defaults to `false`."),
         ("inputs", "Fields that approvers fill in when they approve. See [Inputs](#inputs)."),
         ("autoApprove", "A condition that approves the request without votes. See [Auto-approval conditions](#auto-approval-conditions)."),
+        ("autoReject", "Rules that reject the request without votes. See [Reject by rule](routing.md#reject-by-rule)."),
         ("timeoutMs", "The time until the deadline. If omitted or `0`, `Approvals:DefaultTimeout` applies. `null` means no deadline."),
         ("timeoutAction", $"The action at the deadline: one of {ValuesOf<TimeoutAction>()}. Defaults to `Approvals:DefaultTimeoutAction`."),
         ("escalation", "Additional approvers who join later. See [Timeouts and escalation](#timeouts-and-escalation)."),
@@ -68,7 +69,10 @@ public sealed class RequestsReferenceTests
         ReferencePage.Verify(
             "requests.md",
             ("request", Table<CreateApprovalRequest>(RequestFields)),
-            ("stage", Table<StageSpec>(("name", "The name that approvers see."), ("rules", "The rules that must all be met to complete the stage."))),
+            ("stage", Table<StageSpec>(
+                ("name", "The name that approvers see."),
+                ("rules", "The rules that must all be met to complete the stage."),
+                ("when", "A condition. If it is false, the stage is [skipped](routing.md#conditional-stages)."))),
             ("rule", Table<RuleSpec>(
                 ("from", "The users, groups and services that can vote. Defaults to any user with the approver role."),
                 ("min", "The number of approvals required. Defaults to 1."))),
@@ -96,7 +100,10 @@ public sealed class RequestsReferenceTests
                 ("value", "The value to compare with."),
                 ("all", "True if all of these conditions are true, and false if any is false."),
                 ("any", "True if any of these conditions is true, and false if all are false."),
-                ("not", "True if this condition is false, and false if it is true."))),
+                ("not", "True if this condition is false, and false if it is true."),
+                ("some", "A JSON Pointer to a list. True if `where` is true for any entry. False for an empty list."),
+                ("every", "A JSON Pointer to a list. True if `where` is true for all entries, and for an empty list."),
+                ("where", "The condition for each list entry. Its paths are relative to the entry."))),
             ("operators", ReferencePage.Table(["Operator", "True when"], Operators.Select(entry => new[] { $"`{entry.Name}`", entry.Text }))));
     }
 

@@ -76,6 +76,7 @@ public abstract class EventContract : JournalContract
         yield return (Staged() with { Policy = new PolicyReference("deploy", 1), Initiator = Principal.User("eve"), Concurrency = "checkout", ValidForMs = 60_000 }, [
             new ApprovalCommand.Override(Some.Operator, Outcome.Approved, "break glass"),
             new ApprovalCommand.Redeem(Some.Requester, "vault") { IsAudienceAllowed = true, TokenId = Guid.CreateVersion7(), KeyId = "key-1", LifetimeMs = 5_000 },
+            new ApprovalCommand.Revoke(Some.Operator, "wrong build"),
         ]);
         var allowing = Some.Request(min: 1) with { Policy = new PolicyReference("files", 1), Context = new RawJson("""{"path":"/a"}"""), Allowance = new AllowanceOffer(["/path"], 10, 3_600_000) };
         yield return (allowing, [

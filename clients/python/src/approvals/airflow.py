@@ -161,7 +161,15 @@ class ApprovalOperator(BaseOperator):
         # The key finds this question until a try has collected its decision,
         # and then asks anew.
         client = _client(self.conn_id)
-        approval = client.create(body, "airflow-" + key, until_collected=True)
+        try:
+            approval = client.create(
+                body, "airflow-" + key, until_collected=True
+            )
+        except ApprovalsException as failure:
+            if failure.code == "revoked":
+                # A retry would ask again.
+                raise AirflowFailException(str(failure)) from failure
+            raise
         self.log.info("Waiting for %s/approvals/%s", client.url, approval.id)
         return approval
 

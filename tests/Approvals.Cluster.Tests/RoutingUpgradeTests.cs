@@ -1,0 +1,113 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+using Approvals.Cluster.Tests.Support;
+using Approvals.Testing;
+
+namespace Approvals.Cluster.Tests;
+
+/// <summary>Checks that the servers and clients of version 0.1.0 never ignore a condition or a revocation.</summary>
+[Collection("Under load")]
+[Trait("Tier", "Soak")]
+public sealed class RoutingUpgradeTests
+{
+    private const string Always = """{"path":"","op":"exists"}""";
+    private const string Plain = """{"title":"Deploy","approvers":["user:ann"]}""";
+
+    private static readonly Person Operator = Person.Of("olga", "operator");
+    private static readonly Person Ann = Person.Of("ann", "approver");
+    private static readonly Person Ci = Person.Of("ci", "requester");
+
+    private static readonly string[] NewTerms =
+    [
+        $$""" "stages":[{"rules":[{"min":1}]},{"when":{{Always}},"rules":[{"from":["user:cfo"]}]}] """,
+        $$""" "autoReject":[{"when":{{Always}},"reason":"Never on Fridays."}] """,
+        $$$""" "autoApprove":{"some":"/items","where":{{{Always}}} } """,
+    ];
+
+    private readonly string released =
+        Environment.GetEnvironmentVariable("APPROVALS_RELEASED_HOST").ShouldNotBeNull("./test --soak sets this to the path that scripts/test/released-server.sh prints.");
+
+    [Fact]
+    public async Task Conditions_and_revocations_are_refused_until_no_older_node_can_run()
+    {
+        await using var cluster = await TestCluster.StartReleasedAsync(2, released);
+        var (newer, older) = (cluster.Nodes[0].Host, cluster.Nodes[1].Host);
+        await UpgradeAsync(cluster, newer);
+        var id = (await Ci.PostAsync(older.Client, "/api/approvals", JsonNode.Parse(Plain))).Text("id");
+        (await Ann.PostAsync(older.Client, $"/api/approvals/{id}/approve")).Status.ShouldBe(200);
+
+        foreach (var terms in NewTerms)
+        {
+            (await WriteAsync(newer, terms)).ShouldBe((503, 503), terms);
+            (await WriteAsync(older, terms)).ShouldBe((400, 400), terms);
+        }
+
+        (await RevokeAsync(newer, id)).ShouldBe(503);
+        (await RevokeAsync(older, id)).ShouldBe(404);
+
+        await UpgradeAsync(cluster, older);
+        await Eventually.Async(async () => await RevokeAsync(newer, id) == 200);
+        (await Ci.GetAsync(older.Client, $"/api/approvals/{id}/gate")).Status.ShouldBe(410);
+        (await WriteAsync(older, NewTerms[0])).ShouldBe((201, 201));
+
+        (await older.StopAsync()).ShouldBe(0, older.Output);
+        older.Assembly = released;
+        await Should.ThrowAsync<InvalidOperationException>(older.StartAsync);
+        older.Output.ShouldContain("newer", Case.Insensitive);
+    }
+
+    [Fact]
+    public async Task Released_clients_stop_at_a_revocation_and_at_an_automatic_rejection()
+    {
+        await using var site = NodesOnDatabase.Sqlite();
+        var node = await site.StartNodeAsync();
+        (await WriteAsync(node, NewTerms[1])).Policy.ShouldBe(201);
+        var folder = Path.GetDirectoryName(released);
+        string[] clients =
+        [
+            $"dotnet '{folder}/cli/approvals.dll' request --title Deploy --policy $POLICY --idempotency-key cli-$POLICY --wait",
+            $"""PYTHONPATH='{folder}/python' python3 -B -c "from approvals import gate; gate.ask('Deploy', policy='$POLICY', idempotency_key='python-$POLICY')" """,
+        ];
+        (await Operator.SendAsync(node.Client, HttpMethod.Put, "/api/policies/automatic", JsonNode.Parse($$"""{"autoApprove":{{Always}}}"""))).Status.ShouldBe(201);
+
+        foreach (var client in clients)
+        {
+            var rejected = await RunAsync(node, client, "routed");
+            (rejected.Exit != 0, rejected.Text.Contains("Never on Fridays.", StringComparison.Ordinal)).ShouldBe((true, true), rejected.Text);
+            (await RunAsync(node, client, "automatic")).Exit.ShouldBe(0);
+            var requests = await site.ReadAsync("SELECT id FROM approval_requests");
+            var id = (await Ci.GetAsync(node.Client, "/api/approvals/history?limit=1")).Body!.Value.GetProperty("items")[0].GetProperty("id").GetString()!;
+            (await RevokeAsync(node, id)).ShouldBe(200);
+
+            var revoked = await RunAsync(node, client, "automatic");
+
+            (revoked.Exit != 0, revoked.Text.Contains("revoked", StringComparison.Ordinal)).ShouldBe((true, true), revoked.Text);
+            (await site.ReadAsync("SELECT id FROM approval_requests")).Count.ShouldBe(requests.Count);
+        }
+    }
+
+    private static async Task UpgradeAsync(TestCluster cluster, HostProcess node)
+    {
+        (await node.StopAsync()).ShouldBe(0, node.Output);
+        node.Assembly = HostProcess.CurrentAssembly;
+        await node.StartAsync();
+        await cluster.MendAsync();
+    }
+
+    /// <summary>Sends the terms in a request and in a policy, and returns both status codes.</summary>
+    private static async Task<(int Request, int Policy)> WriteAsync(HostProcess node, string terms) => (
+        (await Ci.PostAsync(node.Client, "/api/approvals", JsonNode.Parse($$"""{"title":"Deploy",{{terms}}}"""))).Status,
+        (await Operator.SendAsync(node.Client, HttpMethod.Put, "/api/policies/routed", JsonNode.Parse($"{{{terms}}}"))).Status);
+
+    private static async Task<int> RevokeAsync(HostProcess node, string id) => (await Ci.PostAsync(node.Client, $"/api/approvals/{id}/revoke", new { reason = "Mistake" })).Status;
+
+    private static async Task<(int Exit, string Text)> RunAsync(HostProcess node, string command, string policy)
+    {
+        var start = new ProcessStartInfo("timeout", ["120", "sh", "-c", command + " 2>&1"]) { RedirectStandardOutput = true, UseShellExecute = false };
+        (start.Environment["APPROVALS_URL"], start.Environment["APPROVALS_TOKEN"], start.Environment["POLICY"]) = (node.Client.BaseAddress!.ToString(), Ci.Token, policy);
+        using var process = Process.Start(start)!;
+        var text = await process.StandardOutput.ReadToEndAsync();
+        await process.WaitForExitAsync();
+        return (process.ExitCode, text);
+    }
+}

@@ -1,0 +1,6 @@
+using Approvals.Host.Tests.EndToEnd;
+
+namespace Approvals.Host.Tests.Routing;
+
+[Collection(WithPostgresServices.Name)]
+public sealed class PostgresRoutingTests(PostgresServices services) : RoutingTests(services);

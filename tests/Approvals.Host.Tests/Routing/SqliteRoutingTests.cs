@@ -1,0 +1,6 @@
+using Approvals.Host.Tests.EndToEnd;
+
+namespace Approvals.Host.Tests.Routing;
+
+[Collection(WithSqliteServices.Name)]
+public sealed class SqliteRoutingTests(SqliteServices services) : RoutingTests(services);
