@@ -96,13 +96,14 @@ class Revocations(Service):
     def test_revoked_approval_is_not_requested_again(self) -> None:
         client = ApprovalsClient()
         request = CreateApproval(self.title, approvers=OPS)
-        id = client.create(request, self.title).id
+        key = uuid.uuid4().hex
+        id = client.create(request, key).id
         people().approve(id)
         revoked = people().revoke(id, "Wrong build.").revoked
         assert revoked is not None
         self.assertEqual(revoked.reason, "Wrong build.")
         with self.assertRaises(ApprovalsException) as failure:
-            client.create(request, self.title)
+            client.create(request, key)
         self.assertEqual(failure.exception.code, ErrorCodes.REVOKED)
 
     def test_rejection_by_rule_raises_with_its_reason(self) -> None:

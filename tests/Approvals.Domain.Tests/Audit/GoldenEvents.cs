@@ -80,6 +80,7 @@ internal static class GoldenEvents
         ("escalated", WithoutActor(new ApprovalEvent.Escalated(1, [Carl.Self], EscalationTrigger.Unreachable, Start.AddHours(1)))),
         ("decided", WithoutActor(new ApprovalEvent.Decided(Outcome.Rejected, Cause.Timeout, [Ann.Self]) { Reason = "Too risky", Inputs = new RawJson("{}") })),
         ("redeemed", By(Rita, new ApprovalEvent.Redeemed(new Redemption("vault", Id, "key-1", Start, Start.AddMinutes(5))))),
+        ("revoked", By(Ann, new ApprovalEvent.Revoked(Ann.Self, "Wrong build"))),
         ("allowance-used", By(Rita, new ApprovalEvent.AllowanceUsed(Id))),
         ("allowance-ended", By(Ann, new ApprovalEvent.AllowanceEnded(AllowanceEnd.Person))),
         ("erased", By(Operator, new ApprovalEvent.Erased([1, 2, 3], "Asked to be forgotten"))),
