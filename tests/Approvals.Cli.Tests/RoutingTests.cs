@@ -81,7 +81,7 @@ public sealed class RoutingTests(RealService service) : IClassFixture<RealServic
 
         var run = await Run.Async(service, Shop, ["workflow", "run", workflow, "--command", "revoke=" + revoke, "--command", "deploy=true", "-o", "json"]);
 
-        run.Exit.ShouldNotBe(0);
+        run.Exit.ShouldBe(14, run.Error);
         var jobs = JsonNode.Parse(run.Output)!["jobs"]!;
         new[] { "gate", "first", "second" }.Select(job => (string?)jobs[job]!["status"]).ShouldBe(["failed", "succeeded", "skipped"], run.Error);
         run.Output.ShouldContain("revoked by user:shop: Mistake");

@@ -94,9 +94,11 @@ internal static class WorkflowCommand
         if (result.Succeeded)
             return ExitCodes.Ok;
         var failed = workflow.Jobs.First(job => result.Jobs[job.Id].Status == JobStatus.Failed);
-        return failed.Type == ApprovalType && result.Jobs[failed.Id] is { Output: not null } decided && ApprovalOutput.Of(decided) is var decision
-            ? ExitCodes.Of(decision.Outcome, decision.Cause)
-            : ExitCodes.Error;
+        if (failed.Type != ApprovalType || result.Jobs[failed.Id] is not { Output: not null } decided)
+            return ExitCodes.Error;
+        var decision = ApprovalOutput.Of(decided);
+        // An approved job fails only if its approval was revoked.
+        return ExitCodes.Of(decision.Outcome, decision.Cause) is var code and not ExitCodes.Ok ? code : ExitCodes.Expired;
     }
 
     private static Table View(WorkflowResult result)

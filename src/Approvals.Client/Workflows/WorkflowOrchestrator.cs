@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 
 namespace Approvals.Client.Workflows;
@@ -71,6 +72,9 @@ public sealed class WorkflowOrchestrator(WorkflowOptions? options = null)
         /// <summary>For each job, the jobs with a revocable result on which it depends, directly or indirectly.</summary>
         private readonly Dictionary<string, string[]> revocable = new(StringComparer.Ordinal);
 
+        /// <summary>The jobs that succeeded in this process, unlike those restored from the journal.</summary>
+        private readonly ConcurrentDictionary<string, bool> executed = new(StringComparer.Ordinal);
+
         private readonly Lock gate = new();
 
         /// <summary>The newest run of each job.</summary>
@@ -140,7 +144,11 @@ public sealed class WorkflowOrchestrator(WorkflowOptions? options = null)
             Report(job, JobStage.Started, null);
             var result = await HandleAsync(new JobRun(workflow.Id, journal.RunId, job, results) { Reporter = message => Report(job, JobStage.Running, message) }).ConfigureAwait(false);
             if (result.Status == JobStatus.Succeeded)
+            {
                 Record(job, result);
+                executed[job.Id] = true;
+            }
+
             return Ended(job, result.Status == JobStatus.Succeeded ? JobStage.Succeeded : JobStage.Failed, result);
         }
 
@@ -153,6 +161,9 @@ public sealed class WorkflowOrchestrator(WorkflowOptions? options = null)
                 var result = await RunOf(id).ConfigureAwait(false);
                 if (result.Status != JobStatus.Succeeded)
                     return id;
+                // A job that waited only for this approval starts with the answer that the service has just given.
+                if (job.Dependencies is [var only] && only == id && executed.ContainsKey(id))
+                    continue;
                 if (await RevocationOfAsync(jobs[id], result).ConfigureAwait(false) is not { } failure)
                     continue;
                 lock (gate)
