@@ -64,6 +64,7 @@ namespace Approvals.Api;
 [JsonSerializable(typeof(PersonalPreferences))]
 [JsonSerializable(typeof(PolicyDocument))]
 [JsonSerializable(typeof(PolicyList))]
+[JsonSerializable(typeof(DeliveryList))]
 [JsonSerializable(typeof(ReplayPage))]
 [JsonSerializable(typeof(CreatePreview))]
 [JsonSerializable(typeof(ApprovalView))]

@@ -10,6 +10,7 @@ using Approvals.Api.Creation;
 using Approvals.Api.Decisions;
 using Approvals.Api.Delegations;
 using Approvals.Api.Deliveries;
+using Approvals.Api.Evidence;
 using Approvals.Api.GitHub;
 using Approvals.Api.Keys;
 using Approvals.Api.NamedPolicies;
@@ -87,6 +88,7 @@ public static class ApiSetup
         var api = app.MapGroup("/api").WithTags("Approvals").RequireCaller();
         api.MapCaller();
         api.MapDeliveries();
+        api.MapEvidence();
         api.MapNotifications();
         api.MapPreferences();
         api.MapNamedPolicies();

@@ -56,16 +56,32 @@ public sealed record Receipt(
     {
         ArgumentNullException.ThrowIfNull(receipt);
         ArgumentNullException.ThrowIfNull(keySet);
+        try
+        {
+            return JsonSerializer.Deserialize(VerifySignature(receipt, keySet), ClientJson.Default.Receipt) ?? throw new ReceiptException("The receipt has no content.");
+        }
+        catch (Exception ex) when (ex is JsonException or InvalidOperationException)
+        {
+            throw new ReceiptException("The receipt or key set could not be parsed: " + ex.Message, ex);
+        }
+    }
+
+    /// <summary>Checks a compact JWS that the service signed with a receipt key, and returns its payload.</summary>
+    /// <param name="receipt">The compact JWS.</param>
+    /// <param name="keySet">The service's public keys.</param>
+    /// <param name="type">The required <c>typ</c> header; null for any.</param>
+    internal static byte[] VerifySignature(string receipt, string keySet, string? type = null)
+    {
         var parts = receipt.Trim().Split('.');
         if (parts.Length != 3)
             throw new ReceiptException("The receipt is malformed: expected a compact JWS with three parts.");
         try
         {
-            using var key = KeyOf(HeaderOf(Decode(parts[0])), keySet);
+            using var key = KeyOf(HeaderOf(Decode(parts[0]), type), keySet);
             var signature = Decode(parts[2]);
             if (signature.Length != SignatureLength || !key.VerifyData(Encoding.ASCII.GetBytes($"{parts[0]}.{parts[1]}"), signature, HashAlgorithmName.SHA256))
                 throw new ReceiptException("The signature does not match the content of the receipt.");
-            return JsonSerializer.Deserialize(Decode(parts[1]), ClientJson.Default.Receipt) ?? throw new ReceiptException("The receipt has no content.");
+            return Decode(parts[1]);
         }
         catch (Exception ex) when (ex is JsonException or CryptographicException or InvalidOperationException)
         {
@@ -113,7 +129,7 @@ public sealed record Receipt(
     /// <summary>The hash of a context as the service writes it.</summary>
     internal static string HashOf(JsonElement context) => "sha256:" + CanonicalJson.Hash(context);
 
-    private static string HeaderOf(byte[] bytes)
+    private static string HeaderOf(byte[] bytes, string? type)
     {
         using var header = JsonDocument.Parse(bytes);
         var root = header.RootElement;
@@ -121,7 +137,7 @@ public sealed record Receipt(
         // needs one (RFC 7515, section 4.1.11).
         if (root.ValueKind != JsonValueKind.Object || TextOf(root, "alg") != "ES256" || root.TryGetProperty("crit", out _) || TextOf(root, "kid") is not { } kid)
             throw new ReceiptException("The receipt must be signed with ES256 and include a key ID.");
-        return kid;
+        return type is null || TextOf(root, "typ") == type ? kid : throw new ReceiptException($"The signed text does not have the type {type}.");
     }
 
     private static ECDsa KeyOf(string kid, string keySet)

@@ -23,7 +23,7 @@ public sealed class PolicyTests : IDisposable
         var service = new FakeService().On(List, """{"items":[]}""").On(Put, Stored());
         (await Run.Async(service, "policy", "apply", file))
             .ShouldBe(new Run(0, "production: created\n  requesters: service:ci\n  approvers: group:release\n  requireMinApprovers: 2\n  timeoutMs: 1h\n", ""));
-        service.Calls.Select(call => call.Line).ShouldBe([List, DryRun, Put]);
+        service.Calls.Select(call => call.Line).ShouldBe([List, DryRun, Put + "?source=production.json"]);
         service.Calls.Skip(1).ShouldAllBe(call => call.Body == Written);
 
         service = new FakeService().On(List, Items(Stored(approvers: """["group:release","user:eve"]""", min: 1))).On(Put, Stored());
@@ -32,6 +32,17 @@ public sealed class PolicyTests : IDisposable
         service = new FakeService().On(List, Items(Stored(version: 7))).On(Put, Stored());
         (await Run.Async(service, "policy", "apply", file)).ShouldBe(new Run(0, "production: unchanged\n", ""));
         service.Calls.Select(call => call.Line).ShouldBe([List, DryRun]);
+    }
+
+    [Fact]
+    public async Task Policy_is_applied_without_its_source_if_the_server_refuses_that_parameter()
+    {
+        const string Refusal = """{"status":400,"code":"invalid-request","errors":{"source":["Unknown query name."]}}""";
+        var service = new FakeService().On(List, """{"items":[]}""").On(Put, Stored()).On(Put, Refusal, HttpStatusCode.BadRequest, "application/problem+json").On(Put, Stored());
+
+        (await Run.Async(service, "policy", "apply", FileOf("production.json", Written))).Exit.ShouldBe(0);
+
+        service.Calls.Select(call => call.Line).ShouldBe([List, DryRun, Put + "?source=production.json", Put]);
     }
 
     [Theory]

@@ -39,6 +39,7 @@ internal static class NamedPolicyEndpoints
         changes.MapPut("/{name}", Put).WithName("PutPolicy")
             .WithSummary("Creates or updates a policy. The new version applies to requests created afterward. Requires the operator role.")
             .WithQuery("dryRun", "If true, returns the policy as it would be stored, without saving it.")
+            .WithQuery("source", "The file that the policy is applied from. The policy's page shows it.")
             .Accepts<PolicyDocument>(JsonAnswer.ContentType).Produces<PolicyDocument>(201)
             .WithResponseHeader("200", "ETag", Tag).WithResponseHeader("201", "ETag", Tag)
             .WithHeader("If-Match", "Returns 412 unless the policy's current ETag is one of these.")
@@ -68,7 +69,7 @@ internal static class NamedPolicyEndpoints
 
     private static async Task<Results<JsonAnswer<PolicyDocument>, Problem>> Put(PutPolicyRequest request, NamedPolicyService policies, AllowanceService allowances, ILogger<NamedPolicyService> log)
     {
-        var result = await policies.PutAsync(request.Name, request.Document, request.Caller, request.Versions, request.IsDryRun, request.Context.RequestAborted);
+        var result = await policies.PutAsync(request.Name, request.Document, request.Caller, request.Versions, request.IsDryRun, request.Source, request.Context.RequestAborted);
         if (result.Errors is { } errors)
             throw ProblemException.Invalid(errors);
         if (result.Refusal is { } refusal)
@@ -101,6 +102,8 @@ public sealed record PutPolicyRequest(HttpContext Context, string Name, PolicyDo
 
     public required bool IsDryRun { get; init; }
 
+    public string? Source { get; init; }
+
     public Caller Caller => Context.GetRequiredCaller();
 
     public static async ValueTask<PutPolicyRequest> BindAsync(HttpContext context)
@@ -108,9 +111,9 @@ public sealed record PutPolicyRequest(HttpContext Context, string Name, PolicyDo
         var name = PolicyRequest.NameIn(context);
         var body = await BodyReader.ReadAsync<PolicyDocument>(context);
         var query = new QueryReader(context.Request);
-        var isDryRun = query.Flag("dryRun");
+        var (isDryRun, source) = (query.Flag("dryRun"), query.Text("source"));
         query.ThrowIfInvalid();
-        return new PutPolicyRequest(context, name, body.Value) { Versions = EntityTags.IfNoneMatch(context.Request, 0) ? [0] : EntityTags.IfMatch(context.Request), IsDryRun = isDryRun };
+        return new PutPolicyRequest(context, name, body.Value) { Versions = EntityTags.IfNoneMatch(context.Request, 0) ? [0] : EntityTags.IfMatch(context.Request), IsDryRun = isDryRun, Source = source };
     }
 }
 

@@ -173,8 +173,8 @@ internal static class QueryValues
         "pending" => Number(200, 599, 404),
         "rejected" => Number(200, 599, 403),
         "cancelled" => Number(200, 599, 410),
-        "mine" or "unread" or "dryRun" => new OpenApiSchema { Type = JsonSchemaType.Boolean, Default = JsonValue.Create(false) },
-        "from" or "to" => new OpenApiSchema { Type = JsonSchemaType.String, Format = "date-time" },
+        "mine" or "own" or "all" or "unread" or "dryRun" => new OpenApiSchema { Type = JsonSchemaType.Boolean, Default = JsonValue.Create(false) },
+        "from" or "to" or "createdFrom" or "createdTo" => new OpenApiSchema { Type = JsonSchemaType.String, Format = "date-time" },
         "since" => new OpenApiSchema { Type = JsonSchemaType.Integer, Format = "int64", Minimum = "0" },
         _ => Text,
     };

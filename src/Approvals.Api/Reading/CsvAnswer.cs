@@ -17,11 +17,11 @@ public sealed class CsvAnswer(IApprovalReader reader, Caller caller, HistoryFilt
         httpContext.Response.ContentType = Csv.ContentType;
         httpContext.Response.Headers.ContentDisposition = "attachment; filename=\"approvals.csv\"";
         await httpContext.Response.WriteAsync(Csv.ByteOrderMark + Csv.Header, httpContext.RequestAborted);
-        await httpContext.Response.WriteAsync(TextOf(page), httpContext.RequestAborted);
+        await httpContext.Response.WriteAsync(Csv.Rows(page), httpContext.RequestAborted);
         while (page.Next is { } next)
         {
             page = await ReadAsync(next, httpContext.RequestAborted);
-            await httpContext.Response.WriteAsync(TextOf(page), httpContext.RequestAborted);
+            await httpContext.Response.WriteAsync(Csv.Rows(page), httpContext.RequestAborted);
         }
     }
 
@@ -47,6 +47,4 @@ public sealed class CsvAnswer(IApprovalReader reader, Caller caller, HistoryFilt
 
     private Task<ApprovalList> ReadAsync(PageKey? after, CancellationToken cancellationToken) =>
         reader.HistoryAsync(caller, filter with { Limit = Lists.MaxLimit, After = after }, cancellationToken);
-
-    private static string TextOf(ApprovalList page) => string.Concat(page.Items.Select(Csv.Row).Concat(page.Unreadable.Select(Csv.Row)));
 }

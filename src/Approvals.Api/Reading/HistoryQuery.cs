@@ -18,6 +18,12 @@ public sealed record HistoryQuery(HistoryFilter Filter, byte[] Digest)
             Requester = query.Principal("requester"),
             Approver = query.Principal("approver"),
             WorkflowId = query.Text("workflowId"),
+            Initiator = query.Principal("initiator"),
+            IsOwn = query.Flag("own"),
+            Policy = query.Text("policy"),
+            Cause = query.Word("cause", Causes, null),
+            CreatedFrom = query.Time("createdFrom"),
+            CreatedTo = query.Time("createdTo"),
             Tag = query.Tag("tag"),
             Priority = query.Word("priority", Lists.Priorities, null),
             Words = query.Words("q"),
@@ -27,10 +33,15 @@ public sealed record HistoryQuery(HistoryFilter Filter, byte[] Digest)
         var cursor = query.Text("cursor");
         query.ThrowIfInvalid();
         var digest = Cursor.DigestOf(
+        [
             "history", filter.Status, from?.UtcTicks, to?.UtcTicks, filter.Requester, filter.Approver, filter.WorkflowId, filter.Tag,
-            filter.Priority, string.Join(' ', filter.Words), filter.Sort);
+            filter.Priority, string.Join(' ', filter.Words), filter.Sort,
+            .. Lists.IfAnySet(filter.Initiator, filter.Policy, filter.Cause, filter.CreatedFrom?.UtcTicks, filter.CreatedTo?.UtcTicks, filter.IsOwn ? "own" : null),
+        ]);
         return ValueTask.FromResult(new HistoryQuery(filter with { After = Cursor.Read(cursor, digest) }, digest));
     }
+
+    public static Dictionary<string, Cause?> Causes { get; } = Enum.GetValues<Cause>().ToDictionary(cause => cause.ToString().ToLowerInvariant(), cause => (Cause?)cause, StringComparer.Ordinal);
 
     public static Dictionary<string, ApprovalStatus?> Statuses { get; } = new(StringComparer.Ordinal)
     {

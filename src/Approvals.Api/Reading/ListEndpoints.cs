@@ -10,14 +10,16 @@ internal static class ListEndpoints
 {
     private const string Limit = "The maximum number of items to return, from 1 to 200. Defaults to 50. Pages are limited to about 2 MiB, so a page may have fewer items, but always at least one.";
 
-    private const string Words = "Search terms. Each term matches the start of a word in the title or description. Only the first 10 terms are used.";
+    private const string Words = "Search terms. Each term matches the start of a word in the title, description, labels, requester, policy or highlighted values. Only the first 10 terms are used.";
+    private const string Initiator = "Filters by the user who started the run.";
+    private const string Policy = "Filters by policy name.";
 
     public static void MapPending(this RouteGroupBuilder approvals) =>
         approvals.MapGet("/pending", Pending).WithName("ListPending")
             .WithSummary("Lists the pending approvals that you can read. Set mine=true to list only those awaiting your vote.")
             .WithQuery("mine", "If true, returns only approvals awaiting your vote.").WithQuery("q", Words)
             .WithQuery("priority", "Filters by priority.", Lists.Priorities.Keys).WithQuery("workflowId", "Filters by workflow ID.")
-            .WithQuery("requester", "Filters by requester, such as service:ci.")
+            .WithQuery("requester", "Filters by requester, such as service:ci.").WithQuery("initiator", Initiator).WithQuery("policy", Policy)
             .WithQuery("tag", "Filters by tag, in the format key:value. The key and the value can contain colons.")
             .WithQuery("sort", "The sort order. Defaults to deadline. Approvals without a deadline come last.", Lists.Sorts.Keys)
             .WithQuery("limit", Limit).WithQuery("cursor", "The nextCursor value from the previous page.");
@@ -35,6 +37,9 @@ internal static class ListEndpoints
             .WithQuery("status", "Filters by outcome.", HistoryQuery.Statuses.Keys).WithQuery("from", "Returns only approvals decided at or after this time.")
             .WithQuery("to", "Returns only approvals decided before this time.")
             .WithQuery("requester", "Filters by requester, such as service:ci.").WithQuery("approver", "Filters by an approver who voted.")
+            .WithQuery("initiator", Initiator).WithQuery("policy", Policy).WithQuery("cause", "Filters by the cause of the decision.", HistoryQuery.Causes.Keys)
+            .WithQuery("own", "If true, returns only approvals that you created or initiated.")
+            .WithQuery("createdFrom", "Returns only approvals created at or after this time.").WithQuery("createdTo", "Returns only approvals created before this time.")
             .WithQuery("workflowId", "Filters by workflow ID.").WithQuery("tag", "Filters by tag, in the format key:value. The key and the value can contain colons.")
             .WithQuery("priority", "Filters by priority.", Lists.Priorities.Keys).WithQuery("q", Words)
             .WithQuery("sort", "The sort order. Defaults to newest.", Lists.HistorySorts.Keys)

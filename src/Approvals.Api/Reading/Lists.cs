@@ -24,4 +24,7 @@ public static class Lists
         ["newest"] = HistorySort.Newest,
         ["oldest"] = HistorySort.Oldest,
     };
+
+    /// <summary>Omits unused filters from a cursor's digest, so that nodes that lack these filters accept the cursor.</summary>
+    internal static object?[] IfAnySet(params object?[] filters) => Array.TrueForAll(filters, filter => filter is null) ? [] : filters;
 }

@@ -15,6 +15,8 @@ public sealed record PendingQuery(PendingFilter Filter, byte[] Digest)
             Priority = query.Word("priority", Lists.Priorities, null),
             WorkflowId = query.Text("workflowId"),
             Requester = query.Principal("requester"),
+            Initiator = query.Principal("initiator"),
+            Policy = query.Text("policy"),
             Tag = query.Tag("tag"),
             Sort = query.Word("sort", Lists.Sorts, PendingSort.Deadline),
             Limit = query.Number("limit", 1, Lists.MaxLimit, Lists.DefaultLimit),
@@ -22,7 +24,10 @@ public sealed record PendingQuery(PendingFilter Filter, byte[] Digest)
         var cursor = query.Text("cursor");
         query.ThrowIfInvalid();
         var digest = Cursor.DigestOf(
-            "pending", filter.Mine, string.Join(' ', filter.Words), filter.Priority, filter.WorkflowId, filter.Requester, filter.Tag, filter.Sort);
+        [
+            "pending", filter.Mine, string.Join(' ', filter.Words), filter.Priority, filter.WorkflowId, filter.Requester, filter.Tag, filter.Sort,
+            .. Lists.IfAnySet(filter.Initiator, filter.Policy),
+        ]);
         var after = Cursor.Read(cursor, digest, timeless: filter.Sort == PendingSort.Deadline, ranked: filter.Sort == PendingSort.Priority);
         return ValueTask.FromResult(new PendingQuery(filter with { After = after }, digest));
     }

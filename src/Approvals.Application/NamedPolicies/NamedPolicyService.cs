@@ -58,8 +58,13 @@ public sealed class NamedPolicyService(INamedPolicyStore store, AccessCache cach
     /// <summary>Writes the next version of a policy.</summary>
     /// <param name="versions">The versions of which the policy must have one, 0 for a policy that there is not; null: any.</param>
     /// <param name="isDryRun">True if only the result is wanted, and nothing is stored.</param>
+    public Task<PolicyPutResult> PutAsync(string name, PolicyDocument draft, Caller caller, IReadOnlyList<int>? versions, bool isDryRun, CancellationToken cancellationToken) =>
+        PutAsync(name, draft, caller, versions, isDryRun, source: null, cancellationToken);
+
+    /// <inheritdoc cref="PutAsync(string, PolicyDocument, Caller, IReadOnlyList{int}, bool, CancellationToken)"/>
+    /// <param name="source">The file that the policy is applied from; null if there is none.</param>
     public async Task<PolicyPutResult> PutAsync(
-        string name, PolicyDocument draft, Caller caller, IReadOnlyList<int>? versions, bool isDryRun, CancellationToken cancellationToken)
+        string name, PolicyDocument draft, Caller caller, IReadOnlyList<int>? versions, bool isDryRun, string? source, CancellationToken cancellationToken)
     {
         var (document, errors) = PolicyValidator.Validate(draft, defaults);
         if (document is null)
@@ -69,7 +74,7 @@ public sealed class NamedPolicyService(INamedPolicyStore store, AccessCache cach
             var (last, now) = await store.LastAsync(name, cancellationToken).ConfigureAwait(false);
             if (Mismatch(last, versions) is { } refusal)
                 return new PolicyPutResult(null, IsNew: false) { Refusal = refusal };
-            var change = PolicyChange.After(last, name, document, caller, now, Salt());
+            var change = PolicyChange.After(last, name, document, caller, now, Salt(), source: source);
             if (isDryRun || await store.AppendAsync(change, cancellationToken).ConfigureAwait(false))
                 return new PolicyPutResult(change.ToPolicy(), IsNew: last is null or { Row.Type: PolicyChange.Delete });
         }

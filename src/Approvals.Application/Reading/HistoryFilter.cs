@@ -16,12 +16,26 @@ public sealed record HistoryFilter
     /// <summary>Time of decision, exclusive.</summary>
     public DateTimeOffset? To { get; init; }
 
+    /// <summary>Time of creation, inclusive.</summary>
+    public DateTimeOffset? CreatedFrom { get; init; }
+
+    /// <summary>Time of creation, exclusive.</summary>
+    public DateTimeOffset? CreatedTo { get; init; }
+
+    public Cause? Cause { get; init; }
+
     public Principal? Requester { get; init; }
 
     /// <summary>A person who voted.</summary>
     public Principal? Approver { get; init; }
 
     public string? WorkflowId { get; init; }
+
+    /// <summary>The user who started the run.</summary>
+    public Principal? Initiator { get; init; }
+
+    /// <summary>Only the requests that the reader created or initiated.</summary>
+    public bool IsOwn { get; init; }
 
     /// <summary>The name of a named policy, in any version.</summary>
     public string? Policy { get; init; }

@@ -17,6 +17,12 @@ public sealed record PendingFilter
 
     public string? WorkflowId { get; init; }
 
+    /// <summary>The user who started the run.</summary>
+    public Principal? Initiator { get; init; }
+
+    /// <summary>Only the requests that the reader created or initiated.</summary>
+    public bool IsOwn { get; init; }
+
     /// <summary>The name of a named policy, in any version.</summary>
     public string? Policy { get; init; }
 

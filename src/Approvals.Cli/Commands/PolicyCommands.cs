@@ -4,6 +4,7 @@ using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
 using Approvals.Cli.Service;
 using Approvals.Client;
+using Approvals.Client.Transport;
 using Spectre.Console;
 
 namespace Approvals.Cli.Commands;
@@ -140,9 +141,27 @@ internal static class PolicyCommands
             var differences = PolicyText.Differences(stored, wanted);
             var result = stored is null ? PolicyOutcome.Created : differences.Count > 0 ? PolicyOutcome.Changed : PolicyOutcome.Unchanged;
             if (!isCheck && result != PolicyOutcome.Unchanged)
-                await api.PutAsync(PathOf(file.Name), file.Document, cancellationToken);
+                await SaveAsync(file, cancellationToken);
             Tell(new PolicyOutcome(file.Name, result, differences));
         }
+
+        private async Task SaveAsync(PolicyFile file, CancellationToken cancellationToken)
+        {
+            try
+            {
+                await api.PutAsync(new Query(PathOf(file.Name)).Add("source", SourceOf(file)).ToString(), file.Document, cancellationToken);
+            }
+            catch (ApprovalsException refused) when (refused.Problem?.Errors?.ContainsKey("source") == true)
+            {
+                // Servers before version 0.2.0 refuse the parameter.
+                await api.PutAsync(PathOf(file.Name), file.Document, cancellationToken);
+            }
+        }
+
+        /// <summary>The file, preceded by its repository if the CI system names one; null for standard input.</summary>
+        private string? SourceOf(PolicyFile file) => !File.Exists(file.Path) ? null
+            : (session.Environment("GITHUB_REPOSITORY") ?? session.Environment("CI_PROJECT_PATH")) is { } repository ? $"{repository}: {Path.GetFileName(file.Path)}"
+            : Path.GetFileName(file.Path);
 
         private async Task PruneAsync(string name, CancellationToken cancellationToken)
         {

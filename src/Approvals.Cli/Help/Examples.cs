@@ -28,6 +28,7 @@ internal static class Examples
         $"approvals reject {Id} --reason \"Tests are failing.\"",
         "approvals workflow run deployment.yaml --command \"deploy=./deploy.sh\" --journal run-4711.jsonl",
         "approvals receipt verify receipt.jws --jwks jwks.json",
+        "approvals audit verify-export evidence.zip --jwks jwks.json",
         "approvals policy apply policies/ --check",
         "approvals policy replay policies/refunds.yaml --since 30d",
         "approvals policy show production-deploy -o json",

@@ -22,6 +22,10 @@ public sealed record AuditPayload(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Guid? Person { get; init; }
 
+    /// <summary>The file that a policy version was applied from, as the caller reported it; otherwise null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Source { get; init; }
+
     /// <inheritdoc cref="RecordedEvent.Aliases"/>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<Principal>? SharedNames { get; init; }

@@ -21,7 +21,7 @@ internal static class CommentRules
     public static GuardResult Remind(DecisionContext context, ApprovalCommand.Remind command) =>
         Guard.MustBeVisible(context, command.Caller)
         ?? Guard.Replay(context, command)
-        ?? Guard.MustBeRequesterOrOperator(context, command.Caller, "Only the requester can send reminders.")
+        ?? Guard.MustBeStarterOrOperator(context, command.Caller, "Only the requester can send reminders.")
         ?? Guard.MustMatchVersion(context, command)
         ?? Guard.MustBePending(context)
         ?? WasJustReminded(context)

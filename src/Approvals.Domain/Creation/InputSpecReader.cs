@@ -12,11 +12,11 @@ internal static class InputSpecReader
     public const int MaxInputs = 50;
     public const int MaxChoices = 100;
 
-    public static IReadOnlyList<InputDefinition> Read(ValidationErrors errors, IReadOnlyList<InputSpec?> drafts)
+    public static IReadOnlyList<InputDefinition> Read(ValidationErrors errors, IReadOnlyList<InputSpec?> drafts, string field = "inputs")
     {
-        errors.Add("inputs", $"Must have at most {MaxInputs} inputs.", when: drafts.Count > MaxInputs);
+        errors.Add(field, $"Must have at most {MaxInputs} inputs.", when: drafts.Count > MaxInputs);
         var names = new HashSet<string>(StringComparer.Ordinal);
-        return [.. drafts.Take(MaxInputs).Select((spec, i) => Read(errors, $"inputs[{i}]", spec ?? new InputSpec(null), names))];
+        return [.. drafts.Take(MaxInputs).Select((spec, i) => Read(errors, $"{field}[{i}]", spec ?? new InputSpec(null), names))];
     }
 
     private static InputDefinition Read(ValidationErrors errors, string field, InputSpec spec, HashSet<string> names)

@@ -1,4 +1,5 @@
 using Approvals.Domain.Creation;
+using Approvals.Domain.Inputs;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -16,6 +17,9 @@ public sealed record NamedPolicy(string Name, int Version, PolicyDocument Docume
     public required DateTimeOffset UpdatedAt { get; init; }
 
     public required Principal UpdatedBy { get; init; }
+
+    /// <inheritdoc cref="Audit.AuditPayload.Source"/>
+    public string? Source { get; init; }
 
     /// <summary>True after a delete. Its requesters stay bound, because otherwise a delete would let them choose their own rules.</summary>
     public bool IsDeleted { get; init; }
@@ -42,6 +46,9 @@ public sealed record NamedPolicy(string Name, int Version, PolicyDocument Docume
 
     /// <summary>What holds for a request under this policy, for people to read. Title, context and requester are those of no request.</summary>
     public ApprovalRequest Terms() => CreateRequestValidator.Read(new ValidationErrors(), PolicyTerms.RequestOf(Document), UpdatedBy, new RequestDefaults());
+
+    /// <summary>The fields of the page for new requests.</summary>
+    public IReadOnlyList<InputDefinition> FormFields() => InputSpecReader.Read(new ValidationErrors(), Document.Form ?? []);
 
     /// <summary>The document as it is answered, which says where it comes from.</summary>
     public PolicyDocument ToDocument() => Document with { Name = Name, Version = Version, UpdatedAt = UpdatedAt, UpdatedBy = UpdatedBy.Text };

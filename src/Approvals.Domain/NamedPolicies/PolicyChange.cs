@@ -21,14 +21,15 @@ public sealed record PolicyChange(string Name, int PolicyVersion, JournalRow Row
     /// <param name="document">The new version; null to delete the policy.</param>
     /// <param name="salt">A new random text.</param>
     /// <param name="key">The idempotency key of the request; null if it had none.</param>
-    public static PolicyChange After(PolicyChange? last, string name, PolicyDocument? document, Caller by, DateTimeOffset now, string salt, IdempotencyRecord? key = null)
+    public static PolicyChange After(
+        PolicyChange? last, string name, PolicyDocument? document, Caller by, DateTimeOffset now, string salt, IdempotencyRecord? key = null, string? source = null)
     {
         var (type, body) = document is null
             ? (Delete, last!.DocumentText())
             : (Put, JsonSerializer.Serialize(document, DomainJson.Compact.PolicyDocument));
         var version = (last?.PolicyVersion ?? 0) + (document is null ? 0 : 1);
         var number = (last?.Row.Version ?? 0) + 1;
-        var payload = JsonSerializer.Serialize(new AuditPayload(type, by.Name, by.Channel, by.Address, key, salt, new RawJson(body)), DomainJson.Compact.AuditPayload);
+        var payload = JsonSerializer.Serialize(new AuditPayload(type, by.Name, by.Channel, by.Address, key, salt, new RawJson(body)) { Source = source }, DomainJson.Compact.AuditPayload);
         var record = JsonSerializer.Serialize(
             new PolicyRecord { Policy = name, PolicyVersion = version, Version = number, Type = type, At = now, PayloadHash = HashChain.Sha256(payload) }, DomainJson.Compact.PolicyRecord);
         var previous = last?.Row.Hash ?? HashChain.Genesis;
@@ -53,6 +54,7 @@ public sealed record PolicyChange(string Name, int PolicyVersion, JournalRow Row
         {
             UpdatedAt = Row.At,
             UpdatedBy = payload.Actor!,
+            Source = payload.Source,
             IsDeleted = Row.Type == Delete,
         };
     }

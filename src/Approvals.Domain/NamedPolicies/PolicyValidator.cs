@@ -32,6 +32,7 @@ public static class PolicyValidator
         var requesters = Requesters(errors, draft.Requesters ?? []);
         CheckAudiences(errors, draft.Audiences ?? []);
         CheckRedeemCauses(errors, draft.RedeemCauses);
+        InputSpecReader.Read(errors, draft.Form ?? [], "form");
         TextRules.OneLine(errors, "callback", draft.Callback, TextRules.MaxId);
         // Nobody is kept from deciding here, because each request has another requester.
         var request = CreateRequestValidator.Read(errors, PolicyTerms.RequestOf(draft), Nobody, defaults) with { AllowSelfApproval = true };

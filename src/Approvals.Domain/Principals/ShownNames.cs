@@ -8,6 +8,8 @@ namespace Approvals.Domain.Principals;
 /// </summary>
 public sealed class ShownNames
 {
+    private const int MaxDisplayName = 60;
+
     private static readonly string[] Kinds = ["user:", "group:", "service:"];
     private static readonly string[] Endings = [" group", "group)", " service", "service)"];
 
@@ -16,9 +18,12 @@ public sealed class ShownNames
     private readonly Dictionary<Principal, ShownName>? known;
     private readonly bool whole;
 
-    private ShownNames(IEnumerable<Principal>? together, bool whole)
+    private readonly IReadOnlyDictionary<Principal, string>? displayNames;
+
+    private ShownNames(IEnumerable<Principal>? together, bool whole, IReadOnlyDictionary<Principal, string>? displayNames = null)
     {
         this.whole = whole;
+        this.displayNames = displayNames;
         known = together is null ? null : [];
         foreach (var principal in together ?? [])
         {
@@ -33,6 +38,9 @@ public sealed class ShownNames
 
     /// <summary>For pages: without the part of an address after the @, if the names stay different.</summary>
     public static ShownNames Of(IEnumerable<Principal> together) => new(together, whole: false);
+
+    /// <summary>For pages, with the display names from the identity provider or directory. Two users with the same display name are shown in full.</summary>
+    public static ShownNames Of(IEnumerable<Principal> together, IReadOnlyDictionary<Principal, string>? displayNames) => new(together, whole: false, displayNames);
 
     /// <summary>For messages: with the whole address, because people read messages far from the approval that they are about.</summary>
     public static ShownNames WholeOf(IEnumerable<Principal> together) => new(together, whole: true);
@@ -90,7 +98,14 @@ public sealed class ShownNames
             : new ShownName(Quoted(principal.Text), principal.Kind, IsFull: true, confusables);
     }
 
-    private string BasisOf(Principal principal) => whole ? principal.Name : ShortOf(principal);
+    private string BasisOf(Principal principal) => whole ? principal.Name : DisplayNameOf(principal) ?? ShortOf(principal);
+
+    /// <summary>Many providers let users choose their display name, so a name that could pass for an email address or hide characters is not used.</summary>
+    private string? DisplayNameOf(Principal principal) =>
+        displayNames?.GetValueOrDefault(principal)?.Trim() is { Length: > 0 and <= MaxDisplayName } name && !name.Any(char.IsControl) && !HiddenCharacters.Any(name)
+        && !Confusables.Skeleton(name).Contains('@', StringComparison.Ordinal) && Confusables.In(name).Count == 0
+            ? name
+            : null;
 
     private string LookOf(Principal principal) => Confusables.Skeleton(BasisOf(principal));
 

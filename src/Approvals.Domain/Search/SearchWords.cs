@@ -1,5 +1,8 @@
 using System.Globalization;
 using System.Text;
+using System.Text.Json;
+using Approvals.Domain.Conditions;
+using Approvals.Domain.Json;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Text;
 
@@ -18,7 +21,7 @@ public static class SearchWords
     /// Increase this number when other words are stored. An index that was built with a lower number is then rebuilt. Add a migration that an older
     /// program can take back, and let its undo set <c>approval_search_version</c> to 0, so that the older program builds its own index again.
     /// </summary>
-    public const int Version = 3;
+    public const int Version = 4;
 
     /// <summary>Longer words are cut, in the index and in the query.</summary>
     public const int MaxLength = 64;
@@ -35,6 +38,9 @@ public static class SearchWords
     public const int MaxCharacters = 200_000;
 
     private const int IdLength = 36;
+
+    /// <summary>Longer highlighted values, such as scripts and diffs, are not indexed.</summary>
+    private const int MaxHighlighted = 200;
 
     /// <summary>Characters that may follow a searched word, because they end a sentence, a quotation or a bracket.</summary>
     private const string Endings = ".,;:!?)]}>\"'\u2039\u203a\u00ab\u00bb\u3001\u3002\u300d\u300f\u3011";
@@ -71,21 +77,37 @@ public static class SearchWords
     };
 
     /// <summary>
-    /// The words that are stored for an approval: those of its title, workflow, job, tags, link and description. Its id is not among them, because the
-    /// database has an index on it already (<see cref="IdIn"/>).
+    /// The words that are stored for an approval: those of its title, workflow, job, tags, link, policy, requester, initiator, highlighted values and
+    /// description. Its id is not among them, because the database has an index on it already (<see cref="IdIn"/>).
     /// </summary>
-    public static IReadOnlyList<string> Of(ApprovalRequest request) =>
-        Of([request.Title, request.WorkflowId, request.JobId, .. request.Tags.Select(tag => $"{tag.Key}:{tag.Value}"), request.Link, request.Description]);
+    public static IReadOnlyList<string> Of(ApprovalRequest request) => Of(
+        [
+            request.Title, request.WorkflowId, request.JobId, .. request.Tags.Select(tag => $"{tag.Key}:{tag.Value}"), request.Link, request.Policy?.Name,
+            .. HighlightedValues(request), request.Description,
+        ],
+        request.Initiator is { } initiator ? [request.Requester.Name, initiator.Name] : [request.Requester.Name]);
 
     /// <summary>The words of a title and a description.</summary>
-    public static IReadOnlyList<string> Of(string title, string? description) => Of([title, description]);
+    public static IReadOnlyList<string> Of(string title, string? description) => Of([title, description], []);
 
     /// <summary>The id of an approval that a searched word is, or with which it ends, as the address of its page does; null when it names none.</summary>
     public static Guid? IdIn(string word) => word.Length >= IdLength && Guid.TryParseExact(word[^IdLength..], "D", out var id) ? id : null;
 
-    private static string[] Of(IEnumerable<string?> texts)
+    private static IEnumerable<string> HighlightedValues(ApprovalRequest request)
+    {
+        if (request.Highlights is not { Count: > 0 } highlights)
+            return [];
+        var context = request.Context.Parse();
+        return highlights.SelectMany(highlight => new[] { highlight.Path, highlight.Before, highlight.After }).OfType<string>().Select(pointer => JsonPointer.Find(context, pointer))
+            .Where(value => value?.ValueKind is JsonValueKind.String or JsonValueKind.Number).Select(value => value.ToString()!).Where(text => text.Length <= MaxHighlighted);
+    }
+
+    /// <param name="names">No word starts in the domain of an email address, because a company's domain would match every request.</param>
+    private static string[] Of(IEnumerable<string?> texts, string[] names)
     {
         var words = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var chunk in names.SelectMany(name => ChunksOf(Fold(name))))
+            words.UnionWith(StartsIn(chunk).Where(start => !chunk.AsSpan(0, start).Contains('@')).Select(start => WordAt(chunk, start)));
         var left = MaxCharacters;
         foreach (var text in texts)
         {

@@ -70,7 +70,8 @@ public sealed partial class QueryReader(HttpRequest request)
     {
         if (Text(name) is not { } text)
             return null;
-        if (Domain.Principals.Principal.TryParse(text, out var principal))
+        if (Domain.Principals.Principal.TryParse(text, out var principal) || (text.Contains('@', StringComparison.Ordinal) && !text.Contains(':', StringComparison.Ordinal)
+            && Domain.Principals.Principal.TryParse("user:" + text.Trim(), out principal)))
         {
             // In a query an unescaped plus sign means a space. Clients forget that in addresses such as ann+ci@example.com, which have no spaces.
             return principal.IsUser && principal.Name.Contains('@', StringComparison.Ordinal)

@@ -1,11 +1,12 @@
 using System.Data;
 using System.Data.Common;
 using Approvals.Application.Deliveries;
+using Approvals.Application.Reading;
 using Approvals.Domain.Notifications;
 
 namespace Approvals.Storage.Deliveries;
 
-internal sealed class DeliveryLog(SqlDatabase database) : IDeliveryLog
+internal sealed class DeliveryLog(SqlDatabase database, TimeProvider time) : IDeliveryLog, IRecentDeliveries
 {
     private const string Columns = "id, approval_id, channel, recipient, event, template, status, attempts, last_error, history, created_at, sent_at, read_at";
 
@@ -19,6 +20,27 @@ internal sealed class DeliveryLog(SqlDatabase database) : IDeliveryLog
         WHERE approval_id = @approvalId AND (NOT update_only OR event = 'decided') ORDER BY version, created_at, id
         """,
         new { approvalId }, Record, cancellationToken);
+
+    public Task<IReadOnlyList<DeliveryRecord>> ListAsync(DeliveryStatus? status, string? channel, int limit, PageKey? after, CancellationToken cancellationToken) => database.Lists.QueryAsync(
+        // The status is a literal, so that the partial index of failures applies.
+        $"""
+        SELECT {Columns} FROM approval_notifications
+        WHERE {(status is null ? "true" : $"status = '{status.Value.ToString().ToLowerInvariant()}'")}{(channel is null ? "" : " AND channel = @channel")}
+          {(after is null ? "" : "AND (created_at, id) < (@time, @id)")}
+        ORDER BY created_at DESC, id DESC LIMIT @limit
+        """,
+        new { channel, limit, time = after?.Time, id = after?.Id }, Record, cancellationToken);
+
+    public async Task<DeliveryFailures> FailuresAsync(CancellationToken cancellationToken)
+    {
+        var counts = await database.Lists.QueryAsync(
+            """
+            SELECT CASE WHEN recipient LIKE 'group:%' AND last_error LIKE '% has no address for %' THEN recipient END, count(*) FROM approval_notifications
+            WHERE status = 'failed' AND created_at > @since GROUP BY 1 ORDER BY 1
+            """,
+            new { since = time.GetUtcNow() - DeliveryFailures.Window }, row => (Group: row.IsDBNull(0) ? null : row.GetString(0), Count: row.GetInt64(1)), cancellationToken);
+        return new DeliveryFailures(counts.Sum(found => found.Count), [.. counts.Select(found => found.Group).OfType<string>()]);
+    }
 
     public async Task<DeliveryRecord?> RetryAsync(Guid id, string? key, CancellationToken cancellationToken) => (await database.Requests.WriteAsync(
         // A leased delivery is being sent at this moment, so it is not changed. The lock makes a repeat, which changes nothing, wait for a synchronous standby too.

@@ -7,7 +7,7 @@ using Approvals.Domain.Principals;
 
 namespace Approvals.Storage.Notifications;
 
-internal sealed class NotificationStore(SqlDatabase database) : INotificationStore
+internal sealed class NotificationStore(SqlDatabase database) : INotificationStore, IUnreadApprovals
 {
     /// <summary>Maximum for each recipient. More are not needed, because subscribers are notified once of all that is new for a recipient.</summary>
     private const int MostArrivals = 200;
@@ -92,6 +92,10 @@ internal sealed class NotificationStore(SqlDatabase database) : INotificationSto
             await database.Requests.ExecuteAsync(MarkRead("n.id = @id"), new { id, self = reader.Self.Text }, cancellationToken);
         return unread.Count;
     }
+
+    public async Task<IReadOnlyList<Guid>> AmongAsync(Caller reader, IReadOnlyCollection<Guid> approvals, CancellationToken cancellationToken) => await database.Lists.QueryAsync(
+        For(reader, $"SELECT DISTINCT n.approval_id FROM approval_notifications n WHERE n.approval_id {database.Dialect.In("@ids")} AND {Mine} AND {Unread}"),
+        new { names = NotificationRecipients.Of(reader).ToArray(), self = reader.Self.Text, selves = SelvesOf(reader), ids = approvals.ToArray() }, row => row.GetGuid(0), cancellationToken);
 
     public async Task<long> MarkAllReadAsync(Caller reader, Guid? until, CancellationToken cancellationToken)
     {

@@ -28,21 +28,28 @@ internal static class ApprovalLists
     {
         var (conditions, names) = Conditions(dialect, reader, filter.Words, filter.Priority, filter.WorkflowId, filter.Requester, filter.Tag, filter.Only);
         MatchPolicy(dialect, conditions, filter.Policy);
+        MatchInitiator(dialect, conditions, names, filter.Initiator);
+        if (filter.Cause is { } cause)
+            conditions.And("r.cause = @cause", "cause", EnumNames.Of(cause));
+        if (filter.CreatedFrom is { } createdFrom)
+            conditions.And("r.created_at >= @createdFrom", "createdFrom", createdFrom);
+        if (filter.CreatedTo is { } createdTo)
+            conditions.And("r.created_at < @createdTo", "createdTo", createdTo);
         if (filter.Status is { } status)
             conditions.And("r.status = @status", "status", EnumNames.Of(status));
         if (filter.Approver is { } approver)
             conditions.And($"EXISTS (SELECT 1 FROM approval_votes v WHERE v.principal {names.IsPerson(approver, "approver")} AND v.approval_id = r.id AND v.verdict IN ('approve', 'reject'))");
-        conditions.Parameters.Add("from", filter.From);
+        // A request is decided after it is created, so its creation also limits the index range.
+        var from = filter.From ?? filter.CreatedFrom;
+        conditions.Parameters.Add("from", from);
         conditions.Parameters.Add("to", filter.To);
         var order = new SortOrder("decided_at", filter.Sort == HistorySort.Oldest ? "ASC" : "DESC");
         var list = new ListBuilder(dialect, order, KeysetRange.Of(order, filter.After, dialect.NullsComeLast).Single(), conditions);
-        return [(reader.ReadsEverything
-            ? list.Requests(Decided("r"))
-            : Own(list.Assigned(AssigneesOf(reader), Decided("a") + names.NotOfPredecessor("a")), names, Decided("r"))).Page];
+        return [Visible(list, dialect, reader, names, filter.IsOwn, filter.Initiator, Decided("r"), Decided("a")).Page];
 
         // These conditions are on the table whose index is read, so that the time range limits how much is read.
         string Decided(string table) => $"{table}.decided_at IS NOT NULL"
-            + (filter.From is null ? "" : $" AND {table}.decided_at >= @from")
+            + (from is null ? "" : $" AND {table}.decided_at >= @from")
             + (filter.To is null ? "" : $" AND {table}.decided_at < @to");
     }
 
@@ -50,19 +57,49 @@ internal static class ApprovalLists
     {
         var (conditions, names) = Conditions(dialect, reader, filter.Words, filter.Priority, filter.WorkflowId, filter.Requester, filter.Tag, filter.Only);
         MatchPolicy(dialect, conditions, filter.Policy);
+        MatchInitiator(dialect, conditions, names, filter.Initiator);
         var list = new ListBuilder(dialect, order, range, conditions) { Parts = PartsOf(filter) };
         if (filter.Mine)
-            return list.Assigned(AssigneesOf(reader), $"a.open AND {names.HasNotVoted} AND {names.NotOwn}{names.NotOfPredecessor("a")}").Page(page);
-        if (reader.ReadsEverything)
-            return list.Requests("r.status = 'pending'").Page(page);
-        list.Assigned(AssigneesOf(reader), "a.open" + names.NotOfPredecessor("a"))
-            .Assigned(AssigneesOf(reader), "NOT a.open AND a.decided_at IS NULL" + names.NotOfPredecessor("a"));
-        return Own(list, names, "r.status = 'pending'").Page(page);
+            return list.Assigned(AssigneesOf(reader), WaitsFor(names)).Page(page);
+        return Visible(list, dialect, reader, names, filter.IsOwn, filter.Initiator, "r.status = 'pending'", "a.open", "NOT a.open AND a.decided_at IS NULL").Page(page);
     }
 
-    /// <summary>A stream for each name, because one for all would not be in the order of an index.</summary>
-    private static ListBuilder Own(ListBuilder list, ReaderNames names, string condition)
+    /// <summary>The approvals that wait for the vote of an approver.</summary>
+    public static ListBuilder Waiting(ListDialect dialect, Caller reader)
     {
+        var (conditions, order) = (new SqlConditions(), new SortOrder("deadline"));
+        var names = new ReaderNames(reader, dialect, conditions.Parameters);
+        return new ListBuilder(dialect, order, KeysetRange.Of(order, null, nullsComeLast: true).Single(), conditions).Assigned(AssigneesOf(reader), WaitsFor(names));
+    }
+
+    private static string WaitsFor(ReaderNames names) => $"a.open AND {names.HasNotVoted} AND {names.NotOwn}{names.NotOfPredecessor("a")}";
+
+    /// <summary>Adds the streams of the approvals that the reader may see. An initiator has a row in <c>approval_assignees</c>, which serves as the index.</summary>
+    /// <param name="isOwn">True for only the requests that the reader created or initiated.</param>
+    /// <param name="condition">The condition on <c>approval_requests r</c>.</param>
+    /// <param name="assigned">The same condition on <c>approval_assignees a</c>, in one part for each index.</param>
+    private static ListBuilder Visible(ListBuilder list, ListDialect dialect, Caller reader, ReaderNames names, bool isOwn, Principal? initiator, string condition, params string[] assigned)
+    {
+        if (reader.ReadsEverything && !isOwn)
+        {
+            if (initiator is null)
+                return list.Requests(condition);
+            foreach (var part in assigned)
+                list.Assigned(reader.Is(initiator) ? names.Current : [initiator.Text], part);
+            foreach (var requester in reader.Is(initiator) ? names.Requesters : ["r.requester = @initiator"])
+                list.Requests($"{condition} AND {requester}");
+            return list;
+        }
+
+        foreach (var part in assigned.Select(part => part + names.NotOfPredecessor("a")))
+        {
+            if (reader.Is(Roles.Approver) && !isOwn)
+                list.Assigned(AssigneesOf(reader), part);
+            else
+                list.Assigned(names.Current, $"{part} AND (SELECT {InitiatorOf(dialect, "i")} FROM approval_requests i WHERE i.id = a.approval_id) = a.principal");
+        }
+
+        // Each name has a stream, because one stream for all would not be in the order of an index.
         foreach (var requester in names.Requesters)
             list.Requests($"{condition} AND {requester}");
         return list;
@@ -119,6 +156,16 @@ internal static class ApprovalLists
                 "json_extract(r.request, '$.policy.name') = @policy"),
             "policy", policy);
     }
+
+    /// <summary>A user who creates a request is its initiator, although the request stores none.</summary>
+    private static void MatchInitiator(ListDialect dialect, SqlConditions conditions, ReaderNames names, Principal? initiator)
+    {
+        if (initiator is not null)
+            conditions.And($"coalesce({InitiatorOf(dialect, "r")}, CASE WHEN r.requester LIKE 'user:%' THEN r.requester END) {names.IsPerson(initiator, "initiator")}");
+    }
+
+    private static string InitiatorOf(ListDialect dialect, string table) =>
+        dialect.Sql.Either($@"(replace({table}.request, '\u0000', '\ufffd')::json ->> 'initiator')", $"json_extract({table}.request, '$.initiator')");
 
     /// <summary>The principals in <c>approval_assignees</c> that include the reader; none without the role approver.</summary>
     private static IReadOnlyList<string> AssigneesOf(Caller reader) => reader.Is(Roles.Approver) ? NotificationRecipients.Of(reader) : [];

@@ -1,3 +1,5 @@
+using Dapper;
+
 namespace Approvals.Storage.Reading;
 
 /// <summary>Builds a list from streams, each of which reads an index in the order of the list. A page has the first rows of all of them, each approval once.</summary>
@@ -34,6 +36,13 @@ internal sealed class ListBuilder(ListDialect dialect, SortOrder order, KeysetRa
               ORDER BY {order.OrderBy("r", "id")} LIMIT @limit) requested
             """);
         return this;
+    }
+
+    /// <summary>The query that counts the approvals. Each stream stops after <paramref name="limit"/> rows.</summary>
+    public (string Sql, DynamicParameters Parameters) Count(int limit)
+    {
+        filters.Parameters.Add("limit", limit);
+        return ($"SELECT count(DISTINCT found.id) FROM ({string.Join("\nUNION ALL\n", streams)}) found", filters.Parameters);
     }
 
     /// <summary>The query of the rows that the page still needs.</summary>

@@ -28,6 +28,9 @@ internal sealed class ReaderNames
             reused.Add($"({{0}}.principal <> {Parameter(parameters, periods.Key.Text)} OR {string.Join(" OR ", periods.Select(held => During(held, "{0}", parameters) ?? "1 = 1"))})");
     }
 
+    /// <summary>The names that the reader holds now. Only a user can be an initiator, so a service has none.</summary>
+    public IReadOnlyList<string> Current => [.. (reader.Person?.NamesNow ?? [reader.Self]).Where(name => name.IsUser).Select(name => name.Text)];
+
     /// <summary>What follows a column that has any name that is or was the reader's.</summary>
     public string IsSelf { get; }
 

@@ -1,0 +1,9 @@
+using System.Text.Json.Serialization;
+using Approvals.Domain.Json;
+
+namespace Approvals.Api.Evidence;
+
+[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, Converters = [typeof(UtcJsonConverter)])]
+[JsonSerializable(typeof(EvidenceRecord))]
+[JsonSerializable(typeof(EvidenceManifest))]
+internal sealed partial class EvidenceJson : JsonSerializerContext;

@@ -1,0 +1,117 @@
+using System.IO.Compression;
+using System.Net.Http.Json;
+using System.Text;
+using System.Text.Json.Nodes;
+using Approvals.Cli.Tests.Support;
+using Approvals.Testing;
+
+namespace Approvals.Cli.Tests;
+
+/// <summary>Exports evidence from the real server, and verifies it offline.</summary>
+[Trait("Tier", "System")]
+public sealed class EvidenceTests(RealService service) : IClassFixture<RealService>, IDisposable
+{
+    private static readonly string Everything = Tokens.Create("olivia", ["requester", "operator", "auditor"], []);
+
+    private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("approvals-evidence-");
+    private readonly HttpClient http = new() { BaseAddress = new Uri(service.Url), DefaultRequestHeaders = { Authorization = new("Bearer", Everything) } };
+
+    private string Keys => Path.Combine(folder.FullName, "jwks.json");
+
+    public void Dispose()
+    {
+        http.Dispose();
+        folder.Delete(recursive: true);
+    }
+
+    [Fact]
+    public async Task Verification_fails_if_any_record_or_file_is_changed_removed_or_added()
+    {
+        var files = await ExportAsync();
+        files.Keys.ShouldBe(["requests/000001.jsonl", "history.csv", "policies/refunds.jsonl", "roots.jws", "manifest.jws"], ignoreOrder: true);
+        var valid = await VerifyAsync(files);
+        valid.Exit.ShouldBe(0, valid.Error);
+        ((int)JsonNode.Parse(valid.Output)!["requests"]!).ShouldBe(files["requests/000001.jsonl"].Count(character => character == '\n'));
+        files["history.csv"].ShouldContain("\"'=SUM(1) 0\"");
+
+        foreach (var (name, text) in files)
+        {
+            await FailsAsync(files.Where(file => file.Key != name), name);
+            var lines = text.Split('\n')[..^1];
+            for (var at = 0; at < lines.Length; at++)
+            {
+                var middle = lines[at].Length / 2;
+                var changed = lines[at][..middle] + (lines[at][middle] == 'a' ? 'b' : 'a') + lines[at][(middle + 1)..];
+                foreach (var replacement in (string[][])[[], [changed], [lines[at], lines[at]]])
+                    await FailsAsync(With(files, name, string.Concat(lines[..at].Concat(replacement).Concat(lines[(at + 1)..]).Select(line => line + "\n"))), name == "manifest.jws" ? "" : name);
+            }
+        }
+
+        await FailsAsync(With(files, "requests/000002.jsonl", "{}\n"), "requests/000002.jsonl is not in the manifest");
+        await FailsAsync([.. files, new("history.csv", "forged")], "appears twice");
+    }
+
+    [Fact]
+    public async Task Verification_fails_with_other_keys_a_receipt_as_the_manifest_or_a_file_that_is_not_an_archive()
+    {
+        var files = await ExportAsync();
+        var receipt = (string)JsonNode.Parse(files["requests/000001.jsonl"].Split('\n')[0])!["receipt"]!;
+        await FailsAsync(With(files, "manifest.jws", receipt), "");
+        var notAnArchive = await Run.Async(service, "", ["audit", "verify-export", Keys, "--jwks", Keys]);
+        (notAnArchive.Exit, notAnArchive.Error.Contains("Verification failed", StringComparison.Ordinal)).ShouldBe((1, true));
+
+        await File.WriteAllTextAsync(Keys, """{"keys":[]}""");
+        await FailsAsync(files, "key");
+    }
+
+    [Fact]
+    public async Task Export_contains_only_the_period()
+    {
+        var files = await ExportAsync("?to=2020-01-01");
+
+        files.Keys.ShouldNotContain("requests/000001.jsonl");
+        ((int)JsonNode.Parse((await VerifyAsync(files)).Output)!["requests"]!).ShouldBe(0);
+    }
+
+    private static Dictionary<string, string> With(Dictionary<string, string> files, string name, string text) => new(files, StringComparer.Ordinal) { [name] = text };
+
+    /// <returns>The text of each file in the archive.</returns>
+    private async Task<Dictionary<string, string>> ExportAsync(string query = "")
+    {
+        (await http.PutAsJsonAsync("/api/policies/refunds", new { autoApprove = new { path = "/amount", op = "lt", value = 100 } })).EnsureSuccessStatusCode();
+        for (var amount = 0; amount < 3; amount++)
+            (await http.PostAsJsonAsync("/api/approvals", new { title = $"=SUM(1) {amount}", policy = "refunds", context = new { amount } })).EnsureSuccessStatusCode();
+        await using var archive = new ZipArchive(new MemoryStream(await http.GetByteArrayAsync(new Uri("/api/audit/export" + query, UriKind.Relative))));
+        await File.WriteAllTextAsync(Keys, await http.GetStringAsync(new Uri("/.well-known/jwks.json", UriKind.Relative)));
+        return archive.Entries.ToDictionary(entry => entry.FullName, TextOf, StringComparer.Ordinal);
+
+        static string TextOf(ZipArchiveEntry entry)
+        {
+            using var reader = new StreamReader(entry.Open(), new UTF8Encoding(false), detectEncodingFromByteOrderMarks: false);
+            return reader.ReadToEnd();
+        }
+    }
+
+    private async Task FailsAsync(IEnumerable<KeyValuePair<string, string>> files, string reason)
+    {
+        var run = await VerifyAsync(files);
+        run.Exit.ShouldBe(1, reason);
+        run.Error.ShouldContain("Verification failed");
+        run.Error.ShouldContain(reason);
+    }
+
+    private async Task<Run> VerifyAsync(IEnumerable<KeyValuePair<string, string>> files)
+    {
+        var path = Path.Combine(folder.FullName, $"{Guid.NewGuid()}.zip");
+        await using (var archive = await ZipFile.OpenAsync(path, ZipArchiveMode.Create))
+        {
+            foreach (var (name, text) in files)
+            {
+                await using var entry = await archive.CreateEntry(name).OpenAsync();
+                await entry.WriteAsync(Encoding.UTF8.GetBytes(text));
+            }
+        }
+
+        return await Run.Async(service, "", ["audit", "verify-export", path, "--jwks", Keys, "-o", "json"]);
+    }
+}
