@@ -1,11 +1,13 @@
 using System.IO.Compression;
 using Approvals.Http.Requests;
 using Approvals.Web.Accounts;
+using Approvals.Web.Agents;
 using Approvals.Web.Allowances;
 using Approvals.Web.Assets;
 using Approvals.Web.Audit;
 using Approvals.Web.Cluster;
 using Approvals.Web.ConfirmLinks;
+using Approvals.Web.Deliveries;
 using Approvals.Web.Desk;
 using Approvals.Web.Guards;
 using Approvals.Web.Guide;
@@ -15,7 +17,9 @@ using Approvals.Web.Keys;
 using Approvals.Web.NamedPolicies;
 using Approvals.Web.Notifications;
 using Approvals.Web.PersonalData;
+using Approvals.Web.PolicyEditor;
 using Approvals.Web.Preferences;
+using Approvals.Web.Requests;
 using Approvals.Web.Review;
 using Approvals.Web.Setup;
 using Approvals.Web.SignIn;
@@ -35,6 +39,7 @@ public static class UiSetup
         services.AddSingleton<ReviewReader>();
         services.AddSingleton<DeskReader>();
         services.AddSingleton<PeopleReader>();
+        services.AddSingleton<PolicyChanges>();
         services.AddSingleton<GuideLibrary>();
         // With the default level, which is the fastest, the first load of the inbox exceeds 60 KB.
         services.Configure<BrotliCompressionProviderOptions>(brotli => brotli.Level = CompressionLevel.Optimal);
@@ -60,8 +65,12 @@ public static class UiSetup
         app.MapGuide();
         var pages = app.MapPages();
         pages.MapInbox();
+        pages.MapMyRequests();
+        pages.MapNewRequest();
         pages.MapBatch();
         pages.MapAgentForms();
+        pages.MapAgentList();
+        pages.MapDeliveryPages();
         pages.MapViews();
         pages.MapReview();
         pages.MapLong();
@@ -72,6 +81,7 @@ public static class UiSetup
         pages.MapClusterPages();
         pages.MapAuditPage();
         pages.MapPolicyPages();
+        pages.MapPolicyEditor();
         pages.MapPersonalDataPages();
         pages.MapAccountPages();
         pages.MapChangePassword();

@@ -158,6 +158,7 @@ public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
         await using var ivo = await Person.SignInAsync(site, "ivo@example.com");
         await ivo.WaitForStreamAsync();
         var request = ivo.Page.Locator("#request");
+        await ivo.OpenCommentBoxAsync();
         await request.Locator("#comment-text").FillAsync("a remark");
         await ivo.Button("Reject").ClickAsync();
         await ivo.Comment.FillAsync("half a reason");

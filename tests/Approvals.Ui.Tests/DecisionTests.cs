@@ -130,6 +130,7 @@ public sealed class DecisionTests(BrowserTestSite site)
         await using var nils = await Person.SignInAsync(site, "nils@example.com");
         await Expect(nils.Page.Locator("html.js")).ToBeAttachedAsync();
         await nils.Page.RouteAsync("**/comment", route => route.AbortAsync());
+        await nils.OpenCommentBoxAsync();
         await nils.Page.GetByLabel("Add a comment").FillAsync("half a thought");
         await nils.Button("Comment").ClickAsync();
         await Expect(nils.Page.Locator("[data-announce]")).ToContainTextAsync("Retrying");
@@ -167,6 +168,7 @@ public sealed class DecisionTests(BrowserTestSite site)
         var vote = cleo.Page.Locator("form.decide");
         await vote.Locator("[name='input.ticket']").FillAsync("CHG-7");
         await cleo.Comment.FillAsync("half a remark");
+        await cleo.OpenCommentBoxAsync();
         var comment = cleo.Page.GetByLabel("Add a comment");
         foreach (var text in (string[])["Which region?", "And when?"])
         {

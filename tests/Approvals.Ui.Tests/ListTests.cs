@@ -54,7 +54,7 @@ public sealed class ListTests(BrowserTestSite site)
         await Task.WhenAll(Enumerable.Range(1, 20).Select(i => site.AskAsync(new { title = $"Row {i:00}", approvers = new[] { "user:tab@example.com" } })));
         await using var tab = await Person.SignInAsync(site, "tab@example.com");
         (await tab.Page.Locator("#queue").EvaluateAsync<bool>("queue => queue.scrollHeight > queue.clientHeight")).ShouldBeTrue("the list scrolls");
-        await Expect(tab.Page.GetByRole(AriaRole.Link, new() { Name = "My requests" })).ToBeInViewportAsync(new() { Ratio = 0.9f });
+        await Expect(tab.Page.Locator("#queue").GetByRole(AriaRole.Link, new() { Name = "My requests" })).ToBeInViewportAsync(new() { Ratio = 0.9f });
     }
 
     [Fact]

@@ -126,7 +126,7 @@ public sealed class PersonalPageTests(SqliteTestSite site)
             await xia.Page.ReloadAsync();
             return await deliveries.GetByText("xia · In-app").CountAsync() == 1 && await deliveries.Locator(".field-error").CountAsync() > 0;
         }, because: "the deliveries are not shown");
-        await Expect(deliveries).ToHaveAttributeAsync("open", "");
+        await Expect(deliveries).Not.ToHaveAttributeAsync("open", "");
         await Expect(deliveries.Locator("summary")).ToContainTextAsync("failed");
     }
 

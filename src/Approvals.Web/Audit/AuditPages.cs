@@ -1,5 +1,8 @@
+using Approvals.Api.Evidence;
 using Approvals.Application.Audit;
 using Approvals.Application.Signing;
+using Approvals.Domain.Principals;
+using Approvals.Http.Queries;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
@@ -12,14 +15,37 @@ internal static class AuditPages
     /// <summary>About a quarter of a year.</summary>
     private const int Shown = 90;
 
-    public static void MapAuditPage(this RouteGroupBuilder pages) => pages.MapGet("/audit", Show);
+    public static void MapAuditPage(this RouteGroupBuilder pages)
+    {
+        pages.MapGet("/audit", Show);
+        pages.For(Roles.Auditor | Roles.Operator, "auditor").MapGet("/audit/export", Export);
+    }
 
-    private static async Task<IResult> Show(HttpContext context, IAuditRootStore store, ReceiptKeys keys)
+    private static async Task<IResult> Show(HttpContext context, IAuditRootStore store, ReceiptKeys keys, TimeProvider time)
     {
         if (!context.Person().ReadsEverything)
             return Page.Of<ErrorPage>(ErrorModel.NotAllowed("auditor"), StatusCodes.Status403Forbidden);
         var stored = await store.AllAsync(context.RequestAborted);
         var book = RootComparison.Read(stored, [], await keys.PublicAsync(context.RequestAborted));
-        return Page.Of<AuditPage>(new AuditModel(stored.Count, [.. book.Roots.Reverse().Take(Shown)], book.Faults));
+        var (query, today) = (new QueryReader(context.Request), DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime));
+        return Page.Of<AuditPage>(new AuditModel(stored.Count, [.. book.Roots.Reverse().Take(Shown)], book.Faults)
+        {
+            Today = today,
+            From = DayOf(query.Time("from")) ?? today.AddDays(-29),
+            To = DayOf(query.Time("to")) ?? today,
+        });
     }
+
+    /// <summary>Unlike in the API, the period includes its last day.</summary>
+    private static EvidenceAnswer Export(HttpContext context)
+    {
+        var query = new QueryReader(context.Request);
+        var (from, last) = (query.Time("from"), query.Time("to"));
+        if (last < from)
+            query.Fail("from", "The start date is after the end date.");
+        query.ThrowIfInvalid();
+        return new EvidenceAnswer(context.Person(), from, DayOf(last) < DateOnly.MaxValue ? last!.Value.AddDays(1) : null);
+    }
+
+    private static DateOnly? DayOf(DateTimeOffset? at) => at is { } time ? DateOnly.FromDateTime(time.UtcDateTime) : null;
 }

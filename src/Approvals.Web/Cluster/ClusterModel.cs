@@ -1,7 +1,9 @@
 using System.Globalization;
 using Approvals.Api.Cluster;
 using Approvals.Application.Cluster;
+using Approvals.Application.Deliveries;
 using Approvals.Web.Components;
+using Approvals.Web.Deliveries;
 
 namespace Approvals.Web.Cluster;
 
@@ -21,6 +23,9 @@ public sealed record ClusterModel(ClusterView View, bool MayDrain, string? Leavi
 
     public required DateTimeOffset Now { get; init; }
 
+    /// <summary>Null if they could not be read.</summary>
+    public DeliveryFailures? Failures { get; init; }
+
     /// <summary>The page in one sentence, when <see cref="Troubles"/> is empty.</summary>
     public string Summary => $"Healthy: {DisplayText.Count(View.Nodes.Count(node => node.State == "up"), "node is", "nodes are")} up and nothing is overdue.";
 
@@ -35,6 +40,7 @@ public sealed record ClusterModel(ClusterView View, bool MayDrain, string? Leavi
         .. If(View.JournalLagMs > LongestLag.TotalMilliseconds, "Pages and event streams are lagging behind the journal."),
         .. View.Channels.Where(channel => channel.FailingDestinations > 0).Select(channel => $"{ChannelText.Of(channel.Name)} cannot reach {DisplayText.Count(channel.FailingDestinations, "destination", "destinations")}."),
         .. View.Channels.Where(channel => channel.PausedUntil is not null).Select(channel => $"{ChannelText.Of(channel.Name)} is paused after an error: {channel.Fault}"),
+        .. Failures is null ? [] : FailureText.Of(Failures),
     ];
 
     /// <summary>For each shard the index of its node in the list of nodes; null while no node hosts the shard.</summary>

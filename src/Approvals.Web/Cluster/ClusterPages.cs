@@ -1,4 +1,5 @@
 using Approvals.Api.Cluster;
+using Approvals.Application.Deliveries;
 using Approvals.Domain.Principals;
 using Approvals.Http.Addresses;
 using Approvals.Web.Errors;
@@ -16,9 +17,9 @@ internal static class ClusterPages
         pages.MapForms().MapPost("/cluster/drain", Drain);
     }
 
-    private static async Task<IResult> Show(HttpContext context, ClusterReader cluster, TimeProvider time) => Page.Of<ClusterPage>(new ClusterModel(
+    private static async Task<IResult> Show(HttpContext context, ClusterReader cluster, IRecentDeliveries deliveries, TimeProvider time) => Page.Of<ClusterPage>(new ClusterModel(
         await cluster.ReadAsync(context.Person(), context.RequestAborted), context.Person().Is(Roles.Operator), context.Request.Query["leaving"])
-    { Now = time.GetUtcNow() });
+    { Now = time.GetUtcNow(), Failures = (await Part.TryAsync(deliveries.FailuresAsync(context.RequestAborted))).Value });
 
     private static async Task<IResult> Drain(HttpContext context, ClusterReader cluster) =>
         await cluster.DrainAsync(context.Person(), context.Request.Form["node"].ToString(), key: null, context.RequestAborted) is { } node

@@ -1,4 +1,6 @@
+using System.Globalization;
 using Approvals.Application.Keys;
+using Approvals.Application.Notifications;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
@@ -7,25 +9,34 @@ using Approvals.Http.Queries;
 using Approvals.Web.Guards;
 using Approvals.Web.Inbox;
 using Approvals.Web.Rendering;
+using Approvals.Web.Requests;
 
 namespace Approvals.Web.Desk;
 
 /// <summary>The inbox. A page that stays open can also request single cards of the list by id.</summary>
 internal static class InboxPages
 {
-    public static void MapInbox(this RouteGroupBuilder pages) => pages.MapGet("/", Show);
+    public static void MapInbox(this RouteGroupBuilder pages)
+    {
+        pages.MapGet("/", Show);
+        pages.MapGet("/waiting", CountWaiting);
+    }
 
     private static async Task<IResult> Show(HttpContext context, IApprovalReader reader, DeskReader desk, TimeProvider time) => NamedRows.Ids(context.Request) is { } ids
         ? Page.Of<NamedCards>(await NamedAsync(context, ids, reader, time))
-        : await desk.ShowQueueAsync(context);
+        : context.Person().Is(Roles.Approver) || context.Request.QueryString.HasValue ? await desk.ShowQueueAsync(context) : await MyRequestsPages.ShowAsync(context, reader, time);
+
+    /// <summary>The number for the tab title and the Inbox item.</summary>
+    private static async Task<IResult> CountWaiting(HttpContext context, IWaitingCount waiting) =>
+        Results.Text((await waiting.CountAsync(context.Person(), context.RequestAborted)).ToString(CultureInfo.InvariantCulture));
 
     /// <param name="view">The query of the view to show; null for the query of the request itself.</param>
     public static async Task<InboxModel> ReadAsync(HttpContext context, IApprovalReader reader, TimeProvider time, string? view = null)
     {
-        var query = WithValidCursor(view is null ? InboxQuery.Read(context.Request) : InboxQuery.Of(view));
+        var query = WithValidCursor((view is null ? InboxQuery.Read(context.Request) : InboxQuery.Of(view)).For(context.Person()));
         var (person, digest, aborted) = (context.Person(), DigestOf(query), context.RequestAborted);
         var found = query.Status == ApprovalStatus.Pending
-            ? await reader.PendingAsync(person, PendingOf(query, person, PositionOf(query, digest)), aborted)
+            ? await reader.PendingAsync(person, PendingOf(query, PositionOf(query, digest)), aborted)
             : await reader.HistoryAsync(person, DecidedOf(query, person, PositionOf(query, digest)), aborted);
         var next = found.Next is { } end ? (query with { Cursor = Cursor.Write(digest, end) }).Address() : null;
         var now = time.GetUtcNow();
@@ -33,28 +44,33 @@ internal static class InboxPages
             ? QueueGroup.Of(found.Items, now, await ReaderTimeZone.FindAsync(context) ?? TimeZoneInfo.Utc, await context.RequestServices.GetRequiredService<AgentDirectory>().AllAsync())
             : [new QueueGroup(null, found.Items)];
         // Who goes on to the next request goes down the page.
-        return new InboxModel(query, found with { Items = [.. groups.SelectMany(group => group.Items)] }, next, now) { Groups = groups };
+        return new InboxModel(query, found with { Items = [.. groups.SelectMany(group => group.Items)] }, next, now) { Groups = groups, Unread = await UnreadAsync(context, found) };
     }
 
     private static async Task<NamedCardsModel> NamedAsync(HttpContext context, IReadOnlyList<Guid> ids, IApprovalReader reader, TimeProvider time)
     {
-        var (query, person, aborted) = (InboxQuery.Read(context.Request) with { Cursor = null }, context.Person(), context.RequestAborted);
+        var (query, person, aborted) = (InboxQuery.Read(context.Request).For(context.Person()) with { Cursor = null }, context.Person(), context.RequestAborted);
         var rows = await NamedRows.ReadAsync(
             reader, person, ids,
             () => query.Status == ApprovalStatus.Pending
-                ? reader.PendingAsync(person, PendingOf(query, person, null) with { Only = ids }, aborted)
+                ? reader.PendingAsync(person, PendingOf(query, null) with { Only = ids }, aborted)
                 : reader.HistoryAsync(person, DecidedOf(query, person, null) with { Only = ids }, aborted),
             time.GetUtcNow(), aborted);
-        return new NamedCardsModel(rows, query);
+        return new NamedCardsModel(rows, query) { Unread = await UnreadAsync(context, rows.Matching) };
     }
 
-    private static PendingFilter PendingOf(InboxQuery query, Caller caller, PageKey? after) => new()
+    private static async Task<IReadOnlyList<Guid>> UnreadAsync(HttpContext context, ApprovalList list) => list.Items.Count == 0
+        ? []
+        : (await Part.TryAsync(context.RequestServices.GetRequiredService<IUnreadApprovals>().AmongAsync(context.Person(), [.. list.Items.Select(item => item.Id)], context.RequestAborted))).Value ?? [];
+
+    private static PendingFilter PendingOf(InboxQuery query, PageKey? after) => new()
     {
         Mine = query.Tab == InboxTab.Mine,
         Words = query.Words,
         Priority = query.Priority,
         WorkflowId = query.WorkflowId,
-        Requester = query.Tab == InboxTab.Asked ? caller.Name : query.Requester,
+        Requester = query.Requester,
+        IsOwn = query.Tab == InboxTab.Asked,
         Tag = query.Tag,
         Sort = query.Sort,
         Limit = InboxQuery.PageSize,
@@ -65,7 +81,8 @@ internal static class InboxPages
     private static HistoryFilter DecidedOf(InboxQuery query, Caller caller, PageKey? after) => new()
     {
         Status = query.Status,
-        Requester = query.Tab == InboxTab.Asked ? caller.Name : query.Requester,
+        Requester = query.Requester,
+        IsOwn = query.Tab == InboxTab.Asked,
         Approver = query.Tab == InboxTab.Mine ? caller.Name : null,
         WorkflowId = query.WorkflowId,
         Tag = query.Tag,

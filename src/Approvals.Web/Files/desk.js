@@ -1,5 +1,5 @@
 // The desk: one request beside the queue. Shows requests, asks before a vote, sends the forms, and goes on to the next request after a decision.
-import { announce, at, fetchLong, fetchNow } from "./page.js";
+import { announce, at, fetchLong, fetchNow, setTitle } from "./page.js";
 import { morphChildren, texts } from "./morph.js";
 import { clearSelection, current, hasSelection, more, next, remaining, renew, select } from "./list.js";
 
@@ -61,7 +61,7 @@ function show({ main: fresh, title }) {
   slot().replaceChildren(...slotOf(fresh).childNodes);
   returnDrafts(slot());
   main().classList.add("at-request");
-  document.title = title;
+  setTitle(title);
   scrollTo(0, 0);
   document.dispatchEvent(new CustomEvent("part:shown"));
 }
@@ -110,7 +110,7 @@ function cancelLoad() {
 function showQueue() {
   cancelLoad();
   main().classList.remove("at-request");
-  document.title = document.querySelector("#queue :is(h1, h2)")?.textContent.trim() + " · Approvals";
+  setTitle(document.querySelector("#queue :is(h1, h2)")?.textContent.trim() + " · Approvals");
   if (current() && !isWide()) current().scrollIntoView({ block: "center" });
 }
 
@@ -138,6 +138,7 @@ async function clearNotifications() {
   const init = { method: "POST", headers: { "X-Background": "1" }, body: new URLSearchParams({ __RequestVerificationToken: token }) };
   const answer = await fetch(at(`/approvals/${id}/read`), init).catch(() => null);
   const detail = answer?.ok && (await answer.json());
+  if (detail) document.querySelector(`#c-${id} .card-unread`)?.remove();
   if (detail && clearing === call) document.dispatchEvent(new CustomEvent("unread:counted", { detail }));
 }
 

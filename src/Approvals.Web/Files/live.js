@@ -1,5 +1,5 @@
 // Updates the page while it is open: the stream says which approvals changed, and the server renders them.
-import { announce, at, fetchNow, pause } from "./page.js";
+import { announce, at, fetchNow, pause, setTitle } from "./page.js";
 import { renewResult, stepBack } from "./desk.js";
 import { renewList } from "./list.js";
 import { morphChildren } from "./morph.js";
@@ -147,6 +147,7 @@ async function run() {
     [moved, everything, told] = [new Map(), false, false];
     try {
       if (news.told || [...news.moved.values()].some(({ types }) => types.includes("decided"))) showUnread();
+      showWaiting();
       await Promise.all([renewReview(news), renewBatch(news), renewList(news), renewResult(news), renewWhole(news)]);
       trouble = 0;
     } catch {
@@ -217,7 +218,7 @@ async function renewWhole({ moved, everything, told }) {
   if (!page) return;
   const often = page.dataset.renews === "often";
   if (often && !everything && moved.size) later ??= setTimeout(catchUp, 5000 - Math.min(5000, Date.now() - renewed));
-  if (!(everything || (!often && ((told && page.dataset.renews === "told") || [...moved.keys()].some((id) => document.querySelector(`main [data-of="${id}"]`)))))) return;
+  if (!(everything || (!often && ((told && page.dataset.renews === "told") || (moved.size && page.dataset.renews === "own") || [...moved.keys()].some((id) => document.querySelector(`main [data-of="${id}"]`)))))) return;
   later = null;
   renewed = Date.now();
   const { main } = await fetchNow(location.href);
@@ -241,6 +242,25 @@ async function showUnread() {
   if (!answer?.ok) return;
   showCount(await answer.json());
   document.dispatchEvent(new CustomEvent("unread:told"));
+}
+
+let waitingCounted = 0;
+let isCountingWaiting = false;
+
+/** Shows the number of requests that wait for the user's vote, at most every 2 s. */
+async function showWaiting() {
+  const badge = document.getElementById("waiting");
+  if (!badge || isCountingWaiting) return;
+  isCountingWaiting = true;
+  await pause(Math.max(0, waitingCounted + 2000 - Date.now()));
+  [waitingCounted, isCountingWaiting] = [Date.now(), false];
+  const answer = await fetch(at("/waiting"), { headers: { "X-Fragment": "1", "X-Background": "1" } }).catch(() => null);
+  if (!answer?.ok) return;
+  const count = Number(await answer.text());
+  const text = count > 99 ? "99+" : count ? String(count) : "";
+  badge.hidden = !text;
+  badge.querySelector("[data-waiting]").textContent = text;
+  setTitle(null, text);
 }
 
 function showCount({ unread }) {

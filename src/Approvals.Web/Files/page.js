@@ -88,4 +88,13 @@ export function announce(text, isRepeat = false) {
   toast.timer = setTimeout(() => (toast.textContent = ""), Math.max(6000, text.length * 100));
 }
 
+let waiting = "";
+
+/** Sets the title of the tab, with the number of waiting requests before it. */
+export function setTitle(title, count = waiting) {
+  const bare = title ?? document.title.slice(waiting ? waiting.length + 3 : 0);
+  waiting = count;
+  document.title = count ? `(${count}) ${bare}` : bare;
+}
+
 export const pause = (ms) => new Promise((done) => setTimeout(done, ms));

@@ -9,6 +9,12 @@ public sealed record HistoryModel(HistoryView View, ApprovalList Found)
 
     public required DateTimeOffset Now { get; init; }
 
+    /// <summary>In the time zone of the reader.</summary>
+    public DateOnly Today { get; init; }
+
+    /// <summary>The names of the policies to suggest in the filter.</summary>
+    public IReadOnlyList<string> Policies { get; init; } = [];
+
     /// <summary>Whether days are those of the reader, and not of UTC.</summary>
     public required bool IsZoneKnown { get; init; }
 }

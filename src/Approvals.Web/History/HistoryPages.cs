@@ -1,4 +1,5 @@
 using Approvals.Api.Reading;
+using Approvals.Application.NamedPolicies;
 using Approvals.Application.Reading;
 using Approvals.Http.Errors;
 using Approvals.Http.Queries;
@@ -18,7 +19,7 @@ internal static class HistoryPages
         pages.MapGet("/history.csv", Export);
     }
 
-    private static async Task<IResult> Show(HttpContext context, IApprovalReader reader, TimeProvider time)
+    private static async Task<IResult> Show(HttpContext context, IApprovalReader reader, NamedPolicyService policies, TimeProvider time)
     {
         var zone = await ReaderTimeZone.FindAsync(context);
         var view = HistoryView.Read(context.Request, PageSize, zone ?? TimeZoneInfo.Utc);
@@ -42,7 +43,14 @@ internal static class HistoryPages
 
         var found = await reader.HistoryAsync(context.Person(), view.Filter with { After = after }, context.RequestAborted);
         var next = found.Next is { } end ? (view with { Cursor = Cursor.Write(digest, end) }).Address() : null;
-        return Page.Of<HistoryPage>(new HistoryModel(view, found) { Next = next, Now = time.GetUtcNow(), IsZoneKnown = zone is not null });
+        return Page.Of<HistoryPage>(new HistoryModel(view, found)
+        {
+            Next = next,
+            Now = time.GetUtcNow(),
+            IsZoneKnown = zone is not null,
+            Today = DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(time.GetUtcNow(), zone ?? TimeZoneInfo.Utc).DateTime),
+            Policies = [.. ((await Part.TryAsync(policies.VisibleAsync(context.Person()))).Value ?? []).Select(policy => policy.Name)],
+        });
     }
 
     private static async Task<IResult> Export(HttpContext context, IApprovalReader reader)

@@ -20,6 +20,16 @@ public sealed record HistoryView
 
     public DateOnly? To { get; init; }
 
+    /// <summary>Whether the dates limit when a request was created, in UTC, instead of when it was decided. The statistics link to such lists.</summary>
+    public bool IsByCreation { get; init; }
+
+    /// <summary>Whether the list contains only requests that the user created or initiated.</summary>
+    public bool IsOwn { get; init; }
+
+    public string? Policy { get; init; }
+
+    public Cause? Cause { get; init; }
+
     public Principal? Requester { get; init; }
 
     public Principal? Approver { get; init; }
@@ -61,6 +71,10 @@ public sealed record HistoryView
             Status = query.Word("status", HistoryQuery.Statuses, null),
             From = from,
             To = to,
+            IsByCreation = query.Word("dates", DateKinds, false),
+            IsOwn = query.Flag("own"),
+            Policy = query.Text("policy"),
+            Cause = query.Word("cause", HistoryQuery.Causes, null),
             Requester = query.Principal("requester"),
             Approver = query.Principal("approver"),
             WorkflowId = query.Text("workflow"),
@@ -77,16 +91,24 @@ public sealed record HistoryView
             Unread = query.InvalidValues,
             Text = Readable("q", view.Text),
             WorkflowId = Readable("workflow", view.WorkflowId),
+            Policy = Readable("policy", view.Policy),
             Tag = Readable("tag", view.Tag),
             Cursor = Readable("cursor", view.Cursor),
         };
+        var dayZone = view.IsByCreation ? TimeZoneInfo.Utc : zone;
+        var (start, end) = (StartOf(from, dayZone), to < DateOnly.MaxValue ? StartOf(to.Value.AddDays(1), dayZone) : null);
         return view with
         {
             Filter = new HistoryFilter
             {
                 Status = view.Status,
-                From = StartOf(from, zone),
-                To = to < DateOnly.MaxValue ? StartOf(to.Value.AddDays(1), zone) : null,
+                From = view.IsByCreation ? null : start,
+                To = view.IsByCreation ? null : end,
+                CreatedFrom = view.IsByCreation ? start : null,
+                CreatedTo = view.IsByCreation ? end : null,
+                IsOwn = view.IsOwn,
+                Policy = view.Policy,
+                Cause = view.Cause,
                 Requester = view.Requester,
                 Approver = view.Approver,
                 WorkflowId = view.WorkflowId,
@@ -105,12 +127,16 @@ public sealed record HistoryView
     public HistoryView FromTheStart() =>
         this with { Cursor = null, Unread = [.. Unread, new InvalidQueryValue("cursor", Cursor ?? "", "That page doesn't exist for these filters. Showing the first page instead.")] };
 
-    public string Address() => QueryHelpers.AddQueryString("/history", Parts("workflow", Day(From), Day(To)).Where(part => part.Value is not null));
+    public string Address() => QueryHelpers.AddQueryString("/history", Parts("workflow", Day(From), Day(To))
+        .Append(new("dates", IsByCreation ? "created" : null)).Where(part => part.Value is not null));
 
     /// <summary>The address of the CSV file with the same selection. It has the parameters of the API, where times are instants and <c>to</c> is exclusive.</summary>
-    public string CsvAddress() => QueryHelpers.AddQueryString("/history.csv", Parts("workflowId", Instant(Filter.From), Instant(Filter.To)).Where(part => part.Value is not null && part.Key != "cursor"));
+    public string CsvAddress() => QueryHelpers.AddQueryString("/history.csv", Parts("workflowId", Instant(Filter.From), Instant(Filter.To))
+        .Concat([new("createdFrom", Instant(Filter.CreatedFrom)), new("createdTo", Instant(Filter.CreatedTo))]).Where(part => part.Value is not null && part.Key != "cursor"));
 
     public static string? Day(DateOnly? day) => day?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+
+    private static Dictionary<string, bool> DateKinds { get; } = new(StringComparer.Ordinal) { ["decided"] = false, ["created"] = true };
 
     private static DateOnly? DayOf(DateTimeOffset? at) => at is { } time ? DateOnly.FromDateTime(time.UtcDateTime) : null;
 
@@ -128,6 +154,9 @@ public sealed record HistoryView
         new("requester", Requester?.Text),
         new("approver", Approver?.Text),
         new(workflow, WorkflowId),
+        new("policy", Policy),
+        new("cause", Cause is { } cause ? DisplayText.Lower(cause) : null),
+        new("own", IsOwn ? "true" : null),
         new("tag", Tag),
         new("priority", Priority is { } priority ? DisplayText.Lower(priority) : null),
         new("sort", Sort == HistorySort.Newest ? null : DisplayText.Lower(Sort)),

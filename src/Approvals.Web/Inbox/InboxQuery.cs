@@ -73,6 +73,9 @@ public sealed record InboxQuery
         T? Readable<T>(string name, T? value) => query.InvalidValues.Any(unread => unread.Name == name) ? default : value;
     }
 
+    /// <summary>Nothing waits for a user who cannot vote, so that user gets another tab.</summary>
+    public InboxQuery For(Caller caller) => Tab != InboxTab.Mine || caller.Is(Roles.Approver) ? this : this with { Tab = caller.ReadsEverything ? InboxTab.All : InboxTab.Asked };
+
     public bool CanSelect => this is { Tab: InboxTab.Mine, Status: ApprovalStatus.Pending };
 
     /// <summary>The same list from its start, for a cursor that does not belong to this list.</summary>

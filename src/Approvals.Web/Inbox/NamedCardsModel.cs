@@ -2,4 +2,8 @@ using Approvals.Web.Rendering;
 
 namespace Approvals.Web.Inbox;
 
-public sealed record NamedCardsModel(NamedRows Rows, InboxQuery Query);
+public sealed record NamedCardsModel(NamedRows Rows, InboxQuery Query)
+{
+    /// <inheritdoc cref="InboxModel.Unread"/>
+    public IReadOnlyList<Guid> Unread { get; init; } = [];
+}

@@ -32,8 +32,11 @@ public sealed record KeyForm(string Key)
     /// <summary>Empty: not limited.</summary>
     public string Calls { get; init; } = "";
 
+    /// <summary>The policy that binds the key; empty for none.</summary>
+    public string Policy { get; init; } = "";
+
     /// <summary>What the digest of the form covers.</summary>
-    public string Text => string.Join('\n', Name, string.Join(',', Roles), Groups, Days, Owner, Run, Host, Questions, Calls);
+    public string Text => string.Join('\n', Name, string.Join(',', Roles), Groups, Days, Owner, Run, Host, Questions, Calls) + (Policy.Length == 0 ? "" : '\n' + Policy);
 
     /// <summary>The choices for <see cref="Days"/>.</summary>
     public static IReadOnlyList<(string Days, string Text)> Lifetimes { get; } = [("30", "30 days"), ("90", "90 days"), ("365", "1 year"), ("", "No expiration")];
@@ -47,6 +50,7 @@ public sealed record KeyForm(string Key)
             Roles = [.. form["roles"].OfType<string>()],
             Groups = form["groups"].ToString(),
             Days = form["days"].ToString(),
+            Policy = Field(form, "policy"),
             Owner = Field(form, "owner"),
             Run = Field(form, "run"),
             Host = Field(form, "host"),

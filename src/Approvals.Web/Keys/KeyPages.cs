@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Approvals.Api.Keys;
 using Approvals.Application.Keys;
+using Approvals.Application.NamedPolicies;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -9,6 +10,7 @@ using Approvals.Http.Binding;
 using Approvals.Http.Errors;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
+using Approvals.Web.NamedPolicies;
 using Approvals.Web.Rendering;
 
 namespace Approvals.Web.Keys;
@@ -33,7 +35,7 @@ internal static class KeyPages
         return Page.Of<KeysPage>(await ReadAsync(context, store, time, KeyForm.Empty) with { IsRevoked = context.Request.Query.ContainsKey("revoked") });
     }
 
-    private static async Task<IResult> Create(HttpContext context, IApiKeyStore store, ApiKeyService keys, TimeProvider time)
+    private static async Task<IResult> Create(HttpContext context, IApiKeyStore store, ApiKeyService keys, PolicyChanges policies, TimeProvider time)
     {
         if (ForOperators(context) is { } refusal)
             return refusal;
@@ -44,6 +46,9 @@ internal static class KeyPages
         body.Check(errors, time.GetUtcNow());
         if (errors.Any)
             return Page.Of<KeysPage>(await ReadAsync(context, store, time, form) with { Fault = "The key wasn't created. Fix the errors below.", Errors = errors.ToErrors() }, StatusCodes.Status422UnprocessableEntity);
+        // The binding comes first, so that the key never works without it.
+        if (form.Policy.Length > 0 && await policies.BindAsync(form.Policy, Principal.Service(body.ToSpec().Name), context.Person(), context.RequestAborted) is { } reason)
+            return Page.Of<KeysPage>(await ReadAsync(context, store, time, form) with { Fault = $"The key wasn't created. {reason}" }, StatusCodes.Status409Conflict);
         if (await keys.CreateAsync(body.ToSpec(), context.Person(), IdempotencyKeyOf(form, context.Person()), context.RequestAborted) is not { } made)
             return Page.Of<ErrorPage>(ErrorModel.Of(Problems.KeyReused, context), Problems.KeyReused.Status);
         context.KeepOutOfCaches();
@@ -62,7 +67,10 @@ internal static class KeyPages
     }
 
     private static async Task<KeysModel> ReadAsync(HttpContext context, IApiKeyStore store, TimeProvider time, KeyForm form) => new(
-        [.. (await store.AllAsync(context.RequestAborted)).Select(KeyView.Of)], form, CallerFilters.HasRecentSignIn(context), time.GetUtcNow());
+        [.. (await store.AllAsync(context.RequestAborted)).Select(KeyView.Of)], form, CallerFilters.HasRecentSignIn(context), time.GetUtcNow())
+    {
+        Policies = [.. (await context.RequestServices.GetRequiredService<NamedPolicyService>().CurrentAsync()).InForce],
+    };
 
     /// <summary>The time of expiry is not part of the digest, because it is counted from the moment at which the form arrives.</summary>
     private static IdempotencyKey? IdempotencyKeyOf(KeyForm form, Caller caller) => form.Key.Length is 0 or > IdempotencyKeyHeader.MaxLength

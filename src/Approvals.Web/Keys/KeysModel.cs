@@ -1,4 +1,5 @@
 using Approvals.Api.Keys;
+using Approvals.Domain.NamedPolicies;
 
 namespace Approvals.Web.Keys;
 
@@ -8,6 +9,9 @@ public sealed record KeysModel(IReadOnlyList<KeyView> Keys, KeyForm Form, bool M
 {
     /// <summary>The key that was just made, with its secret unless the form was sent twice; null: none was.</summary>
     public CreatedKeyView? Made { get; init; }
+
+    /// <summary>The policies that can bind a new key.</summary>
+    public IReadOnlyList<NamedPolicy> Policies { get; init; } = [];
 
     /// <summary>Whether a key was just revoked.</summary>
     public bool IsRevoked { get; init; }

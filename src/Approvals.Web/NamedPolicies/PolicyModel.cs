@@ -10,6 +10,11 @@ public sealed record PolicyModel(NamedPolicy Policy, IReadOnlyList<NamedPolicy> 
     /// <summary>The warnings about the version that is shown.</summary>
     public IReadOnlyList<PolicyWarning> Warnings { get; init; } = [];
 
+    public bool CanEdit { get; init; }
+
+    /// <summary>True after the user has saved the policy.</summary>
+    public bool IsSaved { get; init; }
+
     /// <summary>The version before a change; null if there was none.</summary>
     /// <param name="index">That of the change.</param>
     public NamedPolicy? WrittenBefore(int index) => Changes.Skip(index + 1).FirstOrDefault(change => !change.IsDeleted);

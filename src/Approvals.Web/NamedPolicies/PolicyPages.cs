@@ -1,8 +1,7 @@
 using System.Globalization;
 using Approvals.Application.NamedPolicies;
-using Approvals.Application.People;
-using Approvals.Application.Scim;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Principals;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
@@ -15,11 +14,11 @@ internal static class PolicyPages
     public static void MapPolicyPages(this RouteGroupBuilder pages)
     {
         pages.MapGet("/policies", async (HttpContext context, NamedPolicyService policies) =>
-            Page.Of<PolicyListPage>(new PolicyListModel([.. await policies.VisibleAsync(context.Person())], context.Person().ReadsEverything)));
+            Page.Of<PolicyListPage>(new PolicyListModel([.. await policies.VisibleAsync(context.Person())], context.Person().ReadsEverything) { CanEdit = context.Person().Is(Roles.Operator) }));
         pages.MapGet("/policies/{name}", Show);
     }
 
-    private static async Task<IResult> Show(string name, HttpContext context, NamedPolicyService policies, IDirectoryGroupStore groups, DirectoryOptions directory, IKnownMembers members)
+    private static async Task<IResult> Show(string name, HttpContext context, NamedPolicyService policies, PolicyChanges changes)
     {
         var history = PolicyValidator.IsName(name) ? await policies.HistoryAsync(name, context.Person(), context.RequestAborted) : [];
         var version = int.TryParse(context.Request.Query["version"], NumberStyles.None, CultureInfo.InvariantCulture, out var asked) ? asked : (int?)null;
@@ -27,9 +26,7 @@ internal static class PolicyPages
         if (history.FirstOrDefault(change => version is null || change.Version == version) is not { } policy)
             return Page.Of<ErrorPage>(ErrorModel.Unknown, StatusCodes.Status404NotFound);
         // Requesters do not see the warnings, because a warning describes a way around the policy.
-        IReadOnlyList<PolicyWarning> warnings = context.Person().ReadsEverything && !policy.IsDeleted
-            ? [.. await PolicyWarnings.FindAsync([policy], directory.IsUsed ? groups : null, context.RequestAborted), .. await StageWarnings.FindAsync([policy], members, context.RequestAborted)]
-            : [];
-        return Page.Of<PolicyPage>(new PolicyModel(policy, history) { Warnings = warnings });
+        var warnings = context.Person().ReadsEverything && !policy.IsDeleted ? await changes.WarningsAsync(policy, context.RequestAborted) : [];
+        return Page.Of<PolicyPage>(new PolicyModel(policy, history) { Warnings = warnings, CanEdit = context.Person().Is(Roles.Operator), IsSaved = context.Request.Query.ContainsKey("saved") });
     }
 }

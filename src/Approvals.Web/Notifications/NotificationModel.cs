@@ -1,5 +1,6 @@
 using Approvals.Application.Notifications;
 using Approvals.Domain;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Http.Queries;
 using Approvals.Web.Components;
@@ -18,11 +19,16 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
     /// <summary>The decisions that the notifications are about, by approval. One that cannot be read is missing.</summary>
     public IReadOnlyDictionary<Guid, Decision> Decisions { get; init; } = new Dictionary<Guid, Decision>();
 
+    /// <summary>The events that caused the notifications, by notification id.</summary>
+    public IReadOnlyDictionary<Guid, RecordedEvent> Events { get; init; } = new Dictionary<Guid, RecordedEvent>();
+
     public bool AnyUnread => Items.Any(notification => notification.ReadAt is null);
 
     /// <summary>What happened, with the outcome and who decided where the notification is about a decision.</summary>
     public string TextOf(InAppNotification notification, ShownNames names) =>
-        DecisionOf(notification) is { } decision ? DecisionText.Of(decision, names).TrimEnd(',') : TextOf(notification.Event);
+        DecisionOf(notification) is { } decision ? DecisionText.Of(decision, names).TrimEnd(',')
+        : Events.GetValueOrDefault(notification.Id) is { Actor: { } actor } recorded && ActionOf(recorded.Event, names) is { } action ? $"{names.Text(actor)} {action}"
+        : TextOf(notification.Event);
 
     /// <summary>The name of the icon for a notification.</summary>
     public string Icon(InAppNotification notification) => DecisionOf(notification)?.Outcome switch
@@ -51,6 +57,19 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
         "revoked" => "Approval revoked",
         "undelivered" => "Delivery failed",
         _ => kind,
+    };
+
+    private static string? ActionOf(ApprovalEvent cause, ShownNames names) => cause switch
+    {
+        ApprovalEvent.Requested => "requested approval",
+        ApprovalEvent.VoteCast vote => vote.Verdict == Verdict.Approve ? "approved" : "rejected",
+        ApprovalEvent.VoteRetracted => "retracted their vote",
+        ApprovalEvent.Delegated delegated => $"delegated their vote to {names.Text(delegated.To)}",
+        ApprovalEvent.DelegationRevoked => "revoked a delegation",
+        ApprovalEvent.Commented => "commented",
+        ApprovalEvent.Reminded { Scheduled: false } => "sent a reminder",
+        ApprovalEvent.Revoked => "revoked the approval",
+        _ => null,
     };
 
     private Decision? DecisionOf(InAppNotification notification) => notification.Event == "decided" ? Decisions.GetValueOrDefault(notification.ApprovalId) : null;

@@ -25,7 +25,7 @@ internal static class NotificationPages
         forms.MapPost(Address + "/read-all", ReadAll);
     }
 
-    private static async Task<IResult> Show(HttpContext context, INotificationStore notifications, IApprovalReader reader, TimeProvider time)
+    private static async Task<IResult> Show(HttpContext context, INotificationStore notifications, INotificationEvents events, IApprovalReader reader, TimeProvider time)
     {
         IReadOnlyList<InvalidQueryValue> unread = [];
         NotificationQuery query;
@@ -49,6 +49,7 @@ internal static class NotificationPages
         {
             InvalidValues = unread,
             Cursor = query.After is null ? null : context.Request.Query["cursor"].ToString(),
+            Events = (await Part.TryAsync(events.FindAsync([.. items.Select(item => item.Id)], context.RequestAborted))).Value ?? new Dictionary<Guid, RecordedEvent>(),
             Decisions = (await Part.TryAsync(DecisionsAsync(items, context.Person(), reader, context.RequestAborted))).Value ?? new Dictionary<Guid, Decision>(),
         });
     }

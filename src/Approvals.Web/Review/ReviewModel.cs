@@ -50,6 +50,9 @@ public sealed record ReviewModel
     public IEnumerable<Principal> People => ShownNames.In(Approval)
         .Concat((Deliveries.Value ?? []).Select(delivery => Principal.TryParse(delivery.Recipient, out var recipient) ? recipient : null).OfType<Principal>());
 
+    /// <summary>Null if the names could not be read.</summary>
+    public IReadOnlyDictionary<Principal, string>? DisplayNames { get; init; }
+
     public string Address => $"/approvals/{Approval.Id}";
 
     /// <summary>Approvers whose vote is missing, whose name nobody has any more, and whom the caller may replace.</summary>

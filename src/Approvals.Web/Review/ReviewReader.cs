@@ -13,7 +13,8 @@ namespace Approvals.Web.Review;
 
 /// <summary>Reads everything that the page of one approval shows.</summary>
 internal sealed class ReviewReader(
-    IApprovalReader approvals, IEarlierApprovals earlier, IDeliveryLog deliveries, IKnownPeopleStore known, PersonDirectory directory, AllowanceService allowances, TimeProvider time)
+    IApprovalReader approvals, IEarlierApprovals earlier, IDeliveryLog deliveries, IKnownPeopleStore known, PersonDirectory directory, AllowanceService allowances,
+    IDisplayNames displayNames, TimeProvider time)
 {
     private const int MostReplaceable = 50;
 
@@ -28,6 +29,7 @@ internal sealed class ReviewReader(
         var journal = Part.TryAsync(CheckedJournal.ReadAsync(approvals, approval, context.RequestAborted));
         var before = Part.TryAsync(earlier.ApprovedBeforeAsync(approval, context.Person(), context.RequestAborted));
         var deliveryRecords = Part.TryAsync(deliveries.VisibleAsync(approval, context.Person(), context.RequestAborted));
+        var names = Part.TryAsync(displayNames.FindAsync(ShownNames.In(approval), approval.CreatedAt, context.RequestAborted));
         var unseen = approval.OwnDelegationFrom(context.Person())?.To is { } to && await People.IsUnseenAsync(to, known, context.RequestAborted) ? to : null;
         return new ReviewModel
         {
@@ -40,6 +42,7 @@ internal sealed class ReviewReader(
             Before = await before,
             Deliveries = await deliveryRecords,
             IsAllowanceOver = await Part.TryAsync(allowances.IsInForceAsync(approval, context.RequestAborted)) is { IsThere: true, Value: false },
+            DisplayNames = (await names).Value,
             Last = last,
             UnseenDelegate = unseen,
             Replaceable = await ReplaceableAsync(approval, context),

@@ -1,10 +1,12 @@
 using Approvals.Application.Statistics;
 using Approvals.Http.Queries;
+using Approvals.Web.Components;
 using Approvals.Web.Rendering;
+using Microsoft.AspNetCore.WebUtilities;
 
 namespace Approvals.Web.Statistics;
 
-/// <param name="Days">The number of days that the page covers. Today is the last one.</param>
+/// <param name="Days">The number of days that the page covers, ending with <see cref="Last"/>.</param>
 public sealed record StatisticsModel(int Days, DateTimeOffset Now)
 {
     /// <summary>What is pending now, whenever it was asked.</summary>
@@ -19,7 +21,16 @@ public sealed record StatisticsModel(int Days, DateTimeOffset Now)
 
     public static IReadOnlyList<int> Spans { get; } = [7, 30, 90];
 
-    private DateOnly Today => DateOnly.FromDateTime(Now.UtcDateTime);
+    public DateOnly Today => DateOnly.FromDateTime(Now.UtcDateTime);
+
+    public DateOnly Last { get; init; } = DateOnly.FromDateTime(Now.UtcDateTime);
+
+    public DateRange Range => new("", Last.AddDays(1 - Days), Last);
+
+    /// <summary>The address of the decided requests behind a figure.</summary>
+    /// <param name="filters">Names and values of history filters.</param>
+    public string RowsOf(params (string Name, string? Value)[] filters) =>
+        QueryHelpers.AddQueryString($"/history?{Range.Query}&dates=created", filters.Select(filter => KeyValuePair.Create(filter.Name, filter.Value)));
 
     /// <summary>One entry for every day of the period, also for days without a decision.</summary>
     public IReadOnlyList<DecisionCount> EveryDay
@@ -27,7 +38,7 @@ public sealed record StatisticsModel(int Days, DateTimeOffset Now)
         get
         {
             var counts = (PerDay.Value ?? []).ToDictionary(count => count.Day);
-            return [.. Enumerable.Range(1 - Days, Days).Select(offset => Today.AddDays(offset)).Select(day => counts.GetValueOrDefault(day) ?? new DecisionCount(day, 0, 0, 0))];
+            return [.. Enumerable.Range(1 - Days, Days).Select(offset => Last.AddDays(offset)).Select(day => counts.GetValueOrDefault(day) ?? new DecisionCount(day, 0, 0, 0))];
         }
     }
 }

@@ -157,7 +157,7 @@ public sealed class FilterTests(SharedBrowserTestHost shared)
         var asked = await ci.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Break the glass", approvers = new[] { "user:ann-override@company.com" } });
         (await olga.CallAsync(HttpMethod.Post, $"/api/approvals/{asked.Json.GetProperty("id")}/override", new { outcome = "approved", reason = "An outage" })).Status.ShouldBe(200);
         (await olga.GetAsync("/history?requester=user:ci-override@company.com")).Text.ShouldContain("by override");
-        (await olga.GetAsync("/statistics")).Text.ShouldContain("<dt>Overridden</dt><dd>1</dd>");
+        (await olga.GetAsync("/statistics")).Text.ShouldMatch("<dt>Overridden</dt><dd><a href=\"/history[^\"]*cause=override\">1</a></dd>");
     }
 
     [Fact]

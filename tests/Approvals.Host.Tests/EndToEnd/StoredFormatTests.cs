@@ -128,7 +128,7 @@ public sealed class StoredFormatTests : IDisposable
         _ = service.Client;
         var page = await service.Server.SendAsync(context =>
         {
-            (context.Request.Scheme, context.Request.Path) = ("https", "/");
+            (context.Request.Scheme, context.Request.Path, context.Request.QueryString) = ("https", "/", new("?tab=all"));
             context.Request.Headers.Authorization = "Bearer " + Auditor.Token;
             context.Request.Headers.Cookie = "approvals-views=" + Uri.EscapeDataString("""{"Frozen deploys":"?q=frozen"}""");
         });

@@ -42,6 +42,7 @@ public sealed class AllowancePageTests(SharedBrowserTestHost shared)
         (await TextAsync(ann, $"/approvals/{first}")).ShouldContain("1 of 3 requests approved automatically. 2 remaining until");
         (await TextAsync(ann, "/allowances")).ShouldMatch("Write.*1 of 3 requests used, expires .*Must match: ");
         (await TextAsync(agent, "/allowances")).ShouldContain("1 of 3 requests used");
+        (await TextAsync(root, "/allowances")).ShouldContain("1 of 3 requests used");
 
         (await SendAsync(ann, first, "end-allowance")).Status.ShouldBe(303);
         (await TextAsync(ann, "/allowances")).ShouldContain("No active allowances.");

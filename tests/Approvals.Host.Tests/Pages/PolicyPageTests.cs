@@ -6,7 +6,6 @@ using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Host.Tests.Browser.Support;
 using Microsoft.Extensions.DependencyInjection;
-using System.Net;
 
 namespace Approvals.Host.Tests.Pages;
 
@@ -34,23 +33,23 @@ public sealed class PolicyPageTests(SharedBrowserTestHost shared)
         })).Status.ShouldBe(201);
         (await PutAsync(root, new { requesters = new[] { "service:words" }, approvers = new[] { "user:ann@company.com" }, timeoutMs = (long?)null })).Status.ShouldBe(200);
 
-        var first = await TextAsync(root, "/policies/words?version=1");
+        var first = await root.TextAsync("/policies/words?version=1");
         first.ShouldContain("Requires approval from two of security (group) and one of legal (group), within 30 min, otherwise rejected.");
         first.ShouldContain("Required for service:words and group:words-*.");
         first.ShouldContain("An approval can be redeemed for vault.");
         first.ShouldContain("An approval can be redeemed only if its cause is votes or override.");
         first.ShouldContain("This isn't the latest version.");
-        var newest = await TextAsync(root, "/policies/words");
+        var newest = await root.TextAsync("/policies/words");
         newest.ShouldContain("Requires approval from ann@company.com, with no deadline.");
         newest.ShouldMatch(@"timeoutMs\s*never\s*before:\s*30 min");
         newest.ShouldMatch(@"stages\s*not set\s*before:\s*two of security \(group\) and one of legal \(group\)");
         newest.ShouldMatch(@"audiences\s*not set\s*before:\s*vault");
         newest.ShouldMatch(@"requesters\s*group:words-\* removed");
         newest.ShouldMatch("Version 2 by root-words");
-        (await TextAsync(root, "/policies")).ShouldContain("Requires approval from ann@company.com, with no deadline.");
+        (await root.TextAsync("/policies")).ShouldContain("Requires approval from ann@company.com, with no deadline.");
 
         (await root.CallAsync(HttpMethod.Delete, "/api/policies/words")).Status.ShouldBe(204);
-        (await TextAsync(root, "/policies/words")).ShouldContain("This policy has been deleted and can't be used for new requests.");
+        (await root.TextAsync("/policies/words")).ShouldContain("This policy has been deleted and can't be used for new requests.");
         using var sam = await site.SignedInAsync("sam-words@company.com");
         (await sam.GetAsync("/policies/words")).Status.ShouldBe(404);
     }
@@ -61,20 +60,20 @@ public sealed class PolicyPageTests(SharedBrowserTestHost shared)
         var id = await AskAsync(validForMs: 3_600_000);
         using var ann = await site.SignedInAsync(Ann.Self.Name, "approver");
         const string Starter = "started by eva, according to ci-policy (service)";
-        (await TextAsync(ann, $"/approvals/{id}")).ShouldContain(Starter);
-        (await TextAsync(ann, $"/approvals/{id}")).ShouldContain("Set by policy production-deploy, version 3.");
-        (await TextAsync(ann, $"/approvals/{id}/approve")).ShouldContain(Starter);
-        (await TextAsync(ann, $"/approvals/{id}/context")).ShouldContain("under policy production-deploy, version 3");
+        (await ann.TextAsync($"/approvals/{id}")).ShouldContain(Starter);
+        (await ann.TextAsync($"/approvals/{id}")).ShouldContain("Set by policy production-deploy, version 3.");
+        (await ann.TextAsync($"/approvals/{id}/approve")).ShouldContain(Starter);
+        (await ann.TextAsync($"/approvals/{id}/context")).ShouldContain("under policy production-deploy, version 3");
         (await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/approve")).Status.ShouldBe(200);
         (await SendAsync(id, new ApprovalCommand.Redeem(Ci, "vault") { IsAudienceAllowed = true, TokenId = Guid.NewGuid(), KeyId = "key", LifetimeMs = 60_000 })).Refusal.ShouldBeNull();
 
-        var page = await TextAsync(ann, $"/approvals/{id}");
+        var page = await ann.TextAsync($"/approvals/{id}");
         page.ShouldContain("Valid until");
         page.ShouldContain("ci-policy service redeemed this approval for vault just now.");
-        var timeline = await TextAsync(ann, $"/approvals/{id}/timeline");
+        var timeline = await ann.TextAsync($"/approvals/{id}/timeline");
         foreach (var said in new[] { "ci-policy service created the request under policy production-deploy, version 3 and reported that eva started the run", "ann-policy approved", "Approved", "redeemed this approval for vault" })
             timeline.ShouldContain(said);
-        (await TextAsync(ann, "/history?requester=service%3Aci-policy")).ShouldContain("Policy production-deploy, version 3");
+        (await ann.TextAsync("/history?requester=service%3Aci-policy")).ShouldContain("Policy production-deploy, version 3");
     }
 
     [Fact]
@@ -96,21 +95,10 @@ public sealed class PolicyPageTests(SharedBrowserTestHost shared)
         var id = await AskAsync(validForMs: 1);
         using var ann = await site.SignedInAsync(Ann.Self.Name, "approver");
         (await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/approve")).Status.ShouldBe(200);
-        await Testing.Eventually.Async(async () => (await TextAsync(ann, $"/approvals/{id}")).Contains("Expired on", StringComparison.Ordinal));
+        await Testing.Eventually.Async(async () => (await ann.TextAsync($"/approvals/{id}")).Contains("Expired on", StringComparison.Ordinal));
     }
 
     private static Task<BrowserResponse> PutAsync(BrowserClient person, object policy) => person.CallAsync(HttpMethod.Put, "/api/policies/words", policy);
-
-    /// <summary>The text of a page as a reader sees it, in one line.</summary>
-    private static async Task<string> TextAsync(BrowserClient person, string path)
-    {
-        var answer = await person.GetAsync(path);
-        answer.Status.ShouldBe(200, answer.Text);
-        var timeout = TimeSpan.FromSeconds(60);
-        var text = System.Text.RegularExpressions.Regex.Replace(answer.Text, "<[^>]*>", " ", System.Text.RegularExpressions.RegexOptions.None, timeout);
-        text = System.Text.RegularExpressions.Regex.Replace(WebUtility.HtmlDecode(text), @"\s+", " ", System.Text.RegularExpressions.RegexOptions.None, timeout);
-        return text.Replace(" ,", ",", StringComparison.Ordinal).Replace(" .", ".", StringComparison.Ordinal);
-    }
 
     /// <summary>Asks as a program does whose requests are made under a policy.</summary>
     private async Task<Guid> AskAsync(long? validForMs = null)

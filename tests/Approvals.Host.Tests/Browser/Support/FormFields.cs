@@ -10,9 +10,7 @@ public static partial class FormFields
     /// <param name="action">The address that the form is sent to.</param>
     public static List<(string Name, string Value)> Of(string page, string action)
     {
-        var start = page.IndexOf($"action=\"{action}\"", StringComparison.Ordinal);
-        start.ShouldBeGreaterThan(0, page);
-        var form = page[start..page.IndexOf("</form>", start, StringComparison.Ordinal)];
+        var form = FormOf(page, action);
         return
         [
             .. Input().Matches(form).Select(input => input.Value)
@@ -22,9 +20,27 @@ public static partial class FormFields
         ];
     }
 
+    /// <summary>Like <see cref="Of"/>, and also the values of text areas and selects.</summary>
+    public static List<(string Name, string Value)> AllOf(string page, string action) =>
+    [
+        .. Of(page, action),
+        .. Control().Matches(FormOf(page, action)).Select(control => (
+            Attribute(control.Groups["tag"].Value, "name")!,
+            control.Groups["kind"].Value == "textarea"
+                ? WebUtility.HtmlDecode(control.Groups["content"].Value)
+                : Attribute(control.Groups["content"].Value.Split("<option")[1..].OrderByDescending(option => option.Contains(" selected", StringComparison.Ordinal)).First(), "value") ?? "")),
+    ];
+
     /// <summary>Replaces the values of the changed fields. Adds a field if its name does not exist yet.</summary>
     public static (string Name, string Value)[] With(this IEnumerable<(string Name, string Value)> fields, params (string Name, string Value)[] changed) =>
         [.. fields.Where(field => !changed.Any(other => other.Name == field.Name)), .. changed];
+
+    private static string FormOf(string page, string action)
+    {
+        var start = page.IndexOf($"action=\"{action}\"", StringComparison.Ordinal);
+        start.ShouldBeGreaterThan(0, page);
+        return page[start..page.IndexOf("</form>", start, StringComparison.Ordinal)];
+    }
 
     private static string? Attribute(string tag, string name)
     {
@@ -34,4 +50,7 @@ public static partial class FormFields
 
     [GeneratedRegex("<input\\b[^>]*>", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Input();
+
+    [GeneratedRegex("<(?<kind>textarea|select)\\b(?<tag>[^>]*)>(?<content>.*?)</\\k<kind>>", RegexOptions.Singleline | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex Control();
 }

@@ -1,0 +1,37 @@
+using Approvals.Api.Deliveries;
+using Approvals.Application.Deliveries;
+using Approvals.Application.Reading;
+using Approvals.Domain.Notifications;
+using Approvals.Domain.Principals;
+using Approvals.Http.Addresses;
+using Approvals.Http.Answers;
+using Approvals.Web.Errors;
+using Approvals.Web.Guards;
+using Approvals.Web.Rendering;
+
+namespace Approvals.Web.Deliveries;
+
+/// <summary>The page on which operators find and retry failed deliveries.</summary>
+internal static class DeliveryPages
+{
+    public static void MapDeliveryPages(this RouteGroupBuilder pages)
+    {
+        var operators = pages.For(Roles.Operator, "operator");
+        operators.MapGet("/deliveries", Show);
+        operators.MapForms().MapPost("/deliveries/{id}/retry", Retry);
+    }
+
+    private static async Task<IResult> Show(HttpContext context, IRecentDeliveries deliveries, IApprovalReader reader, TimeProvider time)
+    {
+        var (query, aborted) = (DeliveryQuery.Read(context.Request, DeliveryStatus.Failed), context.RequestAborted);
+        var found = await query.ListAsync(deliveries, aborted);
+        var approvals = await Task.WhenAll(found.Items.Select(delivery => delivery.ApprovalId).Distinct().Select(id => Part.TryAsync(reader.FindAsync(id, context.Person(), aborted))));
+        var titles = approvals.Where(approval => approval.Value is not null).ToDictionary(approval => approval.Value!.Id, approval => approval.Value!.Request.Title);
+        return Page.Of<DeliveriesPage>(new DeliveriesModel(query, found, titles, await deliveries.FailuresAsync(aborted), time.GetUtcNow()) { IsRetried = context.Request.Query.ContainsKey("retried") });
+    }
+
+    private static async Task<IResult> Retry(HttpContext context, string id, IDeliveryLog log) =>
+        Guid.TryParseExact(id, "D", out var delivery) && await log.RetryAsync(delivery, key: null, context.RequestAborted) is not null
+            ? new SeeOther("/deliveries?retried=true")
+            : Page.Of<ErrorPage>(ErrorModel.Unknown, StatusCodes.Status404NotFound);
+}

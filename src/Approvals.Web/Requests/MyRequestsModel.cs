@@ -1,0 +1,18 @@
+using Approvals.Application.Reading;
+using Approvals.Domain.Principals;
+using Approvals.Web.Setup;
+
+namespace Approvals.Web.Requests;
+
+/// <summary>The newest requests that a user created or initiated.</summary>
+public sealed record MyRequestsModel(Caller Caller, ApprovalList Pending, ApprovalList Decided, DateTimeOffset Now)
+{
+    /// <summary>The first-run checklist of an operator; otherwise null.</summary>
+    public ChecklistModel? Checklist { get; init; }
+
+    public IReadOnlyDictionary<Principal, string>? DisplayNames { get; init; }
+
+    public DateTimeOffset Oldest => Pending.Items.Concat(Decided.Items).Select(approval => approval.CreatedAt).DefaultIfEmpty(Now).Min();
+
+    public IEnumerable<Principal> People => Pending.Items.Concat(Decided.Items).SelectMany(ShownNames.In).Distinct();
+}

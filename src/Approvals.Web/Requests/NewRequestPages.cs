@@ -1,0 +1,79 @@
+using Approvals.Application.Creation;
+using Approvals.Application.NamedPolicies;
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Principals;
+using Approvals.Http.Addresses;
+using Approvals.Http.Answers;
+using Approvals.Http.Binding;
+using Approvals.Http.Errors;
+using Approvals.Web.Errors;
+using Approvals.Web.Guards;
+using Approvals.Web.Rendering;
+
+namespace Approvals.Web.Requests;
+
+/// <summary>The page on which a user creates a request under a policy.</summary>
+internal static class NewRequestPages
+{
+    private const string Address = "/approvals/new";
+    private const string Unavailable = "That policy is not available to you. Choose another one.";
+
+    public static void MapNewRequest(this RouteGroupBuilder pages)
+    {
+        var requesters = pages.For(Roles.Requester, "requester");
+        requesters.MapGet(Address, Show);
+        requesters.MapForms().MapPost(Address, Submit);
+    }
+
+    private static async Task<IResult> Show(HttpContext context, NamedPolicyService policies, IApprovalReader reader)
+    {
+        var (query, available) = (context.Request.Query, await AvailableAsync(context, policies));
+        var earlier = Guid.TryParseExact(query["from"], "D", out var id) ? await reader.FindAsync(id, context.Person(), context.RequestAborted) : null;
+        if (query.ContainsKey("from") && earlier is null)
+            return Page.Of<ErrorPage>(ErrorModel.NoApproval, StatusCodes.Status404NotFound);
+        var name = earlier?.Request.Policy?.Name ?? query["policy"].FirstOrDefault();
+        if ((name is null && available is [var only] ? only : available.Find(policy => policy.Name == name)) is not { } chosen)
+            return Page.Of<NewRequestPage>(new NewRequestModel(available, null) { Notice = name is null ? null : Unavailable });
+        var form = earlier is null ? RequestForm.Empty(chosen) : RequestForm.Like(chosen, earlier);
+        var dropped = form.Values.Keys.Except(form.Fields.Select(field => field.Name), StringComparer.Ordinal).Count();
+        return Page.Of<NewRequestPage>(new NewRequestModel(available, form)
+        {
+            Notice = dropped == 0 ? null : $"The form has no field for {dropped} of the earlier request's values. They will not be sent.",
+            EarlierReason = (earlier as Approval.Decided)?.Decision.Reason,
+        });
+    }
+
+    /// <summary>Creates the request only if the user has seen the preview of exactly these values and this policy version.</summary>
+    private static async Task<IResult> Submit(HttpContext context, NamedPolicyService policies, CreatePreviewService previews, CreateApprovalHandler creates)
+    {
+        var (fields, available, caller) = (await BodyReader.ReadFormAsync(context), await AvailableAsync(context, policies), context.Person());
+        if (available.Find(policy => policy.Name == fields["policy"]) is not { } policy)
+            return Page.Of<NewRequestPage>(new NewRequestModel(available, null) { Notice = Unavailable }, StatusCodes.Status404NotFound);
+        var form = RequestForm.Read(policy, fields);
+        var model = new NewRequestModel(available, form);
+        if (form.Validate() is { Count: > 0 } errors)
+            return Refuse(model, Refusal.Invalid(errors));
+        if (fields["reviewed"] != form.Digest)
+        {
+            var (preview, refusal) = await previews.PreviewAsync(caller, form.ToDraft(), context.RequestAborted);
+            var notice = fields.ContainsKey("reviewed") ? "The request or its policy changed. Check the result again before you submit." : null;
+            return refusal is null ? Page.Of<NewRequestPage>(model with { Preview = preview, Notice = notice }) : Refuse(model, refusal);
+        }
+
+        var command = new CreateApprovalCommand(caller, form.ToDraft()) { Key = IdempotencyKeyHeader.Scope(form.Key + form.Digest, caller, "web requests", form.Digest), Quota = new CreateQuota() };
+        var result = await creates.HandleAsync(command, context.RequestAborted);
+        return result.Refusal is null ? new SeeOther($"/approvals/{result.Approval!.Id}?tab=asked") : Refuse(model, result.Refusal);
+    }
+
+    private static async Task<List<NamedPolicy>> AvailableAsync(HttpContext context, NamedPolicyService policies) => [.. (await policies.CurrentAsync()).For(context.Person())];
+
+    private static IResult Refuse(NewRequestModel model, Refusal refusal)
+    {
+        var errors = refusal.Errors ?? model.Errors;
+        var others = errors.Where(error => error.Key is not ("title" or "description") && !error.Key.StartsWith("inputs.", StringComparison.Ordinal)).SelectMany(error => error.Value);
+        var summary = refusal.Code == RefusalCode.InvalidRequest ? "The request wasn't created." : refusal.Detail;
+        return Page.Of<NewRequestPage>(model with { Fault = string.Join(' ', others.Prepend(summary)), Errors = errors }, Problems.Of(refusal, null).Status);
+    }
+}

@@ -1,0 +1,28 @@
+using System.Net;
+using System.Text.RegularExpressions;
+
+namespace Approvals.Host.Tests.Browser.Support;
+
+/// <summary>Reads pages and submits their forms as a browser without JavaScript does.</summary>
+public static class PageUse
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
+
+    /// <summary>The visible text of a page that must exist.</summary>
+    public static async Task<string> TextAsync(this BrowserClient person, string path)
+    {
+        var page = await person.GetAsync(path);
+        page.Status.ShouldBe(200, page.Text);
+        return page.VisibleText();
+    }
+
+    public static string VisibleText(this BrowserResponse page)
+    {
+        var text = Regex.Replace(page.Text, "<[^>]*>", " ", RegexOptions.None, Limit);
+        text = Regex.Replace(WebUtility.HtmlDecode(text), @"\s+", " ", RegexOptions.None, Limit);
+        return text.Replace(" ,", ",", StringComparison.Ordinal).Replace(" .", ".", StringComparison.Ordinal);
+    }
+
+    public static Task<BrowserResponse> SubmitAsync(this BrowserClient person, BrowserResponse page, string action, params (string Name, string Value)[] changed) =>
+        person.PostFormAsync(action, FormFields.AllOf(page.Text, action).With(changed), ("Sec-Fetch-Site", "same-origin"));
+}

@@ -1,0 +1,99 @@
+using System.Text.Json.Nodes;
+using Approvals.Host.Tests.Browser.Support;
+
+namespace Approvals.Host.Tests.Pages;
+
+/// <summary>The New request and My requests pages, without JavaScript.</summary>
+[Collection(WithBrowserTestHost.Name)]
+public sealed class NewRequestPageTests(SharedBrowserTestHost shared)
+{
+    private const string Address = "/approvals/new";
+
+    private readonly BrowserTestHost site = shared.Site;
+
+    [Fact]
+    public async Task Request_is_created_once_and_only_after_a_preview_of_the_same_values()
+    {
+        using var rita = await RequesterAsync("form-once");
+        var small = await rita.SubmitAsync(await rita.GetAsync(Address), Address, ("title", "Refund"), ("input.amount", "500"));
+        small.VisibleText().ShouldContain("Requires approval from sue@company.com, within");
+
+        var large = await rita.SubmitAsync(small, Address, ("input.amount", "12400"));
+
+        large.VisibleText().ShouldContain("The request or its policy changed.");
+        large.VisibleText().ShouldContain("amount (12,400) is over 10,000");
+        (await rita.TextAsync("/")).ShouldContain("You have no pending requests.");
+        var (first, second) = (await rita.SubmitAsync(large, Address), await rita.SubmitAsync(large, Address));
+        (first.Status, second.Header("Location")).ShouldBe((303, first.Header("Location")));
+        (await rita.GetAsync("/api" + first.Header("Location")!.Split('?')[0])).Json.GetProperty("context").GetRawText().ShouldBe("""{"amount":12400}""");
+        (await rita.TextAsync("/")).ShouldMatch(@"Support : waiting for sue.* CFO : not started");
+    }
+
+    [Theory]
+    [InlineData("Refund", "", "input.amount")]
+    [InlineData("Refund", "many", "input.amount")]
+    [InlineData(" ", "500", "title")]
+    public async Task Invalid_field_is_marked_and_nothing_typed_is_lost(string title, string amount, string invalid)
+    {
+        using var rita = await RequesterAsync("form-invalid");
+
+        var page = await rita.SubmitAsync(await rita.GetAsync(Address), Address, ("title", title), ("description", "Line 1\nLine 2"), ("input.amount", amount));
+
+        page.Status.ShouldBeInRange(400, 422);
+        page.Text.ShouldMatch($"name=\"{invalid}\"[^>]*aria-invalid=\"true\"");
+        FormFields.AllOf(page.Text, Address).ShouldContain(("description", "Line 1\nLine 2"));
+        FormFields.AllOf(page.Text, Address).ShouldContain(("input.amount", amount));
+    }
+
+    [Fact]
+    public async Task Requester_cannot_use_another_policy_or_prefill_from_a_request_of_someone_else()
+    {
+        using var rita = await RequesterAsync("form-mine");
+        using var other = await RequesterAsync("form-theirs");
+        var theirs = (await other.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Secret", context = new { amount = 500 } })).Json.GetProperty("id").GetString();
+
+        (await rita.SubmitAsync(await rita.GetAsync(Address), Address, ("policy", "form-theirs"), ("title", "Refund"), ("input.amount", "1"))).Status.ShouldBe(404);
+        (await rita.GetAsync($"{Address}?from={theirs}")).Status.ShouldBe(404);
+        (await rita.TextAsync("/requests")).ShouldNotContain("Secret");
+    }
+
+    [Fact]
+    public async Task Rejected_request_shows_its_reason_and_prefills_a_new_one()
+    {
+        using var rita = await RequesterAsync("form-again");
+        using var sue = await site.SignedInAsync("sue@company.com", "approver");
+        var id = (await rita.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Refund", context = new { amount = 500 } })).Json.GetProperty("id").GetString();
+        (await rita.TextAsync($"/approvals/{id}")).ShouldNotContain("role");
+        (await sue.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/reject", new { reason = "No invoice" })).Status.ShouldBe(200);
+
+        (await rita.TextAsync("/")).ShouldMatch("rejected by sue.*No invoice.*Request again");
+        var again = await rita.GetAsync($"{Address}?from={id}");
+        FormFields.AllOf(again.Text, Address).ShouldContain(("input.amount", "500"));
+        again.VisibleText().ShouldContain("No invoice");
+    }
+
+    [Fact]
+    public async Task My_requests_include_runs_that_the_user_started()
+    {
+        using var eva = await site.SignedInAsync("eva-started@company.com", "requester");
+        using var root = await site.SignedInAsync("root-started@company.com", "operator");
+        var key = (await root.CallAsync(HttpMethod.Post, "/api/keys", JsonNode.Parse("""{"name":"ci-started","roles":["requester"]}"""))).Json.GetProperty("key").GetString();
+        using var ci = site.Visitor();
+        using var body = new StringContent("""{"title":"Deploy build 7","initiator":"user:eva-started@company.com"}""", null, "application/json");
+        (await ci.SendAsync(HttpMethod.Post, "/api/approvals", body, ("Authorization", "Bearer " + key))).Status.ShouldBe(201);
+
+        (await eva.TextAsync("/")).ShouldMatch("Deploy build 7.*through ci-started");
+    }
+
+    /// <summary>Signs in a user who is bound to a policy of the same name.</summary>
+    private async Task<BrowserClient> RequesterAsync(string name)
+    {
+        using var root = await site.SignedInAsync("root-form@company.com", "operator");
+        var saved = await root.CallAsync(HttpMethod.Put, "/api/policies/" + name, JsonNode.Parse($$$"""
+            {"requesters":["user:{{{name}}}@company.com"],"form":[{"name":"amount","type":"number","required":true}],
+             "stages":[{"name":"Support","rules":[{"from":["user:sue@company.com"]}]},{"name":"CFO","when":{"path":"/amount","op":"gt","value":10000},"rules":[{"from":["user:cfo@company.com"]}]}]}
+            """));
+        saved.Status.ShouldBeOneOf([200, 201], saved.Text);
+        return await site.SignedInAsync($"{name}@company.com", "requester");
+    }
+}
