@@ -70,7 +70,7 @@ internal sealed class BenchEnvironment : IAsyncDisposable
             environment[key] = value;
         if (options.Writers is { } writers)
             environment["Database__WriterConnections"] = writers.ToString(CultureInfo.InvariantCulture);
-        return await HostProcess.StartAsync(options.HostAssembly ?? DefaultHost(), folder, environment, port, cancellationToken);
+        return await HostProcess.StartAsync(options.HostAssembly ?? Built("Approvals.Host", "Approvals.Host.dll"), folder, environment, port, cancellationToken);
     }
 
     /// <summary>Waits until every node is up and hosts shards, and every shard has a host.</summary>
@@ -101,15 +101,16 @@ internal sealed class BenchEnvironment : IAsyncDisposable
 
     public string Folder => folder;
 
-    private static string DefaultHost()
+    /// <summary>The path of a project's assembly in the Release build.</summary>
+    public static string Built(string project, string assembly)
     {
         for (var at = new DirectoryInfo(AppContext.BaseDirectory); at is not null; at = at.Parent)
         {
-            var found = Path.Combine(at.FullName, "src", "Approvals.Host", "bin", "Release", "net10.0", "Approvals.Host.dll");
+            var found = Path.Combine(at.FullName, "src", project, "bin", "Release", "net10.0", assembly);
             if (File.Exists(found))
                 return found;
         }
 
-        throw new InvalidOperationException("Build the host first: dotnet build src/Approvals.Host -c Release; or give --host.");
+        throw new InvalidOperationException($"Build {project} first: dotnet build src/{project} -c Release");
     }
 }

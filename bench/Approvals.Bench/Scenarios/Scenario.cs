@@ -15,6 +15,7 @@ internal static class Scenario
         ["warmup"] = WarmUpScenario.RunAsync,
         ["size"] = SizeScenario.RunAsync,
         ["replay"] = ReplayScenario.RunAsync,
+        ["export"] = ExportScenario.RunAsync,
         ["wait"] = WaitScenario.RunAsync,
         ["steady"] = SteadyScenario.RunAsync,
         ["burst"] = BurstScenario.RunAsync,
