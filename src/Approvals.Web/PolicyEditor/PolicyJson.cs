@@ -1,6 +1,8 @@
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
 using Approvals.Domain;
 using Approvals.Domain.Json;
 using Approvals.Domain.NamedPolicies;
@@ -15,11 +17,15 @@ internal static class PolicyJson
     /// <summary>The page encodes the text as HTML, so the JSON needs no escapes of its own.</summary>
     private static readonly JsonWriterOptions Readable = new() { Indented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
+    /// <summary>Omits unset fields. A null that has a meaning, such as that of <c>timeoutMs</c>, is written by its own converter.</summary>
+    private static readonly JsonTypeInfo WithoutNulls =
+        new JsonSerializerOptions(DomainJson.Compact.Options) { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull }.GetTypeInfo(typeof(PolicyDocument));
+
     public static string Write(PolicyDocument policy)
     {
         using var buffer = new MemoryStream();
         using (var writer = new Utf8JsonWriter(buffer, Readable))
-            JsonSerializer.SerializeToElement(policy, DomainJson.Compact.PolicyDocument).WriteTo(writer);
+            JsonSerializer.SerializeToElement(policy, WithoutNulls).WriteTo(writer);
         return Encoding.UTF8.GetString(buffer.ToArray());
     }
 

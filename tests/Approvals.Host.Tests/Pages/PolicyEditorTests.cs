@@ -81,6 +81,19 @@ public sealed class PolicyEditorTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    public async Task Json_view_omits_unset_fields_and_keeps_nulls_that_have_a_meaning()
+    {
+        var (root, editor) = await OpenAsync("edit-nulls", """ "timeoutMs":null,"autoApprove":{"path":"/owner","op":"eq","value":null}""");
+        using var client = root;
+
+        var page = await root.SubmitAsync(await root.GetAsync(editor), editor, ("action", "json"));
+
+        var json = JsonNode.Parse(FormFields.AllOf(page.Text, editor).Single(field => field.Name == "json").Value);
+        var expected = JsonNode.Parse("""{"requesters":["user:edit-nulls@company.com"],"timeoutMs":null,"timeoutAction":"reject","autoApprove":{"path":"/owner","op":"eq","value":null}}""");
+        JsonNode.DeepEquals(json, expected).ShouldBeTrue(json!.ToJsonString());
+    }
+
+    [Fact]
     public async Task Policy_that_the_form_cannot_show_opens_as_json()
     {
         var (root, editor) = await OpenAsync("edit-rules", """ "stages":[{"rules":[{"from":["group:a"]},{"from":["group:b"]}]}]""");
