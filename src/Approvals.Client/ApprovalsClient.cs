@@ -74,6 +74,28 @@ public sealed class ApprovalsClient
     /// <exception cref="ApprovalsException">404 when there is no such approval or the caller may not read it.</exception>
     public Task<Approval> GetAsync(Guid id, CancellationToken cancellationToken = default) => ChangeAsync(Call.Get(PathOf(id)), cancellationToken);
 
+    /// <summary>
+    /// Checks that the approved action may run now. Call it immediately before the action, for every approval that the action depends on.
+    /// Each call asks the server, and never uses the local clock.
+    /// </summary>
+    /// <param name="id">The approval.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    /// <returns>The approval, whose <see cref="Approval.EffectiveStatus"/> is approved.</returns>
+    /// <exception cref="ApprovalsException">
+    /// The action must not run. The code is <c>not-decided</c>, <c>not-approved</c> (rejected or cancelled), <c>expired</c> or
+    /// <c>revoked</c>, and <see cref="Problem.Approval"/> is the approval. Any other code means that the approval could not be read, for
+    /// example because the server did not respond in <see cref="ApprovalsClientOptions.MaxAttempts"/> attempts.
+    /// </exception>
+    public async Task<Approval> EnsureApprovedAsync(Guid id, CancellationToken cancellationToken = default)
+    {
+        var current = await GetCurrentAsync(id, cancellationToken).ConfigureAwait(false);
+        return ApprovalCheck.RefusalOf(current) is { } refusal ? throw refusal : current;
+    }
+
+    /// <summary>Like <see cref="GetAsync"/>, but sets <see cref="Approval.EffectiveStatus"/> even if the server is older than 0.3.0.</summary>
+    internal Task<Approval> GetCurrentAsync(Guid id, CancellationToken cancellationToken) =>
+        ApprovalCheck.ReadAsync(repeater, id, cancellationToken);
+
     /// <summary>Votes for the approval. Repeating an own vote changes nothing and is no error.</summary>
     /// <param name="id">The approval.</param>
     /// <param name="body">Comment, inputs and revision; null when there are none.</param>
@@ -139,7 +161,8 @@ public sealed class ApprovalsClient
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <returns>The approval with <see cref="Approval.Revoked"/> set.</returns>
     /// <exception cref="ApprovalsException">
-    /// 403 unless the caller is the requester, the initiator, an approver who voted to approve, or an operator; or 409 <c>not-decided</c> or <c>not-approved</c>.
+    /// 403 unless the caller is the requester, the initiator, an operator, or someone the approval speaks for, such as a voter;
+    /// or 409 <c>not-decided</c> or <c>not-approved</c>.
     /// </exception>
     public Task<Approval> RevokeAsync(Guid id, string reason, CancellationToken cancellationToken = default) =>
         ChangeAsync(Call.Post(PathOf(id, "/revoke"), new ReasonBody(reason), ClientJson.Default.ReasonBody), cancellationToken);

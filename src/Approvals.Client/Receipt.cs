@@ -44,6 +44,9 @@ public sealed record Receipt(
     /// <summary>Who allowed this request with an earlier one; null for every other cause than <see cref="DecisionCauses.Allowance"/>.</summary>
     public ReceiptAllowance? Allowance { get; init; }
 
+    /// <summary>Null unless the approval was revoked before the receipt was signed.</summary>
+    public ReceiptRevocation? Revoked { get; init; }
+
     /// <summary>Checks the signature (ES256) with the key that the receipt names. This needs no network connection.</summary>
     /// <param name="receipt">The text that <see cref="ApprovalsClient.ReceiptAsync"/> returned.</param>
     /// <param name="keySet">
@@ -93,10 +96,11 @@ public sealed record Receipt(
     /// <summary>Whether this request was approved, for exactly this context. A worker checks this before it carries out what was asked for.</summary>
     /// <param name="id">The approval that the worker asked for.</param>
     /// <param name="context">The facts that the worker is about to use, as a JSON object.</param>
-    /// <returns>False for a rejected or cancelled request, for another approval, for other facts, and after <see cref="ValidUntil"/>.</returns>
+    /// <returns>False for a rejected, cancelled or revoked request, for another approval, for other facts, and after <see cref="ValidUntil"/>.</returns>
     /// <exception cref="FormatException">As for <see cref="IsAbout"/>.</exception>
     public bool Approves(Guid id, JsonElement context) =>
-        Outcome == ApprovalStatus.Approved && ApprovalId == id && !(ValidUntil <= TimeProvider.System.GetUtcNow()) && IsAbout(context);
+        Outcome == ApprovalStatus.Approved && Revoked is null && ApprovalId == id
+        && !(ValidUntil <= TimeProvider.System.GetUtcNow()) && IsAbout(context);
 
     /// <summary>
     /// Whether people approved this request by their votes, under the rules of this policy. A time-out, a condition, an operator's override or the votes of

@@ -18,8 +18,14 @@ public sealed record Approval
     /// <summary>The version at which the open stage opened. A vote that carries it is refused (412) when another stage has opened since.</summary>
     public required int Revision { get; init; }
 
-    /// <summary>Pending, or the outcome of the decision.</summary>
+    /// <summary>Pending, or the outcome of the decision. It stays approved after an expiration or a revocation.</summary>
     public required ApprovalStatus Status { get; init; }
+
+    /// <summary>
+    /// The state when the server read the approval; null if the server is older than 0.3.0. Before you act, call
+    /// <see cref="ApprovalsClient.EnsureApprovedAsync"/> instead of testing a value that you read earlier.
+    /// </summary>
+    public EffectiveStatus? EffectiveStatus { get; set; }
 
     /// <summary>One line of 1 to 200 characters; <c>(erased)</c> after the approval was erased.</summary>
     public required string Title { get; init; }

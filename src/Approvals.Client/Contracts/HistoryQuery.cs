@@ -25,6 +25,9 @@ public sealed record HistoryQuery(
     HistorySort? Sort = null,
     int? PageSize = null)
 {
+    /// <summary>The current state, such as revoked. Servers older than 0.3.0 refuse this filter (400).</summary>
+    public EffectiveStatus? EffectiveStatus { get; init; }
+
     /// <summary>Called for each approval that is left out because the service cannot read its state; null: they are left out without a word.</summary>
     public Action<UnreadableApproval>? OnUnreadable { get; init; }
 }

@@ -22,4 +22,8 @@ public sealed partial record Statistics(
     double EscalationRate,
     long ActiveApprovers,
     IReadOnlyList<WorkflowStatistics> PerWorkflow,
-    IReadOnlyList<ApproverStatistics> PerApprover);
+    IReadOnlyList<ApproverStatistics> PerApprover)
+{
+    /// <summary>The number of revoked approvals, which <see cref="ByOutcome"/> counts as approved; null before server 0.3.0.</summary>
+    public long? Revoked { get; init; }
+}

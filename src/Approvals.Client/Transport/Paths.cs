@@ -19,6 +19,7 @@ internal static class Paths
 
     public static string History(HistoryQuery query, string? cursor) => new Query("api/approvals/history")
         .Add("status", query.Status)
+        .Add("effectiveStatus", query.EffectiveStatus)
         .Add("from", query.From)
         .Add("to", query.To)
         .Add("requester", query.Requester)

@@ -1,0 +1,72 @@
+using System.Globalization;
+using System.Net;
+using Approvals.Client.Contracts;
+using Approvals.Client.Transport;
+
+namespace Approvals.Client;
+
+/// <summary>Answers "may the action run now?" from the server's effective status. The local clock is never used.</summary>
+internal static class ApprovalCheck
+{
+    /// <summary>Reads an approval whose <see cref="Approval.EffectiveStatus"/> is set, even if the server is older than 0.3.0.</summary>
+    public static async Task<Approval> ReadAsync(Repeater repeater, Guid id, CancellationToken cancellationToken)
+    {
+        var approval = await GetAsync("").ConfigureAwait(false);
+        if (approval.EffectiveStatus is not null)
+            return approval;
+        if (approval.Status != ApprovalStatus.Approved)
+            return approval with { EffectiveStatus = RecordedStatusOf(approval) };
+        try
+        {
+            var open = await GetAsync("/gate").ConfigureAwait(false);
+            return open with { EffectiveStatus = RecordedStatusOf(open) };
+        }
+        catch (ApprovalsException closed) when (closed.Code == ErrorCodes.Expired)
+        {
+            // The gate reports a revocation as an expiration, and the revocation can be newer than the first read.
+            var lapsed = await GetAsync("").ConfigureAwait(false);
+            return lapsed with { EffectiveStatus = lapsed.Revoked is null ? EffectiveStatus.Expired : EffectiveStatus.Revoked };
+        }
+
+        Task<Approval> GetAsync(string route) =>
+            repeater.SendAsync(Call.Get($"api/approvals/{id:D}{route}"), ClientJson.Default.Approval, cancellationToken);
+    }
+
+    /// <summary>Returns the reason why the action must not run, or null if it may run.</summary>
+    /// <param name="current">An approval that was just read. Without an effective status, the action must not run.</param>
+    public static ApprovalsException? RefusalOf(Approval current) => current.EffectiveStatus switch
+    {
+        EffectiveStatus.Approved => null,
+        EffectiveStatus.Pending => Refusal(current, HttpStatusCode.Conflict, ErrorCodes.NotDecided, "The request is still pending."),
+        EffectiveStatus.Expired => Refusal(current, HttpStatusCode.Gone, ErrorCodes.Expired, DescribeExpiration(current)),
+        EffectiveStatus.Revoked => Refusal(current, HttpStatusCode.Gone, ErrorCodes.Revoked, DescribeRevocation(current)),
+        _ => Refusal(current, HttpStatusCode.Conflict, ErrorCodes.NotApproved, DescribeDecision(current)),
+    };
+
+    /// <summary>The status as far as the response of a server older than 0.3.0 shows it. Such a response does not show an expiration.</summary>
+    public static EffectiveStatus RecordedStatusOf(Approval approval) => approval.Status switch
+    {
+        ApprovalStatus.Approved => approval.Revoked is null ? EffectiveStatus.Approved : EffectiveStatus.Revoked,
+        ApprovalStatus.Rejected => EffectiveStatus.Rejected,
+        ApprovalStatus.Cancelled => EffectiveStatus.Cancelled,
+        _ => EffectiveStatus.Pending,
+    };
+
+    /// <summary>Describes a rejection or cancellation.</summary>
+    public static string DescribeDecision(Approval decided)
+    {
+        var reason = decided.Decision?.SupersededBy is { } newer ? $"superseded by approval {newer}." : decided.Decision?.Reason;
+        return $"The request was {decided.Status.ToString().ToLowerInvariant()} ({decided.Decision?.Cause}){Ending(reason)}";
+    }
+
+    private static string DescribeExpiration(Approval expired) =>
+        string.Create(CultureInfo.InvariantCulture, $"The approval expired at {expired.ValidUntil?.UtcDateTime:u}.");
+
+    private static string DescribeRevocation(Approval revoked) =>
+        $"The approval was revoked by {revoked.Revoked?.By}{Ending(revoked.Revoked?.Reason)}";
+
+    private static string Ending(string? reason) => string.IsNullOrEmpty(reason) ? "." : $": {reason}";
+
+    private static ApprovalsException Refusal(Approval current, HttpStatusCode status, string code, string message) =>
+        new(message, status, new Problem(null, null, (int)status, message, code, null, null, current), null);
+}
