@@ -3,7 +3,8 @@
 # Needs curl 7.76 or later. APPROVALS_URL and APPROVALS_TOKEN say where to ask; APPROVERS, separated by commas, whom; APPROVAL_KEY makes a repeat find the same request.
 # APPROVAL_POLICY names the policy to ask under; APPROVAL_INITIATOR, as user:NAME, who started the run; a newer request with the same APPROVAL_CONCURRENCY replaces a pending one.
 # With APPROVAL_LOOK=once it does not wait, and exits 13 while people decide; with APPROVAL_LOOK=withdraw it withdraws the request. Both need the APPROVAL_KEY.
-# Exits 10 when the request was rejected, 12 when it was withdrawn, 1 on an error, and else as the command does. Stopped before the decision, it withdraws the request.
+# Exits 10 if the request was rejected, 12 if it was cancelled, 14 if the approval was revoked or has expired, and 1 on an error.
+# Otherwise it exits with the command's code. If it is stopped before the decision, it cancels the request.
 set -eu
 url=${APPROVALS_URL:-http://localhost:8080}/api/approvals
 # Where some balancers lead from http with a temporary redirect. Another one may lead to a page about maintenance for a while.
@@ -12,6 +13,7 @@ title=${1:?usage: $0 TITLE COMMAND [ARGUMENT ...]}
 shift
 key=${APPROVAL_KEY:-$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')}
 ended='The program that asked has ended.'
+ask_again=15
 id= waiting= stopped= look=${APPROVAL_LOOK:-}
 
 json() { printf '%s' "$1" | sed 's/[\\"]/\\&/g'; }
@@ -20,10 +22,19 @@ text() { sed -nE "s/.*$1"'"(([^"\\]|\\.)*)".*/\1/p' | sed 's/\\\(["\\]\)/\1/g'; 
 # curl reads the token from its standard input, because other users of the machine can see its arguments.
 call() { printf 'header = "Authorization: Bearer %s"\n' "${APPROVALS_TOKEN:-}" | curl -sS --max-time 70 -K - "$@"; }
 
+# Unlike echo, this does not interpret backslashes.
+say() { printf '%s\n' "$*"; }
+
 refused() {
-  detail=$(echo "$created" | text '"detail":')
-  echo "${detail:-$created}" "$(echo "$created" | sed -n 's/.*"errors":{\(.*\)}}.*/\1/p')" >&2
+  detail=$(say "$created" | text '"detail":')
+  case $created in *'"code":"revoked"'*) lapsed "$detail" ;; esac
+  say "${detail:-$created}" "$(say "$created" | sed -n 's/.*"errors":{\(.*\)}}.*/\1/p')" >&2
   exit 1
+}
+
+lapsed() {
+  say "No longer approved: $title: $1" >&2
+  exit 14
 }
 
 withdraw() {
@@ -42,19 +53,29 @@ stop() {
 
 # A signal must not wait for curl, so this runs beside the shell that has the traps.
 decision() {
+  seconds=50 checking=
+  [ -z "$look" ] || seconds=0
   while :; do
     # The header counts and not the code, because a proxy may answer 200 with a page of its own. The gate answers everything with 200 here, because some
     # proxies replace other answers.
-    answer=$(call -o /dev/null -D - -w 'code: %{http_code} %{redirect_url}' "$url/$id/gate?wait=$([ "$look" ] && echo 0 || echo 50)&pending=200&rejected=200&cancelled=200" 2>/dev/null |
+    answer=$(call -o /dev/null -D - -w 'code: %{http_code} %{redirect_url}' "$url/$id/gate?wait=$seconds&pending=200&rejected=200&cancelled=200" 2>/dev/null |
       tr -d '\r' | sed -n 's/^[Aa]pproval-[Ss]tatus: *//p; s/^code: //p')
     case $answer in
-      approved*) exit 0 ;;
+      approved*)
+        [ -z "$checking" ] || exit 0
+        # The answer to a wait can be stale, so only a new call allows the command to run.
+        seconds=0 checking=yes
+        ;;
       pending*) [ -z "$look" ] || exit 13 ;;
       rejected*) echo "Rejected: $title: $(reason)" >&2; exit 10 ;;
       cancelled*) echo "Cancelled: $title: $(reason)" >&2; exit 12 ;;
-      expired*) exit 14 ;;
+      # The gate also reports a revocation as "expired". Asking again with the same key tells them apart.
+      expired*)
+        [ -n "$checking" ] || exit "$ask_again"
+        lapsed "$(call "$url/$id/gate" | text '"detail":')"
+        ;;
       30?" $https/"*) echo "The server redirected to ${https%/api/approvals}. Set APPROVALS_URL to that URL." >&2; exit 1 ;;
-      000* | 30[237]* | 408* | 429* | 5*) sleep 2 ;;
+      000* | 30[237]* | 408* | 429* | 5*) sleep 1 ;;
       *) echo "The response did not include the status of request $id." >&2; exit 1 ;;
     esac
   done
@@ -117,9 +138,8 @@ ask() {
 trap 'stop 129' HUP
 trap 'stop 130' INT
 trap 'stop 143' TERM
-code=14
-# 14: it was approved, and expired before the service could be asked again.
-while [ "$code" = 14 ]; do
+code=$ask_again
+while [ "$code" = "$ask_again" ]; do
   id= waiting=
   ask
   [ "$look" != withdraw ] || stop 12
@@ -130,6 +150,6 @@ done
 trap - HUP INT TERM
 case $code in
   0) [ $# = 0 ] || exec "$@" ;;
-  10 | 12 | 13) exit "$code" ;;
+  10 | 12 | 13 | 14) exit "$code" ;;
   *) withdraw; exit "$code" ;;
 esac
