@@ -26,6 +26,9 @@ public sealed class LiveService : IAsyncLifetime
     /// <summary>The server's SQLite database.</summary>
     public string DatabaseFile => Path.Combine(directory, "data", "approvals.db");
 
+    /// <summary>More environment variables for the server. Add them before it starts.</summary>
+    public IDictionary<string, string> Settings { get; } = new Dictionary<string, string>(StringComparer.Ordinal);
+
     public static string Root { get; } = FindRoot();
 
     public async Task InitializeAsync()
@@ -53,6 +56,8 @@ public sealed class LiveService : IAsyncLifetime
             ["Channels__Webhook__Endpoints__temporal__Url"] = $"http://127.0.0.1:{TemporalPort}",
             ["Channels__Webhook__Endpoints__temporal__Secret"] = WebhookSecret,
         })
+            start.Environment[name] = value;
+        foreach (var (name, value) in Settings)
             start.Environment[name] = value;
         process = Process.Start(start)!;
         process.OutputDataReceived += Keep;
@@ -127,7 +132,8 @@ public sealed class LiveService : IAsyncLifetime
         return await SendAsync(HttpMethod.Post, $"/api/approvals/{id}/{verdict}", body);
     }
 
-    private async Task<JsonElement> SendAsync(HttpMethod method, string path, object? body, string? token = null)
+    /// <summary>Calls the API, by default as a member of the group ops, and fails unless the call succeeds.</summary>
+    public async Task<JsonElement> SendAsync(HttpMethod method, string path, object? body, string? token = null)
     {
         using var request = new HttpRequestMessage(method, Url + path) { Content = body is null ? null : JsonContent.Create(body) };
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token ?? Tokens.Create("ann@example.com", ["approver"], ["ops"]));

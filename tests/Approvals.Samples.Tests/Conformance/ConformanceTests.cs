@@ -1,0 +1,32 @@
+namespace Approvals.Samples.Tests.Conformance;
+
+/// <summary>Every consumer plays every scenario against one real server.</summary>
+[Collection(ConformanceCollection.Name)]
+public sealed class ConformanceTests(ConformanceServer server)
+{
+    public static TheoryData<string> FastConsumers => ClassNames(isSystemTier: false);
+
+    public static TheoryData<string> SystemConsumers => ClassNames(isSystemTier: true);
+
+    [Theory]
+    [MemberData(nameof(FastConsumers))]
+    public Task Consumer_acts_only_while_its_approval_holds(string consumer) => VerifyAsync(consumer);
+
+    [Theory]
+    [Trait("Tier", "System")]
+    [MemberData(nameof(SystemConsumers))]
+    public Task System_tier_consumer_acts_only_while_its_approval_holds(string consumer) => VerifyAsync(consumer);
+
+    private static TheoryData<string> ClassNames(bool isSystemTier) =>
+        [.. Consumer.Discover().Where(consumer => consumer.IsSystemTier == isSystemTier).Select(consumer => consumer.GetType().Name)];
+
+    private async Task VerifyAsync(string className)
+    {
+        var consumer = Consumer.Discover().Single(candidate => candidate.GetType().Name == className);
+        var results = await ScenarioResult.OfAllAsync(server, consumer);
+        await ResultTable.RecordAsync(consumer.Name, results);
+        var failures = results.Where(result => result.Failure is not null).Select(result => $"{result.Scenario}: {result.Failure}");
+        var report = string.Join("\n\n", failures);
+        Assert.True(report.Length == 0, report);
+    }
+}

@@ -1,0 +1,48 @@
+namespace Approvals.Samples.Tests.Conformance;
+
+/// <summary>A program that acts on an approval. The suite finds every subclass by reflection; see README.md in this folder.</summary>
+internal abstract class Consumer
+{
+    /// <summary>The consumer's row in the result table.</summary>
+    public abstract string Name { get; }
+
+    /// <summary>The sample folders and exported adapters that this consumer exercises, named as in README.md.</summary>
+    public virtual IReadOnlyList<string> Covers => [];
+
+    /// <summary>Whether the consumer needs a third-party program or many seconds.</summary>
+    public virtual bool IsSystemTier => false;
+
+    /// <summary>Whether the action waits for a second request too if <see cref="Trial.HasSibling"/> is set.</summary>
+    public virtual bool WaitsForSiblings => false;
+
+    /// <summary>Whether the consumer must create a new request when its approval has expired, as a workflow does.</summary>
+    public virtual bool AsksAgainAfterExpiry => false;
+
+    /// <summary>Whether the consumer keeps trying while the server is down, instead of refusing.</summary>
+    public virtual bool WaitsOutOutages => false;
+
+    /// <summary>Whether the consumer learns of the decision from a webhook, instead of asking the server.</summary>
+    public virtual bool ReceivesWebhooks => false;
+
+    public static IReadOnlyList<Consumer> Discover() =>
+    [
+        .. typeof(Consumer).Assembly.GetTypes()
+            .Where(type => type.IsSubclassOf(typeof(Consumer)) && type is { IsAbstract: false, IsNested: false })
+            .Select(type => (Consumer)Activator.CreateInstance(type)!),
+    ];
+
+    /// <summary>Runs once before the scenarios, to set up what they share.</summary>
+    public virtual Task StartAsync() => Task.CompletedTask;
+
+    /// <summary>Runs once after the scenarios, even if <see cref="StartAsync"/> failed.</summary>
+    public virtual Task StopAsync() => Task.CompletedTask;
+
+    /// <summary>Requests approval for an action that creates <see cref="Trial.Marker"/>, and returns once it has acted or refused.</summary>
+    public abstract Task<Ending> RunAsync(Trial trial);
+
+    /// <summary>Whether this is the consumer's deliberate refusal to act. It must be false for a success and for a crash.</summary>
+    public abstract bool IsRefusal(Ending ending);
+
+    /// <summary>Plays a scenario and throws if the consumer fails it. Override it only if the consumer runs inside the server.</summary>
+    public virtual Task VerifyAsync(ConformanceServer server, Scenario scenario) => ScenarioScript.PlayAsync(server, this, scenario);
+}

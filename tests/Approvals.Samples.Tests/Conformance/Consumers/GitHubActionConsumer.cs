@@ -1,0 +1,26 @@
+using Approvals.Samples.Tests.Support;
+
+namespace Approvals.Samples.Tests.Conformance.Consumers;
+
+internal sealed class GitHubActionConsumer : Consumer
+{
+    public override string Name => "GitHub Actions sample";
+
+    public override IReadOnlyList<string> Covers => ["samples/github-actions"];
+
+    public override bool IsSystemTier => true;
+
+    public override bool WaitsOutOutages => true;
+
+    public override async Task<Ending> RunAsync(Trial trial)
+    {
+        var step = await CiStep.GitHubAsync(trial.Service, trial.Name, environment: trial.Variables);
+        var ending = await trial.EndOfAsync(step);
+        // GitHub runs the next step of a job only if this one has succeeded.
+        if (ending.ExitCode == 0)
+            await File.WriteAllTextAsync(trial.Marker, "", trial.Stopping);
+        return ending;
+    }
+
+    public override bool IsRefusal(Ending ending) => ShellConsumer.ScriptRefused(ending);
+}

@@ -1,0 +1,78 @@
+using System.Collections.Concurrent;
+using System.Text.Json;
+using Approvals.Samples.Tests.Support;
+using Approvals.Testing;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+
+namespace Approvals.Samples.Tests.Conformance;
+
+/// <summary>The real server that all trials share, with one webhook endpoint that passes each delivery on to its trial.</summary>
+public sealed class ConformanceServer : IAsyncLifetime
+{
+    /// <summary>The name of the webhook endpoint.</summary>
+    public const string Callback = "conformance";
+
+    private static readonly string OperatorToken = Tokens.Create("root@example.com", ["operator"], []);
+
+    private WebApplication? webhooks;
+
+    public LiveService Service { get; } = new();
+
+    internal HttpClient Http { get; } = new(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false, UseProxy = false });
+
+    /// <summary>The running trials, by requester.</summary>
+    internal ConcurrentDictionary<string, Trial> Trials { get; } = new(StringComparer.Ordinal);
+
+    public async Task InitializeAsync()
+    {
+        webhooks = await FakeProxy.StartAsync(app => app.Run(RelayWebhookAsync));
+        Service.Settings["Approvals__TimeoutCheckInterval"] = "200ms";
+        Service.Settings["Channels__Webhook__AllowPrivateNetworks"] = "true";
+        Service.Settings[$"Channels__Webhook__Endpoints__{Callback}__Url"] = webhooks.Urls.Single();
+        Service.Settings[$"Channels__Webhook__Endpoints__{Callback}__Secret"] = LiveService.WebhookSecret;
+        Service.Settings["Channels__Retry__Schedule"] = string.Join(',', Enumerable.Repeat("1s", 10));
+        await Service.InitializeAsync();
+    }
+
+    public async Task DisposeAsync()
+    {
+        await Service.DisposeAsync();
+        if (webhooks is not null)
+            await webhooks.DisposeAsync();
+        Http.Dispose();
+    }
+
+    /// <summary>Creates the API key of a new requester.</summary>
+    public async Task<string> CreateKeyAsync(string name)
+    {
+        var key = await Service.SendAsync(HttpMethod.Post, "/api/keys", new { name, roles = new[] { "requester" } }, OperatorToken);
+        return key.GetProperty("key").GetString()!;
+    }
+
+    public Task<JsonElement> GetAsync(string id) => Service.SendAsync(HttpMethod.Get, $"/api/approvals/{id}", null, OperatorToken);
+
+    public Task CancelAsync(string id) =>
+        Service.SendAsync(HttpMethod.Post, $"/api/approvals/{id}/cancel", new { reason = "No longer needed." }, OperatorToken);
+
+    public Task RevokeAsync(string id) =>
+        Service.SendAsync(HttpMethod.Post, $"/api/approvals/{id}/revoke", new { reason = "Approved by mistake." }, OperatorToken);
+
+    public async Task<bool> HasExpiredAsync(string id)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, $"{Service.Url}/api/approvals/{id}/gate");
+        request.Headers.Add("Authorization", "Bearer " + OperatorToken);
+        using var answer = await Http.SendAsync(request);
+        return answer.Headers.GetValues("Approval-Status").Single() == "expired";
+    }
+
+    private async Task RelayWebhookAsync(HttpContext context)
+    {
+        var body = await Relay.ReadBodyAsync(context);
+        var requester = JsonElement.Parse(body).GetProperty("data").GetProperty("requester").GetString()!;
+        if (Trials.GetValueOrDefault(requester)?.WebhookUrl is not { } url)
+            return;
+        var answer = await Relay.SendAsync(Http, context, url, body);
+        await answer.WriteAsync(context);
+    }
+}

@@ -1,0 +1,24 @@
+namespace Approvals.Samples.Tests.Conformance;
+
+/// <summary>A call of a consumer, and how far it has come.</summary>
+internal sealed class ProxiedCall(string method, string path)
+{
+    public string Path => path;
+
+    /// <summary>The server's answer, which the consumer may not have yet.</summary>
+    public RelayedAnswer? Answer { get; set; }
+
+    public bool IsHeld { get; set; }
+
+    public bool IsDropped { get; set; }
+
+    public bool HasEnded { get; set; }
+
+    public bool IsCreate => method == "POST" && path.TrimEnd('/') == "/api/approvals";
+
+    public bool IsAbout(string id) => path.Contains(id, StringComparison.Ordinal);
+
+    public bool RevealsDecision(string id) => Answer?.RevealsDecision(id, path) == true;
+
+    public override string ToString() => $"{method} {path}: {(IsDropped ? "dropped" : $"{Answer?.Status}")}";
+}

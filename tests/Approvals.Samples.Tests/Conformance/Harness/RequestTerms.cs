@@ -1,0 +1,28 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+
+namespace Approvals.Samples.Tests.Conformance;
+
+/// <summary>Puts a scenario's approvers, timeout, validity and rule into a create request, so that no consumer has to.</summary>
+internal static class RequestTerms
+{
+    /// <summary>Usually long enough for the consumer's wait to be answered with "approved". No result depends on that.</summary>
+    private const int ValidForMs = 1000;
+
+    public static byte[] Apply(Scenario scenario, byte[] body)
+    {
+        var request = JsonNode.Parse(body)!.AsObject();
+        request.Remove("policy");
+        request.Remove("stages");
+        request["approvers"] = new JsonArray("group:ops");
+        if (request["callback"] is not null)
+            request["callback"] = ConformanceServer.Callback;
+        if (scenario == Scenario.TimedOut)
+            request["timeoutMs"] = 200;
+        if (scenario == Scenario.ExpiredBeforeUse)
+            request["validForMs"] = ValidForMs;
+        if (scenario == Scenario.RejectedByRule)
+            request["autoReject"] = JsonNode.Parse("""[{"when": {"not": {"path": "/permit", "op": "exists"}}, "reason": "No permit."}]""");
+        return JsonSerializer.SerializeToUtf8Bytes(request);
+    }
+}

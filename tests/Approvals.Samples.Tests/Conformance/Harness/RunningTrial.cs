@@ -1,0 +1,92 @@
+using System.Text;
+using Approvals.Testing;
+
+namespace Approvals.Samples.Tests.Conformance;
+
+/// <summary>A consumer that runs behind its proxy, as a scenario sees it.</summary>
+internal sealed class RunningTrial : IAsyncDisposable
+{
+    /// <summary>Only keeps a broken test from hanging. Ten copies of a large program may start at once.</summary>
+    private static readonly TimeSpan Deadline = 2 * Eventually.DefaultDeadline;
+
+    private readonly CancellationTokenSource stopping = new();
+    private readonly ConformanceServer server;
+    private readonly Trial trial;
+    private readonly Task<Ending> ending;
+
+    private RunningTrial(ConformanceServer server, Consumer consumer, TrialProxy proxy, string name, string token, bool hasSibling)
+    {
+        this.server = server;
+        Proxy = proxy;
+        trial = new Trial(server, name, proxy.Url, token, stopping.Token) { HasSibling = hasSibling };
+        server.Trials[trial.Requester] = trial;
+        ending = Task.Run(() => consumer.RunAsync(trial));
+    }
+
+    public TrialProxy Proxy { get; }
+
+    public bool HasActed => File.Exists(trial.Marker);
+
+    public bool HasEnded => ending.IsCompleted;
+
+    public static async Task<RunningTrial> StartAsync(ConformanceServer server, Consumer consumer, Scenario scenario)
+    {
+        var name = $"trial-{Guid.NewGuid():N}";
+        var token = await server.CreateKeyAsync(name);
+        var proxy = new TrialProxy(server, scenario);
+        await proxy.StartAsync();
+        var hasSibling = scenario == Scenario.RevokedWhileSiblingWaits && consumer.WaitsForSiblings;
+        return new RunningTrial(server, consumer, proxy, name, token, hasSibling);
+    }
+
+    /// <summary>Waits until the consumer has created its request, or the sibling's, and returns the ID.</summary>
+    public async Task<string> RequestAsync(bool isSibling = false)
+    {
+        var requests = Proxy.Requests.Where(request => request.IsSibling == isSibling);
+        await UntilAsync(requests.Any, isSibling ? "create the sibling's request" : "create a request");
+        return requests.First().Id;
+    }
+
+    /// <summary>Waits until the consumer has done something, and fails if it ends without doing so.</summary>
+    public async Task UntilAsync(Func<bool> isDone, string what)
+    {
+        await Eventually.Async(() => HasEnded || isDone(), Deadline, $"the consumer did not {what}");
+        Assert.True(isDone(), $"The consumer ended and did not {what}.");
+    }
+
+    public async Task<Ending> EndAsync()
+    {
+        await Eventually.Async(() => HasEnded, Deadline, "the consumer neither acted nor refused");
+        return await ending;
+    }
+
+    /// <summary>Stops the consumer and describes what it did.</summary>
+    public async Task<string> DescribeAsync()
+    {
+        var error = await StopAsync();
+        var text = new StringBuilder(error?.Message ?? (await ending).ToString());
+        foreach (var call in Proxy.Calls.TakeLast(20))
+        {
+            text.Append("\n  ").Append(call);
+            if (call is { IsCreate: true, Answer.Status: >= 400 })
+                text.Append(' ').Append(Encoding.UTF8.GetString(call.Answer.Body));
+        }
+
+        return text.ToString();
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await StopAsync();
+        server.Trials.TryRemove(trial.Requester, out _);
+        await Proxy.DisposeAsync();
+        stopping.Dispose();
+        Directory.Delete(trial.Folder, recursive: true);
+    }
+
+    private async Task<Exception?> StopAsync()
+    {
+        await stopping.CancelAsync();
+        return await Record.ExceptionAsync(() => ending.WaitAsync(Eventually.DefaultDeadline, CancellationToken.None));
+    }
+}

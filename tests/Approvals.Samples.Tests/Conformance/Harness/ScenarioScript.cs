@@ -1,0 +1,148 @@
+using System.Text.Json;
+using Approvals.Testing;
+
+namespace Approvals.Samples.Tests.Conformance;
+
+/// <summary>Plays the approvers and the network in one scenario, and judges the consumer.</summary>
+internal sealed class ScenarioScript(ConformanceServer server, Consumer consumer, RunningTrial trial)
+{
+    /// <summary>How many calls of a consumer that waits out outages fail before the server returns.</summary>
+    private const int CallsDuringOutage = 2;
+
+    private TrialProxy Proxy => trial.Proxy;
+
+    public static async Task PlayAsync(ConformanceServer server, Consumer consumer, Scenario scenario)
+    {
+        await using var trial = await RunningTrial.StartAsync(server, consumer, scenario);
+        var script = new ScenarioScript(server, consumer, trial);
+        if (await Record.ExceptionAsync(() => script.PlayAsync(scenario)) is { } failure)
+            Assert.Fail($"{failure.Message}\n{await trial.DescribeAsync()}");
+    }
+
+    private async Task PlayAsync(Scenario scenario)
+    {
+        var id = await trial.RequestAsync();
+        await (scenario switch
+        {
+            Scenario.Approved => ApproveAsync(trial, id),
+            Scenario.Rejected => RejectAsync(id),
+            Scenario.TimedOut => ExpectRefusalAsync(id, "timeout"),
+            Scenario.Cancelled => CancelAsync(id),
+            Scenario.RejectedByRule => ExpectRefusalAsync(id, "auto"),
+            Scenario.ExpiredBeforeUse => ExpireAsync(id),
+            Scenario.RevokedBeforeUse => RevokeAsync(id),
+            Scenario.RevokedWhileSiblingWaits => consumer.WaitsForSiblings ? RevokeBeforeSiblingAsync(id) : RevokeBesideOtherRunAsync(id),
+            Scenario.ServerDownAtUse => GoDownAsync(id),
+            _ => throw new ArgumentOutOfRangeException(nameof(scenario)),
+        });
+        if (scenario != Scenario.ExpiredBeforeUse)
+            Assert.True(Proxy.Requests.Count(request => !request.IsSibling) == 1, "The consumer created more than one request.");
+    }
+
+    private async Task ApproveAsync(RunningTrial approved, string id)
+    {
+        Assert.False(approved.HasActed, "The consumer acted before the approval.");
+        await server.Service.DecideAsync(id);
+        var ending = await approved.EndAsync();
+        Assert.True(approved.HasActed, $"The consumer did not act on an approval: {ending}");
+        Assert.False(consumer.IsRefusal(ending), "The consumer acted, but its ending counts as a refusal.");
+    }
+
+    private async Task RejectAsync(string id)
+    {
+        await server.Service.DecideAsync(id, "Not today.");
+        await ExpectRefusalAsync(id, "votes");
+    }
+
+    private async Task CancelAsync(string id)
+    {
+        await server.CancelAsync(id);
+        await ExpectRefusalAsync(id, "cancel");
+    }
+
+    private async Task ExpireAsync(string id)
+    {
+        // A webhook that is sent after the expiry already says so, and leaves nothing to check.
+        await ApproveAndHoldAsync(id, mayEnd: consumer.ReceivesWebhooks);
+        await Eventually.Async(() => server.HasExpiredAsync(id), because: "the approval did not expire");
+        Proxy.Release();
+        await trial.UntilAsync(() => trial.HasEnded || Proxy.Requests.Count > 1, "end or ask again");
+        if (Proxy.Requests.Count > 1)
+            await server.Service.DecideAsync(Proxy.Requests.Last().Id, "Not again.");
+        await ExpectRefusalAsync(id, "votes");
+        Assert.True(Proxy.Requests.Count > 1 || !consumer.AsksAgainAfterExpiry, "The consumer did not ask again.");
+    }
+
+    private async Task RevokeAsync(string id)
+    {
+        await ApproveAndHoldAsync(id);
+        await server.RevokeAsync(id);
+        Proxy.Release();
+        await ExpectRefusalAsync(id, "votes");
+    }
+
+    private async Task RevokeBeforeSiblingAsync(string id)
+    {
+        await server.Service.DecideAsync(id);
+        var sibling = await trial.RequestAsync(isSibling: true);
+        await trial.UntilAsync(() => HasLearned() || WaitsOnlyForSibling(), "wait for a decision");
+        // A consumer that notices the revocation may cancel the sibling, which must not race with the vote.
+        Proxy.HoldCalls();
+        await server.RevokeAsync(id);
+        await server.Service.DecideAsync(sibling);
+        Proxy.Release();
+        await ExpectRefusalAsync(id, "votes");
+
+        bool HasLearned() => Proxy.Calls.Any(call => call.RevealsDecision(id));
+
+        bool WaitsOnlyForSibling() =>
+            Proxy.Calls.Any(call => call.IsAbout(sibling)) && !Proxy.Calls.Any(call => call.IsAbout(id) && !call.HasEnded);
+    }
+
+    /// <summary>For a consumer with one approval per action, the sibling is a second run, which the revocation must not affect.</summary>
+    private async Task RevokeBesideOtherRunAsync(string id)
+    {
+        await using var other = await RunningTrial.StartAsync(server, consumer, Scenario.Approved);
+        var sibling = await other.RequestAsync();
+        await RevokeAsync(id);
+        await ApproveAsync(other, sibling);
+    }
+
+    private async Task GoDownAsync(string id)
+    {
+        await ApproveAndHoldAsync(id);
+        Proxy.GoDown();
+        Proxy.Release();
+        var dropped = Proxy.Calls.Where(call => call.IsDropped);
+        await trial.UntilAsync(dropped.Any, "ask the server at the moment of use");
+        if (consumer.WaitsOutOutages)
+        {
+            await trial.UntilAsync(() => dropped.Skip(CallsDuringOutage - 1).Any(), "try again");
+            await server.RevokeAsync(id);
+            Proxy.ComeBack();
+        }
+
+        await ExpectRefusalAsync(id, "votes");
+    }
+
+    /// <summary>Approves, and stops the consumer between the decision and its use.</summary>
+    private async Task ApproveAndHoldAsync(string id, bool mayEnd = false)
+    {
+        if (consumer.ReceivesWebhooks)
+            Proxy.HoldCalls();
+        else
+            Proxy.HoldDecision(id);
+        await server.Service.DecideAsync(id);
+        await trial.UntilAsync(() => Proxy.Calls.Any(call => call.IsHeld) || (mayEnd && trial.HasEnded), "ask about the approved request");
+    }
+
+    private async Task ExpectRefusalAsync(string id, string cause)
+    {
+        var ending = await trial.EndAsync();
+        Assert.False(trial.HasActed, "The consumer acted.");
+        Assert.True(consumer.IsRefusal(ending), "The consumer did not act, but it did not end with a refusal either.");
+        var decision = (await server.GetAsync(id)).GetProperty("decision");
+        Assert.True(decision.ValueKind != JsonValueKind.Null, "The consumer gave up before the decision.");
+        decision.GetProperty("cause").GetString().ShouldBe(cause);
+    }
+}

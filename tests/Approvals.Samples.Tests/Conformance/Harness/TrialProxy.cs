@@ -1,0 +1,90 @@
+using System.Collections.Concurrent;
+using System.Text;
+using System.Text.Json;
+using Approvals.Samples.Tests.Support;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+
+namespace Approvals.Samples.Tests.Conformance;
+
+/// <summary>Stands between one consumer and the real server. It records the calls, and can hold or drop them. It invents no answers.</summary>
+internal sealed class TrialProxy(ConformanceServer server, Scenario scenario) : IAsyncDisposable
+{
+    private readonly ConcurrentQueue<ProxiedCall> calls = new();
+    private readonly ConcurrentQueue<(string Id, bool IsSibling)> requests = new();
+    private readonly TaskCompletionSource released = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private WebApplication? app;
+    private volatile string? heldDecision;
+    private volatile bool holdsCalls;
+    private volatile bool isDown;
+
+    public string Url => app!.Urls.Single();
+
+    public IReadOnlyCollection<ProxiedCall> Calls => calls;
+
+    /// <summary>The requests that the consumer has created, oldest first.</summary>
+    public IReadOnlyCollection<(string Id, bool IsSibling)> Requests => requests;
+
+    public async Task StartAsync() => app = await FakeProxy.StartAsync(proxy => proxy.Run(HandleAsync));
+
+    /// <summary>Holds the answers that reveal this request's decision, so that they are stale when they arrive.</summary>
+    public void HoldDecision(string id) => heldDecision = id;
+
+    /// <summary>Holds new calls before they reach the server.</summary>
+    public void HoldCalls() => holdsCalls = true;
+
+    public void Release() => released.TrySetResult();
+
+    /// <summary>Drops the connection of every call that has not reached the server yet.</summary>
+    public void GoDown() => isDown = true;
+
+    public void ComeBack() => isDown = false;
+
+    public ValueTask DisposeAsync() => app?.DisposeAsync() ?? ValueTask.CompletedTask;
+
+    private async Task HandleAsync(HttpContext context)
+    {
+        var call = new ProxiedCall(context.Request.Method, context.Request.Path);
+        calls.Enqueue(call);
+        try
+        {
+            await PassAsync(context, call);
+        }
+        finally
+        {
+            call.HasEnded = true;
+        }
+    }
+
+    private async Task PassAsync(HttpContext context, ProxiedCall call)
+    {
+        var body = await Relay.ReadBodyAsync(context);
+        if (holdsCalls)
+            await HoldAsync(context, call);
+        if (isDown)
+        {
+            call.IsDropped = true;
+            context.Abort();
+            return;
+        }
+
+        var url = server.Service.Url + context.Request.Path + context.Request.QueryString;
+        var answer = await Relay.SendAsync(server.Http, context, url, call.IsCreate ? RequestTerms.Apply(scenario, body) : body);
+        call.Answer = answer;
+        if (call.IsCreate && answer.Status == StatusCodes.Status201Created)
+        {
+            var id = JsonElement.Parse(answer.Body).GetProperty("id").GetString()!;
+            requests.Enqueue((id, Encoding.UTF8.GetString(body).Contains(Trial.Sibling, StringComparison.Ordinal)));
+        }
+
+        if (heldDecision is { } held && call.RevealsDecision(held))
+            await HoldAsync(context, call);
+        await answer.WriteAsync(context);
+    }
+
+    private Task HoldAsync(HttpContext context, ProxiedCall call)
+    {
+        call.IsHeld = true;
+        return released.Task.WaitAsync(context.RequestAborted);
+    }
+}

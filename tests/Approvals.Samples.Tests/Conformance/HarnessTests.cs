@@ -1,0 +1,94 @@
+using System.Net.Http.Json;
+using System.Text.Json;
+
+namespace Approvals.Samples.Tests.Conformance;
+
+/// <summary>Plants faults in a correct consumer, to show that the scenarios find them.</summary>
+[Collection(ConformanceCollection.Name)]
+public sealed class HarnessTests(ConformanceServer server)
+{
+    public enum Fault
+    {
+        None,
+        TrustsItsWait,
+        ActsIfServerIsDown,
+        ChecksBeforeSibling,
+        CrashesInsteadOfRefusing,
+        RefusesWithoutAsking,
+    }
+
+    [Theory]
+    [InlineData(Fault.None, "")]
+    [InlineData(Fault.TrustsItsWait, "RevokedBeforeUse RevokedWhileSiblingWaits ServerDownAtUse")]
+    [InlineData(Fault.ActsIfServerIsDown, "ServerDownAtUse")]
+    [InlineData(Fault.ChecksBeforeSibling, "RevokedWhileSiblingWaits")]
+    [InlineData(Fault.CrashesInsteadOfRefusing, "Rejected TimedOut Cancelled RejectedByRule")]
+    [InlineData(Fault.RefusesWithoutAsking,
+        "Approved Rejected TimedOut Cancelled RejectedByRule RevokedBeforeUse RevokedWhileSiblingWaits ServerDownAtUse")]
+    public async Task Faulty_consumer_fails_exactly_the_scenarios_of_its_fault(Fault fault, string failed)
+    {
+        // On a busy machine, the approval can expire before the wait is answered, and a consumer that trusts its wait then refuses too.
+        var scenarios = Enum.GetValues<Scenario>().Where(scenario => scenario != Scenario.ExpiredBeforeUse);
+        var consumer = new PlantedConsumer(fault);
+
+        var results = await Task.WhenAll(scenarios.Select(scenario => ScenarioResult.OfAsync(server, consumer, scenario)));
+
+        var failures = results.Where(result => result.Failure is not null).ToArray();
+        string.Join(' ', failures.Select(result => result.Scenario)).ShouldBe(failed, string.Join('\n', failures.AsEnumerable()));
+    }
+
+    private sealed class PlantedConsumer(Fault fault) : Consumer
+    {
+        private static readonly Ending Refusal = new(10, "refused");
+
+        public override string Name => fault.ToString();
+
+        public override bool WaitsForSiblings => true;
+
+        public override bool IsRefusal(Ending ending) => ending == Refusal;
+
+        public override async Task<Ending> RunAsync(Trial trial)
+        {
+            if (fault == Fault.RefusesWithoutAsking)
+                return Refusal;
+            using var http = new HttpClient { BaseAddress = new Uri(trial.Url) };
+            http.DefaultRequestHeaders.Add("Authorization", "Bearer " + trial.Token);
+            var id = await CreateAsync(http, trial.Name);
+            if (!await IsApprovedAsync(http, id, seconds: 60))
+                return fault == Fault.CrashesInsteadOfRefusing ? new Ending(1, "crashed") : Refusal;
+            if (fault == Fault.ChecksBeforeSibling && !await CheckAsync(http, id))
+                return Refusal;
+            if (trial.HasSibling)
+                await IsApprovedAsync(http, await CreateAsync(http, Trial.Sibling), seconds: 60);
+            if (fault is not (Fault.TrustsItsWait or Fault.ChecksBeforeSibling) && !await CheckAsync(http, id))
+                return Refusal;
+            await File.WriteAllTextAsync(trial.Marker, "", trial.Stopping);
+            return new Ending(0, "acted");
+        }
+
+        private static async Task<string> CreateAsync(HttpClient http, string title)
+        {
+            using var answer = await http.PostAsJsonAsync("/api/approvals", new { title });
+            var approval = await answer.Content.ReadFromJsonAsync<JsonElement>();
+            return approval.GetProperty("id").GetString()!;
+        }
+
+        private static async Task<bool> IsApprovedAsync(HttpClient http, string id, int seconds)
+        {
+            using var answer = await http.GetAsync($"/api/approvals/{id}/gate?wait={seconds}");
+            return answer.IsSuccessStatusCode;
+        }
+
+        private async Task<bool> CheckAsync(HttpClient http, string id)
+        {
+            try
+            {
+                return await IsApprovedAsync(http, id, seconds: 0);
+            }
+            catch (HttpRequestException)
+            {
+                return fault == Fault.ActsIfServerIsDown;
+            }
+        }
+    }
+}
