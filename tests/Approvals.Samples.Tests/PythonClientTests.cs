@@ -15,7 +15,8 @@ public sealed class PythonClientTests(LiveService service)
         await service.PutClientAllowancePolicyAsync();
         await using var tests = Sample.StartIn(
             Client, service, "python3", ["-m", "unittest", "discover", "--top-level-directory", ".", "--start-directory", "tests"],
-            ("PYTHONPATH", "src"), ("APPROVER_TOKEN", Tokens.Create("ann@example.com", ["approver"], ["ops"])));
+            ("PYTHONPATH", "src"), ("APPROVER_TOKEN", Tokens.Create("ann@example.com", ["approver"], ["ops"])),
+            ("AUDITOR_TOKEN", Tokens.Create("aud@example.com", ["auditor"], [])));
         (await tests.ExitAsync(within: TimeSpan.FromMinutes(5))).ShouldBe(0, tests.Output);
         tests.Output.ShouldMatch(@"Ran \d\d+ tests in [\d.]+s\n\nOK\n", "some were skipped");
     }

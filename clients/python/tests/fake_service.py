@@ -77,6 +77,11 @@ class FakeService:
             target=self._server.serve_forever, args=[0.01]
         ).start()
 
+    @property
+    def keys(self) -> List[str]:
+        """The idempotency key of each POST request."""
+        return [one.key for one in self.requests if one.method == "POST"]
+
     def __enter__(self) -> "FakeService":
         return self
 
@@ -95,6 +100,7 @@ def approval(status: str = "approved", **fields: Any) -> Dict[str, Any]:
         "id": "4711",
         "title": "Deploy",
         "status": status,
+        "effectiveStatus": status,
         "decision": decision,
         **fields,
     }

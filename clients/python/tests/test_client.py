@@ -310,28 +310,26 @@ class Questions(unittest.TestCase):
                 str(rejected.exception), f"Rejected: Deploy: {reason}"
             )
 
-    def test_approval_that_expired_before_it_was_told_is_asked_again(
+    def test_approval_that_expired_during_the_wait_stops_the_call(
         self,
     ) -> None:
         answers = in_turn(
             Reply(201, approval("pending")),
             problem(410, "expired"),
-            problem(409, "expired"),
-            Reply(201, approval()),
+            Reply(200, approval(effectiveStatus="expired")),
         )
         with FakeService(answers) as service:
             gate = Gate(ApprovalsClient(service.url))
-            pauses = without_pauses(self, "_gate")
-            gate.ask("Deploy", idempotency_key="build")
-        # Without a pause a validity of a moment would make it ask for ever.
-        self.assertGreaterEqual(pauses[0], 0.5)
-        self.assertEqual(service.requests[-1].key, "build+")
+            with self.assertRaises(ApprovalsException) as expired:
+                gate.ask("Deploy", idempotency_key="build")
+        self.assertEqual(expired.exception.code, "expired")
+        self.assertEqual(service.keys, ["build"])
 
     def test_second_gate_of_a_process_asks_for_itself(self) -> None:
         with FakeService(in_turn(Reply(201, approval()))) as service:
             for _ in range(2):
                 Gate(ApprovalsClient(service.url)).ask("Deploy", step="one")
-        self.assertEqual(len({one.key for one in service.requests}), 2)
+        self.assertEqual(len(set(service.keys)), 2)
 
     def test_question_survives_an_outage(self) -> None:
         away = problem(503, "unavailable", Retry_After="120")
@@ -342,7 +340,7 @@ class Questions(unittest.TestCase):
             with self.assertLogs("approvals", "WARNING") as logs:
                 gate.ask("Deploy")
         self.assertGreaterEqual(pauses[0], 120)
-        self.assertEqual(len({one.key for one in service.requests}), 1)
+        self.assertEqual(len(set(service.keys)), 1)
         self.assertEqual(len(logs.output), 1)
 
     def test_withdrawn_question_of_the_same_step_is_no_answer(self) -> None:
@@ -354,7 +352,7 @@ class Questions(unittest.TestCase):
         with FakeService(answers) as service:
             gate = Gate(ApprovalsClient(service.url))
             gate.ask("Deploy", idempotency_key="build")
-        self.assertEqual(service.requests[-1].key, "build+")
+        self.assertEqual(service.keys[-1], "build+")
 
     def test_wait_goes_on_where_a_proxy_answers_with_its_page(self) -> None:
         def answer(request: Request) -> Reply:

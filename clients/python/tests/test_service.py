@@ -1,6 +1,7 @@
 """The client against the service that APPROVALS_URL and APPROVALS_TOKEN name.
 
-APPROVER_TOKEN is that of a person in the group ops.
+APPROVER_TOKEN is that of a person in the group ops, and AUDITOR_TOKEN is that
+of an auditor.
 """
 
 import asyncio

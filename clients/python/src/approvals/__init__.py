@@ -18,16 +18,23 @@ from ._contracts import (
     CreateApproval,
     Decision,
     Delegation,
+    EffectiveStatus,
     GrantedAllowance,
     PolicyReference,
+    Preview,
+    Priority,
     Progress,
     Revocation,
     Rule,
     Stage,
+    StageRouting,
+    Status,
+    TimeoutAction,
     Vote,
 )
 from ._errors import ApprovalsException, ErrorCodes
 from ._gate import Gate, gate
+from ._not_approved import NotApproved
 from ._receipt import Receipt, ReceiptException
 from ._rejected import Rejected
 
@@ -45,10 +52,14 @@ __all__ = [
     "CreateApproval",
     "Decision",
     "Delegation",
+    "EffectiveStatus",
     "ErrorCodes",
     "Gate",
     "GrantedAllowance",
+    "NotApproved",
     "PolicyReference",
+    "Preview",
+    "Priority",
     "Progress",
     "Receipt",
     "ReceiptException",
@@ -56,10 +67,13 @@ __all__ = [
     "Revocation",
     "Rule",
     "Stage",
+    "StageRouting",
+    "Status",
+    "TimeoutAction",
     "Vote",
     "gate",
 ]
 
 # A traceback should name what the program can import.
-for _error in (ApprovalsException, ReceiptException, Rejected):
+for _error in (ApprovalsException, NotApproved, ReceiptException, Rejected):
     _error.__module__ = __name__

@@ -10,6 +10,7 @@ from typing import (
     Dict,
     Iterator,
     List,
+    Literal,
     Mapping,
     Optional,
     Sequence,
@@ -25,8 +26,13 @@ from ._contracts import (
     AuditEntry,
     BatchResult,
     CreateApproval,
+    EffectiveStatus,
     GrantedAllowance,
+    Preview,
+    Priority,
+    Status,
 )
+from ._not_approved import StillPending
 
 T = TypeVar("T")
 
@@ -63,6 +69,14 @@ class AsyncApprovalsClient:
             until_collected=until_collected,
         )
 
+    async def preview(
+        self, request: Union[CreateApproval, Mapping[str, Any]]
+    ) -> Preview:
+        return await self.run(self._client.preview, request)
+
+    async def check(self, id: str) -> Approval:
+        return await self.run(self._client.check, id)
+
     async def get(self, id: str) -> Approval:
         return await self.run(self._client.get, id)
 
@@ -74,7 +88,7 @@ class AsyncApprovalsClient:
             return await asyncio.wait_for(decision, timeout)
         except asyncio.TimeoutError:
             # asyncio has a TimeoutError of its own before Python 3.11.
-            raise TimeoutError(f"Request {id} is still pending.") from None
+            raise StillPending(f"Request {id} is still pending.") from None
 
     def changes(
         self, since: Optional[int] = None
@@ -140,7 +154,9 @@ class AsyncApprovalsClient:
     async def revoke(self, id: str, reason: str) -> Approval:
         return await self.run(self._client.revoke, id, reason)
 
-    async def override(self, id: str, outcome: str, reason: str) -> Approval:
+    async def override(
+        self, id: str, outcome: Literal["approved", "rejected"], reason: str
+    ) -> Approval:
         return await self.run(self._client.override, id, outcome, reason)
 
     async def remind(self, id: str) -> None:
@@ -167,11 +183,57 @@ class AsyncApprovalsClient:
     ) -> List[BatchResult]:
         return await self.run(self._client.batch, decisions)
 
-    def pending(self, **query: Any) -> AsyncIterator[Approval]:
-        return _iterate(self._client.pending(**query))
+    def pending(
+        self,
+        *,
+        mine: Optional[bool] = None,
+        q: Optional[str] = None,
+        priority: Optional[Priority] = None,
+        workflow_id: Optional[str] = None,
+        requester: Optional[str] = None,
+        tag: Optional[str] = None,
+        sort: Optional[str] = None,
+    ) -> AsyncIterator[Approval]:
+        items = self._client.pending(
+            mine=mine,
+            q=q,
+            priority=priority,
+            workflow_id=workflow_id,
+            requester=requester,
+            tag=tag,
+            sort=sort,
+        )
+        return _iterate(items)
 
-    def history(self, **query: Any) -> AsyncIterator[Approval]:
-        return _iterate(self._client.history(**query))
+    def history(
+        self,
+        *,
+        status: Optional[Status] = None,
+        effective_status: Optional[EffectiveStatus] = None,
+        since: Optional[str] = None,
+        until: Optional[str] = None,
+        requester: Optional[str] = None,
+        approver: Optional[str] = None,
+        workflow_id: Optional[str] = None,
+        tag: Optional[str] = None,
+        priority: Optional[Priority] = None,
+        q: Optional[str] = None,
+        sort: Optional[str] = None,
+    ) -> AsyncIterator[Approval]:
+        items = self._client.history(
+            status=status,
+            effective_status=effective_status,
+            since=since,
+            until=until,
+            requester=requester,
+            approver=approver,
+            workflow_id=workflow_id,
+            tag=tag,
+            priority=priority,
+            q=q,
+            sort=sort,
+        )
+        return _iterate(items)
 
     async def audit(self, id: str) -> List[AuditEntry]:
         return await self.run(self._client.audit, id)

@@ -10,13 +10,15 @@ import uuid
 from email.message import Message
 from typing import Any, Callable, Dict, NamedTuple, Optional, Union
 
-from ._errors import ApprovalsException
+from ._errors import ApprovalsException, ErrorCodes, UntrustedCertificate
 from ._http import Answer, Connections
 
 Token = Union[str, Callable[[], str]]
 
 # The 64 bytes of a signature by ES256, in base64url.
 _SIGNATURE_LENGTH = 86
+
+_LARGEST_BODY = 256 * 1024
 
 
 class Call(NamedTuple):
@@ -133,10 +135,13 @@ class Exchange:
             if _is_cut(answer):
                 raise ConnectionError("The response body was truncated")
             return answer
-        except ssl.SSLCertVerificationError:
-            # Nothing was sent, and trying again would not help.
-            raise
+        except ssl.SSLCertVerificationError as invalid:
+            raise _untrusted(self.connections.url, invalid) from invalid
         except OSError as lost:
+            # The server closes the connection during the upload of a body
+            # that is too large, so its 413 response can be lost.
+            if call.body is not None and len(call.body) > _LARGEST_BODY:
+                raise _too_large(len(call.body)) from lost
             url = self.connections.url
             raise ApprovalsException(
                 f"No response from {url} ({lost}); the outcome is unknown."
@@ -190,6 +195,27 @@ def read(body: bytes) -> Any:
         raise ApprovalsException(
             f"The server's response could not be parsed: {unreadable}", 200
         ) from unreadable
+
+
+def _untrusted(
+    url: str, invalid: ssl.SSLCertVerificationError
+) -> UntrustedCertificate:
+    failure = UntrustedCertificate(
+        f"The certificate of {url} is not trusted ({invalid.verify_message}). "
+        "To trust a private certificate authority, set SSL_CERT_FILE."
+    )
+    failure.verify_code = invalid.verify_code
+    failure.verify_message = invalid.verify_message
+    return failure
+
+
+def _too_large(size: int) -> ApprovalsException:
+    return ApprovalsException(
+        f"The request body is too large: it has {size} bytes, "
+        f"and the limit is {_LARGEST_BODY // 1024} KiB.",
+        413,
+        {"code": ErrorCodes.TOO_LARGE},
+    )
 
 
 def _is_cut(answer: Answer) -> bool:

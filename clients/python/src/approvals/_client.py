@@ -8,6 +8,7 @@ from typing import (
     Dict,
     Iterator,
     List,
+    Literal,
     Mapping,
     Optional,
     Sequence,
@@ -15,6 +16,7 @@ from typing import (
 )
 
 from ._calls import Call, Exchange, Token, read
+from ._check import check
 from ._contracts import (
     Approval,
     ApprovalChange,
@@ -22,7 +24,11 @@ from ._contracts import (
     AuditEntry,
     BatchResult,
     CreateApproval,
+    EffectiveStatus,
     GrantedAllowance,
+    Preview,
+    Priority,
+    Status,
     camel,
 )
 from ._errors import ApprovalsException, ErrorCodes
@@ -98,6 +104,22 @@ class ApprovalsClient:
                 if late.code != ErrorCodes.EXPIRED or len(key) > _LONGEST_KEY:
                     raise
                 call = call._replace(key=key)
+
+    def preview(
+        self, request: Union[CreateApproval, Mapping[str, Any]]
+    ) -> Preview:
+        """Shows who would be asked. Nothing is stored or sent."""
+        if isinstance(request, CreateApproval):
+            request = request.to_json()
+        call = Call.post("/api/approvals/preview", request)
+        return Preview(read(self._exchange.send(call)))
+
+    def check(self, id: str) -> Approval:
+        """Returns the approval if the server says that it holds now.
+
+        Raises NotApproved otherwise, and if the server cannot be reached.
+        """
+        return check(self._exchange, _path(id))
 
     def get(self, id: str) -> Approval:
         """The approval with its context and its comments."""
@@ -200,7 +222,9 @@ class ApprovalsClient:
         """Revokes an approval: it opens no gate and cannot be redeemed."""
         return self._change(id, "revoke", reason=reason)
 
-    def override(self, id: str, outcome: str, reason: str) -> Approval:
+    def override(
+        self, id: str, outcome: Literal["approved", "rejected"], reason: str
+    ) -> Approval:
         """Decides without votes: `approved` or `rejected`; for operators."""
         return self._change(id, "override", outcome=outcome, reason=reason)
 
@@ -255,7 +279,7 @@ class ApprovalsClient:
         *,
         mine: Optional[bool] = None,
         q: Optional[str] = None,
-        priority: Optional[str] = None,
+        priority: Optional[Priority] = None,
         workflow_id: Optional[str] = None,
         requester: Optional[str] = None,
         tag: Optional[str] = None,
@@ -276,14 +300,15 @@ class ApprovalsClient:
     def history(
         self,
         *,
-        status: Optional[str] = None,
+        status: Optional[Status] = None,
+        effective_status: Optional[EffectiveStatus] = None,
         since: Optional[str] = None,
         until: Optional[str] = None,
         requester: Optional[str] = None,
         approver: Optional[str] = None,
         workflow_id: Optional[str] = None,
         tag: Optional[str] = None,
-        priority: Optional[str] = None,
+        priority: Optional[Priority] = None,
         q: Optional[str] = None,
         sort: Optional[str] = None,
     ) -> Iterator[Approval]:
@@ -294,6 +319,7 @@ class ApprovalsClient:
         return self._pages(
             "history",
             status=status,
+            effective_status=effective_status,
             **{"from": since, "to": until},
             requester=requester,
             approver=approver,

@@ -12,10 +12,12 @@ import functools
 import re
 import typing
 from typing import (
+    TYPE_CHECKING,
     Any,
     Callable,
     Dict,
     List,
+    Literal,
     Mapping,
     Optional,
     Sequence,
@@ -24,16 +26,25 @@ from typing import (
 
 from ._json import plain, refuse
 
+Outcome = Literal["approved", "rejected", "cancelled"]
+Status = Literal["pending", Outcome]
+EffectiveStatus = Literal[Status, "expired", "revoked"]
+Priority = Literal["low", "normal", "high", "critical"]
+TimeoutAction = Literal["approve", "reject", "escalate"]
+
 
 class JsonObject(Dict[str, Any]):
     """A JSON object whose annotated fields are attributes."""
 
-    def __getattr__(self, name: str) -> Any:
-        hint = _hints(type(self)).get(name)
-        if hint is None:
-            kind = type(self).__name__
-            raise AttributeError(f"{kind} has no field {name!r}")
-        return _typed(hint, self.get(camel(name)))
+    # A type checker that sees `__getattr__` accepts every misspelled field.
+    if not TYPE_CHECKING:
+
+        def __getattr__(self, name: str) -> Any:
+            hint = _hints(type(self)).get(name)
+            if hint is None:
+                kind = type(self).__name__
+                raise AttributeError(f"{kind} has no field {name!r}")
+            return _typed(hint, self.get(camel(name)))
 
 
 class PolicyReference(JsonObject):
@@ -69,7 +80,7 @@ class Vote(JsonObject):
 
     by: str
     on_behalf_of: Optional[str]
-    verdict: str
+    verdict: Literal["approve", "reject"]
     reason: Optional[str]
     comment: Optional[str]
     inputs: Optional[Dict[str, Any]]
@@ -101,7 +112,7 @@ class Decision(JsonObject):
     `allowance` or `superseded`.
     """
 
-    outcome: str
+    outcome: Outcome
     cause: str
     by: List[str]
     reason: Optional[str]
@@ -152,8 +163,10 @@ class Approval(JsonObject):
     id: str
     version: int
     revision: int
-    status: str
-    """`pending`, `approved`, `rejected` or `cancelled`."""
+    status: Status
+    """The decision, which never changes. Call `gate.check` before acting."""
+    effective_status: Optional[EffectiveStatus]
+    """What held when the server responded; None before server 0.3.0."""
     title: str
     description: Optional[str]
     context: Optional[Dict[str, Any]]
@@ -179,9 +192,9 @@ class Approval(JsonObject):
     votes: List[Vote]
     delegations: List[Delegation]
     comments: List[Comment]
-    priority: str
+    priority: Priority
     deadline: Optional[datetime.datetime]
-    timeout_action: str
+    timeout_action: TimeoutAction
     escalation_level: int
     decision: Optional[Decision]
     """None while the approval is pending."""
@@ -197,6 +210,26 @@ class Approval(JsonObject):
         if decision.superseded_by:
             return f"replaced by {decision.superseded_by}"
         return decision.reason or decision.cause
+
+
+class StageRouting(JsonObject):
+    """Whether a conditional stage applies to a request, and why."""
+
+    index: int
+    name: Optional[str]
+    applies: bool
+    explanation: str
+
+
+class Preview(JsonObject):
+    """What would happen if a request were created now."""
+
+    status: Status
+    cause: Optional[str]
+    reason: Optional[str]
+    stages: List[Stage]
+    policy: Optional[PolicyReference]
+    routing: Optional[List[StageRouting]]
 
 
 class AuditEntry(JsonObject):
@@ -265,7 +298,7 @@ class CreateApproval:
     allow_self_approval: Optional[bool] = None
     require_comment: Optional[bool] = None
     timeout_ms: Optional[int] = 0
-    timeout_action: Optional[str] = None
+    timeout_action: Optional[TimeoutAction] = None
     escalation: Optional[Sequence[Mapping[str, Any]]] = None
     remind_before_ms: Optional[Sequence[int]] = None
     auto_approve: Optional[Mapping[str, Any]] = None
@@ -276,7 +309,7 @@ class CreateApproval:
     workflow_id: Optional[str] = None
     job_id: Optional[str] = None
     tags: Optional[Mapping[str, str]] = None
-    priority: Optional[str] = None
+    priority: Optional[Priority] = None
     highlights: Optional[Sequence[Mapping[str, Any]]] = None
     link: Optional[str] = None
     notify_users: Optional[Sequence[str]] = None

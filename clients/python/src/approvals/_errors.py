@@ -1,6 +1,10 @@
 """What the service answers instead of an approval."""
 
+import ssl
 from typing import Any, Dict, Mapping, Optional
+
+from ._contracts import Approval
+from ._not_approved import NotApproved
 
 
 class ErrorCodes:
@@ -38,7 +42,7 @@ class ErrorCodes:
     UNAVAILABLE = "unavailable"
 
 
-class ApprovalsException(Exception):
+class ApprovalsException(NotApproved):
     """The service refused a request, or did not answer in any attempt.
 
     `status` is the HTTP status, None when there was no answer. `code` is one
@@ -59,6 +63,8 @@ class ApprovalsException(Exception):
         self.retry_after = retry_after
         answered = f"http-{status}" if status else ErrorCodes.UNAVAILABLE
         self.code = str(self.problem.get("code") or answered)
+        if isinstance(self.problem.get("approval"), dict):
+            self.approval = Approval(self.problem["approval"])
 
     @property
     def outcome_unknown(self) -> bool:
@@ -76,3 +82,14 @@ class ApprovalsException(Exception):
             or self.status in (408, 429)
             or self.code == ErrorCodes.IN_FLIGHT
         )
+
+
+class UntrustedCertificate(ApprovalsException, ssl.SSLCertVerificationError):
+    """The TLS handshake failed, so nothing was sent and no retry can help."""
+
+    @property
+    def outcome_unknown(self) -> bool:
+        return False
+
+    def __str__(self) -> str:
+        return str(self.args[0])

@@ -17,6 +17,7 @@ from typing import (
     Iterator,
     Mapping,
     Optional,
+    Protocol,
     Sequence,
     Set,
     TypeVar,
@@ -26,11 +27,12 @@ from typing import (
 from ._async_client import AsyncApprovalsClient
 from ._calls import Backoff
 from ._client import ApprovalsClient
-from ._contracts import Approval, CreateApproval
+from ._contracts import Approval, CreateApproval, Preview
 from ._errors import ApprovalsException, ErrorCodes
 from ._json import hash_of
 from ._keys import Key, Keys
 from ._rejected import Rejected
+from ._signatures import AskArguments, takes
 
 F = TypeVar("F", bound=Callable[..., Any])
 
@@ -43,6 +45,9 @@ _ENDED = "The program that asked has ended."
 _PATIENCE = 600.0
 _SILENCE = 10.0
 
+# An approved action should survive a restart, but not start much later.
+_CHECK_PATIENCE = 30.0
+
 _LONGEST_TITLE = 200
 
 _log = logging.getLogger("approvals")
@@ -50,6 +55,11 @@ _log = logging.getLogger("approvals")
 # Because a second gate must not go on under the approval of the first, we
 # count equal questions for the whole process.
 _keys = Keys()
+
+
+class _Decorator(Protocol):
+    def __call__(self, function: F, /) -> F:
+        """Returns a function with the same signature."""
 
 
 class Gate:
@@ -74,6 +84,7 @@ class Gate:
                 self._client = ApprovalsClient()
             return self._client
 
+    @takes(AskArguments)
     def ask(
         self,
         title: str,
@@ -88,8 +99,8 @@ class Gate:
     ) -> Approval:
         """Asks, and returns the approval as soon as there is one.
 
-        Raises Rejected, whose text holds the reason, when people say no, when
-        nobody decides in time, or when the request is withdrawn.
+        Raises NotApproved for every reason not to proceed. Its subclass
+        Rejected means that the request was rejected, cancelled or timed out.
 
         In a job of a CI system or a task of Airflow a restart finds its
         question, and a new run asks anew. Elsewhere `step` names the run, such
@@ -109,19 +120,21 @@ class Gate:
         question = self._question(request, step, idempotency_key)
         with question.until_told(), _ending(cancel_on_exit):
             try:
-                while True:
-                    approval = question.ask()
-                    pending = question.pending(approval, is_alone=True)
-                    if pending is not None:
-                        approval = self._wait(pending)
-                    if approval is not None:
-                        return question.told(approval)
+                while (asked := question.ask()) is None:
                     time.sleep(question.pause())
+                if asked.decision is None:
+                    question.announce(asked, is_alone=True)
+                    with _ignoring_expiry():
+                        self.client.wait_for_decision(asked.id)
+                while (approval := question.check(asked.id)) is None:
+                    time.sleep(question.pause())
+                return approval
             except (KeyboardInterrupt, SystemExit):
                 if cancel_on_exit:
                     question.withdraw()
                 raise
 
+    @takes(AskArguments)
     async def ask_async(
         self,
         title: str,
@@ -150,19 +163,40 @@ class Gate:
         run = self._calls.run
         with question.until_told():
             try:
-                while True:
-                    approval = await run(question.ask)
-                    pending = question.pending(approval)
-                    if pending is not None:
-                        approval = await self._wait_async(pending)
-                    if approval is not None:
-                        return question.told(approval)
+                while (asked := await run(question.ask)) is None:
                     await asyncio.sleep(question.pause())
+                id = asked.id
+                if asked.decision is None:
+                    question.announce(asked)
+                    with _ignoring_expiry():
+                        await self._calls.wait_for_decision(id)
+                while (approval := await run(question.check, id)) is None:
+                    await asyncio.sleep(question.pause())
+                return approval
             except asyncio.CancelledError:
                 if cancel_on_exit:
                     await asyncio.shield(run(question.withdraw))
                 raise
 
+    def check(self, id: str) -> Approval:
+        """Returns the approval if the server says that it holds now.
+
+        Call this immediately before an action that does not directly follow
+        `ask`. Raises NotApproved if the approval is pending, rejected,
+        cancelled, expired or revoked, or if the server cannot be reached.
+        """
+        return self.client.check(id)
+
+    async def check_async(self, id: str) -> Approval:
+        """`check` for asyncio."""
+        return await self._calls.check(id)
+
+    @takes(CreateApproval)
+    def preview(self, title: str, **fields: Any) -> Preview:
+        """Shows who would be asked. Nothing is stored or sent."""
+        return self.client.preview(CreateApproval(title, **fields))
+
+    @takes(AskArguments)
     def approved(
         self,
         title: str,
@@ -170,7 +204,7 @@ class Gate:
         approvers: Optional[Sequence[str]] = None,
         policy: Optional[str] = None,
         **fields: Any,
-    ) -> Callable[[F], F]:
+    ) -> _Decorator:
         """Lets a function run only after people have approved this call.
 
         They see its arguments as the context of the request; `title` may name
@@ -215,20 +249,6 @@ class Gate:
         made = Key(key) if key is not None else _keys.take(step, body)
         return _Question(self.client, body, made)
 
-    def _wait(self, id: str) -> Optional[Approval]:
-        try:
-            return self.client.wait_for_decision(id)
-        except ApprovalsException as failure:
-            _raise_unless_expired(failure)
-            return None
-
-    async def _wait_async(self, id: str) -> Optional[Approval]:
-        try:
-            return await self._calls.wait_for_decision(id)
-        except ApprovalsException as failure:
-            _raise_unless_expired(failure)
-            return None
-
 
 class _Outage:
     """Says that the service does not answer: once, and not per question."""
@@ -255,9 +275,7 @@ class _Question:
         self._client, self._body, self._key = client, body, key
         self._name = key.name
         self._is_told = False
-        self._begun = time.monotonic()
-        # Where an approval counts for a moment only, asking again at once
-        # would never end.
+        self._failing_since: Optional[float] = None
         self._backoff = Backoff(1, 10)
         self._retry_after: Optional[float] = None
 
@@ -271,16 +289,9 @@ class _Question:
 
     def ask(self) -> Optional[Approval]:
         """None when the service does not answer now, but may do so later."""
-        self._retry_after = None
         while True:
-            try:
-                approval = self._client.create(self._body, self._name)
-            except ApprovalsException as failure:
-                has_time = time.monotonic() - self._begun < _PATIENCE
-                if not failure.may_pass or not has_time:
-                    raise
-                self._retry_after = failure.retry_after
-                _outage.warn(failure)
+            approval = self._try(self._create, _PATIENCE)
+            if approval is None:
                 return None
             decision = approval.decision
             if decision is None or decision.reason != _ENDED:
@@ -289,35 +300,57 @@ class _Question:
             # was stopped. That is no answer for this one.
             self._name += "+"
 
-    def pending(
-        self, approval: Optional[Approval], is_alone: bool = False
-    ) -> Optional[str]:
-        """The id, if there is something to wait for."""
-        if approval is None or approval.decision is not None:
-            return None
+    def check(self, id: str) -> Optional[Approval]:
+        """Like `Gate.check`, but returns None during an outage."""
+        check = functools.partial(self._client.check, id)
+        try:
+            approval = self._try(check, _CHECK_PATIENCE)
+        except Rejected:
+            self._is_told = True
+            raise
+        self._is_told = approval is not None
+        return approval
+
+    def announce(self, approval: Approval, is_alone: bool = False) -> None:
         text = f"Waiting for {self._client.url}/approvals/{approval.id}"
         _log.info(text)
         # A program that says nothing seems to hang. Where there are logs, it
         # is said there, and thousands of questions are not said one by one.
         if is_alone and not _log.hasHandlers():
             print(text, file=sys.stderr, flush=True)
-        return approval.id
 
     def pause(self) -> float:
         return self._backoff.next(self._retry_after)
 
-    def told(self, approval: Approval) -> Approval:
-        self._is_told = True
-        if approval.status != "approved":
-            raise Rejected(approval)
-        return approval
-
     def withdraw(self) -> None:
         """Finds the question by its key, also when its answer never came."""
         with contextlib.suppress(ApprovalsException):
-            approval = self._client.create(self._body, self._name)
+            approval = self._create()
             if approval.decision is None:
                 self._client.cancel(approval.id, _ENDED)
+
+    def _create(self) -> Approval:
+        return self._client.create(self._body, self._name)
+
+    def _try(
+        self, call: Callable[[], Approval], patience: float
+    ) -> Optional[Approval]:
+        started = time.monotonic()
+        try:
+            approval = call()
+        except ApprovalsException as failure:
+            if self._failing_since is None:
+                self._failing_since = started
+            if failure.code == ErrorCodes.RATE_LIMITED:
+                patience = _PATIENCE
+            has_time = time.monotonic() - self._failing_since < patience
+            if not failure.may_pass or not has_time:
+                raise
+            self._retry_after = failure.retry_after
+            _outage.warn(failure)
+            return None
+        self._failing_since = None
+        return approval
 
 
 class _Arguments:
@@ -367,10 +400,14 @@ def _freeze(approval: Approval, facts: Mapping[str, Any]) -> None:
         )
 
 
-def _raise_unless_expired(failure: ApprovalsException) -> None:
-    """Expired is what was approved, but counted no more when it was told."""
-    if failure.code != ErrorCodes.EXPIRED:
-        raise failure
+@contextlib.contextmanager
+def _ignoring_expiry() -> Iterator[None]:
+    """A wait reports a revocation as expiry. The check distinguishes them."""
+    try:
+        yield
+    except ApprovalsException as failure:
+        if failure.code != ErrorCodes.EXPIRED:
+            raise
 
 
 @contextlib.contextmanager

@@ -6,7 +6,7 @@ import json
 from typing import Any, Dict, List, Mapping, Optional
 
 from . import _es256
-from ._contracts import JsonObject, PolicyReference, Vote
+from ._contracts import JsonObject, Outcome, PolicyReference, Revocation, Vote
 from ._json import hash_of
 
 
@@ -23,10 +23,12 @@ class Receipt(JsonObject):
     workflow_id: Optional[str]
     job_id: Optional[str]
     policy: Optional[PolicyReference]
-    outcome: str
+    outcome: Outcome
     cause: str
     decided_at: datetime.datetime
     valid_until: Optional[datetime.datetime]
+    revoked: Optional[Revocation]
+    """Set if the receipt was signed after a revocation. It has no reason."""
     votes: List[Vote]
     allowance: Optional[Dict[str, Any]]
     """`approvalId` and `by` of the allowance that approved the request."""
@@ -76,6 +78,7 @@ class Receipt(JsonObject):
         now = datetime.datetime.now(datetime.timezone.utc)
         return (
             self.outcome == "approved"
+            and self.revoked is None
             and self.approval_id == id
             and (self.valid_until is None or now < self.valid_until)
             and self.is_about(context)

@@ -1,22 +1,22 @@
 """The refusal of people, in contrast to that of the service."""
 
 from ._contracts import Approval
+from ._not_approved import NotApproved
 
 
-class Rejected(Exception):
+class Rejected(NotApproved):
     """People said no, nobody decided in time, or the request was withdrawn.
 
     The text holds the reason; `approval` is the decided approval.
     """
 
+    approval: Approval
+
     def __init__(self, approval: Approval) -> None:
         super().__init__(approval)
         self.approval = approval
-
-    @property
-    def reason(self) -> str:
+        self.reason = approval.reason or approval.status
         """What people said, or else the cause, such as `timeout`."""
-        return self.approval.reason or self.approval.status
 
     def __str__(self) -> str:
         return f"Rejected: {self.approval.title}: {self.reason}"

@@ -15,6 +15,7 @@ from typing import Any, Dict, Iterable, Iterator, List, Optional, Union
 from ._calls import Backoff, Call, Exchange, read
 from ._contracts import Approval, ApprovalChange
 from ._errors import ApprovalsException
+from ._not_approved import StillPending
 
 # The service holds a request for a decision for at most 60 seconds, and one
 # for changes for 25. Many proxies end both after 60.
@@ -264,4 +265,4 @@ class Waits:
 
 
 def _too_late(id: str) -> TimeoutError:
-    return TimeoutError(f"Request {id} is still pending.")
+    return StillPending(f"Request {id} is still pending.")

@@ -33,7 +33,7 @@ from typing import (
 
 from ._client import ApprovalsClient
 from ._contracts import Approval, CreateApproval
-from ._errors import ApprovalsException
+from ._errors import ApprovalsException, ErrorCodes
 from ._json import canonical, plain, refuse
 from ._rejected import Rejected
 
@@ -95,8 +95,9 @@ class ApprovalOperator(BaseOperator):
 
     An approval counts for one try of the task: "Clear" asks anew, and so does
     a retry after the function has failed. A try that ended while people decide
-    is followed by one that waits for the same decision. A rejection ends the
-    task without a retry.
+    is followed by one that waits for the same decision. A rejection or a
+    revocation ends the task without a retry. An approval that expires before
+    the function starts is requested again.
 
     The request expires after `execution_timeout`. It is withdrawn if the task
     is cleared or its state is set manually while it waits.
@@ -129,9 +130,16 @@ class ApprovalOperator(BaseOperator):
         """Goes on where the trigger has ended."""
         if "error" in event:
             raise AirflowException(event["error"])
+        client = _client(self.conn_id)
         try:
-            approval = _client(self.conn_id).collect(event["id"])
+            _collect(client, event["id"])
+            approval = client.check(event["id"])
+        except Rejected as rejection:
+            # Ends the task without another try, which would ask again.
+            raise AirflowFailException(str(rejection)) from rejection
         except ApprovalsException as failure:
+            if failure.code == ErrorCodes.REVOKED:
+                raise AirflowFailException(str(failure)) from failure
             if failure.status not in (409, 410):
                 raise
             # An earlier try has this decision, or the approval has expired.
@@ -139,9 +147,6 @@ class ApprovalOperator(BaseOperator):
             # was told. Even if the next question is decided at once it goes
             # through the triggerer, so that this cannot turn in a circle.
             self._defer(self._ask(context))
-        if approval.status != "approved":
-            # Ends the task without another try, which would ask again.
-            raise AirflowFailException(str(Rejected(approval)))
         if self.python_callable is None:
             return dict(approval)
         return self.python_callable(approval)
@@ -240,6 +245,16 @@ class ApprovalTrigger(BaseTrigger):
             # 409 means that the request is already decided.
             if failure.status != 409:
                 raise
+
+
+def _collect(client: ApprovalsClient, id: str) -> None:
+    """Reserves the decision for this try."""
+    try:
+        client.collect(id)
+    except ApprovalsException as failure:
+        # The check that follows distinguishes expiry from revocation.
+        if failure.code != ErrorCodes.EXPIRED:
+            raise
 
 
 def _state(ti: Any) -> Any:
