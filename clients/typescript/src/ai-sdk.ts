@@ -1,6 +1,5 @@
 import type { ModelMessage, ToolApprovalResponse } from "ai";
-import { reasonOf } from "./errors.js";
-import { aboutCall, decide, type RunOptions as Questions, together } from "./run-options.js";
+import { aboutCall, confirm, decide, type RunOptions as Questions, together } from "./run-options.js";
 import { type RunStore, Stops } from "./run-store.js";
 
 export type { ToolCall } from "./run-options.js";
@@ -63,14 +62,17 @@ export async function runApproved<R extends Result>(
       stop = await stops.keep({ messages: [...messages, ...(result.responseMessages ?? result.response?.messages ?? [])], open });
     }
     const { id, state } = stop;
-    const responses = await together(state.open, options.signal, async ({ approvalId, toolCall }, signal): Promise<ToolApprovalResponse> => {
+    const decided = await together(state.open, options.signal, ({ approvalId, toolCall }, signal) => {
       const call = { name: toolCall.toolName, arguments: toolCall.input };
-      const approval = await decide(["ai-sdk", id, approvalId], aboutCall(call, questions), { ...questions, signal });
+      return decide(["ai-sdk", id, approvalId], aboutCall(call, questions), { ...questions, signal });
+    });
+    const decisions = await stops.spend(stop, () => confirm(decided, questions));
+    const responses = state.open.map(({ approvalId, toolCall }, index): ToolApprovalResponse => {
+      const { approved, reason } = decisions[index]!;
       // The SDK sends a response to the provider only if it is marked as provider-executed.
       const target = toolCall.providerExecuted ? { providerExecuted: true } : {};
-      return { type: "tool-approval-response", approvalId, approved: approval.status === "approved", reason: reasonOf(approval), ...target };
+      return { type: "tool-approval-response", approvalId, approved, reason, ...target };
     });
-    await stops.spend(stop);
     messages = responses.length > 0 ? [...state.messages, { role: "tool", content: responses }] : state.messages;
     // Because a provider runs its own tools within the call of the model, we keep no messages that approve one.
     progress = state.open.some(({ toolCall }) => toolCall.providerExecuted) ? {} : { onStepStart: keepResults };

@@ -1,6 +1,8 @@
 import { canonical, contextHash } from "./canonical-json.js";
+import { check } from "./check.js";
 import type {
   AllowanceGrant, Approval, ApprovalChange, ApprovalStatus, AuditEntry, BatchDecision, BatchResult, CreateApproval, GrantedAllowance, HistoryQuery, PendingQuery, Principal,
+  Preview, Statistics,
 } from "./contracts.js";
 import { changesPauseMs, changesSince, DecisionWaits } from "./decision-waits.js";
 import { ApprovalsError } from "./errors.js";
@@ -45,6 +47,20 @@ export class ApprovalsClient {
         if (!(failure instanceof ApprovalsError) || failure.code !== "expired" || key.length >= longestKey) throw failure;
       }
     }
+  }
+
+  /** Shows who would be asked for a request. Nothing is stored or sent. */
+  preview(request: CreateApproval): Promise<Preview> {
+    return this.exchange.repeat({ method: "POST", path: "/api/approvals/preview", body: canonical(request) });
+  }
+
+  /**
+   * Returns the approval if the server says that it holds now.
+   *
+   * @throws NotApproved otherwise, and if the server cannot be reached.
+   */
+  async check(id: string, signal?: AbortSignal): Promise<Approval> {
+    return check(this.exchange, pathOf(id), signal);
   }
 
   get(id: string): Promise<Approval> {
@@ -159,6 +175,11 @@ export class ApprovalsClient {
     return this.pages("history", { ...query });
   }
 
+  /** Requires the auditor role. */
+  statistics(period: Pick<HistoryQuery, "from" | "to"> = {}): Promise<Statistics> {
+    return this.exchange.repeat({ path: `/api/approvals/statistics?${parametersOf(period)}` });
+  }
+
   /** What happens to the approvals that the caller may read, without an end. The first change is about no approval: who reads one after it misses nothing. */
   async *changes({ since, signal }: { since?: number; signal?: AbortSignal } = {}): AsyncGenerator<ApprovalChange, void> {
     const backoff = new Backoff();
@@ -185,7 +206,7 @@ export class ApprovalsClient {
   }
 
   private async *pages(list: string, query: Record<string, string | boolean | undefined>): AsyncGenerator<Approval, void> {
-    const parameters = new URLSearchParams(Object.entries(query).flatMap(([name, value]) => (value === undefined ? [] : [[name, `${value}`]])));
+    const parameters = parametersOf(query);
     for (let cursor: string | null = ""; cursor !== null; ) {
       const page: { items: Approval[]; nextCursor: string | null } = await this.exchange.repeat({ path: `/api/approvals/${list}?${parameters}` });
       yield* page.items;
@@ -193,6 +214,10 @@ export class ApprovalsClient {
       if (cursor !== null) parameters.set("cursor", cursor);
     }
   }
+}
+
+function parametersOf(query: Record<string, string | boolean | undefined>): URLSearchParams {
+  return new URLSearchParams(Object.entries(query).flatMap(([name, value]) => (value === undefined ? [] : [[name, `${value}`]])));
 }
 
 function checked(key: string): string {

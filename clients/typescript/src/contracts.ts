@@ -6,6 +6,9 @@ export type Json = string | number | bigint | boolean | null | readonly Json[] |
 
 export type ApprovalStatus = "pending" | "approved" | "rejected" | "cancelled";
 
+/** What holds now. An action may run only while this is `approved`. */
+export type EffectiveStatus = ApprovalStatus | "expired" | "revoked";
+
 export type Priority = "low" | "normal" | "high" | "critical";
 
 export type TimeoutAction = "approve" | "reject" | "escalate";
@@ -122,7 +125,10 @@ export interface Approval {
   version: number;
   /** The version at which the open stage opened. */
   revision: number;
+  /** The decision, which never changes. Call `gate.check` before acting. */
   status: ApprovalStatus;
+  /** What held when the server responded. Servers before 0.3.0 omit it. */
+  effectiveStatus?: EffectiveStatus;
   title: string;
   description: string | null;
   context: Record<string, unknown> | null;
@@ -151,8 +157,44 @@ export interface Approval {
   link: string | null;
   createdAt: string;
   updatedAt: string;
-  /** Further fields of the service, and of later versions. */
-  [field: string]: unknown;
+  concurrency: string | null;
+  highlights: Highlight[];
+  /** Omitted if there are no conditional stages, and in lists. */
+  routing?: StageRouting[];
+  requireMinRejections: number;
+  allowSelfApproval: boolean;
+  requireComment: boolean;
+  delegations: { from: Principal; to: Principal; reason: string | null; at: string }[];
+  inputs: InputDefinition[];
+  timeoutMs: number | null;
+  timeoutAction: TimeoutAction;
+  escalation: { afterMs: number; to: Principal[] }[];
+  escalationLevel: number;
+  validForMs: number | null;
+  /** The audiences for which the approval was exchanged for a token. */
+  redeemed: string[];
+  /** In lists only: the context is null because it is large. */
+  contextOmitted?: boolean;
+  /** In lists only: the texts of votes and delegations are null because they are large. */
+  remarksOmitted?: boolean;
+}
+
+/** Whether a conditional stage applies to a request, and why. */
+export interface StageRouting {
+  index: number;
+  name: string | null;
+  applies: boolean;
+  explanation: string;
+}
+
+/** What would happen if a request were created now. */
+export interface Preview {
+  status: ApprovalStatus;
+  cause: Decision["cause"] | null;
+  reason: string | null;
+  stages: Stage[];
+  policy: Approval["policy"];
+  routing?: StageRouting[];
 }
 
 /** What a policy lets people allow when they approve, and after the decision what they allowed for later requests like this one. */
@@ -253,6 +295,8 @@ export interface PendingQuery {
 
 export interface HistoryQuery {
   status?: ApprovalStatus | undefined;
+  /** Requires server 0.3.0 or later. */
+  effectiveStatus?: EffectiveStatus | undefined;
   /** RFC 3339, inclusive. */
   from?: string | undefined;
   /** RFC 3339, exclusive. */
@@ -263,4 +307,25 @@ export interface HistoryQuery {
   tag?: string | undefined;
   priority?: Priority | undefined;
   q?: string | undefined;
+}
+
+export interface Durations {
+  average: number;
+  p50: number;
+  p95: number;
+}
+
+/** Figures about the requests that were created in a period. */
+export interface Statistics {
+  total: number;
+  /** The number of revoked approvals. Servers before 0.3.0 omit it. */
+  revoked?: number;
+  byOutcome: Record<string, number>;
+  byCause: Record<string, number>;
+  timeToDecisionMs: Durations;
+  timeoutRate: number;
+  escalationRate: number;
+  activeApprovers: number;
+  perWorkflow: Record<string, unknown>[];
+  perApprover: Record<string, unknown>[];
 }

@@ -1,7 +1,21 @@
 import type { Approval, Problem } from "./contracts.js";
 
+/**
+ * The action must not run. The request was rejected, cancelled or timed out, the approval has expired or was revoked, or the server refused
+ * the call or could not be reached.
+ */
+export class NotApproved extends Error {
+  override name = "NotApproved";
+
+  /** The request, if the server returned it. */
+  readonly approval: Approval | null = null;
+
+  /** The explanation to show to a person. */
+  readonly reason: string = this.message;
+}
+
 /** The service refused a call, or did not answer in any attempt. */
-export class ApprovalsError extends Error {
+export class ApprovalsError extends NotApproved {
   override name = "ApprovalsError";
 
   /** The HTTP status; null when there was no answer. */
@@ -16,10 +30,13 @@ export class ApprovalsError extends Error {
   /** How long the service asks to wait; null when it does not ask. */
   readonly retryAfterMs: number | null;
 
+  override readonly approval: Approval | null;
+
   constructor(message: string, status: number | null = null, problem: Problem | null = null, retryAfterMs: number | null = null, cause?: unknown) {
     super(message, cause === undefined ? undefined : { cause });
     this.status = status;
     this.problem = problem;
+    this.approval = (problem?.["approval"] as Approval | undefined) ?? null;
     this.retryAfterMs = retryAfterMs;
     this.code = problem?.code ?? (status === null ? "unavailable" : `http-${status}`);
   }
@@ -35,15 +52,22 @@ export class ApprovalsError extends Error {
   }
 }
 
+/** The client cannot connect because of its configuration. Nothing was sent, and no retry can help. */
+export class ConnectionSetupError extends ApprovalsError {
+  override get outcomeUnknown(): boolean {
+    return false;
+  }
+}
+
 /** People did not approve: they rejected, nobody decided in time, or the request was cancelled. */
-export class Rejected extends Error {
+export class Rejected extends NotApproved {
   override name = "Rejected";
 
   /** The decided request. */
-  readonly approval: Approval;
+  override readonly approval: Approval;
 
   /** What people said, or else the cause, such as `timeout`. */
-  readonly reason: string;
+  override readonly reason: string;
 
   constructor(approval: Approval) {
     const reason = reasonOf(approval);

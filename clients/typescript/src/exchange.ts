@@ -1,3 +1,4 @@
+import { certificateError, ignoredProxyError, tooLargeError } from "./connection-errors.js";
 import type { Problem } from "./contracts.js";
 import { ApprovalsError } from "./errors.js";
 import { environment } from "./step.js";
@@ -45,6 +46,7 @@ export class Exchange {
   readonly url: string;
   private readonly options: ApprovalsClientOptions;
   private readonly slots = new Slots(connections);
+  private hasConnected = false;
 
   constructor(options: ApprovalsClientOptions) {
     this.options = options;
@@ -98,12 +100,18 @@ export class Exchange {
     try {
       return await within(call.limitMs ?? usualLimitMs, call.signal, async (signal) => {
         const answer = await this.fetch(call, token, signal);
+        this.hasConnected = true;
         const text = await answer.text();
         if (isCut(answer, text)) throw new Error("the response body was truncated");
         return [answer, text];
       });
     } catch (failure) {
       call.signal?.throwIfAborted();
+      const permanent = certificateError(this.url, failure) ?? tooLargeError(call.body);
+      if (permanent) throw permanent;
+      // After one response, the direct route is known to work, so a failure is an outage.
+      const ignoredProxy = this.hasConnected ? undefined : ignoredProxyError(this.url, failure);
+      if (ignoredProxy) throw ignoredProxy;
       throw new ApprovalsError(`No response from ${this.url} (${causeOf(failure)}); the outcome is unknown.`, null, null, null, failure);
     }
   }

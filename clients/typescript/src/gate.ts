@@ -1,11 +1,10 @@
 import { canonical, contextHash, isRecord, plain } from "./canonical-json.js";
 import { ApprovalsClient } from "./client.js";
-import type { Approval, CreateApproval } from "./contracts.js";
+import type { Approval, CreateApproval, Preview } from "./contracts.js";
 import { ApprovalsError, Rejected } from "./errors.js";
 import { type ApprovalsClientOptions, newKey } from "./exchange.js";
 import { withdrawnAtExit } from "./exit.js";
 import { Counts, keyOf, stepOfEnvironment } from "./step.js";
-import { Backoff, pause } from "./timing.js";
 
 /** The fields of a request, and how to ask. */
 export interface AskOptions extends Omit<CreateApproval, "title"> {
@@ -56,7 +55,7 @@ export class Gate {
   /**
    * Asks, waits for as long as it takes, and returns the approval.
    *
-   * @throws Rejected when people did not approve; its text has the reason. ApprovalsError when the service refuses the request, or does not answer it.
+   * @throws NotApproved for every reason not to proceed. Its subclass `Rejected` means that the request was rejected, cancelled or timed out.
    */
   async ask(title: string, options: AskOptions = {}): Promise<Approval> {
     const { step = stepOfEnvironment(), idempotencyKey, signal, cancelOnExit = false, onAsked = this.print, ...fields } = options;
@@ -66,13 +65,25 @@ export class Gate {
     const count = question === undefined ? 0 : counts.take(question);
     try {
       const asking = { request, key: idempotencyKey ?? (question === undefined ? newKey() : keyOf(step, request, count)), signal, onAsked };
-      const decided = await (cancelOnExit ? this.decideOrWithdraw(asking) : this.decide(asking));
-      if (decided.status === "approved") return decided;
-      throw new Rejected(decided);
+      return await (cancelOnExit ? this.decideOrWithdraw(asking) : this.decide(asking));
     } catch (failure) {
       if (question !== undefined && !(failure instanceof Rejected)) counts.giveBack(question, count);
       throw failure;
     }
+  }
+
+  /**
+   * Returns the approval if the server says that it holds now. Call this immediately before an action that does not directly follow `ask`.
+   *
+   * @throws NotApproved if the approval is pending, rejected, cancelled, expired or revoked, or if the server cannot be reached.
+   */
+  check(id: string, signal?: AbortSignal): Promise<Approval> {
+    return this.client.check(id, signal);
+  }
+
+  /** Shows who would be asked. Nothing is stored or sent. */
+  preview(title: string, fields: Omit<CreateApproval, "title"> = {}): Promise<Preview> {
+    return this.client.preview({ ...fields, title });
   }
 
   /**
@@ -99,7 +110,6 @@ export class Gate {
 
   private async decide(asking: Asking): Promise<Approval> {
     const { request, signal, onAsked } = asking;
-    const backoff = new Backoff();
     while (true) {
       const asked = await this.client.create(request, asking.key, signal);
       if (asked.decision?.reason === ended) {
@@ -107,16 +117,11 @@ export class Gate {
         asking.key += "+";
         continue;
       }
-      if (asked.status !== "pending") return asked;
-      onAsked(asked);
-      try {
-        return await this.client.waitForDecision(asked.id, signal);
-      } catch (failure) {
-        // It was approved, and expired before this program was told. The next create finds that, and asks anew.
-        if (!(failure instanceof ApprovalsError) || failure.code !== "expired") throw failure;
-        // Where an approval counts for a moment only, this would never end.
-        await pause(backoff.next(), signal);
+      if (asked.status === "pending") {
+        onAsked(asked);
+        await this.client.waitForDecision(asked.id, signal).catch(ignoreExpiry);
       }
+      return this.check(asked.id, signal);
     }
   }
 
@@ -141,6 +146,11 @@ export class Gate {
 
 /** Asks the service at `APPROVALS_URL` with the key in `APPROVALS_TOKEN`. */
 export const gate = new Gate();
+
+/** A wait reports a revocation as expiry. The check that follows distinguishes them. */
+function ignoreExpiry(failure: unknown): void {
+  if (!(failure instanceof ApprovalsError) || failure.code !== "expired") throw failure;
+}
 
 /** A title is one line of at most 200 characters. Whatever is cut off is in the context. */
 function filled(title: string, values: Record<string, unknown>): string {

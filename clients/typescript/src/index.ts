@@ -1,6 +1,6 @@
 export { ApprovalsClient } from "./client.js";
 export type * from "./contracts.js";
-export { ApprovalsError, Rejected } from "./errors.js";
+export { ApprovalsError, NotApproved, Rejected } from "./errors.js";
 export type { ApprovalsClientOptions } from "./exchange.js";
 export { type AskOptions, Gate, gate } from "./gate.js";
 export { type KeySet, Receipt, ReceiptError } from "./receipt.js";

@@ -1,22 +1,17 @@
 import { Command, INTERRUPT, type Interrupt } from "@langchain/langgraph";
 import { isRecord } from "./canonical-json.js";
-import type { Approval, CreateApproval } from "./contracts.js";
-import { reasonOf } from "./errors.js";
+import type { CreateApproval } from "./contracts.js";
+import { checkEarlierApprovals, recordApprovals } from "./langgraph-approvals.js";
 import { checkBeforeRun, checkInterruptedRun } from "./langgraph-breakpoints.js";
-import { aboutCall, decide, type RunOptions, together } from "./run-options.js";
+import { aboutCall, confirm, decide, type Decision, type RunOptions, together } from "./run-options.js";
 
-export type { RunOptions, ToolCall } from "./run-options.js";
+export type { Decision, RunOptions, ToolCall } from "./run-options.js";
 
-/** What `interrupt` returns in the node. */
-export interface Decision {
-  approved: boolean;
-  status: Exclude<Approval["status"], "pending">;
-  /** What people said, or else the cause, such as `timeout`. */
-  reason: string;
-  /** The values that the question asked for. */
-  inputs: Record<string, unknown> | null;
-  /** The id of the approval. */
-  id: string;
+/** The decisions on the requests of one interrupt. */
+interface Answer {
+  /** A node's own question, or the one or several tool calls of LangChain's middleware. */
+  form: "question" | "call" | "calls";
+  decisions: Decision[];
 }
 
 /** A compiled graph with a checkpointer. */
@@ -35,6 +30,7 @@ interface Graph {
  *
  * @param input For a new run. A thread that was interrupted goes on from there instead.
  * @param config Has `configurable.thread_id`.
+ * @throws NotApproved if an approval that the graph has already received has expired or was revoked, and the run still depends on it.
  * @throws TypeError if the graph uses `interruptBefore` or `interruptAfter`.
  */
 export async function runApproved<G extends Graph>(
@@ -43,11 +39,12 @@ export async function runApproved<G extends Graph>(
   const stop = new AbortController();
   const asking = { ...options, signal: options.signal ? AbortSignal.any([options.signal, stop.signal]) : stop.signal };
   const waiting = new Map<string, Promise<unknown>>();
-  const decided = new Map<string, unknown>();
+  const decided = new Map<string, Answer>();
   try {
     await checkBeforeRun(graph, config);
     // Because `next` is empty while a node waits at its second interrupt, we look at the tasks.
     const { tasks } = await graph.getState(config);
+    if (tasks.length > 0) await checkEarlierApprovals(graph, config, asking);
     let state = await graph.invoke(tasks.length > 0 ? null : input, config);
     while (true) {
       const open = isRecord(state) && (state[INTERRUPT] as Interrupt[] | undefined);
@@ -58,9 +55,10 @@ export async function runApproved<G extends Graph>(
         if (!waiting.has(id!)) waiting.set(id!, answer([config.configurable.thread_id, id!], value, asking).then((decision) => decided.set(id!, decision)));
       }
       await Promise.race(waiting.values());
-      const resume = Object.fromEntries(decided);
+      const answers = [...decided];
       for (const id of decided.keys()) waiting.delete(id);
       decided.clear();
+      const resume = await resumeValues(graph, config, answers, asking);
       state = await graph.invoke(new Command({ resume }), config);
     }
   } finally {
@@ -68,15 +66,39 @@ export async function runApproved<G extends Graph>(
   }
 }
 
-/** The value with which an interrupt goes on. */
-async function answer(name: string[], value: unknown, options: RunOptions): Promise<unknown> {
-  if (isRecord(value) && value["type"] === "tool_approval") return aboutTool(name, value as unknown as ActionRequest, options);
-  if (isRecord(value) && Array.isArray(value["actionRequests"])) {
-    const calls = value["actionRequests"] as ActionRequest[];
-    return { decisions: await together(calls, options.signal, (call, signal, index) => aboutTool([...name, `${index}`], call, { ...options, signal })) };
+/** Checks every approval that the resumed nodes depend on, and returns the value of each interrupt by its ID. */
+async function resumeValues(graph: Graph, config: object, answers: [string, Answer][], options: RunOptions): Promise<object> {
+  await checkEarlierApprovals(graph, config, options);
+  const confirmed = await together(answers, options.signal, async ([interruptId, { form, decisions }], signal) => {
+    return { interruptId, form, decisions: await confirm(decisions, { ...options, signal }) };
+  });
+  for (const { interruptId, form, decisions } of confirmed) {
+    const ids = decisions.filter(({ approved }) => approved).map(({ id }) => id);
+    await recordApprovals(graph, config, interruptId, ids, form !== "question");
   }
-  const approval = await decide(["langgraph", ...name], typeof value === "string" ? { title: value } : questionIn(value), options);
-  return { approved: approval.status === "approved", status: approval.status, reason: reasonOf(approval), inputs: approval.decision?.inputs ?? null, id: approval.id };
+  return Object.fromEntries(confirmed.map((answer) => [answer.interruptId, valueOf(answer)]));
+}
+
+function valueOf({ form, decisions }: Answer): unknown {
+  if (form === "question") return decisions[0];
+  const responses = decisions.map(({ approved, reason }) => {
+    return approved ? { type: "approve" } : { type: "reject", message: `Rejected: ${reason}` };
+  });
+  return form === "call" ? responses[0] : { decisions: responses };
+}
+
+async function answer(name: string[], value: unknown, options: RunOptions): Promise<Answer> {
+  if (isRecord(value) && value["type"] === "tool_approval") {
+    return { form: "call", decisions: [await aboutTool(name, value as unknown as ActionRequest, options)] };
+  }
+  if (isRecord(value) && Array.isArray(value["actionRequests"])) {
+    const decisions = await together(value["actionRequests"] as ActionRequest[], options.signal, (call, signal, index) => {
+      return aboutTool([...name, `${index}`], call, { ...options, signal });
+    });
+    return { form: "calls", decisions };
+  }
+  const request = typeof value === "string" ? { title: value } : questionIn(value);
+  return { form: "question", decisions: [await decide(["langgraph", ...name], request, options)] };
 }
 
 function questionIn(value: unknown): CreateApproval {
@@ -91,8 +113,7 @@ interface ActionRequest {
   description?: string;
 }
 
-async function aboutTool(name: string[], { name: tool, args, description }: ActionRequest, options: RunOptions): Promise<unknown> {
+function aboutTool(name: string[], { name: tool, args, description }: ActionRequest, options: RunOptions): Promise<Decision> {
   const request = aboutCall({ name: tool, arguments: args }, options);
-  const approval = await decide(["langgraph", ...name], { ...(description && { description }), ...request }, options);
-  return approval.status === "approved" ? { type: "approve" } : { type: "reject", message: `Rejected: ${reasonOf(approval)}` };
+  return decide(["langgraph", ...name], { ...(description && { description }), ...request }, options);
 }

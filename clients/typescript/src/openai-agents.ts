@@ -1,6 +1,5 @@
 import { type Agent, type AgentInputItem, type CallModelInputFilter, run, type RunResult, RunState } from "@openai/agents";
-import { reasonOf } from "./errors.js";
-import { aboutCall, decide, type RunOptions as Questions, together } from "./run-options.js";
+import { aboutCall, confirm, decide, type RunOptions as Questions, together } from "./run-options.js";
 import { type RunStore, Stops } from "./run-store.js";
 
 export type { ToolCall } from "./run-options.js";
@@ -44,13 +43,17 @@ export async function runApproved<TAgent extends Agent<any, any>, TContext = und
   while (result.interruptions.length > 0) {
     stop ??= await stops.keep(result.state.toString());
     const { id } = stop;
-    await together(result.interruptions, options.signal, async (item, signal, index) => {
+    const { interruptions } = result;
+    const decided = await together(interruptions, options.signal, (item, signal, index) => {
       const call = { name: item.name ?? item.rawItem.type, arguments: argumentsOf(item.arguments) ?? item.rawItem };
-      const approval = await decide(["openai-agents", id, `${index}`], aboutCall(call, questions), { ...questions, signal });
-      if (approval.status === "approved") result.state.approve(item);
-      else result.state.reject(item, { message: `Rejected: ${reasonOf(approval)}` });
+      return decide(["openai-agents", id, `${index}`], aboutCall(call, questions), { ...questions, signal });
     });
-    await stops.spend(stop);
+    const decisions = await stops.spend(stop, () => confirm(decided, questions));
+    for (const [index, item] of interruptions.entries()) {
+      const { approved, reason } = decisions[index]!;
+      if (approved) result.state.approve(item);
+      else result.state.reject(item, { message: `Rejected: ${reason}` });
+    }
     stop = undefined;
     result = await resume(result.state);
   }

@@ -18,6 +18,8 @@ interface ReceiptContent {
   cause: string;
   decidedAt: string;
   validUntil: string | null;
+  /** Present only if the receipt was signed after a revocation. */
+  revoked?: { by: Principal; at: string };
   requester: Principal | null;
   initiator: Principal | null;
   workflowId: string | null;
@@ -69,16 +71,16 @@ export class Receipt {
 
   /**
    * Whether this request was approved, for exactly this context. A worker checks this before it carries out what was asked for. False also after the approval
-   * has expired.
+   * has expired, and if the receipt records a revocation.
    *
    * @param policy Demanded by a worker that does not trust the requester: people approved by their votes, under the rules of this named policy.
    */
   approves(id: string, context: Readonly<Record<string, unknown>>, ...policy: [policy?: string]): boolean {
-    const { approvalId, outcome, cause, validUntil, votes, policy: applied } = this.content;
+    const { approvalId, outcome, cause, validUntil, revoked, votes, policy: applied } = this.content;
     // A receipt without a policy has no name either. So a worker whose setting is missing would accept the requester's own rules.
     if (policy.length > 0 && !policy[0]) throw new TypeError("The policy name must not be empty.");
     const isByPeople = () => cause === "votes" && applied?.name === policy[0] && votes.some((vote) => vote.verdict === "approve" && vote.by.startsWith("user:"));
-    const isCurrent = !validUntil || Date.parse(validUntil) > Date.now();
+    const isCurrent = !revoked && (!validUntil || Date.parse(validUntil) > Date.now());
     return outcome === "approved" && approvalId === id.toLowerCase() && isCurrent && this.isAbout(context) && (policy.length === 0 || isByPeople());
   }
 

@@ -1,5 +1,5 @@
-import type { Approval, CreateApproval } from "./contracts.js";
-import { Rejected } from "./errors.js";
+import type { Approval, CreateApproval, EffectiveStatus } from "./contracts.js";
+import { ApprovalsError, type NotApproved, reasonOf, Rejected } from "./errors.js";
 import { type AskOptions, type Gate, gate as usualGate } from "./gate.js";
 import { keyOf } from "./step.js";
 
@@ -17,20 +17,53 @@ export interface RunOptions extends Omit<AskOptions, "context" | "step" | "idemp
   gate?: Gate | undefined;
 }
 
+/** What a run tells its model or node about a request. */
+export interface Decision {
+  approved: boolean;
+  status: Exclude<EffectiveStatus, "pending">;
+  /** What people said, or else the cause, such as `timeout`. */
+  reason: string;
+  /** The values that the question asked for. */
+  inputs: Record<string, unknown> | null;
+  /** The ID of the approval. Empty if the approval was revoked while no process was waiting for it. */
+  id: string;
+}
+
 /**
- * Asks a question of a run, and returns the decision, whatever it is.
+ * Asks a question of a run, and returns the decision, whatever it is. Pass the decision to `confirm` before acting on it.
  *
  * @param name Names the question: the same after a restart, and never used for another one.
  */
-export async function decide(name: readonly string[], request: CreateApproval, options: RunOptions): Promise<Approval> {
-  const { gate = usualGate, signal, onAsked, ...fields } = options;
+export function decide(name: readonly string[], request: CreateApproval, options: RunOptions): Promise<Decision> {
+  const { gate, signal, onAsked, ...fields } = options;
   const { title, question, ...body } = { ...fields, ...request };
+  return decisionOf(gateOf(options).ask(title, { ...body, signal, onAsked, idempotencyKey: keyOf(name, { ...body, title }) }));
+}
+
+/** Checks the approvals among these decisions again, because one can expire or be revoked while the others are pending. */
+export function confirm(decisions: readonly Decision[], options: RunOptions): Promise<Decision[]> {
+  return together(decisions, options.signal, async (decision, signal) =>
+    decision.approved ? decisionOf(gateOf(options).check(decision.id, signal)) : decision);
+}
+
+export function gateOf(options: RunOptions): Gate {
+  return options.gate ?? usualGate;
+}
+
+/** The run continues after a denial. Any other failure, such as an unreachable server, is thrown. */
+async function decisionOf(checked: Promise<Approval>): Promise<Decision> {
   try {
-    return await gate.ask(title, { ...body, signal, onAsked, idempotencyKey: keyOf(name, { ...body, title }) });
+    const approval = await checked;
+    return { approved: true, status: "approved", reason: reasonOf(approval), inputs: approval.decision?.inputs ?? null, id: approval.id };
   } catch (failure) {
-    if (failure instanceof Rejected) return failure.approval;
+    if (failure instanceof Rejected) return denial(failure, failure.approval.status === "cancelled" ? "cancelled" : "rejected");
+    if (failure instanceof ApprovalsError && (failure.code === "expired" || failure.code === "revoked")) return denial(failure, failure.code);
     throw failure;
   }
+}
+
+function denial({ approval, reason }: NotApproved, status: Decision["status"]): Decision {
+  return { approved: false, status, reason, inputs: approval?.decision?.inputs ?? null, id: approval?.id ?? "" };
 }
 
 /** People see the exact call, and its hash is that of the context. */

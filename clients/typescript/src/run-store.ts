@@ -33,20 +33,32 @@ export class Stops<T> {
   /** Keeps a new stop. Only then may its questions be asked, because a later process has to find them. */
   async keep(state: T): Promise<Stop<T>> {
     const stop = { id: newKey(), state };
-    await this.store?.save(JSON.stringify(stop, withoutBytes));
+    await this.save(stop);
     return stop;
   }
 
   /**
    * Uses up the decisions of a stop, before its tools run. Because a later process cannot know which of them have finished, we give the stop another id, under which
    * people are asked anew.
+   *
+   * @param check The last step before the tools run. If it fails, no tool has run, so the stop keeps its decisions.
    */
-  async spend(stop: Stop<T>): Promise<void> {
+  async spend<R>(stop: Stop<T>, check: () => Promise<R>): Promise<R> {
     await this.keep(stop.state);
+    try {
+      return await check();
+    } catch (failure) {
+      await this.save(stop);
+      throw failure;
+    }
   }
 
   async end(): Promise<void> {
     await this.store?.save(null);
+  }
+
+  private async save(stop: Stop<T>): Promise<void> {
+    await this.store?.save(JSON.stringify(stop, withoutBytes));
   }
 }
 

@@ -95,17 +95,15 @@ test("A wait goes on after anything but a refusal", async (t) => {
   assert.equal(pauses.length, 5);
 });
 
-test("An approval that has expired is asked for anew, whenever that is found", async (t) => {
-  skipPauses(t);
+test("A key whose approval has expired creates a new request, and an expiry during the wait stops the call", async (t) => {
   const keys = [];
   const url = await serve(t, ({ method, path, headers }) => {
-    if (method === "GET") return path.startsWith("/api/approvals/6/") ? expired(410) : { json: approved };
+    if (method === "GET") return path.includes("/decision") ? expired(410) : { json: { ...approved, effectiveStatus: "expired" } };
     keys.push(headers["idempotency-key"]);
-    const key = keys.at(-1);
-    return key === "build" || (key === "build+" && keys.filter((one) => one === key).length > 1) ? expired(409) : { status: 201, json: { id: `${key.length}`, status: "pending" } };
+    return keys.at(-1) === "build" ? expired(409) : { status: 201, json: { id: "4711", status: "pending" } };
   });
-  await new Gate({ url, token: "t" }).ask("Deploy", { idempotencyKey: "build", onAsked() {} });
-  assert.deepEqual(keys, ["build", "build+", "build", "build+", "build++"]);
+  await assert.rejects(new Gate({ url, token: "t" }).ask("Deploy", { idempotencyKey: "build", onAsked() {} }), { code: "expired" });
+  assert.deepEqual(keys, ["build", "build+"]);
 });
 
 test("A token that expired on its way is replaced", async (t) => {

@@ -54,3 +54,12 @@ export class Program {
     await this.ended;
   }
 }
+
+/** Waits until the server reports that an approval has expired. */
+export async function expiry(id) {
+  for (let attempt = 0; attempt < 100_000; attempt++) {
+    const failure = await approver.waitForDecision(id).then(() => undefined, (thrown) => thrown);
+    if (failure) return assert.equal(failure.code, "expired");
+  }
+  assert.fail("The approval did not expire.");
+}

@@ -1,0 +1,50 @@
+import type { Approval, EffectiveStatus } from "./contracts.js";
+import { ApprovalsError, Rejected } from "./errors.js";
+import type { Exchange } from "./exchange.js";
+
+/** Asks the server whether an approved action may run now. Returns the approval at `path`, or throws `NotApproved`. */
+export async function check(exchange: Exchange, path: string, signal: AbortSignal | undefined): Promise<Approval> {
+  const approval = await read(exchange, path, signal);
+  approval.effectiveStatus ??= await statusAtGate(exchange, path, approval, signal);
+  switch (approval.effectiveStatus) {
+    case "approved":
+      return approval;
+    case "rejected":
+    case "cancelled":
+      throw new Rejected(approval);
+    case "revoked":
+      throw unusable(approval, revocationOf(approval), 410, "revoked");
+    case "expired":
+      throw unusable(approval, "has expired", 410, "expired");
+    case "pending":
+      throw unusable(approval, "is pending", 409, "not-decided");
+    default:
+      throw unusable(approval, `is ${String(approval.effectiveStatus)}`, 409, "not-approved");
+  }
+}
+
+/** Servers before 0.3.0 report expiry and revocation only at `/gate`. */
+async function statusAtGate(exchange: Exchange, path: string, approval: Approval, signal?: AbortSignal): Promise<EffectiveStatus> {
+  if (approval.status !== "approved") return approval.status;
+  try {
+    return (await read(exchange, `${path}/gate`, signal)).status;
+  } catch (failure) {
+    if (!(failure instanceof ApprovalsError) || failure.code !== "expired") throw failure;
+    return approval.revoked ? "revoked" : "expired";
+  }
+}
+
+async function read(exchange: Exchange, path: string, signal: AbortSignal | undefined): Promise<Approval> {
+  const approval = await exchange.repeat<Approval | null>({ path, signal });
+  if (!approval) throw new ApprovalsError("The server returned an empty response instead of the approval.");
+  return approval;
+}
+
+function revocationOf({ revoked }: Approval): string {
+  if (!revoked) return "was revoked";
+  return `was revoked by ${revoked.by}${revoked.reason ? `: ${revoked.reason}` : ""}`;
+}
+
+function unusable(approval: Approval, text: string, status: number, code: string): ApprovalsError {
+  return new ApprovalsError(`The approval of "${approval.title}" ${text}`, status, { code, approval });
+}

@@ -1,0 +1,97 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ApprovalsClient, ApprovalsError, Gate, gate, NotApproved, Receipt, Rejected } from "approvals-client";
+import { approver, expiry, serve } from "./service.js";
+
+const approvers = ["group:ops"];
+
+const request = async (fields) => (await gate.client.create({ title: "Deploy", approvers, ...fields })).id;
+
+async function revoked(fields) {
+  const id = await request(fields);
+  await approver.approve(id);
+  await approver.revoke(id, "Wrong build.");
+  return id;
+}
+
+async function refusal(call) {
+  const failure = await call.then(() => assert.fail("The call succeeded."), (thrown) => thrown);
+  assert(failure instanceof NotApproved, failure);
+  return failure;
+}
+
+async function idsOf(list) {
+  const ids = [];
+  for await (const { id } of list) ids.push(id);
+  return ids;
+}
+
+test("Only an approved request passes the check", async () => {
+  const id = await request();
+  assert.equal((await refusal(gate.check(id))).code, "not-decided");
+  await approver.approve(id);
+  assert.equal((await gate.check(id)).effectiveStatus, "approved");
+});
+
+test("A rejection keeps its error type", async () => {
+  const id = await request();
+  await approver.reject(id, "Tests are red.");
+  const failure = await refusal(gate.check(id));
+  assert(failure instanceof Rejected);
+  assert.equal(failure.reason, "Tests are red.");
+});
+
+test("A revocation is reported with its reason", async () => {
+  const failure = await refusal(gate.check(await revoked()));
+  assert(failure instanceof ApprovalsError);
+  assert.equal(failure.code, "revoked");
+  assert.equal(failure.approval.effectiveStatus, "revoked");
+  assert.equal(failure.reason, 'The approval of "Deploy" was revoked by user:ann@example.com: Wrong build.');
+});
+
+test("An expiry is reported", async () => {
+  const id = await request({ validForMs: 1 });
+  await approver.approve(id);
+  await expiry(id);
+  assert.equal((await refusal(gate.check(id))).code, "expired");
+});
+
+test("No response, an empty response and an unknown status are refusals", async (t) => {
+  for (const answer of [null, { status: 204 }, { json: { status: "approved", effectiveStatus: "suspended" } }]) {
+    const url = await serve(t, () => answer);
+    await refusal(new Gate({ url, maxAttempts: 1 }).check("4711"));
+  }
+});
+
+test("An older server is asked at the gate", async (t) => {
+  const older = { json: { id: "4711", title: "Deploy", status: "approved" } };
+  const atGate = [older, { status: 410, json: { code: "expired" } }];
+  const url = await serve(t, ({ path }) => (path === "/api/approvals/4711/gate" ? atGate.shift() : older));
+  assert.equal((await new Gate({ url }).check("4711")).effectiveStatus, "approved");
+  assert.equal((await refusal(new Gate({ url }).check("4711"))).code, "expired");
+});
+
+test("The receipt of a revoked approval does not approve, even on a clock that runs behind", async (t) => {
+  const id = await revoked();
+  const receipt = await Receipt.verify(await gate.client.receipt(id), await gate.client.keySet());
+  assert.equal(receipt.content.revoked.by, "user:ann@example.com");
+  t.mock.method(Date, "now", () => 0);
+  assert.equal(receipt.approves(id, {}), false);
+});
+
+test("History and statistics show revocations", async () => {
+  const tags = { run: crypto.randomUUID() };
+  await approver.approve(await request({ tags }));
+  const id = await revoked({ tags });
+  assert.deepEqual(await idsOf(gate.client.history({ effectiveStatus: "revoked", tag: `run:${tags.run}` })), [id]);
+  const statistics = await new ApprovalsClient({ token: process.env.AUDITOR_TOKEN }).statistics();
+  assert(statistics.revoked >= 1);
+});
+
+test("A preview names the approvers and stores nothing", async () => {
+  const tags = { run: crypto.randomUUID() };
+  const { status, stages } = await gate.preview("Deploy", { approvers, tags });
+  assert.equal(status, "pending");
+  assert.deepEqual(stages[0].rules[0].from, approvers);
+  assert.deepEqual(await idsOf(gate.client.pending({ tag: `run:${tags.run}` })), []);
+});
