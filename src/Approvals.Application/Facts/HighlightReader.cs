@@ -34,7 +34,7 @@ public static class HighlightReader
             if (Find(context, path) is not { } value)
                 return new BriefValue.Missing();
             if (highlight.Kind == HighlightKind.Command && value.AsString() is { } command)
-                return new BriefValue.Known(Artifact.Verbatim(ArtifactKind.Command, command));
+                return new BriefValue.Known(CommandReader.Read(command));
             if (highlight.Kind == HighlightKind.Link && value.AsString() is { } url && WebAddress.IsValid(url) && !Credentials.Markers().IsMatch(url))
                 return new BriefValue.Link(url);
             var artifact = found.FirstOrDefault(fact => fact.Pointer == path)?.Artifact ?? ValueReader.Read(NameOf(path), value, cancellationToken);

@@ -14,6 +14,9 @@ internal static class MemberNames
 
     public static bool IsCommand(string name) => name.ToLowerInvariant() is "command" or "commands" or "cmd" or "command_line" or "commandline" or "script";
 
+    /// <summary>True if a list under this name can be one program with its arguments.</summary>
+    public static bool IsSingleCommand(string name) => IsCommand(name) && name.ToLowerInvariant() is not ("commands" or "script");
+
     public static bool IsSql(string name) => name.ToLowerInvariant() is "sql" or "ddl";
 
     public static bool IsFileContent(string name) => name is "content" or "contents" or "file_text" or "new_source";

@@ -51,6 +51,7 @@ internal sealed class ToolCallReader
         var edit = EditIn(arguments);
         // For any other tool, such as one that creates a ticket, a description is an ordinary argument.
         var isAction = edit.Old is not null || arguments.Members().Any(member => MemberNames.IsCommand(member.Name));
+        var programArguments = arguments.Member("args").Items().ToList();
         foreach (var member in arguments.Members().Where(member => member.Name != edit.New))
         {
             var part = place.Member(member.Name);
@@ -61,6 +62,8 @@ internal sealed class ToolCallReader
                 remarks.Add(ArtifactBlock.Verbatim(description) with { Heading = AgentDescription, Style = BlockStyle.Remark });
             else if (member.Value.Items().Any() && member.Value.Items().All(item => EditIn(item).Old is not null))
                 member.Value.Items().Index().ToList().ForEach(item => AddArguments(part.Item(item.Index), item.Item));
+            else if (MemberNames.IsSingleCommand(member.Name) && member.Value.AsString() is { Length: > 0 } program && programArguments.Count > 0)
+                AddArtifact(part.Name, CommandReader.Read(program) with { Warnings = CommandReader.WarningsOf([member.Value, .. programArguments]) });
             else
                 AddValue(part.Name, member.Name, member.Value);
         }
@@ -81,11 +84,13 @@ internal sealed class ToolCallReader
         var artifact = ValueReader.ReadVerbatim(name, value, cancellationToken)
             ?? (MemberNames.IsFileContent(name) && value.AsString() is not null ? Artifact.Verbatim(value) : null);
         if (artifact is null)
-        {
             shortValues.WriteLine(SpanKind.Plain, $"{label}: {EmbeddedJson.Literal(value)}");
-            return;
-        }
+        else
+            AddArtifact(label, artifact);
+    }
 
+    private void AddArtifact(string label, Artifact artifact)
+    {
         budget.Spend((long)label.Length * artifact.Blocks.Count);
         parts.Add(artifact);
         (artifact.Kind == ArtifactKind.Command ? commands : contents).AddRange(artifact.BlocksNamed(label));

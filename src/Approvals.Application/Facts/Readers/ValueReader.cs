@@ -56,7 +56,7 @@ internal static class ValueReader
         if (text.Length == 0)
             return null;
         if (MemberNames.IsCommand(name))
-            return Artifact.Verbatim(ArtifactKind.Command, text);
+            return CommandReader.Read(text);
         var isSql = MemberNames.IsSql(name) || SqlReader.LooksLikeSql(text);
         if (!isSql && IsShort(text))
             return null;
@@ -81,7 +81,10 @@ internal static class ValueReader
         }
 
         var blocks = entries.SelectMany((entry, index) => (entry.Artifact ?? Artifact.Verbatim(ArtifactKind.Json, EmbeddedJson.Literal(entry.Value))).BlocksNamed($"Item {index + 1}"));
-        return new Artifact(MemberNames.IsCommand(name) ? ArtifactKind.Command : ArtifactKind.List, [.. blocks]) { Warnings = WarningsOf(entries.Select(entry => entry.Artifact)) };
+        var warnings = MemberNames.IsSingleCommand(name)
+            ? CommandReader.WarningsOf(list.Items())
+            : WarningsOf(entries.Select(entry => entry.Artifact));
+        return new Artifact(MemberNames.IsCommand(name) ? ArtifactKind.Command : ArtifactKind.List, [.. blocks]) { Warnings = warnings };
     }
 
     /// <summary>The distinct warnings of the parts of a larger artifact.</summary>
