@@ -16,11 +16,49 @@ ended='The program that asked has ended.'
 ask_again=15
 id= waiting= stopped= look=${APPROVAL_LOOK:-}
 
-json() { printf '%s' "$1" | sed 's/[\\"]/\\&/g'; }
+# Prints a value as the inside of a JSON string.
+json() {
+  value=$1 LC_ALL=C awk 'BEGIN {
+    for (code = 1; code < 32; code++) escaped[sprintf("%c", code)] = sprintf("\\u%04x", code)
+    escaped["\177"] = "\\u007f"
+    escaped["\""] = "\\\""
+    escaped["\\"] = "\\\\"
+    value = ENVIRON["value"]
+    for (at = 1; at <= length(value); at++) {
+      byte = substr(value, at, 1)
+      printf "%s", (byte in escaped) ? escaped[byte] : byte
+    }
+  }'
+}
+
+# Prints a value without the white space around it.
+trim() {
+  rest=${1#"${1%%[![:space:]]*}"}
+  printf '%s' "${rest%"${rest##*[![:space:]]}"}"
+}
+
+# The server accepts only one line as a title or concurrency key. This replaces each run of line breaks and control characters with a space,
+# or removes it at either end. The octal sequences are U+0080 to U+009F, U+2028 and U+2029 in UTF-8.
+one_line() {
+  breaks=$(printf '(\001|\302[\200-\237]|\342\200[\250\251])+')
+  { printf '%s' "$1" | LC_ALL=C tr '\001-\037\177' '[\001*]'; echo; } | LC_ALL=C sed -E "s/^$breaks//; s/$breaks\$//; s/$breaks/ /g"
+}
+
+# Splits a list at commas and line breaks, and prints its principals as JSON strings.
+# For a list without principals, it prints a blank string, so that the server refuses the request instead of letting anyone approve.
+principals() {
+  list=$(say "$1" | tr , '\n' | while IFS= read -r name; do
+    name=$(trim "$name")
+    [ -z "$name" ] || printf ', "%s"' "$(json "$name")"
+  done)
+  list=${list#, }
+  say "${list:-\"\"}"
+}
+
 # The text that follows in an answer of the service.
 text() { sed -nE "s/.*$1"'"(([^"\\]|\\.)*)".*/\1/p' | sed 's/\\\(["\\]\)/\1/g'; }
 # curl reads the token from its standard input, because other users of the machine can see its arguments.
-call() { printf 'header = "Authorization: Bearer %s"\n' "${APPROVALS_TOKEN:-}" | curl -sS --max-time 70 -K - "$@"; }
+call() { printf 'header = "Authorization: Bearer %s"\n' "$approvals_bearer" | curl -sS --max-time 70 -K - "$@"; }
 
 # Unlike echo, this does not interpret backslashes.
 say() { printf '%s\n' "$*"; }
@@ -58,7 +96,8 @@ decision() {
   while :; do
     # The header counts and not the code, because a proxy may answer 200 with a page of its own. The gate answers everything with 200 here, because some
     # proxies replace other answers.
-    answer=$(call -o /dev/null -D - -w 'code: %{http_code} %{redirect_url}' "$url/$id/gate?wait=$seconds&pending=200&rejected=200&cancelled=200" 2>/dev/null |
+    gate="$url/$id/gate?wait=$seconds&pending=200&rejected=200&cancelled=200"
+    answer=$(call -o /dev/null -D - -w 'code: %{http_code} %{redirect_url}' "$gate" 2>/dev/null |
       tr -d '\r' | sed -n 's/^[Aa]pproval-[Ss]tatus: *//p; s/^code: //p')
     case $answer in
       approved*)
@@ -67,8 +106,8 @@ decision() {
         seconds=0 checking=yes
         ;;
       pending*) [ -z "$look" ] || exit 13 ;;
-      rejected*) echo "Rejected: $title: $(reason)" >&2; exit 10 ;;
-      cancelled*) echo "Cancelled: $title: $(reason)" >&2; exit 12 ;;
+      rejected*) say "Rejected: $title: $(reason)" >&2; exit 10 ;;
+      cancelled*) say "Cancelled: $title: $(reason)" >&2; exit 12 ;;
       # The gate also reports a revocation as "expired". Asking again with the same key tells them apart.
       expired*)
         [ -n "$checking" ] || exit "$ask_again"
@@ -83,18 +122,23 @@ decision() {
 
 reason() {
   approval=$(call "$url/$id")
-  newer=$(echo "$approval" | text '"supersededBy":')
+  newer=$(say "$approval" | text '"supersededBy":')
   [ -z "$newer" ] || { echo "replaced by ${APPROVALS_URL:-http://localhost:8080}/approvals/$newer"; return; }
-  why=$(echo "$approval" | text '"decision":\{[^}]*"reason":')
-  echo "${why:-$(echo "$approval" | text '"decision":\{[^}]*"cause":')}"
+  why=$(say "$approval" | text '"decision":\{[^}]*"reason":')
+  say "${why:-$(say "$approval" | text '"decision":\{[^}]*"cause":')}"
 }
 
+title=$(one_line "$title")
+approvals_bearer=$(json "$(trim "${APPROVALS_TOKEN:-}")")
+# A header cannot contain control characters. Escaping them keeps different keys apart.
+case $key in *[[:cntrl:]]*) key=$(json "$key") ;; esac
 fields=
-[ -z "${APPROVERS:-}" ] || fields=", \"approvers\": [\"$(json "$APPROVERS" | sed 's/,/", "/g')\"]"
-field() { [ -z "$2" ] || fields="$fields, \"$1\": \"$(json "$2")\""; }
-field policy "${APPROVAL_POLICY:-}"
-field initiator "${APPROVAL_INITIATOR:-}"
-field concurrency "${APPROVAL_CONCURRENCY:-}"
+[ -z "${APPROVERS:-}" ] || fields=", \"approvers\": [$(principals "$APPROVERS")]"
+# field NAME VALUE CLEANUP
+field() { [ -z "$2" ] || fields="$fields, \"$1\": \"$(json "$("$3" "$2")")\""; }
+field policy "${APPROVAL_POLICY:-}" trim
+field initiator "${APPROVAL_INITIATOR:-}" trim
+field concurrency "${APPROVAL_CONCURRENCY:-}" one_line
 
 create() {
   lost=0 patience='--retry 10 --retry-connrefused'
@@ -124,7 +168,7 @@ ask() {
     key=$key+
     create
   done
-  location=$(echo "$created" | tr -d '\r' | sed -n 's#^[Ll]ocation: *\([^?]*\).*#\1#p')
+  location=$(say "$created" | tr -d '\r' | sed -n 's#^[Ll]ocation: *\([^?]*\).*#\1#p')
   case ${created##*code: }$location in
     20[01]*) id=${location##*/} ;;
     30[18]*/api/approvals | 30?"$https") echo "The server redirected to ${location%/api/approvals}. Set APPROVALS_URL to that URL." >&2; exit 1 ;;
