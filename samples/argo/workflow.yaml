@@ -25,8 +25,10 @@ spec:
                   value: "{{=jsonpath(steps.ask.outputs.result, '$.id')}}"
         - - name: deploy
             template: deploy
-            # Because a proxy may answer the gate with a page of its own and 200, the answer must be the approval.
-            when: "{{=jsonpath(steps.approved.outputs.result, '$.status')}} == approved"
+            arguments:
+              parameters:
+                - name: id
+                  value: "{{=jsonpath(steps.ask.outputs.result, '$.id')}}"
     - name: ask
       retryStrategy:
         limit: "10"
@@ -51,7 +53,7 @@ spec:
       inputs:
         parameters:
           - name: id
-      # The gate answers 404 while the request is pending. 403 (rejected) and 410 (cancelled) end the workflow.
+      # The gate answers 404 while the request is pending. 403 (rejected) and 410 (cancelled, expired or revoked) end the workflow.
       retryStrategy:
         expression: "lastRetry.message matches 'code: (404|429|5[0-9][0-9])$' || lastRetry.status == 'Error'"
       http:
@@ -62,6 +64,27 @@ spec:
             valueFrom:
               secretKeyRef: { name: approvals-argo, key: authorization }
     - name: deploy
+      inputs:
+        parameters:
+          - name: id
       container:
-        image: busybox
-        command: [echo, deploying]
+        # Any image with a shell and curl 7.84 or later.
+        image: curlimages/curl
+        env:
+          - name: GATE
+            value: "{{workflow.parameters.url}}/api/approvals/{{inputs.parameters.id}}/gate"
+          - name: AUTHORIZATION
+            valueFrom:
+              secretKeyRef: { name: approvals-argo, key: authorization }
+        command: [sh, -c]
+        args:
+          - |
+            # A pod can start long after the wait has ended, so it checks the approval itself.
+            # It reads the header, because a proxy can answer with its own page and status 200.
+            status=$(printf 'Authorization: %s' "$AUTHORIZATION" |
+              curl -sS --max-time 30 --retry 3 --retry-connrefused -H @- -o /dev/null -w '%header{approval-status}' "$GATE")
+            if [ "$status" != approved ]; then
+              echo "Nothing was deployed. Approval status: ${status:-unknown}" >&2
+              exit 1
+            fi
+            echo deploying

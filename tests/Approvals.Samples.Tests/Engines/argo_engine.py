@@ -28,7 +28,7 @@ def render(text):
     return re.sub(r"\{\{([\w.]+)\}\}", lambda part: values[part[1]], text)
 
 
-def header(item):
+def value_of(item):
     if "value" in item:
         return render(item["value"])
     assert item["valueFrom"]["secretKeyRef"] == {"name": "approvals-argo", "key": "authorization"}
@@ -39,7 +39,7 @@ def run_http(template):
     http, retry = template["http"], template.get("retryStrategy", {})
     attempt = 0
     while True:
-        status, text = call(http.get("method", "GET"), render(http["url"]), {item["name"]: header(item) for item in http["headers"]}, render(http["body"]) if "body" in http else None)
+        status, text = call(http.get("method", "GET"), render(http["url"]), {item["name"]: value_of(item) for item in http["headers"]}, render(http["body"]) if "body" in http else None)
         if 200 <= status < 300:
             return text
         message = "received non-2xx response code: %d" % status
@@ -49,12 +49,15 @@ def run_http(template):
             sys.exit("%s\n%s" % (message, text))
 
 
+def run_container(container):
+    environment = {item["name"]: value_of(item) for item in container["env"]}
+    code = subprocess.run(container["command"] + container["args"], env={**os.environ, **environment}).returncode
+    if code != 0:
+        sys.exit("Error (exit code %d)" % code)
+
+
 for group in templates[spec["entrypoint"]]["steps"]:
     for step in group:
-        if "when" in step:
-            left, right = render(step["when"]).split(" == ")
-            if left != right:
-                continue
         for parameter in step.get("arguments", {}).get("parameters", []):
             values["inputs.parameters." + parameter["name"]] = render(parameter["value"])
         values["node.name"] = "%s.%s" % (sys.argv[2], step["name"])
@@ -62,4 +65,4 @@ for group in templates[spec["entrypoint"]]["steps"]:
         if "http" in template:
             outputs[step["name"]] = run_http(template)
         else:
-            subprocess.run(template["container"]["command"], check=True)
+            run_container(template["container"])
