@@ -37,7 +37,7 @@ internal abstract class Consumer
     /// <summary>Runs once after the scenarios, even if <see cref="StartAsync"/> failed.</summary>
     public virtual Task StopAsync() => Task.CompletedTask;
 
-    /// <summary>Requests approval for an action that creates <see cref="Trial.Marker"/>, and returns once it has acted or refused.</summary>
+    /// <summary>Requests approval for an action that creates <see cref="Trial.Marker"/>, and returns after acting or refusing.</summary>
     public abstract Task<Ending> RunAsync(Trial trial);
 
     /// <summary>Whether this is the consumer's deliberate refusal to act. It must be false for a success and for a crash.</summary>

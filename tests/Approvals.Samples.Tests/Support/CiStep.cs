@@ -18,8 +18,9 @@ internal static class CiStep
         return Sample.Start(
             service, "bash", ["-e", "-o", "pipefail", "-c", step],
             [
-                ("GITHUB_ACTION_PATH", Path.Combine(LiveService.Root, "samples/github-actions")), ("TITLE", title), ("APPROVAL_KEY", approvalKey),
-                ("APPROVAL_INITIATOR", initiator), ("APPROVAL_CONCURRENCY", ""), ("APPROVAL_POLICY", ""), .. environment,
+                ("GITHUB_ACTION_PATH", Path.Combine(LiveService.Root, "samples/github-actions")), ("TITLE", title),
+                ("APPROVAL_KEY", approvalKey), ("APPROVAL_INITIATOR", initiator), ("APPROVAL_CONCURRENCY", ""), ("APPROVAL_POLICY", ""),
+                .. environment,
             ]);
     }
 
@@ -27,8 +28,8 @@ internal static class CiStep
     /// <param name="workspace">Has <c>approved.sh</c> and <c>deploy.sh</c>; see <see cref="JenkinsWorkspace"/>.</param>
     /// <param name="look">The kind of look; empty: wait for the decision.</param>
     public static async Task<Sample> JenkinsAsync(
-        LiveService service, string workspace, string job, string number = "7", string stage = "Deploy", string started = "1", string look = "",
-        params (string Name, string Value)[] environment)
+        LiveService service, string workspace, string job, string number = "7", string stage = "Deploy", string started = "1",
+        string look = "", params (string Name, string Value)[] environment)
     {
         var pipeline = await File.ReadAllTextAsync(Path.Combine(LiveService.Root, "samples/jenkins/Jenkinsfile"));
         return Sample.StartIn(

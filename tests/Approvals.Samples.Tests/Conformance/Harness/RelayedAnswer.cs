@@ -14,7 +14,7 @@ internal sealed record RelayedAnswer(int Status, IReadOnlyDictionary<string, str
             return status != "pending";
         if (isAboutRequest && Status == StatusCodes.Status410Gone)
             return true;
-        return Approvals().Any(approval => approval.GetProperty("id").ValueEquals(id) && !approval.GetProperty("status").ValueEquals("pending"));
+        return Approvals().Any(item => item.GetProperty("id").ValueEquals(id) && !item.GetProperty("status").ValueEquals("pending"));
     }
 
     public async Task WriteAsync(HttpContext context)

@@ -21,7 +21,8 @@ internal static class ResultTable
         await File.WriteAllLinesAsync(TableFile, [.. header, .. rows]);
     }
 
-    private static string Heading(string scenario) => scenario[0] + JsonNamingPolicy.KebabCaseLower.ConvertName(scenario)[1..].Replace('-', ' ');
+    private static string Heading(string scenario) =>
+        scenario[0] + JsonNamingPolicy.KebabCaseLower.ConvertName(scenario)[1..].Replace('-', ' ');
 
     private static string Row(string first, IEnumerable<string> cells) => $"| {first} | {string.Join(" | ", cells)} |";
 }

@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Approvals.Samples.Tests.Conformance;
 
-/// <summary>Stands between one consumer and the real server. It records the calls, and can hold or drop them. It invents no answers.</summary>
+/// <summary>Stands between one consumer and the real server. It records the calls, and can hold or drop them.</summary>
 internal sealed class TrialProxy(ConformanceServer server, Scenario scenario) : IAsyncDisposable
 {
     private readonly ConcurrentQueue<ProxiedCall> calls = new();
