@@ -31,6 +31,9 @@ public sealed record OutgoingMessage
     /// <summary>The approval as it is now, which may be later than the event.</summary>
     public required Approval Approval { get; init; }
 
+    /// <summary>The database's time at this attempt.</summary>
+    public required DateTimeOffset Now { get; init; }
+
     /// <summary>
     /// The text that the last <see cref="SendResult.Delivered"/> about this approval to this destination returned, except for updates; null when there is
     /// none. The channel can update that message or reply to it.

@@ -128,6 +128,18 @@ public abstract record Approval
     public Delegation? DelegationFrom(Principal person) =>
         Delegations.FirstOrDefault(delegation => delegation.IsActive && (delegation.From == person || (person.IsUser && delegation.Principals.Contains(person))));
 
+    /// <summary>The only answer to "may the action run now?".</summary>
+    /// <param name="now">The database's time. A revocation applies at any time, because a node's estimate of the time can lag.</param>
+    public EffectiveStatus EffectiveStatusAt(DateTimeOffset now) => this switch
+    {
+        Decided { Revocation: not null } => EffectiveStatus.Revoked,
+        Decided decided when decided.ValidUntil <= now => EffectiveStatus.Expired,
+        Decided { Decision.Outcome: Outcome.Approved } => EffectiveStatus.Approved,
+        Decided { Decision.Outcome: Outcome.Rejected } => EffectiveStatus.Rejected,
+        Decided => EffectiveStatus.Cancelled,
+        _ => EffectiveStatus.Pending,
+    };
+
     /// <summary>An approval that waits for its decision.</summary>
     public sealed record Pending : Approval;
 

@@ -34,6 +34,9 @@ public sealed record ApprovalView
     /// <summary>Pending, or the outcome of the decision.</summary>
     public required ApprovalStatus Status { get; init; }
 
+    /// <summary>The status that holds now. It differs from <see cref="Status"/> once an approval has expired or was revoked.</summary>
+    public required EffectiveStatus EffectiveStatus { get; init; }
+
     /// <summary>One line; the text is replaced by an erasure.</summary>
     public required string Title { get; init; }
 
@@ -169,7 +172,8 @@ public sealed record ApprovalView
     public required DateTimeOffset UpdatedAt { get; init; }
 
     /// <summary>The whole approval.</summary>
-    public static ApprovalView Of(Approval approval)
+    /// <param name="now">The database's time.</param>
+    public static ApprovalView Of(Approval approval, DateTimeOffset now)
     {
         var request = approval.Request;
         var progress = QuorumProgress.Of(approval);
@@ -179,6 +183,7 @@ public sealed record ApprovalView
             Version = approval.Version,
             Revision = approval.Revision,
             Status = StatusOf(approval),
+            EffectiveStatus = approval.EffectiveStatusAt(now),
             Title = request.Title,
             Description = request.Description,
             Context = approval is Approval.Decided { Erased: true } ? null : request.Context,
@@ -222,9 +227,9 @@ public sealed record ApprovalView
     }
 
     /// <summary>The approval as an item of a list. Large parts are left out, so that the size of a list stays bounded.</summary>
-    public static ApprovalView InList(Approval approval)
+    public static ApprovalView InList(Approval approval, DateTimeOffset now)
     {
-        var view = Of(approval.Request.Routing is null ? approval : approval with { Request = approval.Request with { Routing = null } });
+        var view = Of(approval.Request.Routing is null ? approval : approval with { Request = approval.Request with { Routing = null } }, now);
         var omitsContext = approval.Request.Context.Size > MaxContextInList;
         var omitsRemarks = approval.AreRemarksLeftOut || Remarks.AreLarge(approval);
         return view with

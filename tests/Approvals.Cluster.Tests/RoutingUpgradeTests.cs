@@ -57,6 +57,30 @@ public sealed class RoutingUpgradeTests
     }
 
     [Fact]
+    public async Task Revocation_survives_a_rollback_during_which_the_older_version_rewrites_the_request()
+    {
+        await using var site = NodesOnDatabase.Sqlite();
+        var node = await site.StartNodeAsync();
+        var id = (await Ci.PostAsync(node.Client, "/api/approvals", JsonNode.Parse(Plain))).Text("id");
+        (await Ann.PostAsync(node.Client, $"/api/approvals/{id}/approve")).Status.ShouldBe(200);
+        (await RevokeAsync(node, id)).ShouldBe(200);
+        (await node.StopAsync()).ShouldBe(0, node.Output);
+        var rollback = $"cd '{site.Directory}' && dotnet '{HostProcess.CurrentAssembly}' db migrate --to 28 --allow-data-loss";
+        (await RunAsync(node, rollback, "")).Exit.ShouldBe(0);
+        node.Assembly = released;
+        await node.StartAsync();
+        (await Ci.PostAsync(node.Client, $"/api/approvals/{id}/comments", new { text = "After the rollback" })).Status.ShouldBe(201);
+        (await node.StopAsync()).ShouldBe(0, node.Output);
+        (await site.ReadAsync("SELECT state FROM approval_requests")).ShouldHaveSingleItem().ShouldNotContain("revocation");
+
+        node.Assembly = HostProcess.CurrentAssembly;
+        await node.StartAsync();
+
+        (await Ci.GetAsync(node.Client, $"/api/approvals/{id}/gate")).Status.ShouldBe(410);
+        (await Ci.GetAsync(node.Client, $"/api/approvals/{id}/receipt")).Status.ShouldBe(200, "the state matches the audit log again");
+    }
+
+    [Fact]
     public async Task Released_clients_stop_at_a_revocation_and_at_an_automatic_rejection()
     {
         await using var site = NodesOnDatabase.Sqlite();

@@ -23,7 +23,7 @@ public sealed class ApprovalAnswer(Approval approval, int status = StatusCodes.S
         // Answers with these status codes have no body (RFC 9110). The caller of a gate may choose such a code.
         return status is StatusCodes.Status204NoContent or StatusCodes.Status205ResetContent or StatusCodes.Status304NotModified
             ? Task.CompletedTask
-            : JsonAnswer.WriteAsync(httpContext, JsonAnswer.ContentType, ApprovalView.Of(approval));
+            : JsonAnswer.WriteAsync(httpContext, JsonAnswer.ContentType, httpContext.DatabaseClock().ViewOf(approval));
     }
 
     static void IEndpointMetadataProvider.PopulateMetadata(MethodInfo method, EndpointBuilder builder) => JsonAnswer.Describe<ApprovalView>(builder);

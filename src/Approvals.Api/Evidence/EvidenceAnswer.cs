@@ -6,6 +6,7 @@ using Approvals.Application.Audit;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.Reading;
 using Approvals.Application.Signing;
+using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Principals;
@@ -61,7 +62,8 @@ public sealed class EvidenceAnswer(Caller caller, DateTimeOffset? from, DateTime
                 records.Add(await RecordAsync(approval, reader, signer, cancellationToken));
             foreach (var unreadable in page.Unreadable)
                 records.Add(new(unreadable.Id, null, "unreadable", await reader.AuditAsync(unreadable.Id, 0, cancellationToken)));
-            await csv.WriteAsync(Encoding.UTF8.GetBytes(Csv.Rows(page)), cancellationToken);
+            var rows = Csv.Rows(page, services.GetRequiredService<DatabaseClock>());
+            await csv.WriteAsync(Encoding.UTF8.GetBytes(rows), cancellationToken);
             if (records.Count > 0)
                 await archive.AddLinesAsync(string.Create(CultureInfo.InvariantCulture, $"requests/{part:D6}.jsonl"), [.. records.Select(TextOf)], cancellationToken);
             if ((count + records.Count) / ProgressEvery > count / ProgressEvery)

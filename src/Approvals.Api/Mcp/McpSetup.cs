@@ -14,6 +14,7 @@ using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Http.Addresses;
+using Approvals.Http.Answers;
 using Approvals.Http.Authentication;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
@@ -132,7 +133,8 @@ internal sealed class ApprovalApi(HttpContext context) : IApprovalApi
     {
         try
         {
-            return ApprovalJson.Parse(JsonSerializer.SerializeToUtf8Bytes(ApprovalView.Of(await call()), ApiJson.Types.Of<ApprovalView>()));
+            var view = context.DatabaseClock().ViewOf(await call());
+            return ApprovalJson.Parse(JsonSerializer.SerializeToUtf8Bytes(view, ApiJson.Types.Of<ApprovalView>()));
         }
         catch (Exception failure) when (failure is not OperationCanceledException && Problems.Of(failure) is { Kind: var kind } problem && kind != ErrorKind.Internal)
         {

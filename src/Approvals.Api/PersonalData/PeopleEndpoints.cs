@@ -36,7 +36,7 @@ internal static class PeopleEndpoints
             Person = request.Person,
             Preferences = export.Profile.Preferences,
             Groups = [.. export.Profile.Known?.Rights.Groups.OrderBy(group => group.Text, StringComparer.Ordinal) ?? Enumerable.Empty<Principal>()],
-            Approvals = [.. export.Approvals.Select(approval => PersonApprovalView.Of(approval, request.Person))],
+            Approvals = [.. export.Approvals.Select(approval => PersonApprovalView.Of(approval, request.Person, context.DatabaseClock()))],
             Directory = export.Profile.Directory is { } user ? new RawJson(user.Attributes) : null,
             Account = AccountView.Of(await accounts.FindAsync(request.Person, context.RequestAborted), await accounts.HistoryAsync(request.Person, context.RequestAborted)),
             NextCursor = request.CursorAfter(export.Next),

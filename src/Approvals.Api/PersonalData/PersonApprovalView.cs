@@ -1,6 +1,7 @@
 using Approvals.Api.Audit;
 using Approvals.Application.Deliveries;
 using Approvals.Application.PersonalData;
+using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 
@@ -14,6 +15,8 @@ public sealed record PersonApprovalView
     public required string Title { get; init; }
 
     public required ApprovalStatus Status { get; init; }
+
+    public required EffectiveStatus EffectiveStatus { get; init; }
 
     public required Principal Requester { get; init; }
 
@@ -33,7 +36,7 @@ public sealed record PersonApprovalView
     /// <summary>What the person was told; in-app notifications have the channel <c>in-app</c>.</summary>
     public required IReadOnlyList<DeliveryRecord> Deliveries { get; init; }
 
-    public static PersonApprovalView Of(PersonApproval found, Principal person)
+    public static PersonApprovalView Of(PersonApproval found, Principal person, DatabaseClock clock)
     {
         var approval = found.Approval;
         return new PersonApprovalView
@@ -41,6 +44,7 @@ public sealed record PersonApprovalView
             Id = approval.Id,
             Title = approval.Request.Title,
             Status = ApprovalView.StatusOf(approval),
+            EffectiveStatus = clock.StatusOf(approval),
             Requester = approval.Request.Requester,
             CreatedAt = approval.CreatedAt,
             Votes = [.. approval.Votes.Where(vote => vote.By == person || vote.OnBehalfOf == person).Select(VoteView.Of)],

@@ -1,4 +1,5 @@
 using Approvals.Application.Reading;
+using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Http.Queries;
 
@@ -7,6 +8,6 @@ namespace Approvals.Api.Reading;
 /// <param name="Unreadable">Approvals of this page that are not among the items, because this version cannot read their state.</param>
 public sealed record ApprovalPage(IReadOnlyList<ApprovalView> Items, string? NextCursor, IReadOnlyList<UnreadableApproval> Unreadable)
 {
-    internal static ApprovalPage Of(ApprovalList found, byte[] digest) =>
-        new([.. found.Items.Select(ApprovalView.InList)], found.Next is { } next ? Cursor.Write(digest, next) : null, found.Unreadable);
+    internal static ApprovalPage Of(ApprovalList found, byte[] digest, DatabaseClock clock) =>
+        new([.. found.Items.Select(clock.ListItemOf)], found.Next is { } next ? Cursor.Write(digest, next) : null, found.Unreadable);
 }

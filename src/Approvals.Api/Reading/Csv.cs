@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Approvals.Application.Reading;
+using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Json;
 using Approvals.Domain.Participants;
@@ -18,17 +19,20 @@ public static partial class Csv
     public const string ContentType = "text/csv; charset=utf-8; header=present";
 
     public const string Header =
-        "id,title,status,cause,requester,workflowId,jobId,priority,createdAt,decidedAt,timeToDecisionMs,decidedBy,reason,approvals,rejections,tags,policy,policyVersion,initiator,votes,contextHash,revokedAt\r\n";
+        "id,title,status,cause,requester,workflowId,jobId,priority,createdAt,decidedAt,timeToDecisionMs,decidedBy,reason,approvals,rejections,tags,policy,policyVersion,initiator,votes,contextHash,revokedAt"
+        + ",effectiveStatus,revokedBy,revokedReason\r\n";
 
     /// <summary>Comes first in the file, because without it spreadsheet programs read UTF-8 in the old encoding of their locale.</summary>
     public const string ByteOrderMark = "\ufeff";
 
-    public static string Rows(ApprovalList page) => string.Concat(page.Items.Select(Row).Concat(page.Unreadable.Select(Row)));
+    public static string Rows(ApprovalList page, DatabaseClock clock) =>
+        string.Concat(page.Items.Select(approval => Row(approval, clock.StatusOf(approval))).Concat(page.Unreadable.Select(Row)));
 
-    public static string Row(Approval approval)
+    private static string Row(Approval approval, EffectiveStatus status)
     {
         var request = approval.Request;
         var decision = ((Approval.Decided)approval).Decision;
+        var revocation = ((Approval.Decided)approval).Revocation;
         return Row(
             approval.Id.ToString(), request.Title, Word(ApprovalView.StatusOf(approval)), Word(decision.Cause), request.Requester.Text,
             request.WorkflowId, request.JobId, Word(request.Priority), UtcJsonConverter.Text(approval.CreatedAt), UtcJsonConverter.Text(decision.At),
@@ -37,7 +41,7 @@ public static partial class Csv
             string.Join('\n', request.Tags.Select(tag => $"{tag.Key}:{tag.Value}")),
             request.Policy?.Name, request.Policy?.Version.ToString(CultureInfo.InvariantCulture), request.StartedBy?.Text,
             string.Join('\n', approval.Votes.Select(vote => $"{UtcJsonConverter.Text(vote.At)} {Word(vote.Verdict)} {vote.By}")), request.ContextHash,
-            approval is Approval.Decided { Revocation: { } revocation } ? UtcJsonConverter.Text(revocation.At) : null);
+            revocation is null ? null : UtcJsonConverter.Text(revocation.At), Word(status), revocation?.By.Text, revocation?.Reason);
 
         string Count(Verdict verdict) => approval.Votes.Count(vote => vote.Verdict == verdict).ToString(CultureInfo.InvariantCulture);
     }
@@ -45,7 +49,8 @@ public static partial class Csv
     /// <summary>The row of an approval whose state cannot be read. The reason says so, and what is not known is empty.</summary>
     public static string Row(UnreadableApproval approval) => Row(
         approval.Id.ToString(), approval.Title, approval.Status, null, approval.Requester, null, null, null, UtcJsonConverter.Text(approval.CreatedAt),
-        null, null, null, "(this server version cannot read this approval)", null, null, null, null, null, null, null, null, null);
+        null, null, null, "(this server version cannot read this approval)", null, null, null, null, null, null, null, null, null,
+        null, null, null);
 
     private static string Row(params IEnumerable<string?> fields) => string.Join(',', fields.Select(HiddenCharacters.Mark).Select(Field)) + "\r\n";
 

@@ -1,5 +1,6 @@
 using Approvals.Application.Reading;
 using Approvals.Domain.Principals;
+using Approvals.Http.Answers;
 using Microsoft.Net.Http.Headers;
 
 namespace Approvals.Api.Reading;
@@ -17,11 +18,11 @@ public sealed class CsvAnswer(IApprovalReader reader, Caller caller, HistoryFilt
         httpContext.Response.ContentType = Csv.ContentType;
         httpContext.Response.Headers.ContentDisposition = "attachment; filename=\"approvals.csv\"";
         await httpContext.Response.WriteAsync(Csv.ByteOrderMark + Csv.Header, httpContext.RequestAborted);
-        await httpContext.Response.WriteAsync(Csv.Rows(page), httpContext.RequestAborted);
+        await httpContext.Response.WriteAsync(Csv.Rows(page, httpContext.DatabaseClock()), httpContext.RequestAborted);
         while (page.Next is { } next)
         {
             page = await ReadAsync(next, httpContext.RequestAborted);
-            await httpContext.Response.WriteAsync(Csv.Rows(page), httpContext.RequestAborted);
+            await httpContext.Response.WriteAsync(Csv.Rows(page, httpContext.DatabaseClock()), httpContext.RequestAborted);
         }
     }
 

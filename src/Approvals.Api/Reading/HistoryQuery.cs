@@ -13,6 +13,7 @@ public sealed record HistoryQuery(HistoryFilter Filter, byte[] Digest)
         var filter = new HistoryFilter
         {
             Status = query.Word("status", Statuses, null),
+            EffectiveStatus = query.Word("effectiveStatus", EffectiveStatuses, null),
             From = from,
             To = to,
             Requester = query.Principal("requester"),
@@ -37,6 +38,7 @@ public sealed record HistoryQuery(HistoryFilter Filter, byte[] Digest)
             "history", filter.Status, from?.UtcTicks, to?.UtcTicks, filter.Requester, filter.Approver, filter.WorkflowId, filter.Tag,
             filter.Priority, string.Join(' ', filter.Words), filter.Sort,
             .. Lists.IfAnySet(filter.Initiator, filter.Policy, filter.Cause, filter.CreatedFrom?.UtcTicks, filter.CreatedTo?.UtcTicks, filter.IsOwn ? "own" : null),
+            .. Lists.IfAnySet(filter.EffectiveStatus),
         ]);
         return ValueTask.FromResult(new HistoryQuery(filter with { After = Cursor.Read(cursor, digest) }, digest));
     }
@@ -49,4 +51,8 @@ public sealed record HistoryQuery(HistoryFilter Filter, byte[] Digest)
         ["rejected"] = ApprovalStatus.Rejected,
         ["cancelled"] = ApprovalStatus.Cancelled,
     };
+
+    public static Dictionary<string, EffectiveStatus?> EffectiveStatuses { get; } = Enum.GetValues<EffectiveStatus>()
+        .Where(status => status != EffectiveStatus.Pending)
+        .ToDictionary(status => status.ToString().ToLowerInvariant(), status => (EffectiveStatus?)status, StringComparer.Ordinal);
 }

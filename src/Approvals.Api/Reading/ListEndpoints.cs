@@ -27,7 +27,7 @@ internal static class ListEndpoints
     private static async Task<JsonAnswer<ApprovalPage>> Pending(PendingQuery query, IApprovalReader reader, HttpContext context)
     {
         var found = await reader.PendingAsync(context.GetRequiredCaller(), query.Filter, context.RequestAborted);
-        return JsonAnswer.Of(ApprovalPage.Of(found, query.Digest));
+        return JsonAnswer.Of(ApprovalPage.Of(found, query.Digest, context.DatabaseClock()));
     }
 
     public static void MapHistory(this RouteGroupBuilder approvals) =>
@@ -36,6 +36,7 @@ internal static class ListEndpoints
             .Produces<ApprovalPage>().WithMetadata(new FurtherContent("200", "", "text/csv", null))
             .WithQuery("status", "Filters by outcome.", HistoryQuery.Statuses.Keys).WithQuery("from", "Returns only approvals decided at or after this time.")
             .WithQuery("to", "Returns only approvals decided before this time.")
+            .WithQuery("effectiveStatus", "Filters by the status that holds now.", HistoryQuery.EffectiveStatuses.Keys)
             .WithQuery("requester", "Filters by requester, such as service:ci.").WithQuery("approver", "Filters by an approver who voted.")
             .WithQuery("initiator", Initiator).WithQuery("policy", Policy).WithQuery("cause", "Filters by the cause of the decision.", HistoryQuery.Causes.Keys)
             .WithQuery("own", "If true, returns only approvals that you created or initiated.")
@@ -51,6 +52,7 @@ internal static class ListEndpoints
         context.Response.Headers.Vary = "Accept";
         if (CsvAnswer.IsWanted(context.Request))
             return new CsvAnswer(reader, caller, filter);
-        return JsonAnswer.Of(ApprovalPage.Of(await reader.HistoryAsync(caller, filter, context.RequestAborted), query.Digest));
+        var found = await reader.HistoryAsync(caller, filter, context.RequestAborted);
+        return JsonAnswer.Of(ApprovalPage.Of(found, query.Digest, context.DatabaseClock()));
     }
 }

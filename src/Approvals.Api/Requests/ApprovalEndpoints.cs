@@ -25,7 +25,8 @@ internal static class ApprovalEndpoints
             .WithSummary("Shows who would be asked for a create request, or why it would be decided immediately. Nothing is stored or sent.")
             .Accepts<CreateApprovalRequest>(JsonAnswer.ContentType).ProducesProblem(ErrorKind.Forbidden, ErrorKind.PolicyViolation);
         approvals.MapGet("/{id}", Get).WithName("Get").WithSummary("Retrieves an approval.")
-            .Produces(304, "Not modified. The current version matches If-None-Match.").WithResponseHeader("304", "ETag", ResponseHeader.Version)
+            .Produces(304, "Not modified. The current version matches If-None-Match, and the approval has not expired.")
+            .WithResponseHeader("304", "ETag", ResponseHeader.Version)
             .ProducesProblem(ErrorKind.VersionMismatch)
             .WithHeader("If-None-Match", "ETags of the versions that you already have. Returns 304 if one of them is current.")
             .WithHeader("If-Match", "Returns 412 unless the approval's current ETag is one of these.");
@@ -59,7 +60,9 @@ internal static class ApprovalEndpoints
             return Problems.NotFound;
         if (EntityTags.IfMatch(request.Context.Request) is { } wanted && !wanted.Contains(approval.Version))
             return Problems.Of(Refusal.OtherVersion(approval), approval);
-        if (!EntityTags.IfNoneMatch(request.Context.Request, approval.Version))
+        // Expiry does not change the version, so a cached copy would still say that the approval holds.
+        var isExpired = request.Context.DatabaseClock().StatusOf(approval) == EffectiveStatus.Expired;
+        if (!EntityTags.IfNoneMatch(request.Context.Request, approval.Version) || isExpired)
             return new ApprovalAnswer(approval);
         request.Context.Response.Headers.ETag = EntityTags.Of(approval.Version);
         return TypedResults.StatusCode(StatusCodes.Status304NotModified);

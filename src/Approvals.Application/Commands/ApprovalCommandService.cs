@@ -11,6 +11,7 @@ using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Microsoft.Extensions.Logging;
 
 namespace Approvals.Application.Commands;
 
@@ -21,7 +22,7 @@ namespace Approvals.Application.Commands;
 /// <remarks>All methods throw what <see cref="IApprovalGateway.AskAsync"/> throws, unless they say otherwise.</remarks>
 public sealed class ApprovalCommandService(
     IApprovalGateway gateway, IApprovalReader reader, IDeliveryLog deliveries, ICollectedDecisions collected, PersonDirectory people, MinimumPolicy minimum, DatabaseClock clock,
-    WaitingRequestApprover waiting, IOlderVersions older)
+    WaitingRequestApprover waiting, IOlderVersions older, ILogger<ApprovalCommandService> log)
 {
     /// <summary>Votes, retracts a vote, delegates, comments, reminds, cancels, overrides, revokes or erases. The approval's entity checks the caller's rights.</summary>
     /// <returns>Without the approval if the caller may not see it.</returns>
@@ -43,6 +44,9 @@ public sealed class ApprovalCommandService(
         if (command is ApprovalCommand.Revoke revoke && await PrepareAsync(id, revoke, cancellationToken) is { } refused)
             return refused;
         var result = await gateway.AskAsync(id, command, cancellationToken);
+        // After a restore, this line is the only record of which approvals to revoke again.
+        if (command is ApprovalCommand.Revoke revocation && result.Changed)
+            log.LogInformation("{Person} revoked approval {ApprovalId}", revocation.Caller.Name.Text, id);
         // Also after a repeated command: if a node ended between the two steps, the repeat erases the texts of the deliveries.
         if (command is ApprovalCommand.Erase && result.Refusal is null)
             await deliveries.EraseTextsAsync(id, CancellationToken.None);

@@ -10,6 +10,9 @@ public sealed record HistoryFilter
 {
     public ApprovalStatus? Status { get; init; }
 
+    /// <summary>The status that holds when the list is read.</summary>
+    public EffectiveStatus? EffectiveStatus { get; init; }
+
     /// <summary>Time of decision, inclusive.</summary>
     public DateTimeOffset? From { get; init; }
 

@@ -32,13 +32,18 @@ public sealed class DatabaseClock(TimeProvider time)
         }
     }
 
-    /// <summary>True from this time on; never for null.</summary>
-    /// <exception cref="JournalUnavailableException">There was no reading yet.</exception>
-    public bool HasReached(DateTimeOffset? time) =>
-        time is { } known && (IsKnown ? Now >= known : throw new JournalUnavailableException("The database time is not available yet. Try again shortly."));
+    /// <summary>The <see cref="Approval.EffectiveStatusAt">effective status</see> now.</summary>
+    /// <exception cref="JournalUnavailableException">The status depends on the time, and there was no reading yet.</exception>
+    public EffectiveStatus StatusOf(Approval approval) => approval.EffectiveStatusAt(NowFor(approval));
 
-    /// <summary>True if the approval has expired or was revoked. A revocation counts even if this node's estimate is still behind its time.</summary>
-    public bool HasLapsed(Approval.Decided approval) => approval.Revocation is not null || HasReached(approval.ValidUntil);
+    /// <summary>True if the request was approved, but the approval has expired or was revoked.</summary>
+    public bool HasLapsed(Approval approval) => StatusOf(approval) is EffectiveStatus.Expired or EffectiveStatus.Revoked;
+
+    /// <summary>The whole approval as of now.</summary>
+    public ApprovalView ViewOf(Approval approval) => ApprovalView.Of(approval, NowFor(approval));
+
+    /// <summary>The approval as a list item, as of now.</summary>
+    public ApprovalView ListItemOf(Approval approval) => ApprovalView.InList(approval, NowFor(approval));
 
     /// <summary>Takes a reading from an answer of the database.</summary>
     /// <param name="askedAt">
@@ -50,6 +55,14 @@ public sealed class DatabaseClock(TimeProvider time)
 
     /// <summary>Takes a reading from a rejected statement. The estimate may be ahead, so not even a difference by rounding is accepted.</summary>
     public void Correct(DateTimeOffset databaseTime, long askedAt) => Compare(databaseTime, askedAt, TimeSpan.Zero);
+
+    /// <summary>Only an approval that can still expire needs a reading, so a node that has none can answer for all others.</summary>
+    private DateTimeOffset NowFor(Approval approval)
+    {
+        if (approval is not Approval.Decided { ValidUntil: not null, Revocation: null })
+            return approval.UpdatedAt;
+        return IsKnown ? Now : throw new JournalUnavailableException("The database time is not available yet. Try again shortly.");
+    }
 
     private void Compare(DateTimeOffset databaseTime, long askedAt, TimeSpan slack)
     {

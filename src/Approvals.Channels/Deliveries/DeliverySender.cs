@@ -165,6 +165,7 @@ internal sealed class DeliverySender : ReceiveActor
         Recipient = delivery.Recipient,
         Destination = delivery.Destination,
         Approval = delivery.Approval,
+        Now = services.Clock.Now,
         Reference = delivery.Reference,
         Digest = [],
         Note = delivery.Note,

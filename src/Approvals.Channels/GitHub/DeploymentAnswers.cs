@@ -54,5 +54,5 @@ public sealed class DeploymentAnswers(GitHubApi github, PublicLinks links, Datab
         }
     }
 
-    private bool Counts(Approval.Decided approval) => approval.Decision.Outcome == Outcome.Approved && !clock.HasLapsed(approval);
+    private bool Counts(Approval.Decided approval) => clock.StatusOf(approval) == EffectiveStatus.Approved;
 }

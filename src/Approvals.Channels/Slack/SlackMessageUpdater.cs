@@ -1,4 +1,5 @@
 using Approvals.Application.Reading;
+using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
@@ -7,7 +8,7 @@ using Approvals.Domain.Principals;
 namespace Approvals.Channels.Slack;
 
 /// <summary>Updates a message in Slack to the current state of its approval.</summary>
-public sealed class SlackMessageUpdater(SlackMessenger messenger, DeliveryPlanner planner, IApprovalReader reader)
+public sealed class SlackMessageUpdater(SlackMessenger messenger, DeliveryPlanner planner, IApprovalReader reader, DatabaseClock clock)
 {
     private const int MaxRounds = 3;
 
@@ -38,6 +39,7 @@ public sealed class SlackMessageUpdater(SlackMessenger messenger, DeliveryPlanne
             Recipient = recipient,
             Destination = destination,
             Approval = approval,
+            Now = clock.Now,
             Reference = null,
             Digest = [],
         };

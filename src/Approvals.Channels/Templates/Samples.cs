@@ -51,6 +51,7 @@ public static class Samples
         Recipient = Approver.Self.Text,
         Destination = Approver.Self.Name,
         Approval = approval,
+        Now = approval.UpdatedAt,
         Reference = null,
         Digest = [],
         Note = template == MessageTemplates.Undelivered ? "email to <bob@example.com>: \"550\" refused" : null,

@@ -15,12 +15,24 @@ public static class WebhookBody
     private static readonly ApprovalFormatter Formatter = new();
 
     public static byte[] Of(OutgoingMessage message, Uri source) =>
-        Write(message.Id, TypeOf(message.Event), source, message.Approval.UpdatedAt, ApprovalView.Of(message.Approval));
+        Write(message.Id, TypeOf(message.Event), source, message.Approval.UpdatedAt, DataOf(message));
 
     /// <summary>An event without an approval. An operator sends it to test whether an endpoint answers and accepts the signature.</summary>
     public static byte[] Test(Guid id, Uri source, DateTimeOffset at) => Write(id, TestType, source, at, null);
 
     public static string TypeOf(NotificationKind kind) => $"approvals.{JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString())}.v1";
+
+    /// <summary>
+    /// Receivers act on a decision that says <c>approved</c>. If the approval has lapsed before this attempt, the body says
+    /// <c>cancelled</c>, so that receivers that do not know <c>effectiveStatus</c> stop too.
+    /// </summary>
+    private static ApprovalView DataOf(OutgoingMessage message)
+    {
+        var view = ApprovalView.Of(message.Approval, message.Now);
+        return message.Event == NotificationKind.Decided && view.EffectiveStatus is EffectiveStatus.Expired or EffectiveStatus.Revoked
+            ? view with { Status = ApprovalStatus.Cancelled, Decision = view.Decision! with { Outcome = Outcome.Cancelled } }
+            : view;
+    }
 
     private static byte[] Write(Guid id, string type, Uri source, DateTimeOffset at, ApprovalView? approval)
     {

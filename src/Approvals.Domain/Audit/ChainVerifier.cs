@@ -96,7 +96,7 @@ public static class ChainVerifier
     }
 
     private static JsonElement.ObjectEnumerator MembersOf(Approval approval) =>
-        JsonSerializer.SerializeToElement(ApprovalView.Of(approval), DomainJson.Compact.ApprovalView).EnumerateObject();
+        JsonSerializer.SerializeToElement(ApprovalView.Of(approval, approval.UpdatedAt), DomainJson.Compact.ApprovalView).EnumerateObject();
 
     private static string? NameOf(Enum? value) => value?.ToString().ToLowerInvariant();
 }

@@ -28,6 +28,11 @@ public static class Participation
         approval.Decision.By.Any(by => approval.MayBe(participant, new(by)))
         || approval.Votes.Any(vote => vote.Verdict == Verdict.Approve && approval.MayBe(participant, new(vote.By, vote.Person)));
 
+    /// <summary>True if an allowance that the caller granted approved the request.</summary>
+    public static bool IsCoveredByAllowanceOf(this Approval approval, Caller caller) =>
+        approval is Approval.Decided { Decision.Cause: Cause.Allowance } covered
+        && covered.Decision.By.Any(grantor => caller.Is(grantor, approval.CreatedAt));
+
     /// <summary>The standing vote because of which the caller does not vote; null if there is none.</summary>
     public static Vote? VoteOf(this Approval approval, Caller caller) =>
         approval.Votes.FirstOrDefault(vote => approval.MayBe(caller.Participant, new(vote.By, vote.Person))) ?? approval.VoteOf(caller.Self);

@@ -17,6 +17,8 @@ public static class Visibility
         // These may have got their name only after the request was made.
         || approval.Delegations.Any(delegation => caller.Is(delegation.To, delegation.At, delegation.ToPerson))
         || approval.OwnVoteOf(caller) is not null
+        // A grantor who voted as a delegate is not named in the requests that the allowance covers.
+        || approval.IsCoveredByAllowanceOf(caller)
         || approval.Request.Stages.Any(stage => stage.Rules.Any(rule => rule.IsAnyone));
 
     /// <summary>Everyone besides the requester who is named in a rule, joined by escalation, received a delegation, voted, is notified, or started the run.</summary>

@@ -43,6 +43,10 @@ public sealed record ReceiptView
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ReceiptAllowance? Allowance { get; init; }
 
+    /// <summary>Omitted unless the approval was revoked before the receipt was signed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ReceiptRevocation? Revoked { get; init; }
+
     /// <summary>The content of the receipt for an approval as it is now.</summary>
     public static ReceiptView Of(Approval.Decided approval) => new()
     {
@@ -69,5 +73,6 @@ public sealed record ReceiptView
         PolicyHash = PolicyView.Of(approval.Request).Hash(),
         Audit = new ReceiptHead(approval.Version, approval.HeadHash),
         Allowance = approval.Decision.Allowance is { } allowing ? new ReceiptAllowance(allowing, approval.Decision.By) : null,
+        Revoked = approval.Revocation is { } revocation ? new ReceiptRevocation(revocation.By, revocation.At) : null,
     };
 }

@@ -38,8 +38,8 @@ internal static class RedemptionRules
         Approval.Decided { Erased: true } => GuardResult.Refused(RefusalCode.Erased, "The approval was erased."),
         Approval.Decided { Decision.Outcome: not Outcome.Approved } decided =>
             GuardResult.Refused(RefusalCode.NotApproved, $"The request was {decided.Decision.Outcome.ToString().ToLowerInvariant()}."),
-        // The time is not compared, because this node's clock estimate may be behind the time of the revocation.
-        Approval.Decided { Revocation: not null } decided => GuardResult.Refused(Refusal.Expired(decided)),
+        Approval.Decided decided when decided.EffectiveStatusAt(context.Now) != EffectiveStatus.Approved =>
+            GuardResult.Refused(Refusal.Expired(decided)),
         // In its last second an approval gives no token, because that would have ended already.
         Approval.Decided { ValidUntil: { } last } decided when WholeSeconds(last) <= context.Now =>
             GuardResult.Refused(Refusal.Expired(decided)),

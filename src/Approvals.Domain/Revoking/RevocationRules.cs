@@ -7,6 +7,9 @@ namespace Approvals.Domain.Revoking;
 /// <summary>The rules for revoking an approval.</summary>
 internal static class RevocationRules
 {
+    private const string NotInvolved =
+        "Only the requester, the initiator, an operator, or an approver whose consent this approval carries or replaces can revoke it.";
+
     public static GuardResult Revoke(DecisionContext context, ApprovalCommand.Revoke command) =>
         Guard.MustBeVisible(context, command.Caller)
         ?? Guard.Replay(context, command)
@@ -16,9 +19,9 @@ internal static class RevocationRules
         ?? MustBeApproved(context)
         ?? Record(context, command);
 
-    private static GuardResult? MustBeInvolved(DecisionContext context, Caller caller) => context.Approval!.OwnVoteOf(caller)?.Verdict == Verdict.Approve
+    private static GuardResult? MustBeInvolved(DecisionContext context, Caller caller) => context.Approval!.SpeaksFor(caller)
         ? null
-        : Guard.MustBeStarterOrOperator(context, caller, "Only the requester, the initiator, an approver who voted to approve, or an operator can revoke this approval.");
+        : Guard.MustBeStarterOrOperator(context, caller, NotInvolved);
 
     private static GuardResult? MustBeApproved(DecisionContext context) => context.Approval switch
     {

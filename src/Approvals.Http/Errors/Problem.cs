@@ -54,7 +54,7 @@ public sealed record Problem(ErrorKind Kind, string Detail, IReadOnlyDictionary<
         Code = Kind.Code,
         TraceId = TraceIdOf(httpContext),
         Errors = Errors is { Count: > 0 } ? Errors : null,
-        Approval = Approval is null ? null : ApprovalView.Of(Approval),
+        Approval = Approval is null ? null : httpContext.DatabaseClock().ViewOf(Approval),
     };
 
     private string DetailFor(HttpContext context) => ReferenceEquals(this, Problems.Unauthenticated) && context.Features.Get<RefusedApiKey>() is { } key ? key.Detail : Detail;

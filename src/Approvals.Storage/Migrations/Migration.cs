@@ -45,6 +45,7 @@ internal sealed record Migration(int Version, string Name, string Sql)
             await FirstFormat.RefuseVotesAsync(connection, dialect, cancellationToken);
         }
 
+        await LostRevocations.RestoreAsync(connection, dialect, cancellationToken);
         await SearchIndex.RenewAsync(connection, dialect, cancellationToken);
         return difference;
     }

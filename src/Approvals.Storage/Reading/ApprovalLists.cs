@@ -37,6 +37,8 @@ internal static class ApprovalLists
             conditions.And("r.created_at < @createdTo", "createdTo", createdTo);
         if (filter.Status is { } status)
             conditions.And("r.status = @status", "status", EnumNames.Of(status));
+        if (filter.EffectiveStatus is { } effective)
+            conditions.And(EffectiveStatusSql.Is(effective, dialect.Sql));
         if (filter.Approver is { } approver)
             conditions.And($"EXISTS (SELECT 1 FROM approval_votes v WHERE v.principal {names.IsPerson(approver, "approver")} AND v.approval_id = r.id AND v.verdict IN ('approve', 'reject'))");
         // A request is decided after it is created, so its creation also limits the index range.

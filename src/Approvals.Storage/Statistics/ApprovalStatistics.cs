@@ -2,14 +2,19 @@ using System.Data;
 using System.Data.Common;
 using System.Text.Json;
 using Approvals.Application.Statistics;
+using Approvals.Storage.Reading;
 
 namespace Approvals.Storage.Statistics;
 
 internal sealed class ApprovalStatistics(SqlDatabase database) : IDecisionCounts
 {
     /// <summary>One statement, so that all figures belong to the same moment. People who use SQL can call the same function.</summary>
-    private const string PostgresSql = """
-        SELECT total, by_outcome, by_cause, time_to_decision_ms, timeout_rate, escalation_rate, active_approvers, per_workflow, per_approver
+    private const string PostgresSql = $"""
+        SELECT total, by_outcome, by_cause, time_to_decision_ms, timeout_rate, escalation_rate, active_approvers, per_workflow, per_approver,
+          (SELECT count(*) FROM approval_requests r
+            WHERE {EffectiveStatusSql.IsRevoked}
+              AND r.created_at >= coalesce(CAST(@from AS timestamptz), '-infinity')
+              AND r.created_at < coalesce(CAST(@to AS timestamptz), 'infinity')) AS revoked
         FROM get_approval_statistics(CAST(@from AS timestamptz), CAST(@to AS timestamptz))
         """;
 
@@ -22,8 +27,9 @@ internal sealed class ApprovalStatistics(SqlDatabase database) : IDecisionCounts
         json_object('average', avg(ms), 'p50', sum(ms * max(0.0, 1 - abs(0.5 * (n - 1) - i))), 'p95', sum(ms * max(0.0, 1 - abs(0.95 * (n - 1) - i))))
         """;
 
-    private static readonly string SqliteSql =
-        EmbeddedSql.Read("Approvals.Storage.Statistics.sqlite.sql").Replace("/*durations*/", Durations, StringComparison.Ordinal);
+    private static readonly string SqliteSql = EmbeddedSql.Read("Approvals.Storage.Statistics.sqlite.sql")
+        .Replace("/*durations*/", Durations, StringComparison.Ordinal)
+        .Replace("/*isRevoked*/", EffectiveStatusSql.IsRevoked, StringComparison.Ordinal);
 
     public static async Task<StatisticsReport> ReadAsync(SqlDatabase database, DateTimeOffset? from, DateTimeOffset? to, CancellationToken cancellationToken) =>
         (await database.Reports.QueryAsync(
@@ -32,6 +38,7 @@ internal sealed class ApprovalStatistics(SqlDatabase database) : IDecisionCounts
             {
                 Total = row.GetInt64("total"),
                 ByOutcome = Read<Dictionary<string, long>>(row, "by_outcome"),
+                Revoked = row.GetInt64("revoked"),
                 ByCause = Read<Dictionary<string, long>>(row, "by_cause"),
                 TimeToDecisionMs = Read<DurationStatistics>(row, "time_to_decision_ms"),
                 TimeoutRate = row.GetDouble("timeout_rate"),

@@ -29,6 +29,7 @@ approvers AS (
   GROUP BY principal)
 SELECT count(*) AS total,
   (SELECT json_group_object(status, n) FROM (SELECT status, count(*) AS n FROM asked GROUP BY status)) AS by_outcome,
+  (SELECT count(*) FROM asked r WHERE /*isRevoked*/) AS revoked,
   (SELECT json_group_object(cause, n) FROM (SELECT cause, count(*) AS n FROM asked WHERE cause IS NOT NULL GROUP BY cause)) AS by_cause,
   (SELECT /*durations*/ FROM (SELECT ms, row_number() OVER (ORDER BY ms) - 1 AS i, count(*) OVER () AS n FROM asked WHERE ms IS NOT NULL)) AS time_to_decision_ms,
   coalesce(1.0 * sum(cause = 'timeout') / nullif(count(ms), 0), 0.0) AS timeout_rate,

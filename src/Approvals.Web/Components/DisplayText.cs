@@ -1,5 +1,4 @@
 using System.Globalization;
-using Approvals.Domain;
 using Approvals.Domain.Json;
 
 namespace Approvals.Web.Components;
@@ -31,8 +30,6 @@ internal static class DisplayText
     };
 
     public static string Iso(DateTimeOffset at) => UtcJsonConverter.Text(at);
-
-    public static string Status(ApprovalStatus status) => status.ToString();
 
     public static string Lower<T>(T word)
         where T : struct, Enum => word.ToString().ToLowerInvariant();

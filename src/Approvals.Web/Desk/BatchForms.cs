@@ -4,6 +4,7 @@ using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Requests;
+using Approvals.Http.Answers;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
 using Approvals.Web.Errors;
@@ -65,7 +66,7 @@ internal static class BatchForms
             if (Guid.TryParseExact(entry.Id, "D", out var id) && await reader.FindAsync(id, context.Person(), context.RequestAborted) is { } approval)
             {
                 var warning = isRejection ? null : AvailableActions.Of(approval, context.Person(), time.GetUtcNow()).Approve.Warning;
-                var view = ApprovalView.Of(approval);
+                var view = context.DatabaseClock().ViewOf(approval);
                 found.Add(new BatchItem(view, $"{entry.Id}:{entry.Revision}", warning) { Facts = BriefLine.Of(approval.Request), Obstacle = isRejection ? null : BatchItem.ObstacleOf(view) });
             }
         }

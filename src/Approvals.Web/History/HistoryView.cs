@@ -16,6 +16,8 @@ public sealed record HistoryView
 {
     public ApprovalStatus? Status { get; init; }
 
+    public EffectiveStatus? EffectiveStatus { get; init; }
+
     public DateOnly? From { get; init; }
 
     public DateOnly? To { get; init; }
@@ -69,6 +71,7 @@ public sealed record HistoryView
         var view = new HistoryView
         {
             Status = query.Word("status", HistoryQuery.Statuses, null),
+            EffectiveStatus = query.Word("effectiveStatus", HistoryQuery.EffectiveStatuses, null),
             From = from,
             To = to,
             IsByCreation = query.Word("dates", DateKinds, false),
@@ -102,6 +105,7 @@ public sealed record HistoryView
             Filter = new HistoryFilter
             {
                 Status = view.Status,
+                EffectiveStatus = view.EffectiveStatus,
                 From = view.IsByCreation ? null : start,
                 To = view.IsByCreation ? null : end,
                 CreatedFrom = view.IsByCreation ? start : null,
@@ -149,6 +153,7 @@ public sealed record HistoryView
     [
         new("q", Text),
         new("status", Status is { } status ? DisplayText.Lower(status) : null),
+        new("effectiveStatus", EffectiveStatus is { } effective ? DisplayText.Lower(effective) : null),
         new("from", from),
         new("to", to),
         new("requester", Requester?.Text),

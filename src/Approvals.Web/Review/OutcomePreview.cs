@@ -15,7 +15,7 @@ internal static class OutcomePreview
         if (vote.Warning is { } warning)
             return warning;
         var then = vote.After!;
-        var view = ApprovalView.Of(then);
+        var view = ApprovalView.Of(then, then.UpdatedAt);
         if (then is Approval.Decided decided)
             return decided.Decision switch
             {

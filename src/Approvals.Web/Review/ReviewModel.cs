@@ -32,6 +32,9 @@ public sealed record ReviewModel
     /// <summary>Whether the approval is known to allow no more requests, also where that is not recorded yet.</summary>
     public bool IsAllowanceOver { get; init; }
 
+    /// <summary>The approval whose allowance covered this revoked request, if the allowance is active and the caller can end it.</summary>
+    public Guid? AllowanceToEnd { get; init; }
+
     /// <summary>The result of the form that was just sent; null when there was none.</summary>
     public Outcome? Last { get; init; }
 

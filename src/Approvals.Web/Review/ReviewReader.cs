@@ -2,6 +2,7 @@ using Approvals.Application.Allowances;
 using Approvals.Application.Deliveries;
 using Approvals.Application.People;
 using Approvals.Application.Reading;
+using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
@@ -14,7 +15,7 @@ namespace Approvals.Web.Review;
 /// <summary>Reads everything that the page of one approval shows.</summary>
 internal sealed class ReviewReader(
     IApprovalReader approvals, IEarlierApprovals earlier, IDeliveryLog deliveries, IKnownPeopleStore known, PersonDirectory directory, AllowanceService allowances,
-    IDisplayNames displayNames, TimeProvider time)
+    IDisplayNames displayNames, DatabaseClock clock, TimeProvider time)
 {
     private const int MostReplaceable = 50;
 
@@ -34,7 +35,7 @@ internal sealed class ReviewReader(
         return new ReviewModel
         {
             Approval = approval,
-            View = ApprovalView.Of(approval),
+            View = clock.ViewOf(approval),
             Caller = context.Person(),
             Actions = AvailableActions.Of(approval, context.Person(), Now),
             Now = Now,
@@ -42,6 +43,7 @@ internal sealed class ReviewReader(
             Before = await before,
             Deliveries = await deliveryRecords,
             IsAllowanceOver = await Part.TryAsync(allowances.IsInForceAsync(approval, context.RequestAborted)) is { IsThere: true, Value: false },
+            AllowanceToEnd = (await Part.TryAsync(AllowanceToEndAsync(approval, context))).Value,
             DisplayNames = (await names).Value,
             Last = last,
             UnseenDelegate = unseen,
@@ -73,6 +75,17 @@ internal sealed class ReviewReader(
         return await UnseenPerson.FindAsync(person, context.Person(), approvals, known, context.RequestAborted) is { } unseen
             ? new ReviewModel.Outcome($"No one has signed in as {person.Name}. If the name is correct, submit again.", IsFault: true) { Unseen = unseen }
             : null;
+    }
+
+    private async Task<Guid?> AllowanceToEndAsync(Approval approval, HttpContext context)
+    {
+        if (approval is not Approval.Decided { Revocation: not null, Decision.Allowance: { } id })
+            return null;
+        var granting = await approvals.FindAsync(id, context.Person(), context.RequestAborted);
+        if (granting is not Approval.Decided { Allowance.Left: > 0 })
+            return null;
+        var canEnd = AvailableActions.Of(granting, context.Person(), Now).EndAllowance.IsOpen;
+        return canEnd && await allowances.IsInForceAsync(granting, context.RequestAborted) ? id : null;
     }
 
     /// <summary>The approvers who have left, for whoever may replace them: an operator, and the requester who chose the rules.</summary>

@@ -1,5 +1,6 @@
 using Approvals.Application.Reading;
 using Approvals.Application.Statistics;
+using Approvals.Http.Answers;
 using Approvals.Http.Queries;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
@@ -22,7 +23,7 @@ internal static class StatisticsPages
         var now = time.GetUtcNow();
         var today = new DateTimeOffset(now.UtcDateTime.Date, TimeSpan.Zero);
         var (from, to) = PeriodOf(query, today);
-        var waiting = Part.TryAsync(WaitingRequests.ReadAsync(reader, context.Person(), context.RequestAborted));
+        var waiting = Part.TryAsync(WaitingRequests.ReadAsync(reader, context.DatabaseClock(), context.Person(), context.RequestAborted));
         var figures = Part.TryAsync(reader.StatisticsAsync(from, to, context.RequestAborted));
         var perDay = Part.TryAsync(counts.PerDayAsync(from, to, context.RequestAborted));
         return Page.Of<StatisticsPage>(new StatisticsModel((to - from).Days, now)

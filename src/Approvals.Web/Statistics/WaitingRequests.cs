@@ -1,4 +1,5 @@
 using Approvals.Application.Reading;
+using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 
@@ -22,9 +23,10 @@ public sealed record WaitingRequests(IReadOnlyList<ApprovalView> Oldest, int Cou
             .OrderByDescending(missing => missing.Requests).ThenBy(missing => missing.Since),
     ];
 
-    public static async Task<WaitingRequests> ReadAsync(IApprovalReader reader, Caller person, CancellationToken aborted)
+    public static async Task<WaitingRequests> ReadAsync(IApprovalReader reader, DatabaseClock clock, Caller person, CancellationToken aborted)
     {
         var pending = await reader.PendingAsync(person, new PendingFilter { Sort = PendingSort.Created, Limit = MaxRead }, aborted);
-        return new WaitingRequests([.. pending.Items.Select(ApprovalView.Of)], pending.Items.Count + pending.Unreadable.Count, pending.Next is null);
+        var oldest = pending.Items.Select(clock.ViewOf).ToList();
+        return new WaitingRequests(oldest, pending.Items.Count + pending.Unreadable.Count, pending.Next is null);
     }
 }

@@ -17,6 +17,7 @@ using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Testing;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Approvals.Application.Tests.Allowances;
 
@@ -47,7 +48,8 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
         var allowances = new AllowanceService(this, this, this, this, people, minimum);
         var waiting = new WaitingRequestApprover(this, allowances, this, this, this);
         var clock = new DatabaseClock(TimeProvider.System);
-        approvals = new ApprovalCommandService(this, this, null!, collected!, people, minimum, clock, waiting, this);
+        approvals = new ApprovalCommandService(
+            this, this, null!, collected!, people, minimum, clock, waiting, this, NullLogger<ApprovalCommandService>.Instance);
         var admissions = new AdmissionService(this, people, null!, new RequestDefaults(), new AdmissionOptions());
         Previews = new CreatePreviewService(this, admissions, allowances, minimum, TimeProvider.System);
         creates = new CreateApprovalHandler(

@@ -62,6 +62,7 @@ internal static class Messages
             Recipient = recipient,
             Destination = destination,
             Approval = approval,
+            Now = approval.UpdatedAt,
             Reference = reference,
             Digest = [],
         };

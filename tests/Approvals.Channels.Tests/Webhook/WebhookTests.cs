@@ -33,7 +33,8 @@ public sealed class WebhookTests : IAsyncLifetime
         cloudEvent.GetProperty("source").GetString().ShouldBe("https://approvals.example.com/");
         cloudEvent.GetProperty("subject").GetGuid().ShouldBe(message.ApprovalId);
         cloudEvent.GetProperty("time").GetDateTimeOffset().ShouldBe(message.Approval.UpdatedAt);
-        cloudEvent.GetProperty("data").GetRawText().ShouldBe(JsonSerializer.Serialize(ApprovalView.Of(message.Approval), DomainJson.Compact.ApprovalView));
+        var view = ApprovalView.Of(message.Approval, message.Now);
+        cloudEvent.GetProperty("data").GetRawText().ShouldBe(JsonSerializer.Serialize(view, DomainJson.Compact.ApprovalView));
         receiver.Calls.Last().Body.ShouldBe(call.Body, "a repeat is the same to the byte");
     }
 

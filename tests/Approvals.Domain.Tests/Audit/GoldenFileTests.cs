@@ -206,11 +206,11 @@ public sealed class GoldenFileTests
 
     [Fact]
     public void View_of_a_pending_approval_matches_its_golden_file() =>
-        JsonSerializer.Serialize(ApprovalView.Of(PendingScenario().Approval!), DomainJson.Compact.ApprovalView).ShouldMatchGoldenFile("view-pending");
+        JsonSerializer.Serialize(ApprovalView.Of(PendingScenario().Approval!, Start), DomainJson.Compact.ApprovalView).ShouldMatchGoldenFile("view-pending");
 
     [Fact]
     public void View_of_a_decided_approval_matches_its_golden_file() =>
-        JsonSerializer.Serialize(ApprovalView.Of(DecidedScenario().Approval!), DomainJson.Compact.ApprovalView).ShouldMatchGoldenFile("view-decided");
+        JsonSerializer.Serialize(ApprovalView.Of(DecidedScenario().Approval!, Start), DomainJson.Compact.ApprovalView).ShouldMatchGoldenFile("view-decided");
 
     [Fact]
     public void Receipt_matches_its_golden_file() =>
@@ -223,9 +223,9 @@ public sealed class GoldenFileTests
     [Fact]
     public void View_of_an_erased_approval_has_the_hash_of_the_context_but_no_context()
     {
-        var view = ApprovalView.Of(DecidedScenario().When(Erase(Operator)).Approval!);
+        var view = ApprovalView.Of(DecidedScenario().When(Erase(Operator)).Approval!, Start);
         view.Context.ShouldBeNull();
-        view.ContextHash.ShouldBe(ApprovalView.Of(DecidedScenario().Approval!).ContextHash);
+        view.ContextHash.ShouldBe(ApprovalView.Of(DecidedScenario().Approval!, Start).ContextHash);
     }
 
     [Theory]

@@ -82,7 +82,7 @@ public sealed class LimitTests
         refusals.Keys.ShouldBe([RefusalCode.TooMany]);
         (approval.Comments.Count, approval.Retractions, approval.Delegations.Count).ShouldBe((200, 50, 50));
         Size(ApprovalSnapshot.Of(approval), DomainJson.Compact.ApprovalSnapshot).ShouldBeLessThan(MaxRowBytes);
-        Size(ApprovalView.InList(approval), DomainJson.Compact.ApprovalView).ShouldBeLessThan(MaxRowBytes);
+        Size(ApprovalView.InList(approval, Start), DomainJson.Compact.ApprovalView).ShouldBeLessThan(MaxRowBytes);
     }
 
     [Fact]
@@ -103,14 +103,14 @@ public sealed class LimitTests
 
         foreach (var listed in (Approval[])[read.Restore(Id, approval.Request), approval])
         {
-            var item = ApprovalView.InList(listed);
+            var item = ApprovalView.InList(listed, Start);
             item.RemarksOmitted.ShouldBe(true);
             item.Votes.Count.ShouldBe(50);
             Size(item, DomainJson.Compact.ApprovalView).ShouldBeLessThan(MaxRowBytes);
             JsonSerializer.Serialize(item, DomainJson.Compact.ApprovalView).ShouldNotContain("éé");
         }
 
-        ApprovalView.Of(approval).RemarksOmitted.ShouldBeNull();
+        ApprovalView.Of(approval, Start).RemarksOmitted.ShouldBeNull();
     }
 
     [Fact]
@@ -121,14 +121,14 @@ public sealed class LimitTests
         var approval = WithReason(text);
         foreach (var listed in (Approval[])[approval, ApprovalSnapshot.Of(approval).Restore(Id, approval.Request)])
         {
-            var item = ApprovalView.InList(listed);
+            var item = ApprovalView.InList(listed, Start);
             item.RemarksOmitted.ShouldBe(false);
             item.Votes.ShouldHaveSingleItem().ShouldSatisfyAllConditions(
                 vote => vote.Reason.ShouldBe(text), vote => vote.Comment.ShouldBe(text), vote => vote.Inputs.ShouldBe(new RawJson(inputs)));
             item.Delegations.ShouldHaveSingleItem().Reason.ShouldBe(text);
         }
 
-        ApprovalView.InList(WithReason(text + ".")).RemarksOmitted.ShouldBe(true);
+        ApprovalView.InList(WithReason(text + "."), Start).RemarksOmitted.ShouldBe(true);
 
         Approval WithReason(string reason) => Given(
             Requested(quorum: 2), Done(Approve(Ann, text, inputs) with { Reason = text }, new ApprovalCommand.Delegate(Bob, Dora.Self, reason))).Approval!;
@@ -137,9 +137,9 @@ public sealed class LimitTests
     [Fact]
     public void List_item_has_only_the_hash_of_a_large_context()
     {
-        var least = ApprovalView.InList(Given(Requested(Request() with { Context = new RawJson(Padded(8 * 1024)), ContextHash = "sha256:x" })).Approval!);
+        var least = ApprovalView.InList(Given(Requested(Request() with { Context = new RawJson(Padded(8 * 1024)), ContextHash = "sha256:x" })).Approval!, Start);
         (least.ContextOmitted, least.Context!.Size, least.Comments).ShouldBe((false, 8 * 1024, null));
-        var large = ApprovalView.InList(Given(Requested(Request() with { Context = new RawJson(Padded(8 * 1024 + 1)), ContextHash = "sha256:x" })).Approval!);
+        var large = ApprovalView.InList(Given(Requested(Request() with { Context = new RawJson(Padded(8 * 1024 + 1)), ContextHash = "sha256:x" })).Approval!, Start);
         (large.ContextOmitted, large.Context, large.ContextHash).ShouldBe((true, null, "sha256:x"));
     }
 

@@ -3,6 +3,8 @@ using System.Text.Json;
 using Approvals.Application.Journal;
 using Approvals.Channels.Tests.Support;
 using Approvals.Host.Operations.Commands;
+using Approvals.Host.Tests.Accounts;
+using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Support;
 using Approvals.Storage;
 using Approvals.Testing;
@@ -14,7 +16,7 @@ namespace Approvals.Host.Tests.EndToEnd;
 /// <summary>
 /// Opens databases that released versions made, and asks everything again that those were asked. Answers may have new fields, and are the same otherwise.
 /// The databases and the answers are in <c>StoredFormats</c>; <c>record.py</c> there makes them with a real host. Format 1 had other migrations, 0001 to 0009.
-/// Format 2 has today's 0001 to 0014, and format 3 has 0001 to 0028.
+/// Format 2 has today's 0001 to 0014, format 3 (version 0.1.0) has 0001 to 0028, and format 4 (version 0.2.0) has 0001 to 0035.
 /// </summary>
 public sealed class StoredFormatTests : IDisposable
 {
@@ -37,6 +39,8 @@ public sealed class StoredFormatTests : IDisposable
     [InlineData(2, "postgres")]
     [InlineData(3, "sqlite")]
     [InlineData(3, "postgres")]
+    [InlineData(4, "sqlite")]
+    [InlineData(4, "postgres")]
     public async Task Database_of_a_released_version_gives_the_same_answers(int format, string provider)
     {
         var lines = File.ReadLines(PathOf(format, provider + ".jsonl")).Select(line => JsonElement.Parse(line)).ToList();
@@ -66,6 +70,9 @@ public sealed class StoredFormatTests : IDisposable
 
         if (lines[0].GetProperty("key").GetString() is { } key)
             (await service.GetAsync(new User("nightly", key), "/api/approvals/pending")).Expect(200);
+
+        if (format >= 4)
+            await UseAllowanceAndAccountsAsync(service, lines[0]);
 
         var overdue = new Approval(service, lines[0].GetProperty("overdue").GetString()!);
         (await overdue.Decided(Auditor)).Cause.ShouldBe("timeout");
@@ -135,6 +142,21 @@ public sealed class StoredFormatTests : IDisposable
         (await new StreamReader(page.Response.Body).ReadToEndAsync()).ShouldContain("Frozen deploys");
     }
 
+    private async Task UseAllowanceAndAccountsAsync(Service service, JsonElement recorded)
+    {
+        var request = new { title = "Covered after the upgrade", context = new { path = "/srv/1", size = 4 } };
+        (await service.PostAsync(UserOf("agent", ["requester"], []), "/api/approvals", request)).Expect(201).Cause.ShouldBe("allowance");
+
+        var name = recorded.GetProperty("account").GetProperty("name").GetString()!;
+        var password = recorded.GetProperty("account").GetProperty("password").GetString()!;
+        foreach (var path in new[] { "/sign-in", recorded.GetProperty("invitation").GetString()! })
+        {
+            using var browser = new BrowserClient(service.NewClient(followsRedirects: false));
+            (await LocalSite.SubmitAsync(browser, path, ("name", name), ("password", password))).Status.ShouldBe(303, path);
+            (await browser.GetAsync("/api/me")).Text.ShouldContain("group:local-team");
+        }
+    }
+
     /// <summary>Who has voted knows what had happened until then, so it counts as read.</summary>
     private static bool IsReadByVote(Difference difference) => difference.Path.Split('/')[^1] switch
     {
@@ -196,7 +218,7 @@ public sealed class StoredFormatTests : IDisposable
         Path.Combine(AppContext.BaseDirectory, "../../../StoredFormats", format.ToString(CultureInfo.InvariantCulture), file);
 
     /// <summary>
-    /// Sets the clocks of the service and its database to one day after the recording. Then the recorded retries and the overdue deadline are due, and nothing
+    /// Sets the clocks of the service and its database to one hour after the recording. Then the recorded retries and the overdue deadline are due, and nothing
     /// else has expired, whatever today's date is.
     /// </summary>
     /// <returns>The setting for the service.</returns>
@@ -205,7 +227,7 @@ public sealed class StoredFormatTests : IDisposable
         // The id of the approval that was created last is a version 7 UUID, which starts with its creation time.
         var newest = JsonElement.Parse(File.ReadLines(PathOf(format, provider + ".jsonl")).First()).GetProperty("overdue").GetGuid();
         var recorded = DateTimeOffset.FromUnixTimeMilliseconds(Convert.ToInt64(newest.ToString("N")[..12], 16));
-        clockOffset = recorded.AddDays(1) - TimeProvider.System.GetUtcNow();
+        clockOffset = recorded.AddHours(1) - TimeProvider.System.GetUtcNow();
         var seconds = clockOffset.TotalSeconds.ToString("F0", CultureInfo.InvariantCulture);
         if (provider == "postgres")
         {

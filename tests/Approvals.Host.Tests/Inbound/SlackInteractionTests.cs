@@ -573,6 +573,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
                 Recipient = "user:" + ann.Email,
                 Destination = shared is null ? "dm:" + ann.Email : "channel:" + shared,
                 Approval = state,
+                Now = DateTimeOffset.UnixEpoch,
                 Reference = null,
                 Digest = [],
             },

@@ -8,6 +8,7 @@ and PGUSER name a server. Each round makes some 40 approvals in every state. The
 if the host describes it.
 """
 import base64, hashlib, hmac, http.client, http.server, json, os, re, shutil, signal, socket, sqlite3, subprocess, sys, tempfile, threading, time
+import urllib.parse, urllib.request
 
 SIGNING_KEY = "a-signing-key-of-the-tests-32-bytes-and-more"
 API_KEY = "ak_of_the_program_that_asks_in_these_tests"
@@ -71,6 +72,7 @@ class Host:
         self.connection = None
         until(lambda: self.is_ready(), 120, "the host did not become ready")
         self.is_newer = "/api/keys" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
+        self.can_revoke = "/api/approvals/{id}/revoke" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
 
     def is_ready(self):
         if self.process.poll() is not None:
@@ -122,6 +124,9 @@ DAVE, JURGEN, AWAY = Person("dave", ["approver"]), Person("jürgen@example.com",
 ALICE = Person("alice", ["auditor"])
 OLIVER = Person("oliver", ["operator"])
 CI = Service(API_KEY)
+AGENT = Person("agent", ["requester"])
+ACCOUNT = {"name": "local@example.com", "password": "walnut ferry lantern"}
+DAY = 24 * 3600 * 1000
 PEOPLE = [ANN, BOB, CAROL, DAVE, JURGEN, AWAY]
 
 
@@ -224,11 +229,69 @@ class Round:
             id = ask("Erased", context={"customer": "Jane"})
             act(BOB, id, "reject", {"reason": "Jane is right"})
             act(OLIVER, id, "erase", {"reason": "Asked for"})
+        if self.host.can_revoke:
+            self.run_policies()
+
+    def run_policies(self):
+        """Records what version 0.2.0 stores: routing, allowances, revocations and the vote of a local account."""
+        def ask(title, **context):
+            approval = self.host.must(AGENT, "POST", "/api/approvals", {"title": f"{title} {self.number}", "context": context})
+            self.made.append((approval["id"], AGENT))
+            return approval["id"]
+
+        act, grant, path = self.act, {"allowance": {"uses": 5, "forMs": DAY}}, f"/srv/{self.number}"
+        act(BOB, ask("Allowance is active", path=path, size=1), "approve", grant)
+        ask("Covered", path=path, size=2)
+        act(AGENT, ask("Covered and revoked", path=path, size=3), "revoke", {"reason": "Wrong file"})
+        id = ask("Allowance ended by a revocation", path="/etc", size=1)
+        act(BOB, id, "approve", grant)
+        act(BOB, id, "revoke", {"reason": "Too broad"})
+        act(AGENT, id, "comments", {"text": "After the revocation"})
+        ask("Rejected by a rule", path="/", size=1)
+        act(BOB, ask("Needs the conditional stage", path="/var", size=5000), "approve")
+        id = self.ask("Expired", validForMs=1)
+        act(BOB, id, "approve")
+        id = self.ask("Revoked and erased")
+        act(BOB, id, "approve")
+        act(ANN, id, "revoke", {"reason": "Jane objected"})
+        act(OLIVER, id, "erase", {"reason": "Asked for"})
+        id = self.ask("Approved with a local account", approvers=["group:local-team"])
+        vote = urllib.request.Request(
+            f"http://127.0.0.1:{self.host.port}/api/approvals/{id}/approve", method="POST", headers={"Sec-Fetch-Site": "same-origin"})
+        self.host.browser.open(vote).close()
+
+
+def set_up_policies(host):
+    """Creates a policy with two versions, a deleted policy, a local account and an unused invitation."""
+    policy = {
+        "requesters": ["user:agent"], "timeoutMs": LONG, "allowance": {"sameAs": ["/path"], "uses": 5, "forMs": DAY},
+        "stages": [
+            {"name": "owner", "rules": [{"from": ["user:bob@example.com"]}]},
+            {"name": "large", "when": {"path": "/size", "op": "gt", "value": 1000}, "rules": [{"from": ["group:security"]}]}],
+        "autoReject": [{"when": {"path": "/path", "op": "eq", "value": "/"}, "reason": "Never the root folder."}]}
+    host.must(OLIVER, "PUT", "/api/policies/files", policy)
+    host.must(OLIVER, "PUT", "/api/policies/files", {**policy, "description": "Files that agents write"})
+    host.must(OLIVER, "PUT", "/api/policies/access", {"approvers": ["group:security"], "form": [{"name": "system", "type": "string"}]})
+    host.must(OLIVER, "PUT", "/api/policies/retired", {"approvers": ["user:dave"]})
+    host.must(OLIVER, "DELETE", "/api/policies/retired")
+
+    def invite(name):
+        url = host.must(OLIVER, "POST", "/api/invitations", {"name": name, "roles": ["approver"], "groups": ["group:local-team"]})["url"]
+        return urllib.parse.urlparse(url).path
+
+    link = f"http://127.0.0.1:{host.port}{invite(ACCOUNT['name'])}"
+    host.browser = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPCookieProcessor())
+    token = re.search(r'name="__RequestVerificationToken"[^>]*value="([^"]+)', host.browser.open(link).read().decode())[1]
+    form = urllib.parse.urlencode({"__RequestVerificationToken": token, "password": ACCOUNT["password"]}).encode()
+    host.browser.open(urllib.request.Request(link, form, {"Sec-Fetch-Site": "same-origin"})).close()
+    return {"account": ACCOUNT, "invitation": invite("invited@example.com")}
 
 
 def record(host, rounds, out):
     def read(person, path):
         status, answer = host.send(person, "GET", path)
+        if isinstance(answer, dict):
+            answer.pop("traceId", None)
         out({"as": person.described() if person else None, "path": path, "status": status, "answer": answer})
 
     for one in rounds:
@@ -253,6 +316,9 @@ def record(host, rounds, out):
     if host.is_newer:
         read(OLIVER, "/api/keys")
         read(None, "/.well-known/jwks.json")
+    if host.can_revoke:
+        for path in ("policies", "policies/files?version=1", "policies/files/audit", "policies/retired/audit", "allowances?all=true"):
+            read(OLIVER, f"/api/{path}")
 
 
 def main(dll, folder, provider, count):
@@ -275,6 +341,7 @@ def main(dll, folder, provider, count):
         if host.is_newer:
             made = host.must(OLIVER, "POST", "/api/keys", {"name": "nightly", "roles": ["requester"], "groups": ["group:platform"]})
             host.must(Service(made["key"]), "GET", "/api/approvals/pending")
+        local = set_up_policies(host) if host.can_revoke else {}
         # Memberships are written every few seconds, and the node learns who is away as often.
         time.sleep(6)
         rounds = [Round(host, number) for number in range(1, count + 1)]
@@ -305,7 +372,7 @@ def main(dll, folder, provider, count):
         late = host.must(Person("late", ["requester"]), "POST", "/api/approvals", {"title": "Overdue", "approvers": ["user:nobody"], "timeoutMs": 3000})["id"]
     finally:
         host.kill()
-    about = {"key": made["key"] if host.is_newer else None, "overdue": late, "waiting": dict(waiting),
+    about = {"key": made["key"] if host.is_newer else None, "overdue": late, "waiting": dict(waiting), **local,
              "repeats": [{"as": person.described(), "path": path, "body": body, "key": key, "id": id} for one in rounds for person, path, body, key, id in one.repeats]}
     with open(os.path.join(folder, f"{provider}.jsonl"), "w") as file:
         for line in [about] + lines:

@@ -59,7 +59,7 @@ public abstract class PageSizeContract : JournalContract
         {
             page = await read(page.Next);
             page.Items.ShouldNotBeEmpty();
-            page.Items.Sum(item => (long)JsonSerializer.SerializeToUtf8Bytes(ApprovalView.InList(item), DomainJson.Compact.ApprovalView).Length)
+            page.Items.Sum(item => (long)JsonSerializer.SerializeToUtf8Bytes(ApprovalView.InList(item, default), DomainJson.Compact.ApprovalView).Length)
                 .ShouldBeLessThan(ListPage.MaxSize);
             listed.AddRange(page.Items.Select(item => item.Id));
             pages++;

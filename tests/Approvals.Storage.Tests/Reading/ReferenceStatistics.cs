@@ -16,6 +16,7 @@ internal static class ReferenceStatistics
         {
             Total = all.Count,
             ByOutcome = all.GroupBy(approval => Name(ApprovalView.StatusOf(approval))).ToDictionary(group => group.Key, group => group.LongCount()),
+            Revoked = decided.Count(approval => approval.Revocation is not null),
             ByCause = decided.GroupBy(approval => Name(approval.Decision.Cause)).ToDictionary(group => group.Key, group => group.LongCount()),
             TimeToDecisionMs = Durations(decided.Select(MillisecondsToDecision)),
             TimeoutRate = Share(decided.Count(approval => approval.Decision.Cause == Cause.Timeout), decided.Count),
@@ -41,6 +42,7 @@ internal static class ReferenceStatistics
     public static string Text(StatisticsReport report) => JsonSerializer.Serialize(new
     {
         report.Total,
+        report.Revoked,
         ByOutcome = report.ByOutcome.OrderBy(pair => pair.Key, StringComparer.Ordinal),
         ByCause = report.ByCause.OrderBy(pair => pair.Key, StringComparer.Ordinal),
         Durations = Rounded(report.TimeToDecisionMs),

@@ -72,6 +72,7 @@ internal sealed class FakeReader(InMemoryGateway world) : IApprovalReader, IRece
         return Task.FromResult(new StatisticsReport
         {
             Total = world.Store.All().Count,
+            Revoked = 0,
             ByOutcome = new Dictionary<string, long>(StringComparer.Ordinal) { ["pending"] = 1 },
             ByCause = new Dictionary<string, long>(StringComparer.Ordinal),
             TimeToDecisionMs = new DurationStatistics(1.5, 1, 2),

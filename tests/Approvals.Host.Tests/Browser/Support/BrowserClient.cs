@@ -17,14 +17,16 @@ public sealed partial class BrowserClient : IDisposable
     /// <param name="certificate">The SHA-1 of the only certificate that the client trusts; null: as the system does.</param>
     public BrowserClient(Uri site, string? certificate = null)
     {
-        Cookies = new CookieContainer();
         var handler = new SocketsHttpHandler { CookieContainer = Cookies, AllowAutoRedirect = false };
         if (certificate is not null)
             handler.SslOptions.RemoteCertificateValidationCallback = (_, shown, _, _) => shown?.GetCertHashString() == certificate;
         client = new HttpClient(handler) { BaseAddress = site };
     }
 
-    public CookieContainer Cookies { get; }
+    /// <param name="client">A client that keeps its own cookies and follows no redirects.</param>
+    public BrowserClient(HttpClient client) => this.client = client;
+
+    public CookieContainer Cookies { get; } = new();
 
     public Task<BrowserResponse> GetAsync(string path, params (string Name, string Value)[] headers) => SendAsync(HttpMethod.Get, path, null, headers);
 

@@ -1,0 +1,63 @@
+using System.Data.Common;
+using System.Text.Json;
+using Approvals.Domain;
+using Approvals.Domain.Audit;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Revoking;
+
+namespace Approvals.Storage.Maintenance;
+
+/// <summary>
+/// Restores revocations from the audit log. After a rollback, version 0.1.0 drops the revocation from every state row that it rewrites.
+/// </summary>
+internal static class LostRevocations
+{
+    /// <summary>The migration that introduced revocations.</summary>
+    private const int FirstVersion = 34;
+
+    /// <summary>
+    /// Runs at every start, not only with a migration, because an older node can still write during a rolling upgrade. It also prevents
+    /// such nodes from starting again.
+    /// </summary>
+    public static async Task RestoreAsync(DbConnection connection, SqlDialect dialect, CancellationToken cancellationToken)
+    {
+        await connection.ExecuteAsync(
+            $"""
+            UPDATE schema_migrations SET compatible_from = {FirstVersion}
+            WHERE version = {FirstVersion} AND compatible_from < {FirstVersion}
+              AND EXISTS (SELECT 1 FROM approval_audit_log WHERE type = 'revoked')
+            """,
+            null, cancellationToken);
+        var stored = dialect.Either(
+            @"replace(r.state, '\u0000', '\ufffd')::json -> 'revocation'",
+            "json_extract(r.state, '$.revocation')");
+        var lost = await connection.QueryAsync(
+            $"""
+            SELECT r.id, r.state, l.version, l.at, l.payload
+            FROM approval_audit_log l JOIN approval_requests r ON r.id = l.approval_id
+            WHERE l.type = 'revoked' AND {stored} IS NULL
+            ORDER BY l.approval_id, l.version DESC
+            """,
+            null,
+            row => (Id: row.GetGuid(0), State: row.GetString(1), Revocation: RevocationIn(row)),
+            cancellationToken);
+        foreach (var (id, state, revocation) in lost.DistinctBy(approval => approval.Id))
+        {
+            var snapshot = JsonSerializer.Deserialize(state, DomainJson.Compact.ApprovalSnapshot)! with { Revocation = revocation };
+            var restored = JsonSerializer.Serialize(snapshot, DomainJson.Compact.ApprovalSnapshot);
+            await connection.ExecuteAsync(
+                "UPDATE approval_requests SET state = @restored WHERE id = @id AND version = @Version",
+                new { id, restored, snapshot.Version },
+                cancellationToken);
+        }
+    }
+
+    private static Revocation RevocationIn(DbDataReader row)
+    {
+        var at = row.Time(3);
+        if (row.IsDBNull(4))
+            return new Revocation(Principal.User(Eraser.Placeholder), Reason: null, at);
+        var revoked = (ApprovalEvent.Revoked)EventCodec.Read(row.GetGuid(0), row.GetInt32(2), at, row.GetString(4)).Event;
+        return new Revocation(revoked.By, revoked.Reason, at);
+    }
+}

@@ -1,0 +1,2 @@
+-- Loses nothing.
+DROP INDEX approval_audit_log_revoked;

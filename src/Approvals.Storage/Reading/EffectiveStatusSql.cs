@@ -1,0 +1,28 @@
+using Approvals.Domain;
+
+namespace Approvals.Storage.Reading;
+
+/// <summary>
+/// Selects rows of <c>approval_requests r</c> by <see cref="Approval.EffectiveStatusAt"/>. The storage contract tests compare the two.
+/// </summary>
+internal static class EffectiveStatusSql
+{
+    public const string IsRevoked = "r.id IN (SELECT approval_id FROM approval_audit_log WHERE type = 'revoked')";
+
+    public static string Is(EffectiveStatus status, SqlDialect dialect) => status switch
+    {
+        EffectiveStatus.Revoked => IsRevoked,
+        EffectiveStatus.Expired => $"r.status = 'approved' AND {HasExpired(dialect)} AND NOT {IsRevoked}",
+        EffectiveStatus.Approved => $"r.status = 'approved' AND NOT {HasExpired(dialect)} AND NOT {IsRevoked}",
+        _ => $"r.status = '{EnumNames.Of(status)}'",
+    };
+
+    /// <summary>LIKE spares the database from parsing the requests that cannot expire.</summary>
+    private static string HasExpired(SqlDialect dialect)
+    {
+        var expiresAt = dialect.Either(
+            @"r.decided_at + (replace(r.request, '\u0000', '\ufffd')::json ->> 'validForMs')::bigint * interval '1 millisecond'",
+            "r.decided_at + json_extract(r.request, '$.validForMs')");
+        return $"""(r.request LIKE '%"validForMs":%' AND coalesce({expiresAt} <= clock_timestamp(), false))""";
+    }
+}
