@@ -2,11 +2,11 @@
 
     approvals = Approvals()                                   # APPROVALS_URL, APPROVALS_TOKEN
     request = approvals.create(title="Deploy 4711", approvers=["group:ops"])
-    decided = approvals.wait(request["id"])                   # as long as it takes, also across restarts of the service
-    if decided["status"] == "approved": ...
+    approvals.wait(request["id"])                             # as long as it takes, also across restarts of the service
+    approvals.check(request["id"])                            # immediately before the action; raises unless it may run
 
-As a command it asks, waits, and exits 0 approved, 10 rejected, 12 cancelled, 1 error. Stopped before the decision, it withdraws
-the request. APPROVAL_KEY makes a repeat find the same request:
+As a command it asks, waits, and exits 0 approved, 10 rejected, 12 cancelled, 14 expired or revoked, 1 error. Stopped before
+the decision, it withdraws the request. APPROVAL_KEY makes a repeat find the same request:
 
     python3 approvals.py "Deploy 4711" group:ops && ./deploy.sh
 """
@@ -66,6 +66,22 @@ class Approvals:
     def get(self, id):
         return self._call("GET", "/api/approvals/" + id)
 
+    def check(self, id: str) -> dict:
+        """Returns the approval if the server says that it holds now. Raises Refused otherwise, and if the server cannot be reached.
+
+        The code is `expired` for an approval that has expired or was revoked, and `not-approved` for any other request.
+        """
+        try:
+            # Servers of every version report expiry and revocation at the gate.
+            approval = self._call("GET", "/api/approvals/%s/gate?pending=200&rejected=200&cancelled=200" % id, attempts=5)
+        except (OSError, http.client.HTTPException) as error:
+            raise Refused(503, {"code": "unavailable", "detail": "Cannot reach the server: %s" % error}) from error
+        status = approval.get("effectiveStatus", approval["status"])
+        if status == "approved":
+            return approval
+        detail = "%s: %s" % (status, reason_of(approval)) if approval["decision"] else "The request is still pending."
+        raise Refused(409, {"code": "not-approved", "detail": detail, "approval": approval})
+
     def pending(self, **query):
         """The first requests that wait, by the query of GET /api/approvals/pending."""
         return self._call("GET", "/api/approvals/pending?" + urllib.parse.urlencode(query))["items"]
@@ -113,6 +129,9 @@ class Approvals:
                 if refused.code == "moved" or (error.code < 500 and error.code not in (302, 303, 307, 408, 429) and refused.code != "in-flight"):
                     raise refused from None
             except (OSError, http.client.HTTPException) as error:
+                # The server closes the connection during the upload of a body that is too large, so its 413 response can be lost.
+                if data and len(data) > 256 * 1024:
+                    raise Refused(413, {"code": "too-large", "detail": "The request body is larger than 256 KiB."}) from error
                 refused, after = error, ""
             if attempt == attempts:
                 raise refused
@@ -168,17 +187,19 @@ def main(title, *approvers):
         if signals:
             sys.exit(128 + signals[0])
         print("Waiting for %s/approvals/%s" % (approvals.url, request["id"]), file=sys.stderr)
-        decided = approvals.wait(request["id"])
+        approvals.wait(request["id"])
     except SystemExit:
         approvals.cancel(request["id"], ended)
         raise
-    except Refused as error:
-        if error.code != "expired":
-            raise
-        # It was approved, and expired before the service could be asked again.
-        return main(title, *approvers)
-    print("%s: %s" % (decided["status"], reason_of(decided)), file=sys.stderr)
-    return {"approved": 0, "rejected": 10, "cancelled": 12}[decided["status"]]
+    print("approved: %s" % reason_of(approvals.check(request["id"])), file=sys.stderr)
+    return 0
+
+
+def _exit_code(error: Refused) -> int:
+    if error.code in ("expired", "revoked"):
+        return 14
+    status = error.problem.get("approval", {}).get("status")
+    return {"rejected": 10, "cancelled": 12}.get(status, 1)
 
 
 if __name__ == "__main__":
@@ -188,5 +209,8 @@ if __name__ == "__main__":
         sys.exit(main(*sys.argv[1:]))
     except urllib.error.URLError as error:
         sys.exit("Cannot reach the server: %s" % error.reason)
-    except (Refused, OSError) as error:
+    except Refused as error:
+        print(error, file=sys.stderr)
+        sys.exit(_exit_code(error))
+    except OSError as error:
         sys.exit(str(error))

@@ -6,7 +6,7 @@ from decimal import Decimal
 
 # In a checkout the package need not be installed. A folder with approvals.py in it would hide the package.
 sys.path[0] = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../clients/python/src")
-from approvals import Rejected, gate
+from approvals import NotApproved, gate
 
 
 @gate.approved("Refund {amount} to {customer}", approvers=["group:ops"])
@@ -17,5 +17,5 @@ def refund(customer: str, amount: Decimal) -> None:
 if __name__ == "__main__":
     try:
         refund(sys.argv[1], Decimal(sys.argv[2]))
-    except Rejected as rejected:
-        sys.exit(str(rejected))
+    except NotApproved as refusal:
+        sys.exit(str(refusal))

@@ -3,14 +3,16 @@
  *
  *   const approvals = new Approvals("http://localhost:8080", token);
  *   const request = await approvals.create({ title: "Deploy 4711", approvers: ["group:ops"] });
- *   const decided = await approvals.wait(request.id);   // as long as it takes, also across restarts of the service
- *   if (decided.status === "approved") ...
+ *   await approvals.wait(request.id);    // as long as it takes, also across restarts of the service
+ *   await approvals.check(request.id);   // immediately before the action; throws unless it may run
  */
 
 /** The fields that most programs need; the service's /docs lists all. */
 export interface Approval {
   id: string;
   status: "pending" | "approved" | "rejected" | "cancelled";
+  /** What held when the server responded. Servers before 0.3.0 omit it. */
+  effectiveStatus?: Approval["status"] | "expired" | "revoked";
   title: string;
   context: Record<string, unknown> | null;
   contextHash: string;
@@ -78,6 +80,22 @@ export class Approvals {
       // A node that stops answers early; another one takes the next call.
       if (Date.now() - start < 25_000) await pause(1_000);
     }
+  }
+
+  /**
+   * Returns the approval if the server says that it holds now. Throws `Refused` otherwise, and if the server cannot be reached.
+   * The code is "expired" for an approval that has expired or was revoked, and "not-approved" for any other request.
+   */
+  async check(id: string): Promise<Approval> {
+    // Servers of every version report expiry and revocation at the gate.
+    const path = `/${id}/gate?pending=200&rejected=200&cancelled=200`;
+    const approval = await this.call("GET", path, undefined, undefined, undefined, 4).catch((error: unknown) => {
+      throw error instanceof Refused ? error : new Refused(503, { code: "unavailable", detail: `Cannot reach the server: ${error}` });
+    });
+    const status = approval?.effectiveStatus ?? approval?.status;
+    if (approval && status === "approved") return approval;
+    const reason = approval?.decision?.reason ?? approval?.decision?.cause ?? "no decision";
+    throw new Refused(409, { code: "not-approved", detail: `${status}: ${reason}` });
   }
 
   approve(id: string, vote: { comment?: string; inputs?: Record<string, unknown>; revision?: number } = {}): Promise<Approval> {

@@ -65,9 +65,9 @@ public sealed class ClientSampleTests(LiveService service)
     }
 
     [Theory]
-    [InlineData("sh", "shell/approved.sh", "Deploy", "echo", "the command ran")]
-    [InlineData(Sample.Python, "python/approvals.py", "Deploy")]
-    public async Task Approval_that_has_expired_is_asked_for_anew_whenever_that_is_found(string program, params string[] arguments)
+    [InlineData(0, "build++", "sh", "shell/approved.sh", "Deploy", "echo", "the command ran")]
+    [InlineData(14, "build+", Sample.Python, "python/approvals.py", "Deploy")]
+    public async Task Expired_approval_is_never_used(int exitCode, string lastKey, string program, params string[] arguments)
     {
         // The kept approval has expired, and the next one expires before the program is told.
         var keys = new ConcurrentQueue<string>();
@@ -89,8 +89,8 @@ public sealed class ClientSampleTests(LiveService service)
             });
         });
         await using var run = Sample.Start(service, program, arguments, ("APPROVALS_URL", expiring.Urls.Single()), ("APPROVAL_KEY", "build"));
-        (await run.ExitAsync()).ShouldBe(0, run.Output);
-        keys.Last().ShouldBe("build++");
+        (await run.ExitAsync()).ShouldBe(exitCode, run.Output);
+        keys.Last().ShouldBe(lastKey);
 
         static IResult Expired(int status) => Results.Json(new { status, code = "expired", detail = "The approval has expired." }, statusCode: status, contentType: "application/problem+json");
     }
