@@ -10,13 +10,21 @@ public sealed class TypeScriptPackageTests(LiveService service)
     /// <summary>The test file that kills and restarts a program for each agent framework.</summary>
     private const string AgentRestarts = "agents.test.js";
 
+    /// <summary>The test file that needs OpenSSL and Node.js 22.21.</summary>
+    private const string Network = "network.test.js";
+
     [Fact]
     public Task Package_passes_its_own_tests() =>
-        RunTestsAsync(Directory.GetFiles(Path.Combine(TypeScriptPackage.Folder, "tests"), "*.test.js").Where(file => Path.GetFileName(file) != AgentRestarts));
+        RunTestsAsync(Directory.GetFiles(Path.Combine(TypeScriptPackage.Folder, "tests"), "*.test.js")
+            .Where(file => Path.GetFileName(file) is not (AgentRestarts or Network)));
 
     [Fact]
     [Trait("Tier", "System")]
     public Task Agents_resume_after_they_were_killed() => RunTestsAsync(["tests/" + AgentRestarts]);
+
+    [Fact]
+    [Trait("Tier", "System")]
+    public Task Proxies_and_private_certificates_work_as_documented() => RunTestsAsync(["tests/" + Network]);
 
     [Fact]
     [Trait("Tier", "System")]

@@ -15,12 +15,10 @@ public sealed class TypeScriptSampleTests(LiveService service)
 {
     private static readonly string Packages = TypeScriptPackage.Folder;
 
-    private static readonly Lazy<Task> Compiled = new(CompileAsync);
-
     [Fact]
     public async Task Client_creates_waits_and_decides()
     {
-        await Compiled.Value;
+        await TypeScriptPackage.SamplesCompiledAsync();
         const string program = """
             import { Approvals, Refused } from "./typescript/approvals.js";
             const approvals = new Approvals(process.env.APPROVALS_URL, process.env.APPROVALS_TOKEN);
@@ -40,7 +38,7 @@ public sealed class TypeScriptSampleTests(LiveService service)
     [InlineData(StatusCodes.Status308PermanentRedirect)]
     public async Task Client_that_is_led_to_another_address_names_it(int status)
     {
-        await Compiled.Value;
+        await TypeScriptPackage.SamplesCompiledAsync();
         await using var balancer = await FakeProxy.RedirectAsync(service.Url, status);
         var program = $$"""
             import { Approvals } from "{{Path.Combine(Packages, "obj/compiled/typescript/approvals.js")}}";
@@ -54,7 +52,7 @@ public sealed class TypeScriptSampleTests(LiveService service)
     [Fact]
     public async Task Wait_goes_on_after_a_balancer_led_to_a_page_about_maintenance()
     {
-        await Compiled.Value;
+        await TypeScriptPackage.SamplesCompiledAsync();
         await using var balancer = await FakeProxy.ApproveAfterAsync(Results.Redirect("/maintenance"));
         var program = $$"""
             import { Approvals } from "{{Path.Combine(Packages, "obj/compiled/typescript/approvals.js")}}";
@@ -68,7 +66,7 @@ public sealed class TypeScriptSampleTests(LiveService service)
     [Fact]
     public async Task Client_that_gets_the_page_of_a_proxy_says_so()
     {
-        await Compiled.Value;
+        await TypeScriptPackage.SamplesCompiledAsync();
         await using var proxy = await FakeProxy.StartAsync(app => app.MapGet("/{**path}", () => "<html>Sign in to this network first.</html>"));
         var url = proxy.Urls.Single();
         // The method is private only for the compiler. It is called here, because it tries eight times unless it is told otherwise.
@@ -105,7 +103,7 @@ public sealed class TypeScriptSampleTests(LiveService service)
     [Fact]
     public async Task Build_is_deployed_only_after_an_approval()
     {
-        await Compiled.Value;
+        await TypeScriptPackage.SamplesCompiledAsync();
         await using var first = Sample.Start(service, "node", [Path.Combine(Packages, "obj/compiled/typescript/deploy.js"), "4713"]);
         await service.ApproveAsync("Deploy build 4713");
         (await first.ExitAsync()).ShouldBe(0, first.Output);
@@ -121,7 +119,7 @@ public sealed class TypeScriptSampleTests(LiveService service)
     [InlineData(false, "not refunded: too much")]
     public async Task Interrupted_graph_goes_on_with_the_decision(bool approves, string result)
     {
-        await Compiled.Value;
+        await TypeScriptPackage.SamplesCompiledAsync();
         await using var run = Sample.Start(service, "node", [Path.Combine(Packages, "obj/compiled/langgraph/approve.js")]);
         await DecideAsync("Refund 120 EUR", approves);
         (await run.ExitAsync()).ShouldBe(0, run.Output);
@@ -133,7 +131,7 @@ public sealed class TypeScriptSampleTests(LiveService service)
     [InlineData(false, "Rejected: too much")]
     public async Task Agent_run_goes_on_with_the_decision(bool approves, string result)
     {
-        await Compiled.Value;
+        await TypeScriptPackage.SamplesCompiledAsync();
         await using var model = await FakeModel.StartAsync(120);
         await using var run = StartAgent(model);
         await DecideAsync("Run refund", approves);
@@ -145,7 +143,7 @@ public sealed class TypeScriptSampleTests(LiveService service)
     [Fact]
     public async Task Graph_that_was_killed_asks_once_and_resumes_each_interrupt_with_its_own_decision()
     {
-        await Compiled.Value;
+        await TypeScriptPackage.SamplesCompiledAsync();
         var folder = Directory.CreateTempSubdirectory("approvals-langgraph-").FullName;
         try
         {
@@ -174,7 +172,7 @@ public sealed class TypeScriptSampleTests(LiveService service)
     [Fact]
     public async Task Agent_that_was_killed_asks_once_for_each_call_and_gets_the_decision_about_it()
     {
-        await Compiled.Value;
+        await TypeScriptPackage.SamplesCompiledAsync();
         await using var model = await FakeModel.StartAsync(5, 5000);
         var file = Path.GetTempFileName();
         File.Delete(file);
@@ -206,17 +204,4 @@ public sealed class TypeScriptSampleTests(LiveService service)
         ("OPENAI_BASE_URL", model.Url), ("OPENAI_API_KEY", "none"), ("OPENAI_AGENTS_DISABLE_TRACING", "1"));
 
     private Task<JsonElement> DecideAsync(string title, bool approves) => approves ? service.ApproveAsync(title) : service.RejectAsync(title, "too much");
-
-    private static async Task CompileAsync()
-    {
-        await TypeScriptPackage.BuiltAsync();
-        foreach (var folder in (string[])["typescript", "langgraph", "openai-agents"])
-        {
-            var copy = Directory.CreateDirectory(Path.Combine(Packages, "obj", "samples", folder));
-            foreach (var file in Directory.GetFiles(Path.Combine(LiveService.Root, "samples", folder), "*.ts"))
-                File.Copy(file, Path.Combine(copy.FullName, Path.GetFileName(file)), overwrite: true);
-        }
-
-        await TypeScriptPackage.RunAsync("node", TypeScriptPackage.NewestCompiler, "--project", "tsconfig.samples.json");
-    }
 }

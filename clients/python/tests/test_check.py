@@ -3,6 +3,7 @@
 import asyncio
 import os
 import socket
+import ssl
 from typing import Any
 from unittest import mock
 
@@ -74,6 +75,16 @@ class Check(Service):
             url = f"http://127.0.0.1:{closed.getsockname()[1]}"
             with self.assertRaisesRegex(NotApproved, "No response"):
                 Gate(ApprovalsClient(url, max_attempts=1)).check("4711")
+
+    def test_untrusted_certificate_is_a_refusal_and_an_ssl_error(self) -> None:
+        invalid = ssl.SSLCertVerificationError()
+        invalid.verify_code = 18
+        invalid.verify_message = "self-signed certificate"
+        send = "approvals._http.Connections.send"
+        with mock.patch(send, side_effect=[invalid]):
+            with self.assertRaisesRegex(NotApproved, "SSL_CERT_FILE") as error:
+                gate.ask(self.title)
+        self.assertIsInstance(error.exception, ssl.SSLCertVerificationError)
 
     def test_elapsed_wait_is_a_refusal(self) -> None:
         with self.assertRaises(NotApproved):

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ApprovalsClient, ApprovalsError, Gate, gate, NotApproved, Receipt, Rejected } from "approvals-client";
+import { Backoff } from "../dist/timing.js";
 import { approver, expiry, serve } from "./service.js";
 
 const approvers = ["group:ops"];
@@ -86,6 +87,12 @@ test("History and statistics show revocations", async () => {
   assert.deepEqual(await idsOf(gate.client.history({ effectiveStatus: "revoked", tag: `run:${tags.run}` })), [id]);
   const statistics = await new ApprovalsClient({ token: process.env.AUDITOR_TOKEN }).statistics();
   assert(statistics.revoked >= 1);
+});
+
+test("A context of 8 MB fails without a retry", async (t) => {
+  t.mock.method(Backoff.prototype, "next", () => assert.fail("The request was retried."));
+  const failure = await refusal(gate.ask("Deploy", { approvers, context: { plan: "x".repeat(8_000_000) } }));
+  assert.equal(failure.code, "too-large");
 });
 
 test("A preview names the approvers and stores nothing", async () => {

@@ -12,12 +12,15 @@ def deploy(approval):
     print("deploying approved request:", approval.title)
 
 
-def deploy_task(operator=ApprovalOperator, context=None, **options):
+def deploy_task(operator=ApprovalOperator, context=None, valid_ms=None, **kw):
     request = CreateApproval(
-        "Deploy {{ run_id }}", approvers=["group:ops"], context=context
+        "Deploy {{ run_id }}",
+        approvers=["group:ops"],
+        context=context,
+        valid_for_ms=valid_ms,
     )
     return operator(
-        task_id="deploy", request=request, python_callable=deploy, **options
+        task_id="deploy", request=request, python_callable=deploy, **kw
     )
 
 
@@ -46,6 +49,12 @@ with DAG("no_retry", schedule=None):
 
 with DAG("pausable", schedule=None):
     deploy_task()
+
+with DAG("revocable", schedule=None):
+    deploy_task(retries=2, retry_delay=timedelta(0))
+
+with DAG("expiring", schedule=None):
+    deploy_task(valid_ms=2000)
 
 with DAG("xcom", schedule=None) as xcom_dag:
     deploy_task(

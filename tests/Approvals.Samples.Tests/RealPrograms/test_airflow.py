@@ -6,6 +6,7 @@ import re
 import shutil
 import unittest
 
+from approvals import NotApproved
 from sandbox import API_KEY, ROOT, TIME_LIMIT, URL, Sandbox, call
 
 AIRFLOW = "http://127.0.0.1:8080"
@@ -22,6 +23,8 @@ RUNS = {
     "approved-late": "no_retry",
     "superseded": "no_retry",
     "collected": "pausable",
+    "revoked": "revocable",
+    "expired": "expiring",
     "xcom": "xcom",
 }
 
@@ -194,6 +197,43 @@ class Operator(unittest.TestCase):
         self.box.requester.collect(first)
         self.api("PATCH", "dags/pausable", {"is_paused": False})
         self.box.approver.reject(self.pending(run), "Once is enough.")
+        self.assert_result(run, "failed", deployments=0)
+
+    def approve_while_paused(self, run):
+        """Approves, and waits until only the pause keeps the task back."""
+        id = self.watched(run)
+        self.api("PATCH", f"dags/{RUNS[run]}", {"is_paused": True})
+        self.box.approver.approve(id)
+
+        def has_fired():
+            task = self.run_api("GET", run, "/taskInstances/deploy")
+            return task["state"] == "scheduled"
+
+        self.box.eventually(has_fired, f"the trigger of {run} has fired")
+        return id
+
+    def test_revocation_fails_the_task_without_a_retry(self):
+        run = "revoked"
+        id = self.approve_while_paused(run)
+        self.box.approver.revoke(id, "Wrong build.")
+        self.api("PATCH", "dags/revocable", {"is_paused": False})
+        task = self.assert_result(run, "failed", deployments=0)
+        self.assertEqual(task["try_number"], 1)
+        self.assertIn("by user:ann@example.com: Wrong build.", self.log(run))
+
+    def test_expired_approval_is_requested_again(self):
+        run = "expired"
+        id = self.approve_while_paused(run)
+
+        def has_expired():
+            try:
+                self.box.requester.check(id)
+            except NotApproved as refusal:
+                return refusal.code == "expired"
+
+        self.box.eventually(has_expired, "the approval has expired")
+        self.api("PATCH", "dags/expiring", {"is_paused": False})
+        self.box.approver.reject(self.pending(run), "Too late.")
         self.assert_result(run, "failed", deployments=0)
 
     def test_triggerer_restart_keeps_the_request(self):

@@ -6,6 +6,7 @@ namespace Approvals.Samples.Tests.Support;
 internal static class TypeScriptPackage
 {
     private static readonly Lazy<Task> Built = new(BuildAsync);
+    private static readonly Lazy<Task> SamplesCompiled = new(CompileSamplesAsync);
 
     public static string Folder { get; } = Path.Combine(LiveService.Root, "clients/typescript");
 
@@ -13,6 +14,9 @@ internal static class TypeScriptPackage
     public static string NewestCompiler { get; } = Path.Combine(LiveService.Root, "tests/npm/node_modules/typescript/bin/tsc");
 
     public static Task BuiltAsync() => Built.Value;
+
+    /// <summary>Compiles the TypeScript samples into <c>obj/compiled</c>.</summary>
+    public static Task SamplesCompiledAsync() => SamplesCompiled.Value;
 
     /// <summary>Runs a program in the folder of the package, and returns what it printed.</summary>
     public static async Task<string> RunAsync(string program, params string[] arguments)
@@ -29,5 +33,18 @@ internal static class TypeScriptPackage
         Directory.Exists(Path.Combine(Folder, "node_modules")).ShouldBeTrue("run 'npm ci' in clients/typescript first; ./test does");
         // ./lint checks the types.
         await RunAsync("npm", "run", "build", "--", "--noCheck");
+    }
+
+    private static async Task CompileSamplesAsync()
+    {
+        await BuiltAsync();
+        foreach (var folder in (string[])["typescript", "langgraph", "openai-agents"])
+        {
+            var copy = Directory.CreateDirectory(Path.Combine(Folder, "obj", "samples", folder));
+            foreach (var file in Directory.GetFiles(Path.Combine(LiveService.Root, "samples", folder), "*.ts"))
+                File.Copy(file, Path.Combine(copy.FullName, Path.GetFileName(file)), overwrite: true);
+        }
+
+        await RunAsync("node", NewestCompiler, "--project", "tsconfig.samples.json");
     }
 }

@@ -1,0 +1,23 @@
+using Approvals.Samples.Tests.Support;
+
+namespace Approvals.Samples.Tests.Conformance.Consumers;
+
+internal sealed class LangGraphInterruptsConsumer : Consumer
+{
+    public override string Name => "LangGraph adapter, interrupts";
+
+    public override IReadOnlyList<string> Covers => ["approvals-client/langgraph"];
+
+    public override bool IsSystemTier => true;
+
+    public override bool WaitsForSiblings => true;
+
+    public override bool WaitsOutOutages => true;
+
+    public override Task StartAsync() => TypeScriptPackage.BuiltAsync();
+
+    public override Task<Ending> RunAsync(Trial trial) =>
+        trial.RunAsync("node", ["../clients/typescript/tests/programs/conformance.js", "interrupts"]);
+
+    public override bool IsRefusal(Ending ending) => ending.ExitCode == 10;
+}

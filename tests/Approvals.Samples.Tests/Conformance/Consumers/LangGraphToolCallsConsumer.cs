@@ -1,0 +1,23 @@
+using Approvals.Samples.Tests.Support;
+
+namespace Approvals.Samples.Tests.Conformance.Consumers;
+
+internal sealed class LangGraphToolCallsConsumer : Consumer
+{
+    public override string Name => "LangGraph adapter, tool calls";
+
+    public override IReadOnlyList<string> Covers => ["approvals-client/langgraph"];
+
+    public override bool IsSystemTier => true;
+
+    public override bool WaitsForSiblings => true;
+
+    public override bool WaitsOutOutages => true;
+
+    public override Task StartAsync() => TypeScriptPackage.BuiltAsync();
+
+    public override Task<Ending> RunAsync(Trial trial) =>
+        trial.RunAsync("node", ["../clients/typescript/tests/programs/conformance.js", "langgraph"]);
+
+    public override bool IsRefusal(Ending ending) => ending.ExitCode == 10;
+}

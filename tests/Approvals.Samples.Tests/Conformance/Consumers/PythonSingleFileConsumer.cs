@@ -1,0 +1,18 @@
+using Approvals.Samples.Tests.Support;
+
+namespace Approvals.Samples.Tests.Conformance.Consumers;
+
+internal sealed class PythonSingleFileConsumer : Consumer
+{
+    public override string Name => "Python single-file client";
+
+    public override IReadOnlyList<string> Covers => ["samples/python"];
+
+    public override bool IsSystemTier => true;
+
+    public override Task<Ending> RunAsync(Trial trial) =>
+        trial.RunAsync("sh", ["-c", $"{Sample.Python} python/approvals.py Deploy && touch \"$MARKER\""]);
+
+    public override bool IsRefusal(Ending ending) =>
+        ending.ExitCode is 10 or 12 or 14 || (ending.ExitCode == 1 && ending.Says("\nCannot reach the server"));
+}
