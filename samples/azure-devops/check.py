@@ -15,14 +15,14 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 # In a checkout the package need not be installed.
 sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../clients/python/src"))
-from approvals import ApprovalsClient, ApprovalsException, CreateApproval
+from approvals import ApprovalsException, CreateApproval, ErrorCodes, NotApproved, gate
 from approvals.webhooks import call
 
 ORGANIZATION = os.environ["AZURE_URL"].rstrip("/") + "/"
 # Azure takes its token for 48 hours.
 LONGEST = 47 * 60 * 60
 APPROVERS = [name for name in os.environ.get("APPROVERS", "").split(",") if name]
-approvals = ApprovalsClient()
+approvals = gate.client
 waiting = set()
 is_ending = threading.Event()
 
@@ -37,18 +37,19 @@ def withdraw(id, reason="The Azure Pipelines check handler stopped."):
 
 def complete(check):
     try:
-        decided = decide(check)
-        result, why = decided.status, decided.reason
-    except ApprovalsException as error:
-        result, why = "failed", error
+        why = gate.check(decide(check)).reason
+        result = "succeeded"
+    except NotApproved as refusal:
+        why = refusal.reason
+        result = "failed"
     print("%s: %s: %s" % (check["Title"], result, why), flush=True)
     url = "%(PlanUrl)s%(ProjectId)s/_apis/distributedtask/hubs/%(HubName)s/plans/%(PlanId)s/events?api-version=2.0-preview.1" % check
-    result = "succeeded" if result == "approved" else "failed"
     body = {"name": "TaskCompleted", "taskId": check["TaskInstanceId"], "jobId": check["JobId"], "result": result}
     call(url, check["AuthToken"], body)
 
 
 def decide(check):
+    """Creates the request, waits until it is no longer pending, and returns its ID."""
     started_by = check.get("StartedBy", "")
     # A stage that is run again is another attempt, and asks again. A repeated call of the same check does not.
     key = "azure-" + "-".join(check.get(name, "") for name in ("PlanId", "JobId", "TaskInstanceId", "StageAttempt"))
@@ -65,18 +66,16 @@ def decide(check):
     if is_ending.is_set():
         withdraw(id)
     try:
-        return approvals.wait_for_decision(id, check["Ends"] - time.time())
+        approvals.wait_for_decision(id, check["Ends"] - time.time())
     except TimeoutError:
         withdraw(id, "No decision was made within the Azure Pipelines time limit.")
-        return approvals.get(id)
     except ApprovalsException as error:
-        if error.code != "expired":
+        # The wait reports a revocation as expiry. The check distinguishes them.
+        if error.code != ErrorCodes.EXPIRED:
             raise
     finally:
         waiting.discard(id)
-    # It was approved, and expired before the service could be asked again.
-    time.sleep(1)
-    return decide(check)
+    return id
 
 
 class Handler(BaseHTTPRequestHandler):

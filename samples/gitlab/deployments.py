@@ -5,14 +5,16 @@ asks about each once. When people have approved, it approves at GitLab and start
 finds its request again.
 """
 
+import contextlib
 import os
 import sys
 import time
 import urllib.parse
+from typing import Any, Dict, Iterator, Optional
 
 # In a checkout the package need not be installed.
 sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../clients/python/src"))
-from approvals import ApprovalsClient, ApprovalsException, CreateApproval
+from approvals import Approval, ApprovalsException, CreateApproval, ErrorCodes, NotApproved, Rejected, gate
 from approvals.webhooks import call
 
 GITLAB = os.environ.get("GITLAB_URL", "https://gitlab.com").rstrip("/") + "/api/v4/projects/"
@@ -25,23 +27,25 @@ BRANCH = os.environ.get("BRANCH", "main")
 APPROVERS = [name for name in os.environ.get("APPROVERS", "").split(",") if name]
 # The name with which people sign in to the service, made of their name at GitLab, such as user:%s@company.com.
 INITIATOR = os.environ.get("INITIATOR", "user:%s")
-approvals = ApprovalsClient()
+LONGEST_COMMENT = 255
+approvals = gate.client
 
 
 def gitlab(project, path, body=None):
     return call("%s%s/%s" % (GITLAB, urllib.parse.quote(project, safe=""), path), TOKEN, body)
 
 
-def waiting(project):
-    """The jobs that wait, each with the id of its deployment if that is blocked."""
+def blocked_deployments(project: str) -> Any:
     query = urllib.parse.urlencode({"environment": ENVIRONMENT, "status": "blocked", "sort": "desc", "per_page": 100})
-    for deployment in gitlab(project, "deployments?" + query):
-        yield deployment["deployable"], deployment["id"]
-    if JOB:
-        newest = gitlab(project, "pipelines/latest?" + urllib.parse.urlencode({"ref": BRANCH}))
-        for job in gitlab(project, "pipelines/%d/jobs?scope[]=manual&per_page=100" % newest["id"]):
-            if job["name"] == JOB:
-                yield job, None
+    return gitlab(project, "deployments?" + query)
+
+
+def manual_jobs(project: str) -> Any:
+    if not JOB:
+        return []
+    newest = gitlab(project, "pipelines/latest?" + urllib.parse.urlencode({"ref": BRANCH}))
+    jobs = gitlab(project, "pipelines/%d/jobs?scope[]=manual&per_page=100" % newest["id"])
+    return [job for job in jobs if job["name"] == JOB]
 
 
 def ask(project, job, key):
@@ -55,34 +59,59 @@ def ask(project, job, key):
         initiator=INITIATOR % job["user"]["username"],
         approvers=APPROVERS or None,
     )
+    return approvals.create(request, key)
+
+
+def answer(project: str, job: Dict[str, Any], deployment: Optional[int]) -> None:
     try:
-        return approvals.create(request, key)
-    except ApprovalsException as error:
-        if error.code != "expired":
-            raise
-    # It was approved, and counts no more.
-    return ask(project, job, key + "+")
-
-
-def answer(project, job, deployment):
-    approval = ask(project, job, "gitlab-%s-%d" % (project, job["id"]))
-    if approval.decision is None:
-        return
-    approved = approval.status == "approved"
-    if deployment is not None:
-        comment = "%s: %s/approvals/%s" % (approval.decision.reason or approval.decision.cause, approvals.url, approval.id)
-        gitlab(project, "deployments/%d/approval" % deployment, {"status": "approved" if approved else "rejected", "comment": comment})
-    if approved:
-        # GitLab does not start a job because its deployment was approved.
+        approval = ask(project, job, "gitlab-%s-%d" % (project, job["id"]))
+        if approval.decision is None:
+            return
+        if deployment is not None:
+            review(project, deployment, "approved", gate.check(approval.id).reason, approval)
+        # GitLab does not start a job because its deployment was approved. The review took time, so the approval is checked again.
+        gate.check(approval.id)
         gitlab(project, "jobs/%d/play" % job["id"], {})
         print("started: %s of %s" % (job["name"], project), flush=True)
+    except NotApproved as refusal:
+        # After an outage, the next poll tries again. After an expiry, it creates a new request.
+        if not is_final(refusal):
+            raise
+        if deployment is not None:
+            review(project, deployment, "rejected", refusal.reason, refusal.approval)
+
+
+def is_final(refusal: NotApproved) -> bool:
+    return isinstance(refusal, Rejected) or isinstance(refusal, ApprovalsException) and refusal.code == ErrorCodes.REVOKED
+
+
+def review(project: str, deployment: int, status: str, reason: str, approval: Optional[Approval]) -> None:
+    link = ": %s/approvals/%s" % (approvals.url, approval.id) if approval else ""
+    comment = reason[: LONGEST_COMMENT - len(link)] + link
+    gitlab(project, "deployments/%d/approval" % deployment, {"status": status, "comment": comment})
+
+
+@contextlib.contextmanager
+def isolated(subject: str) -> Iterator[None]:
+    """Prints any error, so that the other deployments and projects still get their turn."""
+    try:
+        yield
+    except Exception as error:
+        print("%s: %s: %s" % (subject, type(error).__name__, error), flush=True)
+
+
+def poll(project: str) -> None:
+    with isolated(project):
+        for deployment in blocked_deployments(project):
+            with isolated("%s, deployment %d" % (project, deployment["id"])):
+                answer(project, deployment["deployable"], deployment["id"])
+    with isolated(project):
+        for job in manual_jobs(project):
+            with isolated("%s, job %d" % (project, job["id"])):
+                answer(project, job, None)
 
 
 while True:
     for project in PROJECTS:
-        try:
-            for job, deployment in waiting(project):
-                answer(project, job, deployment)
-        except (ApprovalsException, OSError) as error:
-            print("%s: %s" % (project, error), flush=True)
+        poll(project)
     time.sleep(float(os.environ.get("INTERVAL", "30")))

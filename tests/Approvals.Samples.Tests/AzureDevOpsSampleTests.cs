@@ -1,0 +1,93 @@
+using Approvals.Samples.Tests.Support;
+using Approvals.Testing;
+using Microsoft.AspNetCore.Builder;
+
+namespace Approvals.Samples.Tests;
+
+/// <summary>The Azure Pipelines sample, against the real service and a fake of Azure's callback endpoint.</summary>
+[Collection(LiveServiceCollection.Name)]
+[Trait("Tier", "System")]
+public sealed class AzureDevOpsSampleTests(LiveService service)
+{
+    private readonly int port = Ports.Free();
+
+    [Theory]
+    [InlineData(true, "succeeded")]
+    [InlineData(false, "failed")]
+    public async Task Azure_check_is_completed_by_the_decision(bool approves, string result)
+    {
+        await using var azure = await FakeEndpoint.StartAsync();
+        var title = $"Deploy from Azure, which {result}";
+        await using var sample = await StartAsync(azure.Url, title, "plan-" + result);
+        var asked = await service.FindAsync(title);
+        asked.GetProperty("initiator").GetString().ShouldBe("user:bob@example.com");
+        asked.GetProperty("concurrency").GetString().ShouldBe($"plan-{result} 1");
+        await (approves ? service.ApproveAsync(title) : service.RejectAsync(title, "no"));
+        var answer = await azure.NextAsync();
+        answer.Path.ShouldBe($"/project/_apis/distributedtask/hubs/build/plans/plan-{result}/events?api-version=2.0-preview.1");
+        answer.Authorization.ShouldBe("Bearer azure-token");
+        answer.Body.GetRawText().ShouldBe($$"""{"name": "TaskCompleted", "taskId": "task", "jobId": "job", "result": "{{result}}"}""");
+    }
+
+    [Fact]
+    public async Task Azure_check_fails_when_the_service_refuses_the_key()
+    {
+        await using var azure = await FakeEndpoint.StartAsync();
+        await using var sample = await StartAsync(
+            azure.Url, "Deploy from Azure without a key", "plan-refused", ("APPROVALS_TOKEN", "ak_a-key-that-nobody-has"));
+        (await azure.NextAsync()).Body.GetProperty("result").GetString().ShouldBe("failed");
+        await Eventually.Async(() => sample.Output.Contains("API key", StringComparison.Ordinal), because: "the sample did not say why");
+    }
+
+    [Fact]
+    public async Task Azure_check_asks_once_for_each_attempt_of_a_stage_until_it_ends()
+    {
+        const string title = "Deploy from Azure, again and again";
+        await using var azure = await FakeEndpoint.StartAsync();
+        await using var sample = await StartAsync(azure.Url, title, "plan-again");
+        var first = await service.FindAsync(title);
+        await new AzureCheck(azure.Url, port).SendAsync(title, "plan-again");
+        await new AzureCheck(azure.Url, port).SendAsync(title, "plan-again", attempt: "2");
+        var both = await service.FindAsync(title, 2);
+        both.Length.ShouldBe(2);
+
+        await sample.TerminateAsync();
+        foreach (var _ in (string[])["first attempt", "its repetition", "second attempt"])
+            (await azure.NextAsync()).Body.GetProperty("result").GetString().ShouldBe("failed");
+        (await sample.ExitAsync()).ShouldBe(0, sample.Output);
+        (await service.GetAsync(first.GetProperty("id").GetString()!)).GetProperty("status").GetString().ShouldBe("cancelled");
+    }
+
+    [Fact]
+    public async Task Azure_check_fails_while_Azure_still_takes_an_answer()
+    {
+        await using var azure = await FakeEndpoint.StartAsync();
+        await using var sample = await StartAsync(azure.Url, "Deploy from Azure, undecided", "plan-late", ("LONGEST", "1"));
+        (await azure.NextAsync()).Body.GetProperty("result").GetString().ShouldBe("failed");
+        (await service.PendingAsync("Deploy from Azure, undecided")).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Token_of_Azure_is_not_sent_to_where_a_proxy_leads()
+    {
+        await using var azure = await FakeProxy.StartAsync(app => app.Run(context =>
+        {
+            context.Response.Redirect(service.Url);
+            return Task.CompletedTask;
+        }));
+        await using var sample = await StartAsync(azure.Urls.Single(), "Deploy from Azure, which moved", "plan-moved");
+        await service.ApproveAsync("Deploy from Azure, which moved");
+        await Eventually.Async(
+            () => sample.Output.Contains("HTTP Error 302", StringComparison.Ordinal), because: "the sample followed the redirect");
+    }
+
+    /// <summary>Starts the sample, and sends it a check as Azure does.</summary>
+    private async Task<Sample> StartAsync(string azure, string title, string plan, params (string Name, string Value)[] environment)
+    {
+        var check = new AzureCheck(azure, port);
+        var sample = Sample.Start(service, Sample.Python, ["azure-devops/check.py"], [.. check.Variables, .. environment]);
+        await sample.ListeningAsync();
+        await check.SendAsync(title, plan);
+        return sample;
+    }
+}
