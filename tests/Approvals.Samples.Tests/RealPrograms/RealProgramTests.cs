@@ -14,7 +14,16 @@ public sealed class RealProgramTests
     [Theory]
     [InlineData("vault")]
     [InlineData("airflow")]
-    public async Task Integration_works_with_the_real_program(string program)
+    public Task Integration_works_with_the_real_program(string program) => RunAsync(program);
+
+    [Fact]
+    public async Task Temporal_sample_works_with_the_real_server_and_SDK()
+    {
+        await TemporalWorker.BuiltAsync();
+        await RunAsync("temporal");
+    }
+
+    private static async Task RunAsync(string program)
     {
         ProcessReaper.EnsureStarted();
         string[] arguments = ["--net", "--pid", "--mount-proc", "--fork", "--kill-child", Sample.Python, "-B", "-m", "unittest", "--verbose", "test_" + program];

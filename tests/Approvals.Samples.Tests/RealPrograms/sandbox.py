@@ -34,11 +34,11 @@ class Sandbox:
             if name.lower().endswith("_proxy"):
                 del os.environ[name]
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="approvals-real-"))
-        # The developer's settings for Airflow or Vault must not apply.
+        # The developer's settings for these programs must not apply.
         self.environment = {
             name: value
             for name, value in os.environ.items()
-            if not name.startswith(("AIRFLOW", "VAULT"))
+            if not name.startswith(("AIRFLOW", "VAULT", "TEMPORAL"))
         }
         self.environment["HOME"] = str(self.folder)
         self.environment["PYTHONDONTWRITEBYTECODE"] = "1"
@@ -46,7 +46,7 @@ class Sandbox:
         self.approver = ApprovalsClient(URL, token_of("ann", "approver"))
         self._servers = []
 
-    def start_service(self):
+    def start_service(self, *settings):
         key = self.folder / "data-protection.key"
         key.write_text(SIGNING_KEY)
         self.start(
@@ -62,15 +62,16 @@ class Sandbox:
             f"--Auth:ApiKeys:0:Key={API_KEY}",
             "--Auth:ApiKeys:0:Name=ci",
             "--Auth:ApiKeys:0:Roles:0=requester",
+            *settings,
         )
         self.wait_for_server(URL + "/health/ready")
 
-    def start(self, name, *command):
+    def start(self, name, *command, **environment):
         with open(self.folder / f"{name}.out", "ab") as log:
             server = subprocess.Popen(
                 command,
                 cwd=self.folder,
-                env=self.environment,
+                env={**self.environment, **environment},
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,

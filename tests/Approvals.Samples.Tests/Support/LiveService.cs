@@ -7,7 +7,7 @@ using Approvals.Testing;
 
 namespace Approvals.Samples.Tests.Support;
 
-/// <summary>One real service on loopback for all tests, started like <c>./run</c> starts it, with a requester's API key and a webhook endpoint.</summary>
+/// <summary>One real service on loopback for all tests, started like <c>./run</c> starts it, with a requester's API key.</summary>
 public sealed class LiveService : IAsyncLifetime
 {
     public const string ApiKey = "ak_a-key-for-the-samples";
@@ -19,9 +19,6 @@ public sealed class LiveService : IAsyncLifetime
     private Process? process;
 
     public string Url { get; } = $"http://127.0.0.1:{Ports.Free()}";
-
-    /// <summary>The port of the webhook endpoint <c>temporal</c>.</summary>
-    public int TemporalPort { get; } = Ports.Free();
 
     /// <summary>The server's SQLite database.</summary>
     public string DatabaseFile => Path.Combine(directory, "data", "approvals.db");
@@ -52,9 +49,6 @@ public sealed class LiveService : IAsyncLifetime
             ["Auth__ApiKeys__0__Key"] = ApiKey,
             ["Auth__ApiKeys__0__Name"] = "ci",
             ["Auth__ApiKeys__0__Roles__0"] = "requester",
-            ["Channels__Webhook__AllowPrivateNetworks"] = "true",
-            ["Channels__Webhook__Endpoints__temporal__Url"] = $"http://127.0.0.1:{TemporalPort}",
-            ["Channels__Webhook__Endpoints__temporal__Secret"] = WebhookSecret,
         })
             start.Environment[name] = value;
         foreach (var (name, value) in Settings)
@@ -79,13 +73,6 @@ public sealed class LiveService : IAsyncLifetime
 
     /// <summary>Asks for an approval with the API key.</summary>
     public Task<JsonElement> CreateAsync(object request) => SendAsync(HttpMethod.Post, "/api/approvals", request, ApiKey);
-
-    /// <summary>Asks for an approval as somebody else than the samples, and approves it.</summary>
-    public async Task ApproveForeignAsync(string title, object request)
-    {
-        await SendAsync(HttpMethod.Post, "/api/approvals", request, Tokens.Create("mallory@example.com", ["requester"], []));
-        await ApproveAsync(title);
-    }
 
     /// <summary>Waits until a pending request has this title, and votes for it as a member of the group ops.</summary>
     public async Task<JsonElement> ApproveAsync(string title) => await VoteAsync(title, "approve", new { comment = "fine" });
