@@ -57,7 +57,8 @@ public sealed class TypeScriptPackageTests(LiveService service)
         await TypeScriptPackage.BuiltAsync();
         await service.PutClientAllowancePolicyAsync();
         await using var tests = Sample.StartIn(
-            TypeScriptPackage.Folder, service, "node", ["--test", "--test-concurrency=2", .. files], ("APPROVER_TOKEN", Tokens.Create("ann@example.com", ["approver"], ["ops"])),
+            TypeScriptPackage.Folder, service, "node", ["--test", "--test-concurrency=2", .. files],
+            ("APPROVER_TOKEN", Tokens.Create("ann@example.com", ["approver"], ["ops"])),
             ("AUDITOR_TOKEN", Tokens.Create("aud@example.com", ["auditor"], [])));
         (await tests.ExitAsync(within: TimeSpan.FromMinutes(5))).ShouldBe(0, tests.Output);
     }

@@ -55,7 +55,7 @@ export class Gate {
   /**
    * Asks, waits for as long as it takes, and returns the approval.
    *
-   * @throws NotApproved for every reason not to proceed. Its subclass `Rejected` means that the request was rejected, cancelled or timed out.
+   * @throws NotApproved for every reason not to proceed. Its subclass `Rejected` covers a rejection, cancellation or timeout.
    */
   async ask(title: string, options: AskOptions = {}): Promise<Approval> {
     const { step = stepOfEnvironment(), idempotencyKey, signal, cancelOnExit = false, onAsked = this.print, ...fields } = options;

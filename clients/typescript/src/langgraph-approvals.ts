@@ -1,5 +1,5 @@
-// LangGraph stores the value of an answered interrupt. It replays the value when the node runs again, and later nodes read what the node made
-// of it. So the approvals behind these values are recorded with the thread's checkpoints, and checked again whenever the thread is resumed.
+// LangGraph stores the value of an answered interrupt. It replays the value when the node runs again, and later nodes act on the result.
+// So the approvals behind these values are recorded with the thread's checkpoints, and checked again whenever the thread is resumed.
 import type { BaseCheckpointSaver, CheckpointTuple, StateSnapshot } from "@langchain/langgraph";
 import { ApprovalsError } from "./errors.js";
 import { gateOf, type RunOptions, together } from "./run-options.js";
@@ -55,8 +55,8 @@ export async function recordApprovals(target: object, config: object, interruptI
 }
 
 /**
- * Throws `NotApproved` unless every recorded approval that the rest of the run depends on still holds. A stored value is not replaced with a
- * denial, because the node could then take another path and receive the answers to other questions.
+ * Throws `NotApproved` unless every recorded approval that the rest of the run depends on still holds. A stored value is not replaced
+ * with a denial, because the node could then take another path and receive the answers to other questions.
  */
 export async function checkEarlierApprovals(target: object, config: object, options: RunOptions): Promise<void> {
   const dependencies = await dependenciesOfThread(target as CompiledGraph, config);

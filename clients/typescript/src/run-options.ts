@@ -57,7 +57,8 @@ async function decisionOf(checked: Promise<Approval>): Promise<Decision> {
     return { approved: true, status: "approved", reason: reasonOf(approval), inputs: approval.decision?.inputs ?? null, id: approval.id };
   } catch (failure) {
     if (failure instanceof Rejected) return denial(failure, failure.approval.status === "cancelled" ? "cancelled" : "rejected");
-    if (failure instanceof ApprovalsError && (failure.code === "expired" || failure.code === "revoked")) return denial(failure, failure.code);
+    if (!(failure instanceof ApprovalsError)) throw failure;
+    if (failure.code === "expired" || failure.code === "revoked") return denial(failure, failure.code);
     throw failure;
   }
 }
