@@ -43,7 +43,7 @@ internal static class ApprovalCheck
         _ => Refusal(current, HttpStatusCode.Conflict, ErrorCodes.NotApproved, DescribeDecision(current)),
     };
 
-    /// <summary>The status as far as the response of a server older than 0.3.0 shows it. Such a response does not show an expiration.</summary>
+    /// <summary>The status that the response of a server older than 0.3.0 shows. Such a response does not show an expiration.</summary>
     public static EffectiveStatus RecordedStatusOf(Approval approval) => approval.Status switch
     {
         ApprovalStatus.Approved => approval.Revoked is null ? EffectiveStatus.Approved : EffectiveStatus.Revoked,

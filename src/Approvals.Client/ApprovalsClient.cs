@@ -92,7 +92,7 @@ public sealed class ApprovalsClient
         return ApprovalCheck.RefusalOf(current) is { } refusal ? throw refusal : current;
     }
 
-    /// <summary>Like <see cref="GetAsync"/>, but sets <see cref="Approval.EffectiveStatus"/> even if the server is older than 0.3.0.</summary>
+    /// <summary>Like <see cref="GetAsync"/>, but sets <see cref="Approval.EffectiveStatus"/> even before server 0.3.0.</summary>
     internal Task<Approval> GetCurrentAsync(Guid id, CancellationToken cancellationToken) =>
         ApprovalCheck.ReadAsync(repeater, id, cancellationToken);
 

@@ -60,7 +60,7 @@ public static class ErrorCodes
     /// <summary>410, and 409 for a create request: the request was approved, but the approval counts no more.</summary>
     public const string Expired = "expired";
 
-    /// <summary>409 for a create request whose idempotency key matches a revoked approval, and 410 from the check before an action.</summary>
+    /// <summary>409 for a create request whose key matches a revoked approval, and 410 from the check before an action.</summary>
     public const string Revoked = "revoked";
 
     /// <summary>410: the approval was erased.</summary>

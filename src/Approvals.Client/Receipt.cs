@@ -96,7 +96,8 @@ public sealed record Receipt(
     /// <summary>Whether this request was approved, for exactly this context. A worker checks this before it carries out what was asked for.</summary>
     /// <param name="id">The approval that the worker asked for.</param>
     /// <param name="context">The facts that the worker is about to use, as a JSON object.</param>
-    /// <returns>False for a rejected, cancelled or revoked request, for another approval, for other facts, and after <see cref="ValidUntil"/>.</returns>
+    /// <returns>False for a rejected, cancelled or revoked request, for another approval, for other facts,
+    /// and after <see cref="ValidUntil"/>.</returns>
     /// <exception cref="FormatException">As for <see cref="IsAbout"/>.</exception>
     public bool Approves(Guid id, JsonElement context) =>
         Outcome == ApprovalStatus.Approved && Revoked is null && ApprovalId == id

@@ -19,7 +19,8 @@ public sealed class WorkflowTests
         var run = await RunAsync(service, Workflow, "--run-id", "7", "-o", "json");
         run.Exit.ShouldBe(0, run.Error);
         JsonNode.Parse(run.Output)!["jobs"]!["deploy"]!["status"]!.GetValue<string>().ShouldBe("succeeded");
-        JsonNode.Parse(service.Calls.ShouldHaveSingleItem().Body)!["requireMinApprovers"]!.GetValue<int>().ShouldBe(2);
+        var created = service.Calls.Single(call => call.Line == "POST /api/approvals");
+        JsonNode.Parse(created.Body)!["requireMinApprovers"]!.GetValue<int>().ShouldBe(2);
     }
 
     [Fact]
@@ -77,6 +78,37 @@ public sealed class WorkflowTests
         var run = await RunAsync(service, Workflow, "--command", type + "=./deploy.sh");
         run.ShouldBe(new Run(2, "", $"--command specifies the type '{type}', but no command job has that type. Available types: build, deploy.\n"));
         service.Calls.ShouldBeEmpty();
+    }
+
+    [Theory]
+    [InlineData("Approval", "")]
+    [InlineData("APPROVAL", ""","config":{}""")]
+    [InlineData("approval ", "")]
+    [InlineData("aproval", "")]
+    [InlineData("apporval", ""","config":{"run":" "}""")]
+    [InlineData("approvals", "")]
+    [InlineData("approve", "")]
+    public async Task Empty_job_that_resembles_an_approval_is_refused_before_anything_starts(string type, string config)
+    {
+        var run = await RunAsync(new FakeService(), $$$"""
+            {"id":"w","jobs":[{"id":"gate","type":"{{{type}}}"{{{config}}}},
+              {"id":"deploy","type":"deploy","dependencies":["gate"],"config":{"run":"echo deployed"}}]}
+            """);
+        run.Exit.ShouldBe(2);
+        run.Error.ShouldStartWith($"Job 'gate': no command is defined for the type '{type}'. Did you mean 'approval'?");
+        run.Error.ShouldNotContain("deployed");
+    }
+
+    [Fact]
+    public async Task Other_empty_jobs_cause_a_warning_unless_they_are_noop()
+    {
+        var run = await RunAsync(new FakeService(), """
+            {"id":"w","jobs":[{"id":"join","type":"noop"},{"id":"start","type":"app"},
+              {"id":"own","type":"approve","config":{"run":"true"}}]}
+            """);
+        run.Exit.ShouldBe(0, run.Error);
+        run.Error.ShouldStartWith("Warning: job 'start' has no command");
+        run.Error.Split("Warning").Length.ShouldBe(2);
     }
 
     [Fact]

@@ -66,8 +66,15 @@ public sealed class ValidityTests : IAsyncLifetime
     [Fact]
     public async Task Nobody_is_asked_again_for_a_job_that_cannot_start_anyway()
     {
-        var running = Orchestrator().ExecuteAsync(new Workflow("w", [new Job("gate", "approval", [], Ask), new Job("tests", "fail", []), new Job("deploy", "note", ["gate", "tests"])]));
-        service.ApproveUntil(await service.PolledApprovalAsync(), Past);
+        var orchestrator = Orchestrator();
+        orchestrator.RegisterHandler("expire", async (_, _) =>
+        {
+            service.ApproveUntil(await service.PolledApprovalAsync(), Past);
+            return JobResult.Failure("No.");
+        });
+        Job[] jobs = [new("gate", "approval", [], Ask), new("tests", "expire", ["gate"]), new("deploy", "note", ["gate", "tests"])];
+        var running = orchestrator.ExecuteAsync(new Workflow("w", jobs));
+        service.Decide(await service.PolledApprovalAsync(), "approved");
         (await running).Jobs["deploy"].Reason!.ShouldContain("'tests'");
         service.Created.ShouldBe(1);
     }
@@ -95,7 +102,6 @@ public sealed class ValidityTests : IAsyncLifetime
         service.Decide(first, "approved");
         await Should.ThrowAsync<OperationCanceledException>(() => interrupted);
         service.ApproveUntil(first, Past);
-        await File.WriteAllTextAsync(journalFile, (await File.ReadAllTextAsync(journalFile)).Replace("\"cause\"", "\"validUntil\":\"1970-01-01T00:00:00Z\",\"cause\"", StringComparison.Ordinal));
 
         var resumed = Orchestrator().ExecuteAsync(Pipeline());
         service.Decide(await service.PolledApprovalAsync(but: first), "approved");
@@ -115,10 +121,11 @@ public sealed class ValidityTests : IAsyncLifetime
 
         service.Requests.Clear();
         service.PlannedMisbehaviours.Enqueue(Misbehaviour.None);
-        service.PlannedMisbehaviours.Enqueue(Misbehaviour.Answer(410, "expired"));
+        service.PlannedMisbehaviours.Enqueue(Misbehaviour.Answer(410, "expired", before: false));
         var running = Orchestrator().ExecuteAsync(Pipeline());
-        await service.SeenAsync(requests => requests.Count(request => request.Method == "POST") == 2);
-        service.Decide(await service.PolledApprovalAsync(), "approved");
+        var first = await service.PolledApprovalAsync();
+        service.ApproveUntil(first, Past);
+        service.Decide(await service.PolledApprovalAsync(but: first), "approved");
         (await running).Succeeded.ShouldBeTrue();
     }
 
@@ -154,7 +161,6 @@ public sealed class ValidityTests : IAsyncLifetime
     {
         var orchestrator = new WorkflowOrchestrator(new WorkflowOptions { JournalFile = journalFile, Progress = null });
         orchestrator.RegisterHandler("approval", new ApprovalJobHandler(service.Client()));
-        orchestrator.RegisterHandler("fail", (_, _) => Task.FromResult(JobResult.Failure("No.")));
         orchestrator.RegisterHandler("note", async (run, cancellationToken) =>
         {
             if (crash is not null)

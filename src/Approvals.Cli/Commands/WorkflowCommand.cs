@@ -3,6 +3,7 @@ using System.Text.Json;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
 using Approvals.Cli.Service;
+using Approvals.Client;
 using Approvals.Client.Workflows;
 using Spectre.Console;
 using YamlDotNet.Core;
@@ -12,7 +13,7 @@ namespace Approvals.Cli.Commands;
 /// <summary><c>approvals workflow run</c>: runs the jobs of a file, with approvals between them.</summary>
 internal static class WorkflowCommand
 {
-    private const string ApprovalType = "approval";
+    public const string ApprovalType = "approval";
 
     public static Command Build(Session session) => new("workflow", "Run workflows that combine jobs and approvals.") { Run(session) };
 
@@ -39,13 +40,18 @@ internal static class WorkflowCommand
             // Because a job without a command may mark a step, a mistyped type would leave its jobs out and still succeed.
             if (parsed.GetValue(commands)?.Keys.FirstOrDefault(type => !types.Contains(type)) is { } unknown)
                 throw new UsageException($"--command specifies the type '{unknown}', but no command job has that type. Available types: {string.Join(", ", types)}.");
+            var shell = new ShellJobHandler(parsed.GetValue(commands));
             foreach (var type in types)
-                orchestrator.RegisterHandler(type, new ShellJobHandler(parsed.GetValue(commands)?.GetValueOrDefault(type)));
+                orchestrator.RegisterHandler(type, shell);
             orchestrator.RegisterHandler(ApprovalType, new ApprovalJobHandler(session.PatientClient(parsed)));
+            if (orchestrator.Validate(workflow) is { Count: > 0 } errors)
+                throw new UsageException(string.Join(Environment.NewLine, errors));
+            foreach (var warning in workflow.Jobs.Where(job => job.Type != ApprovalType).Select(shell.WarningFor).OfType<string>())
+                session.Terminal.Tell(warning);
             var name = parsed.GetValue(runId);
             if (name is null && parsed.GetValue(journal) is null)
                 session.Terminal.Tell($"To resume after an interruption, run the command again with --run-id {name = Guid.CreateVersion7().ToString()}");
-            var result = await ExecuteAsync(orchestrator, workflow, name, cancellationToken);
+            var result = await orchestrator.ExecuteAsync(workflow, name, cancellationToken);
             session.Print(parsed, View(result), () => JsonSerializer.Serialize(result, AnswerJson.Default.WorkflowResult));
             return ExitCodeOf(workflow, result);
         });
@@ -76,29 +82,20 @@ internal static class WorkflowCommand
         _ => text.Split('\n').Any(line => line.StartsWith("jobs:", StringComparison.Ordinal)),
     };
 
-    private static async Task<WorkflowResult> ExecuteAsync(WorkflowOrchestrator orchestrator, Workflow workflow, string? runId, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await orchestrator.ExecuteAsync(workflow, runId, cancellationToken);
-        }
-        catch (InvalidWorkflowException wrong)
-        {
-            throw new UsageException(string.Join(Environment.NewLine, wrong.Errors));
-        }
-    }
-
     /// <summary>The decision that ended the workflow, as <c>wait</c> tells it; 1 when something else did.</summary>
     private static int ExitCodeOf(Workflow workflow, WorkflowResult result)
     {
         if (result.Succeeded)
             return ExitCodes.Ok;
-        var failed = workflow.Jobs.First(job => result.Jobs[job.Id].Status == JobStatus.Failed);
-        if (failed.Type != ApprovalType || result.Jobs[failed.Id] is not { Output: not null } decided)
+        if (workflow.Jobs.FirstOrDefault(job => result.Jobs[job.Id].Status == JobStatus.Failed) is not { } failed)
             return ExitCodes.Error;
-        var decision = ApprovalOutput.Of(decided);
-        // An approved job fails only if its approval was revoked.
-        return ExitCodes.Of(decision.Outcome, decision.Cause) is var code and not ExitCodes.Ok ? code : ExitCodes.Expired;
+        var failure = result.Jobs[failed.Id];
+        if (failure.ErrorCode is ErrorCodes.Expired or ErrorCodes.Revoked)
+            return ExitCodes.Expired;
+        if (failed.Type != ApprovalType || failure.Output is null)
+            return ExitCodes.Error;
+        var decision = ApprovalOutput.Of(failure);
+        return ExitCodes.Of(decision.Outcome, decision.Cause) is var code and not ExitCodes.Ok ? code : ExitCodes.Error;
     }
 
     private static Table View(WorkflowResult result)
@@ -108,27 +105,4 @@ internal static class WorkflowCommand
             table.AddRow(Format.Cell(id), Format.Cell(job.Status.ToString().ToLowerInvariant()), Format.Cell(job.Reason));
         return table;
     }
-}
-
-/// <summary>Runs the shell command of a job.</summary>
-/// <param name="command">The command for jobs that have none of their own in <c>config.run</c>; null for none.</param>
-internal sealed class ShellJobHandler(string? command) : IJobHandler
-{
-    public IEnumerable<string> Validate(Job job)
-    {
-        // A job without settings may mark a step. One with settings that nobody uses is a mistake, such as an approval whose type is misspelt.
-        if (CommandOf(job) is null && job.Config.ValueKind == JsonValueKind.Object && job.Config.EnumerateObject().Any())
-            yield return $"no command is defined for the type '{job.Type}'. Set 'run' in the job's 'config', or pass --command {job.Type}=COMMAND.";
-    }
-
-    public async Task<JobResult> RunAsync(JobRun run, CancellationToken cancellationToken)
-    {
-        if (CommandOf(run.Job) is { } text)
-            return await (OperatingSystem.IsWindows() ? new CommandJobHandler("cmd.exe", "/d", "/c", text) : new CommandJobHandler("/bin/sh", "-c", text)).RunAsync(run, cancellationToken);
-        run.Report("no command to run");
-        return JobResult.Success();
-    }
-
-    private string? CommandOf(Job job) =>
-        job.Config.ValueKind == JsonValueKind.Object && job.Config.TryGetProperty("run", out var own) && own.ValueKind == JsonValueKind.String ? own.GetString() : command;
 }

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Approvals.Client.Contracts;
 
-/// <summary>The state of an approval when the server read it. Unlike <see cref="ApprovalStatus"/>, it can change after the decision.</summary>
+/// <summary>The state of an approval when the server read it. Unlike <see cref="ApprovalStatus"/>, it can change later.</summary>
 public enum EffectiveStatus
 {
     /// <summary>There is no decision yet.</summary>

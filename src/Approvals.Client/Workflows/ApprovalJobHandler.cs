@@ -7,19 +7,20 @@ namespace Approvals.Client.Workflows;
 /// <summary>
 /// Creates an approval and waits for its decision. The job succeeds when the request is approved and fails otherwise. The create request carries the
 /// idempotency key of the job, so a process that is started again finds the same approval and continues to wait. An approval that has expired is asked for
-/// anew. When the run is cancelled, the approval stays pending.
+/// anew. When the run is cancelled, the approval stays pending. When no job can use the approval any more, the request is cancelled.
 /// </summary>
 /// <param name="client">The client that creates the approval.</param>
-public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHandler, IRevocableJobHandler
+public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHandler, IExpiringJobHandler
 {
+    // A resumed run compares this stored reason, so its wording must not change.
+    private const string WithdrawalReason = "No job of the workflow can use this approval any more.";
+
+    private static readonly TimeSpan WithdrawalTimeout = TimeSpan.FromSeconds(10);
+
     /// <summary>Checks the settings of the job as far as this is possible without the service.</summary>
     /// <param name="job">The job; its <see cref="Job.Config"/> is the body of the create request, with the fields of <see cref="CreateApproval"/>.</param>
     /// <returns>A sentence for each field that is wrong.</returns>
     public IEnumerable<string> Validate(Job job) => ApprovalConfig.FindErrors(job.Config);
-
-    /// <summary>An approval that has expired does not let further jobs run.</summary>
-    /// <param name="result">What <see cref="RunAsync"/> returned when the request was approved.</param>
-    public bool StillCounts(JobResult result) => !(ApprovalOutput.Of(result).ValidUntil <= TimeProvider.System.GetUtcNow());
 
     /// <summary>Creates the approval of the job, or finds the one that an earlier process created, and waits for its decision.</summary>
     /// <param name="run">The job; see <see cref="Validate"/>.</param>
@@ -30,61 +31,113 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
     {
         var config = run.Job.Config.Deserialize(ClientJson.Default.CreateApproval) ?? throw new JsonException("An approval job requires 'config'.");
         var request = config with { WorkflowId = config.WorkflowId ?? run.WorkflowId, JobId = config.JobId ?? run.Job.Id };
-        var approval = await DecideAsync(request, run, cancellationToken).ConfigureAwait(false);
-        var output = JsonSerializer.SerializeToElement(ApprovalOutput.From(approval), WorkflowJson.Default.ApprovalOutput);
-        return approval.Status == ApprovalStatus.Approved ? JobResult.Success(output) : JobResult.Failure(ReasonOf(approval), output);
-    }
-
-    async Task<JobResult?> IRevocableJobHandler.FindRevocationAsync(JobResult result, Action<string> report, CancellationToken cancellationToken)
-    {
-        var approval = await RetryAsync(() => client.GetAsync(ApprovalOutput.Of(result).ApprovalId, cancellationToken), report, cancellationToken).ConfigureAwait(false);
-        return approval.Revoked is { } revoked ? JobResult.Failure($"The approval was revoked by {revoked.By}{(revoked.Reason is { } reason ? $": {reason}" : ".")}", result.Output) : null;
-    }
-
-    private async Task<Approval> DecideAsync(CreateApproval request, JobRun run, CancellationToken cancellationToken)
-    {
-        while (true)
+        for (var renewals = 0; ; renewals++)
         {
-            var approval = await RetryAsync(() => client.CreateAsync(request, run.IdempotencyKey, cancellationToken), run.Report, cancellationToken).ConfigureAwait(false);
-            if (approval.Status != ApprovalStatus.Pending)
-                return approval;
-            var approvers = approval.Progress?.WaitingOn is { Count: > 0 } names ? string.Join(", ", names) : "any approver";
-            run.Report($"approval {approval.Id} is waiting for {approvers}: {client.PageOf(approval.Id)}");
-            try
-            {
-                return await client.WaitForDecisionAsync(approval.Id, cancellationToken).ConfigureAwait(false);
-            }
-            catch (ApprovalsException late) when (late.Code == ErrorCodes.Expired)
-            {
-                // The next create asks again if the approval has expired, and fails if it was revoked.
-                if (!late.Message.Contains(ErrorCodes.Revoked, StringComparison.Ordinal))
-                    run.Report($"approval {approval.Id} has expired; creating a new request");
-            }
+            var result = await DecideAsync(request, run, cancellationToken).ConfigureAwait(false);
+            if (result.ErrorCode != ErrorCodes.Expired)
+                return result;
+            if (renewals == WorkflowRun.MaxRenewals)
+                return result with { Reason = $"{result.Reason} It expired before use {renewals + 1} times. Increase validForMs." };
+            run.Report("the approval has expired; requesting it again");
         }
     }
 
-    /// <summary>Goes on while the service does not answer, because the wait for the decision survives an outage too.</summary>
-    private static async Task<Approval> RetryAsync(Func<Task<Approval>> call, Action<string> report, CancellationToken cancellationToken)
+    async Task<JobResult?> IExpiringJobHandler.CheckAsync(JobResult result, CancellationToken cancellationToken)
     {
+        var current = await CheckAsync(ApprovalOutput.Of(result).ApprovalId, cancellationToken).ConfigureAwait(false);
+        return current.Status == JobStatus.Succeeded ? null : current;
+    }
+
+    private async Task<JobResult> DecideAsync(CreateApproval request, JobRun run, CancellationToken cancellationToken)
+    {
+        using var needed = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, run.Unneeded);
+        Approval? approval = null;
+        try
+        {
+            approval = await CreateAsync(request, run, cancellationToken).ConfigureAwait(false);
+            if (approval.Status == ApprovalStatus.Pending)
+            {
+                var approvers = approval.Progress?.WaitingOn is { Count: > 0 } names ? string.Join(", ", names) : "any approver";
+                run.Report($"approval {approval.Id} is waiting for {approvers}: {client.PageOf(approval.Id)}");
+                approval = await client.WaitForDecisionAsync(approval.Id, needed.Token).ConfigureAwait(false);
+            }
+
+            if (approval.Status != ApprovalStatus.Approved)
+                return JobResult.Failure(ApprovalCheck.DescribeDecision(approval), OutputOf(approval));
+        }
+        catch (ApprovalsException lapsed) when (approval is not null && lapsed.Code == ErrorCodes.Expired)
+        {
+            // The wait reports a revocation with the same code. The check distinguishes them.
+        }
+        catch (OperationCanceledException) when (run.Unneeded.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
+        {
+            if (approval is not null)
+                await WithdrawAsync(approval.Id, run).ConfigureAwait(false);
+            return new JobResult(JobStatus.Skipped, WithdrawalReason);
+        }
+
+        return await CheckAsync(approval!.Id, cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <summary>Creates or finds the request. It continues while the server does not respond, as the wait for the decision does.</summary>
+    private async Task<Approval> CreateAsync(CreateApproval request, JobRun run, CancellationToken cancellationToken)
+    {
+        var key = run.IdempotencyKey;
         while (true)
         {
+            // A create that is in flight is not interrupted, because only its response identifies the request to cancel.
+            run.Unneeded.ThrowIfCancellationRequested();
             try
             {
-                return await call().ConfigureAwait(false);
+                var approval = await client.CreateAsync(request, key, cancellationToken).ConfigureAwait(false);
+                if (approval is not { Status: ApprovalStatus.Cancelled, Decision.Reason: WithdrawalReason })
+                    return approval;
+                // An earlier attempt of this run cancelled the request. That was not a decision, so this attempt asks again.
+                key += "+";
             }
             catch (ApprovalsException unanswered) when (Exchange.CanRetry(unanswered))
             {
-                report($"retrying: {unanswered.Message}");
+                run.Report($"retrying: {unanswered.Message}");
                 await Task.Delay(unanswered.RetryAfter ?? TimeSpan.FromSeconds(1), cancellationToken).ConfigureAwait(false);
             }
         }
     }
 
-    private static string ReasonOf(Approval decided)
+    private async Task<JobResult> CheckAsync(Guid id, CancellationToken cancellationToken)
     {
-        var reason = decided.Decision?.SupersededBy is { } newer ? $"superseded by approval {newer}." : decided.Decision?.Reason;
-        return $"The request was {decided.Status.ToString().ToLowerInvariant()} ({decided.Decision?.Cause}){(reason is { Length: > 0 } ? $": {reason}" : ".")}";
+        try
+        {
+            return JobResult.Success(OutputOf(await client.EnsureApprovedAsync(id, cancellationToken).ConfigureAwait(false)));
+        }
+        catch (ApprovalsException refusal)
+        {
+            var failure = JobResult.Of(refusal);
+            return refusal.Problem?.Approval is { Decision: not null } decided
+                ? failure with { Output = OutputOf(decided) }
+                : failure with { Reason = $"The approval could not be checked: {failure.Reason}" };
+        }
     }
+
+    private async Task WithdrawAsync(Guid id, JobRun run)
+    {
+        using var timeout = new CancellationTokenSource(WithdrawalTimeout);
+        try
+        {
+            await client.CancelAsync(id, WithdrawalReason, timeout.Token).ConfigureAwait(false);
+            run.Report($"approval {id} was cancelled");
+        }
+        catch (ApprovalsException late) when (late.Code == ErrorCodes.AlreadyDecided)
+        {
+            // The request has left the inbox, and a resumed run finds its decision.
+        }
+        catch (Exception failure) when (failure is ApprovalsException or OperationCanceledException)
+        {
+            run.Report($"approval {id} could not be cancelled and may still be pending: {client.PageOf(id)}");
+        }
+    }
+
+    private static JsonElement OutputOf(Approval decided) =>
+        JsonSerializer.SerializeToElement(ApprovalOutput.From(decided), WorkflowJson.Default.ApprovalOutput);
 }
 
 /// <summary>

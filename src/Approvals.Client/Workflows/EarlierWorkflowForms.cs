@@ -133,4 +133,9 @@ public sealed partial class ApprovalJobHandler
     /// <param name="run">The job.</param>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public static string KeyOf(JobRun run) => run.IdempotencyKey;
+
+    /// <summary>For handlers that wrap this one. It uses the local clock and misses revocations, so it is not used otherwise.</summary>
+    /// <param name="result">What <see cref="RunAsync"/> returned when the request was approved.</param>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public bool StillCounts(JobResult result) => !(ApprovalOutput.Of(result).ValidUntil <= TimeProvider.System.GetUtcNow());
 }

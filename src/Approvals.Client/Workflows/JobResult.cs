@@ -13,6 +13,9 @@ namespace Approvals.Client.Workflows;
 [method: JsonConstructor]
 public sealed partial record JobResult(JobStatus Status, string? Reason = null, JsonElement? Output = null)
 {
+    /// <summary>One of <see cref="ErrorCodes"/> if an <see cref="ApprovalsException"/> failed the job; otherwise null.</summary>
+    internal string? ErrorCode { get; init; }
+
     /// <summary>The result of a job that succeeded.</summary>
     /// <param name="output">As <see cref="Output"/>.</param>
     public static JobResult Success(JsonElement? output = null) => new(JobStatus.Succeeded, null, output);
@@ -21,4 +24,17 @@ public sealed partial record JobResult(JobStatus Status, string? Reason = null, 
     /// <param name="reason">As <see cref="Reason"/>.</param>
     /// <param name="output">As <see cref="Output"/>.</param>
     public static JobResult Failure(string reason, JsonElement? output = null) => new(JobStatus.Failed, reason, output);
+
+    /// <summary>A failure with the messages of an exception and its causes, because the first often only refers to a cause.</summary>
+    internal static JobResult Of(Exception failure)
+    {
+        var reason = failure.Message;
+        for (var cause = failure.InnerException; cause is not null; cause = cause.InnerException)
+        {
+            if (!reason.Contains(cause.Message, StringComparison.Ordinal))
+                reason += " " + cause.Message;
+        }
+
+        return Failure(reason) with { ErrorCode = (failure as ApprovalsException)?.Code };
+    }
 }

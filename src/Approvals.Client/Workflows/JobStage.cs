@@ -15,7 +15,7 @@ public enum JobStage
     /// <summary>The job failed.</summary>
     Failed,
 
-    /// <summary>The job was not started, because a job that it depends on did not succeed.</summary>
+    /// <summary>A job that this job depends on did not succeed, or no job can use the approval of this job any more.</summary>
     Skipped,
 
     /// <summary>The job succeeded in an earlier process. Its result was read from the journal.</summary>

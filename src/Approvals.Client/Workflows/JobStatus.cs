@@ -13,7 +13,7 @@ public enum JobStatus
     [JsonStringEnumMemberName("failed")]
     Failed,
 
-    /// <summary>The job was not started, because a job that it depends on did not succeed.</summary>
+    /// <summary>A job that this job depends on did not succeed, or no job can use the approval of this job any more.</summary>
     [JsonStringEnumMemberName("skipped")]
     Skipped,
 }

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
@@ -70,7 +69,8 @@ internal sealed class RunJournal : IDisposable
             CutAfter(opened, 0);
             // The run id is on the disk before the first job starts, because the approvals are asked for under it.
             var started = new RunJournal(opened, runId ?? NewRunId());
-            started.Write(new RunRecord(workflow.Id, started.RunId, HashOf(workflow)), WorkflowJson.Default.RunRecord);
+            var header = new RunRecord(workflow.Id, started.RunId, WorkflowHash.OfText(workflow), WorkflowHash.OfDefinition(workflow));
+            started.Write(header, WorkflowJson.Default.RunRecord);
             return started;
         }
 
@@ -78,7 +78,7 @@ internal sealed class RunJournal : IDisposable
         if (run.Workflow != workflow.Id || (runId is not null && run.Run != runId))
             throw new IOException($"{opened.Name} is the journal for run '{run.Run}' of workflow '{run.Workflow}'. Use a different file for each run.");
         // Because people approved the jobs as they were, changed jobs need another approval.
-        if (run.Jobs != HashOf(workflow))
+        if (run.Jobs != WorkflowHash.OfText(workflow) && run.Definition != WorkflowHash.OfDefinition(workflow))
             throw new IOException($"The jobs in workflow '{run.Workflow}' have changed since {opened.Name} was created. Use a new file to request the approvals again.");
         var journal = new RunJournal(opened, run.Run);
         foreach (var job in lines.Skip(1).Select(line => JsonSerializer.Deserialize(line, WorkflowJson.Default.JobRecord)!))
@@ -99,18 +99,6 @@ internal sealed class RunJournal : IDisposable
     {
         var start = """{"workflow":"""u8;
         return bytes.StartsWith(start) || start.StartsWith(bytes);
-    }
-
-    private static string HashOf(Workflow workflow)
-    {
-        string[] texts =
-        [
-            .. workflow.Jobs.SelectMany(job => new[]
-            {
-                job.Id, job.Type, string.Join('\n', job.Dependencies), job.Config.ValueKind == JsonValueKind.Undefined ? "" : job.Config.GetRawText(),
-            }),
-        ];
-        return Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(texts, WorkflowJson.Default.StringArray)));
     }
 
     private static string NewRunId() => Guid.CreateVersion7().ToString();

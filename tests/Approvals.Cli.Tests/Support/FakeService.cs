@@ -11,10 +11,16 @@ internal sealed class FakeService : HttpMessageHandler
 
     private readonly Dictionary<string, Queue<(HttpStatusCode Status, string Body, string Type)>> answers = new(StringComparer.Ordinal);
 
+    /// <summary>The approved request that a create or a wait has returned. Later reads return it too.</summary>
+    private string? approved;
+
     public List<Call> Calls { get; } = [];
 
     /// <summary>The Retry-After header of every answer. The client does not retry if the delay is longer than a minute.</summary>
     public TimeSpan? RetryAfter { get; init; }
+
+    /// <summary>The effective status of an approved request when it is read again.</summary>
+    public string CurrentStatus { get; init; } = "approved";
 
     /// <summary>Runs before a call is answered.</summary>
     public Func<string, Task> Before { get; set; } = _ => Task.CompletedTask;
@@ -40,7 +46,8 @@ internal sealed class FakeService : HttpMessageHandler
 
     /// <summary>An approval as the service answers it.</summary>
     public static string Approval(string status = "pending", string cause = "votes", string title = "Deploy 4711", string inputs = "[]") => $$"""
-        {"id":"{{Id}}","version":1,"revision":1,"status":"{{status}}","title":"{{title}}","description":null,"context":{"build":4711},"contextHash":"sha256:00",
+        {"id":"{{Id}}","version":1,"revision":1,"status":"{{status}}","effectiveStatus":"{{status}}",
+        "title":"{{title}}","description":null,"context":{"build":4711},"contextHash":"sha256:00",
         "requester":"service:ci","approvers":["group:ops"],"progress":{"approved":0,"required":1,"waitingOn":["group:ops"]},"votes":[],"inputs":{{inputs}},"deadline":"2026-01-31T10:00:00.000Z",
         "decision":{{(status == "pending" ? "null" : $$"""{"outcome":"{{status}}","cause":"{{cause}}","by":["user:ann"],"reason":"Tests are red.","inputs":null,"at":"2026-01-31T09:00:00.000Z"}""")}},
         "createdAt":"2026-01-31T09:00:00.000Z","updatedAt":"2026-01-31T09:00:00.000Z","fieldOfTomorrow":1.50}
@@ -54,9 +61,14 @@ internal sealed class FakeService : HttpMessageHandler
             Calls.Add(new Call($"{request.Method} {request.RequestUri!.PathAndQuery}", sent, request.Headers.Authorization?.ToString(), key));
         var call = $"{request.Method} {request.RequestUri!.AbsolutePath}";
         await Before(call);
+        if (approved is not null && call == $"GET /api/approvals/{Id}")
+            return new HttpResponseMessage(HttpStatusCode.OK) { Content = new StringContent(approved, Encoding.UTF8, "application/json") };
         if (!answers.TryGetValue(call, out var queue))
             throw new HttpRequestException($"Connection refused ({request.RequestUri.Authority})");
         var (status, body, type) = queue.Count > 1 ? queue.Dequeue() : queue.Peek();
+        const string IsApproved = "\"effectiveStatus\":\"approved\"";
+        if (call is "POST /api/approvals" or $"GET /api/approvals/{Id}/decision" && body.Contains(IsApproved, StringComparison.Ordinal))
+            approved = body.Replace(IsApproved, $"\"effectiveStatus\":\"{CurrentStatus}\"", StringComparison.Ordinal);
         var answer = new HttpResponseMessage(status) { Content = status == HttpStatusCode.NoContent ? null : new StringContent(body, Encoding.UTF8, type) };
         if ((int)status is >= 300 and < 400)
             answer.Headers.Location = new Uri(body);

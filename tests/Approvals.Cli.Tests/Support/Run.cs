@@ -16,8 +16,9 @@ internal sealed record Run(int Exit, string Output, string Error)
     public static Task<Run> WithoutPausesAsync(FakeService service, params string[] args) => Async(() => service, "", args, CancellationToken.None, new InstantTime());
 
     /// <summary>Calls the tool in this process, against the real server.</summary>
-    public static Task<Run> Async(RealService service, string token, string[] args, string input = "") =>
-        Async(() => new SocketsHttpHandler(), input, [.. args, "--url", service.Url, "--token", token], CancellationToken.None);
+    public static Task<Run> Async(
+        RealService service, string token, string[] args, string input = "", CancellationToken cancellationToken = default) =>
+        Async(() => new SocketsHttpHandler(), input, [.. args, "--url", service.Url, "--token", token], cancellationToken);
 
     private static async Task<Run> Async(Func<HttpMessageHandler> handler, string input, string[] args, CancellationToken cancellationToken, TimeProvider? time = null)
     {

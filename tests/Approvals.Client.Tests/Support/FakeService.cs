@@ -63,6 +63,8 @@ internal sealed class FakeService : IAsyncDisposable
     public void Decide(Guid id, string outcome, string? reason = null, Guid? supersededBy = null)
     {
         var decided = Some.Decided(approvals[id.ToString()], outcome, reason);
+        if (expired.ContainsKey(id.ToString()))
+            decided["effectiveStatus"] = "expired";
         if (supersededBy is not null)
             (decided["decision"]!["cause"], decided["decision"]!["supersededBy"]) = ("superseded", supersededBy);
         approvals[id.ToString()] = decided;
@@ -87,13 +89,13 @@ internal sealed class FakeService : IAsyncDisposable
     public Task AnsweredAsync(Func<IReadOnlyCollection<SeenRequest>, bool> condition) => WaitAsync(Answered, condition);
 
     /// <summary>The approval that somebody waits for.</summary>
-    /// <param name="but">An approval that somebody waited for before.</param>
-    public async Task<Guid> PolledApprovalAsync(Guid but = default)
+    /// <param name="but">Approvals that somebody waited for before.</param>
+    public async Task<Guid> PolledApprovalAsync(params Guid[] but)
     {
         await SeenAsync(requests => requests.Any(IsPoll));
         return IdOf(Requests.First(IsPoll));
 
-        bool IsPoll(SeenRequest request) => request.Path.EndsWith("/decision", StringComparison.Ordinal) && IdOf(request) != but;
+        bool IsPoll(SeenRequest request) => request.Path.EndsWith("/decision", StringComparison.Ordinal) && !but.Contains(IdOf(request));
 
         static Guid IdOf(SeenRequest request) => Guid.Parse(request.Path.Split('/')[3]);
     }

@@ -17,7 +17,7 @@ internal static class Some
 
     public static JsonObject Pending(JsonObject? body = null) => JsonNode.Parse($$"""
         {
-          "id": "{{Guid.CreateVersion7()}}", "version": 1, "revision": 1, "status": "pending",
+          "id": "{{Guid.CreateVersion7()}}", "version": 1, "revision": 1, "status": "pending", "effectiveStatus": "pending",
           "title": {{(body?["title"] ?? "Deploy").ToJsonString()}}, "description": null, "context": {"build": 4711}, "contextHash": "sha256:00",
           "workflowId": {{body?["workflowId"]?.ToJsonString() ?? "null"}}, "jobId": {{body?["jobId"]?.ToJsonString() ?? "null"}}, "tags": {"team": "payments"},
           "requester": "user:ci@example.com", "approvers": ["group:security"],
@@ -33,6 +33,7 @@ internal static class Some
     {
         var decided = pending.DeepClone().AsObject();
         decided["status"] = outcome;
+        decided["effectiveStatus"] = outcome;
         decided["deadline"] = null;
         decided["version"] = 3;
         decided["votes"] = JsonNode.Parse("""

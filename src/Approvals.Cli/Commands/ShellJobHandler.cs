@@ -1,0 +1,57 @@
+using System.Text.Json;
+using Approvals.Client.Workflows;
+using Approvals.Http.Binding;
+
+namespace Approvals.Cli.Commands;
+
+/// <summary>Runs the shell command of a job.</summary>
+/// <param name="commands">The commands by job type, for jobs that have none in <c>config.run</c>.</param>
+internal sealed class ShellJobHandler(IReadOnlyDictionary<string, string>? commands) : IJobHandler
+{
+    private const string NoopType = "noop";
+
+    /// <summary>A shorter type, such as "app", is a part of "approval" but not a misspelling.</summary>
+    private const int ShortestMisspelling = 6;
+
+    public IEnumerable<string> Validate(Job job)
+    {
+        var missing = $"no command is defined for the type '{job.Type}'.";
+        // Such a job would succeed without asking anyone, and the jobs after it would run unapproved.
+        if (IsEmpty(job) && ResemblesApproval(job.Type.Trim()))
+            yield return $"{missing} Did you mean '{WorkflowCommand.ApprovalType}'? For an empty job, use the type '{NoopType}'.";
+        // A job without settings may mark a step, but settings that nothing uses are a mistake.
+        else if (CommandOf(job) is null && job.Config.ValueKind == JsonValueKind.Object && job.Config.EnumerateObject().Any())
+            yield return $"{missing} Set 'run' in the job's 'config', or pass --command {job.Type}=COMMAND.";
+    }
+
+    /// <returns>A warning for a job that does nothing although its type does not say so; otherwise null.</returns>
+    public string? WarningFor(Job job) => IsEmpty(job) && job.Type != NoopType
+        ? $"Warning: job '{job.Id}' has no command and will succeed without doing anything. "
+            + $"Pass --command {job.Type}=COMMAND, or use the type '{NoopType}' if this is intended."
+        : null;
+
+    public async Task<JobResult> RunAsync(JobRun run, CancellationToken cancellationToken)
+    {
+        if (CommandOf(run.Job) is not { } text)
+        {
+            run.Report("no command to run");
+            return JobResult.Success();
+        }
+
+        var shell = OperatingSystem.IsWindows()
+            ? new CommandJobHandler("cmd.exe", "/d", "/c", text)
+            : new CommandJobHandler("/bin/sh", "-c", text);
+        return await shell.RunAsync(run, cancellationToken);
+    }
+
+    private static bool ResemblesApproval(string type) =>
+        type.Length >= ShortestMisspelling && Nearest.Of(type, [WorkflowCommand.ApprovalType]) is not null;
+
+    private bool IsEmpty(Job job) => string.IsNullOrWhiteSpace(CommandOf(job));
+
+    private string? CommandOf(Job job) =>
+        job.Config.ValueKind == JsonValueKind.Object && job.Config.TryGetProperty("run", out var own)
+            && own.ValueKind == JsonValueKind.String
+            ? own.GetString()
+            : commands?.GetValueOrDefault(job.Type);
+}

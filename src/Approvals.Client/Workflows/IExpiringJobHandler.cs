@@ -1,0 +1,10 @@
+namespace Approvals.Client.Workflows;
+
+/// <summary>
+/// A handler whose success can expire or be revoked. The orchestrator checks it before each job that depends on it, directly or indirectly.
+/// </summary>
+internal interface IExpiringJobHandler
+{
+    /// <returns>Null if the result is still valid. Otherwise, a failure with <see cref="JobResult.ErrorCode"/>.</returns>
+    Task<JobResult?> CheckAsync(JobResult result, CancellationToken cancellationToken);
+}

@@ -1,0 +1,266 @@
+using System.Diagnostics;
+
+namespace Approvals.Client.Workflows;
+
+/// <summary>One call of <see cref="WorkflowOrchestrator.ExecuteAsync"/>.</summary>
+internal sealed class WorkflowRun(
+    Workflow workflow,
+    RunJournal journal,
+    IReadOnlyDictionary<string, IJobHandler> handlers,
+    IProgress<JobProgress>? progress,
+    CancellationToken cancellationToken) : IDisposable
+{
+    /// <summary>How often one job asks again for expired approvals. Short-lived approvals might never be valid together.</summary>
+    public const int MaxRenewals = 3;
+
+    private const int MaxCheckPasses = 3;
+
+    /// <summary>If concurrent checks take longer, as in an outage, the first answer can be outdated when the last arrives.</summary>
+    private static readonly TimeSpan MaxCheckAge = TimeSpan.FromSeconds(2);
+
+    private readonly Dictionary<string, Job> jobs = workflow.Jobs.ToDictionary(job => job.Id, StringComparer.Ordinal);
+    private readonly ApprovalDemand demand = new(workflow, job => handlers[job.Type] is IExpiringJobHandler);
+    private readonly Lock gate = new();
+
+    /// <summary>The newest run of each job.</summary>
+    private readonly Dictionary<string, Task<JobResult>> runs = new(StringComparer.Ordinal);
+
+    /// <summary>Cancelled when the journal cannot be written, because the next process would run further jobs a second time.</summary>
+    private readonly CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+
+    public async Task<IReadOnlyDictionary<string, JobResult>> ExecuteAsync()
+    {
+        foreach (var job in workflow.Jobs.Where(job => journal.Find(job.Id) is not null))
+            demand.Start(job.Id);
+        var first = new List<Task<JobResult>>();
+        foreach (var job in workflow.InOrder())
+        {
+            lock (gate)
+                first.Add(runs[job.Id] = Task.Run(() => RunAsync(job), stop.Token));
+        }
+
+        // A job that runs again does so for one of these, which waits for it.
+        await Task.WhenAll(first).ConfigureAwait(false);
+        var results = new Dictionary<string, JobResult>(StringComparer.Ordinal);
+        foreach (var job in workflow.Jobs)
+            results[job.Id] = await RunOf(job.Id).ConfigureAwait(false);
+        return results;
+    }
+
+    public void Dispose()
+    {
+        stop.Dispose();
+        demand.Dispose();
+    }
+
+    private Task<JobResult> RunOf(string id)
+    {
+        lock (gate)
+            return runs[id];
+    }
+
+    private async Task<JobResult> RunAsync(Job job)
+    {
+        foreach (var id in job.Dependencies)
+            await RunOf(id).ConfigureAwait(false);
+        // On a stack of its own, because the jobs of a long chain would otherwise share one.
+        await Task.Yield();
+        if (journal.Find(job.Id) is not { } recorded)
+            return await StartAsync(job).ConfigureAwait(false);
+        Report(job, JobStage.Restored, null);
+        return recorded;
+    }
+
+    private async Task<JobResult> StartAsync(Job job)
+    {
+        var results = new Dictionary<string, JobResult>(StringComparer.Ordinal);
+        foreach (var id in job.Dependencies)
+            results[id] = await RunOf(id).ConfigureAwait(false);
+        // Nobody is asked again for a job that cannot start anyway.
+        if (FirstUnsuccessful(results) is null)
+        {
+            foreach (var id in job.Dependencies)
+                results[id] = await CurrentAsync(id).ConfigureAwait(false);
+        }
+
+        if ((FirstUnsuccessful(results) ?? await FindInvalidApprovalAsync(job, results).ConfigureAwait(false)) is { } missing)
+            return await EndAsync(job, new JobResult(JobStatus.Skipped, $"'{missing}' did not succeed.")).ConfigureAwait(false);
+
+        stop.Token.ThrowIfCancellationRequested();
+        demand.Start(job.Id);
+        Report(job, JobStage.Started, null);
+        var run = new JobRun(workflow.Id, journal.RunId, job, results)
+        {
+            Reporter = message => Report(job, JobStage.Running, message),
+            Unneeded = demand.Unneeded(job.Id),
+        };
+        var result = await HandleAsync(run).ConfigureAwait(false);
+        if (result.Status == JobStatus.Succeeded)
+            Record(job, result);
+        return await EndAsync(job, result).ConfigureAwait(false);
+    }
+
+    private static string? FirstUnsuccessful(Dictionary<string, JobResult> results) =>
+        results.FirstOrDefault(result => result.Value.Status != JobStatus.Succeeded).Key;
+
+    /// <summary>
+    /// Checks all approvals that a job depends on, and asks again for those that have expired. An approval can expire while another is
+    /// requested again, so every renewal is followed by a check of all of them.
+    /// </summary>
+    /// <param name="dependencies">The results of the job's direct dependencies. Renewed approvals are replaced.</param>
+    /// <returns>The ID of an approval job that prevents the job from starting; null if all approvals were valid in one check.</returns>
+    private async Task<string?> FindInvalidApprovalAsync(Job job, Dictionary<string, JobResult> dependencies)
+    {
+        for (var renewals = 0; ; renewals++)
+        {
+            var approvals = new List<Granted>();
+            foreach (var id in demand.RequiredBy(job.Id))
+            {
+                var run = RunOf(id);
+                var result = await run.ConfigureAwait(false);
+                if (result.Status != JobStatus.Succeeded)
+                    return id;
+                approvals.Add(new Granted(jobs[id], run, result));
+                if (dependencies.ContainsKey(id))
+                    dependencies[id] = result;
+            }
+
+            var invalid = await CheckAsync(approvals).ConfigureAwait(false);
+            if (invalid.Count == 0)
+                return null;
+            if (invalid.Find(check => check.Failure.ErrorCode != ErrorCodes.Expired) is { } final)
+                return await FailAsync(final.Approval, final.Failure).ConfigureAwait(false);
+            if (renewals == MaxRenewals)
+            {
+                var reason = $"{invalid[0].Failure.Reason} The approvals for '{job.Id}' were requested again {MaxRenewals} times, "
+                    + "but were never all valid at the same time. Increase validForMs.";
+                return await FailAsync(invalid[0].Approval, invalid[0].Failure with { Reason = reason }).ConfigureAwait(false);
+            }
+
+            Renew(invalid.Select(check => check.Approval));
+        }
+    }
+
+    private async Task<List<Lapse>> CheckAsync(List<Granted> approvals)
+    {
+        for (var pass = 1; ; pass++)
+        {
+            var startedAt = TimeProvider.System.GetTimestamp();
+            var checks = await Task.WhenAll(approvals.Select(FindLapseAsync)).ConfigureAwait(false);
+            var invalid = checks.OfType<Lapse>().ToList();
+            var isFresh = approvals.Count < 2 || TimeProvider.System.GetElapsedTime(startedAt) < MaxCheckAge;
+            if (invalid.Count > 0 || isFresh || pass == MaxCheckPasses)
+                return invalid;
+        }
+    }
+
+    private async Task<Lapse?> FindLapseAsync(Granted approval)
+    {
+        var handler = (IExpiringJobHandler)handlers[approval.Job.Type];
+        var failure = await handler.CheckAsync(approval.Result, stop.Token).ConfigureAwait(false);
+        return failure is null ? null : new Lapse(approval, failure);
+    }
+
+    /// <summary>Replaces the runs under one lock, so that a renewed approval waits for the renewed approvals that it depends on.</summary>
+    private void Renew(IEnumerable<Granted> expired)
+    {
+        lock (gate)
+        {
+            // Another job may have started the renewal already.
+            foreach (var approval in expired.Where(approval => runs[approval.Job.Id] == approval.Run))
+                runs[approval.Job.Id] = Task.Run(() => AskAgainAsync(approval.Job), stop.Token);
+        }
+    }
+
+    private Task<JobResult> AskAgainAsync(Job job)
+    {
+        Report(job, JobStage.Running, "the approval has expired; requesting it again");
+        return StartAsync(job);
+    }
+
+    /// <summary>Replaces the success of an approval job with a failure, unless another job has replaced it already.</summary>
+    private async Task<string> FailAsync(Granted approval, JobResult failure)
+    {
+        lock (gate)
+        {
+            if (runs[approval.Job.Id] != approval.Run)
+                return approval.Job.Id;
+            runs[approval.Job.Id] = Task.FromResult(failure);
+        }
+
+        await EndAsync(approval.Job, failure).ConfigureAwait(false);
+        return approval.Job.Id;
+    }
+
+    /// <summary>The result of a dependency. If its handler says that it is outdated, the job runs again, once for all dependents.</summary>
+    private async Task<JobResult> CurrentAsync(string id)
+    {
+        var run = RunOf(id);
+        var result = await run.ConfigureAwait(false);
+        var handler = handlers[jobs[id].Type];
+        if (result.Status != JobStatus.Succeeded || handler is IExpiringJobHandler || handler.StillCounts(result))
+            return result;
+        lock (gate)
+        {
+            if (runs[id] == run)
+                runs[id] = Task.Run(() => StartAsync(jobs[id]), stop.Token);
+            run = runs[id];
+        }
+
+        // The new result is not tested again, because a handler whose results never last would run forever.
+        return await run.ConfigureAwait(false);
+    }
+
+    private async Task<JobResult> HandleAsync(JobRun run)
+    {
+        using var activity = Telemetry.Source.StartActivity("job " + run.Job.Id);
+        JobResult result;
+        try
+        {
+            result = await handlers[run.Job.Type].RunAsync(run, stop.Token).ConfigureAwait(false);
+        }
+        catch (Exception failure) when (failure is not OperationCanceledException || !stop.IsCancellationRequested)
+        {
+            result = JobResult.Of(failure);
+        }
+
+        activity?.SetStatus(result.Status == JobStatus.Succeeded ? ActivityStatusCode.Ok : ActivityStatusCode.Error, result.Reason);
+        return result;
+    }
+
+    private void Record(Job job, JobResult result)
+    {
+        try
+        {
+            journal.Append(job.Id, result);
+        }
+        catch (IOException)
+        {
+            stop.Cancel();
+            throw;
+        }
+    }
+
+    private async Task<JobResult> EndAsync(Job job, JobResult result)
+    {
+        var stage = result.Status switch
+        {
+            JobStatus.Succeeded => JobStage.Succeeded,
+            JobStatus.Skipped => JobStage.Skipped,
+            _ => JobStage.Failed,
+        };
+        Report(job, stage, result.Reason);
+        if (result.Status != JobStatus.Succeeded)
+            await demand.BlockAsync(job.Id).ConfigureAwait(false);
+        return result;
+    }
+
+    private void Report(Job job, JobStage stage, string? message) =>
+        progress?.Report(new JobProgress(workflow.Id, journal.RunId, job.Id, stage, message));
+
+    /// <summary>An approval job that has succeeded.</summary>
+    private sealed record Granted(Job Job, Task<JobResult> Run, JobResult Result);
+
+    /// <summary>An approval that did not pass its check.</summary>
+    private sealed record Lapse(Granted Approval, JobResult Failure);
+}
