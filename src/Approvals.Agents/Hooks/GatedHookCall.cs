@@ -23,8 +23,6 @@ internal sealed class GatedHookCall(HookCall call, JsonObject body, TimeSpan wai
 
     public WaitStrategy WaitStrategy => new WaitStrategy.UntilDeadline(startedAt, wait + GracePeriod, DeadlineReason);
 
-    public bool RetriesExpiredApproval => false;
-
     /// <summary>Whether the request ended only because a hook stopped waiting for it.</summary>
     public static bool IsUnanswered(Approval decided) =>
         IsTimedOut(decided) || decided is { Status: ApprovalStatus.Cancelled, Decision.Reason: HookEndedReason or DeadlineReason };

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.Text.Json;
 using Approvals.Agents.Requests;
 using Approvals.Agents.ToolCalls;
+using Approvals.Client;
 using Approvals.Client.Contracts;
 
 namespace Approvals.Agents.Mcp;
@@ -14,6 +15,9 @@ public sealed record ApprovalState
 
     [Description("pending, approved, rejected or cancelled.")]
     public required string Status { get; init; }
+
+    [Description("The current state: the status, or expired or revoked if an approval is no longer valid.")]
+    public required string EffectiveStatus { get; init; }
 
     [Description("True only if the request is approved and, for a tool call, the call you passed matches the approved call. It is true in only one response, so proceed when you see it.")]
     public bool MayProceed { get; init; }
@@ -44,16 +48,17 @@ public sealed record ApprovalState
     public IReadOnlyList<ApprovalVote> Votes { get; init; } = [];
 
     /// <summary>Returns the state of an approval as an agent sees it.</summary>
+    /// <param name="approval">If it is approved, it was just read with <see cref="IApprovalApi.GetAsync"/>.</param>
     /// <param name="call">The call that the agent is about to make; null when it named none.</param>
-    /// <param name="now">By the clock of this machine.</param>
     /// <exception cref="RefusedException">The call is not the one in the approval.</exception>
     /// <remarks>An approval counts once, so who shows this state has to collect the decision.</remarks>
-    public static ApprovalState Of(Approval approval, ToolCall? call, string url, DateTimeOffset now)
+    public static ApprovalState Of(Approval approval, ToolCall? call, string url)
     {
         var state = new ApprovalState
         {
             Id = approval.Id,
             Status = ApprovalJson.NameOf(approval.Status),
+            EffectiveStatus = ApprovalJson.NameOf(approval.EffectiveStatus ?? ApprovalCheck.RecordedStatusOf(approval)),
             Title = approval.Title,
             ContextHash = approval.ContextHash ?? "",
             Url = url,
@@ -66,15 +71,15 @@ public sealed record ApprovalState
         if (call is not null && !call.IsFrozenIn(approval))
             throw new RefusedException("tool-call-changed", $"This tool call does not match the call in request {state.Id}. Do not make it. Make exactly the call you submitted, or call request_approval for the new call.");
         var isUnchecked = call is null && ToolCall.IsPartOf(approval);
-        var hasExpired = approval.Revoked is not null || state.ValidUntil <= now;
         return state with
         {
-            MayProceed = state.Status == "approved" && !isUnchecked && !hasExpired,
-            Next = state.Status switch
+            MayProceed = ApprovalCheck.RefusalOf(approval) is null && !isUnchecked,
+            Next = state.EffectiveStatus switch
             {
                 "pending" => "Still pending: call wait_for_approval with this id until the status is no longer pending. Do not proceed yet.",
-                "approved" when approval.Revoked is { } revoked => $"The approval was revoked by {revoked.By}: do not proceed, and tell the user. Reason: {revoked.Reason ?? "none given."}",
-                "approved" when hasExpired => "Approved, but the approval has expired: call request_approval again.",
+                "revoked" => $"The approval was revoked by {approval.Revoked?.By}: do not proceed, and tell the user. "
+                    + $"Reason: {approval.Revoked?.Reason ?? "none given."}",
+                "expired" => "Approved, but the approval has expired: call request_approval again.",
                 "approved" when isUnchecked => "Approved for one exact tool call: pass that call as toolCall to get_approval before you make it.",
                 "approved" => "Approved: perform exactly the approved action, once.",
                 "cancelled" when state.Decision?.SupersededBy is { } newer => $"Superseded by the newer request {newer}: do not proceed.",

@@ -5,6 +5,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Agents.Requests;
 using Approvals.Agents.ToolCalls;
+using Approvals.Client;
 using Approvals.Client.Contracts;
 using ModelContextProtocol;
 using ModelContextProtocol.Protocol;
@@ -64,12 +65,15 @@ public sealed class ApprovalTools(IApprovalApi api, TimeProvider time)
             body["context"] = call.AddTo(body["context"]?.DeepClone().AsObject() ?? []);
         // The service's default may be to approve, and an agent could choose a short timeout.
         body["timeoutAction"] = "reject";
-        var approval = await CreateAsync(body, arguments.IdempotencyKey, cancellationToken).ConfigureAwait(false);
-        var state = await ShowAsync(approval, arguments.ToolCall, cancellationToken).ConfigureAwait(false);
+        var state = await AskAsync().ConfigureAwait(false);
         // Because another process with this key was told the approval after we had found it, the key asks anew.
-        return arguments.IdempotencyKey is not null && WasToldBefore(state)
-            ? await ShowAsync(await CreateAsync(body, arguments.IdempotencyKey, cancellationToken).ConfigureAwait(false), arguments.ToolCall, cancellationToken).ConfigureAwait(false)
-            : state;
+        return arguments.IdempotencyKey is not null && WasToldBefore(state) ? await AskAsync().ConfigureAwait(false) : state;
+
+        async Task<ApprovalState> AskAsync()
+        {
+            var approval = await CreateAsync(body, arguments.IdempotencyKey, cancellationToken).ConfigureAwait(false);
+            return await ShowCurrentAsync(approval, arguments.ToolCall, cancellationToken).ConfigureAwait(false);
+        }
     }
 
     /// <summary>Without a key of the model each call asks anew, but the repeat of a call whose answer was lost.</summary>
@@ -109,20 +113,51 @@ public sealed class ApprovalTools(IApprovalApi api, TimeProvider time)
         Func<ProgressNotificationValue, Task>? report = request.Params?.ProgressToken is { } token
             ? value => request.Server.NotifyProgressAsync(token, value, cancellationToken: cancellationToken)
             : null;
-        var latest = await new WaitStrategy.Once(limit, report).WaitAsync(api, approval, time, cancellationToken).ConfigureAwait(false);
-        return await ShowAsync(latest, arguments.ToolCall, cancellationToken).ConfigureAwait(false);
+        try
+        {
+            approval = await new WaitStrategy.Once(limit, report).WaitAsync(api, approval, time, cancellationToken).ConfigureAwait(false);
+        }
+        catch (RefusedException lapsed) when (lapsed.Code == ErrorCodes.Expired)
+        {
+            return await ShowLapsedAsync(approval.Id, arguments.ToolCall, cancellationToken).ConfigureAwait(false);
+        }
+
+        return await ShowCurrentAsync(approval, arguments.ToolCall, cancellationToken).ConfigureAwait(false);
     }
 
     private async Task<ApprovalState> CancelAsync(CancelArguments arguments, RequestContext<CallToolRequestParams> request, CancellationToken cancellationToken) =>
         await ShowAsync(await api.CancelAsync(arguments.Id, arguments.Reason, cancellationToken).ConfigureAwait(false), null, cancellationToken).ConfigureAwait(false);
 
+    /// <summary>Shows the result of a create or a wait. An approved request is read again, because it may have lapsed since.</summary>
+    private async Task<ApprovalState> ShowCurrentAsync(Approval approval, ToolCall? call, CancellationToken cancellationToken)
+    {
+        if (approval.Status == ApprovalStatus.Approved)
+            approval = await api.GetAsync(approval.Id, cancellationToken).ConfigureAwait(false);
+        return await ShowAsync(approval, call, cancellationToken).ConfigureAwait(false);
+    }
+
     private async Task<ApprovalState> ShowAsync(Approval approval, ToolCall? call, CancellationToken cancellationToken)
     {
-        var state = ApprovalState.Of(approval, call, api.PageOf(approval.Id), time.GetUtcNow());
+        var state = ApprovalState.Of(approval, call, api.PageOf(approval.Id));
         // An approval that may not be used yet is not told yet. Any other decision is, so that the key of its request asks anew.
-        if (state is { Status: "pending" } or { Status: "approved", MayProceed: false } || await api.CollectAsync(state.Id, cancellationToken).ConfigureAwait(false) || !state.MayProceed)
+        if (state is { Status: "pending" } or { Status: "approved", MayProceed: false })
             return state;
-        return state with { MayProceed = false, Next = ToldBefore };
+        try
+        {
+            var isFirst = await api.CollectAsync(state.Id, cancellationToken).ConfigureAwait(false);
+            return isFirst || !state.MayProceed ? state : state with { MayProceed = false, Next = ToldBefore };
+        }
+        catch (RefusedException lapsed) when (lapsed.Code == ErrorCodes.Expired)
+        {
+            return await ShowLapsedAsync(state.Id, call, cancellationToken).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>The server refuses an expired and a revoked approval with the same code, so the approval is read for the reason.</summary>
+    private async Task<ApprovalState> ShowLapsedAsync(Guid id, ToolCall? call, CancellationToken cancellationToken)
+    {
+        var state = ApprovalState.Of(await api.GetAsync(id, cancellationToken).ConfigureAwait(false), call, api.PageOf(id));
+        return state.MayProceed ? throw new RefusedException(ErrorCodes.Expired, "The approval is not valid any more.") : state;
     }
 
     private static bool WasToldBefore(ApprovalState state) => ReferenceEquals(state.Next, ToldBefore);

@@ -12,6 +12,9 @@ public static class ApprovalJson
     /// <summary>Returns the name of a status in the API, such as <c>approved</c>.</summary>
     internal static string NameOf(ApprovalStatus status) => status.ToString().ToLowerInvariant();
 
+    /// <summary>Returns the name of an effective status in the API, such as <c>revoked</c>.</summary>
+    internal static string NameOf(EffectiveStatus status) => status.ToString().ToLowerInvariant();
+
     /// <summary>Returns the name of a verdict in the API, such as <c>approve</c>.</summary>
     internal static string NameOf(Verdict verdict) => verdict.ToString().ToLowerInvariant();
 }

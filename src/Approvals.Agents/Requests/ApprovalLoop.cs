@@ -15,8 +15,13 @@ public sealed class ApprovalLoop(IApprovalApi api, string withdrawalReason, Time
     /// <summary>The requests whose decision no call has received, by idempotency key.</summary>
     private readonly ConcurrentDictionary<string, Task<Approval>> openRequests = new(StringComparer.Ordinal);
 
-    /// <returns>A decided request that applies to the call, or a pending request if the wait strategy leaves it open.</returns>
-    /// <exception cref="RefusedException">The server refused an operation or did not respond.</exception>
+    /// <returns>
+    /// A decided request that applies to the call, or a pending request if the wait strategy leaves it open. An approved request has just
+    /// passed the check, so the caller must act on it immediately.
+    /// </returns>
+    /// <exception cref="RefusedException">
+    /// The approval has expired or was revoked, or the server refused an operation or did not respond.
+    /// </exception>
     public async Task<Approval> RunAsync(IGatedCall call, CancellationToken cancellationToken)
     {
         while (true)
@@ -37,12 +42,19 @@ public sealed class ApprovalLoop(IApprovalApi api, string withdrawalReason, Time
                 // An approval covers one call, and another process can wait for the same request.
                 if (isTaken && latest.Status == ApprovalStatus.Approved)
                     continue;
-                if (call.Accepts(new RequestOutcome(latest, initial.Status == ApprovalStatus.Pending, isResumed)))
-                    return latest;
+                if (!call.Accepts(new RequestOutcome(latest, initial.Status == ApprovalStatus.Pending, isResumed)))
+                    continue;
+                return latest.Status == ApprovalStatus.Approved
+                    ? await api.EnsureApprovedAsync(latest.Id, cancellationToken).ConfigureAwait(false)
+                    : latest;
             }
-            catch (RefusedException refused) when (refused.Code == ErrorCodes.Expired && creation.IsCompletedSuccessfully && call.RetriesExpiredApproval)
+            catch (RefusedException refused) when (refused.Code == ErrorCodes.Expired && creation.IsCompletedSuccessfully)
             {
-                // The approval expired before the call received it. The next create detects that and starts a new request.
+                openRequests.TryRemove(draft.IdempotencyKey, out _);
+                // The server reports a revocation with the same code. The check throws the exact reason.
+                var lapsed = await creation.ConfigureAwait(false);
+                await api.EnsureApprovedAsync(lapsed.Id, cancellationToken).ConfigureAwait(false);
+                throw;
             }
             catch (OperationCanceledException) when (call.WaitStrategy.WithdrawsOnCancellation)
             {

@@ -22,6 +22,7 @@ public interface IApprovalApi
     /// </summary>
     Task<bool> CollectAsync(Guid id, CancellationToken cancellationToken);
 
+    /// <summary>Reads the current approval from the server. Its <see cref="Approval.EffectiveStatus"/> is set.</summary>
     Task<Approval> GetAsync(Guid id, CancellationToken cancellationToken);
 
     /// <summary>Returns the approval as soon as it is decided, and as it is when the time is over or the service has to end the wait.</summary>

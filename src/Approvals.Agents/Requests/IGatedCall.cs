@@ -8,9 +8,6 @@ public interface IGatedCall
     /// <summary>How the call waits. <see cref="OnPendingAsync"/> can change the value.</summary>
     WaitStrategy WaitStrategy { get; }
 
-    /// <summary>Whether the loop asks again if the approval expires before the call receives it. If false, the loop throws.</summary>
-    bool RetriesExpiredApproval { get; }
-
     /// <summary>Returns the request to create or find. The loop calls this method before each attempt.</summary>
     RequestDraft NextDraft(CancellationToken cancellationToken);
 

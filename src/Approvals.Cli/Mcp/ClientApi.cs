@@ -28,7 +28,8 @@ internal sealed class ClientApi(ApprovalsClient client, ServiceApi service, Uri 
         }
     }
 
-    public Task<Approval> GetAsync(Guid id, CancellationToken cancellationToken) => CallAsync(() => client.GetAsync(id, cancellationToken));
+    public Task<Approval> GetAsync(Guid id, CancellationToken cancellationToken) =>
+        CallAsync(() => client.GetCurrentAsync(id, cancellationToken));
 
     public async Task<Approval> WaitAsync(Guid id, TimeSpan limit, CancellationToken cancellationToken)
     {

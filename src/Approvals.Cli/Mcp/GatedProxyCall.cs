@@ -14,8 +14,6 @@ internal sealed class GatedProxyCall(Question question, RequestDraft draft, Wait
 
     public WaitStrategy WaitStrategy => isInBackground ? new WaitStrategy.UntilDecided() : foregroundWait;
 
-    public bool RetriesExpiredApproval => true;
-
     public RequestDraft NextDraft(CancellationToken cancellationToken)
     {
         // A canceled foreground call would leave a new request open.

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Approvals.Agents.Mcp;
 using Approvals.Agents.Requests;
 using Approvals.Agents.ToolCalls;
+using Approvals.Client;
 using Approvals.Client.Contracts;
 using Approvals.Domain.Text;
 using ModelContextProtocol;
@@ -53,9 +54,18 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
             var call = new GatedProxyCall(question, new RequestDraft(body, key, contextHash), new WaitStrategy.Once(options.Wait, report), time);
             return Judge(question.Refused, contextHash, await loop.RunAsync(call, cancellationToken).ConfigureAwait(false));
         }
+        catch (RefusedException revoked) when (revoked.Code == ErrorCodes.Revoked)
+        {
+            return new Verdict($"{question.Refused}: {revoked.Explanation}", null);
+        }
+        catch (RefusedException expired) when (expired.Code == ErrorCodes.Expired)
+        {
+            return new Verdict($"{question.Refused}: {expired.Message} Call the tool again to request a new approval.", null);
+        }
         catch (RefusedException failure)
         {
-            return new Verdict($"{question.Refused}: approval is required, but the request could not be created. {failure.Explanation}", null);
+            var reason = $"approval is required, but the request could not be created or checked. {failure.Explanation}";
+            return new Verdict($"{question.Refused}: {reason}", null);
         }
         finally
         {
@@ -126,10 +136,10 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
     private Verdict Judge(string refused, string contextHash, Approval approval)
     {
         var page = api.PageOf(approval.Id);
-        var state = ApprovalState.Of(approval, null, page, time.GetUtcNow());
+        var state = ApprovalState.Of(approval, null, page);
         var refusal = state switch
         {
-            { Status: "approved" } when state.ContextHash == contextHash => null,
+            { EffectiveStatus: "approved" } when state.ContextHash == contextHash => null,
             { Status: "approved" } => $"{page} is for a different call.",
             { Status: "pending" } => $"the request is still pending. Call the tool again with exactly the same arguments to keep waiting. Approvers can decide at {page}",
             { Decision.ByPeople: true } => $"{state.Status} by a person. Feedback: {WordsIn(state) ?? "none."} Do not retry with these arguments unless the approvers or the user ask you to.",

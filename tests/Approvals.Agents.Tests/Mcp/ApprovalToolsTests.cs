@@ -1,4 +1,5 @@
 using System.IO.Pipelines;
+using System.Text.Json.Nodes;
 using Approvals.Agents.Mcp;
 using Approvals.Agents.Requests;
 using Approvals.Agents.Tests.Support;
@@ -114,6 +115,18 @@ public sealed class ApprovalToolsTests : IAsyncLifetime
         read.ShouldContain("the approval has expired: call request_approval again");
         (await AskAsync("pay-invoice-17")).ShouldContain("\"status\":\"pending\"");
         api.Approvals.Count.ShouldBe(2);
+    }
+
+    [Fact]
+    public async Task Wait_that_finds_the_approval_revoked_returns_its_state()
+    {
+        await AskAsync();
+        api.WaitFailures.Enqueue(new RefusedException("expired", "The approval is not valid."));
+        api.BeforeWait = () => api.Decide("approved", approval => approval["revoked"] = JsonNode.Parse("""{"by":"user:ann"}"""));
+        var arguments = new Dictionary<string, object?>(StringComparer.Ordinal) { ["id"] = api.Approvals.Single()["id"]!.GetValue<Guid>() };
+        var waited = ((TextContentBlock)(await agent.CallToolAsync("wait_for_approval", arguments)).Content[0]).Text;
+        waited.ShouldContain("\"effectiveStatus\":\"revoked\",\"mayProceed\":false");
+        waited.ShouldContain("The approval was revoked by user:ann: do not proceed");
     }
 
     private async Task<string> AskAsync(string? key = null, string? policy = null)

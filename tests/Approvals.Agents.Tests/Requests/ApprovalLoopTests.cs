@@ -68,16 +68,36 @@ public sealed class ApprovalLoopTests
         api.Approvals.Count.ShouldBe(2);
     }
 
-    [Fact]
-    public async Task Approval_that_expires_during_the_wait_is_retried_only_if_the_call_allows_it()
+    [Theory]
+    [InlineData(ErrorCodes.Expired, true)]
+    [InlineData(ErrorCodes.Expired, false)]
+    [InlineData(ErrorCodes.Revoked, true)]
+    [InlineData(ErrorCodes.Revoked, false)]
+    public async Task Approval_that_lapses_after_the_wait_stops_the_call(string code, bool collects)
     {
-        var expired = new RefusedException(ErrorCodes.Expired, "The approval has expired.");
         api.Decision = _ => "approved";
-        api.WaitFailures.Enqueue(expired);
-        (await Should.ThrowAsync<RefusedException>(() => RunAsync(Once))).ShouldBeSameAs(expired);
-        api.WaitFailures.Enqueue(expired);
-        (await RunAsync(Once with { RetriesExpiredApproval = true })).Status.ShouldBe(ApprovalStatus.Approved);
-        api.Keys.Count.ShouldBe(3);
+        var call = Once with
+        {
+            Collects = collects,
+            Accept = _ =>
+            {
+                Lapse(api.Approvals[0], code);
+                return true;
+            },
+        };
+        (await Should.ThrowAsync<RefusedException>(() => RunAsync(call))).Code.ShouldBe(code);
+        api.Keys.Count.ShouldBe(1);
+    }
+
+    [Theory]
+    [InlineData(ErrorCodes.Expired)]
+    [InlineData(ErrorCodes.Revoked)]
+    public async Task Wait_that_finds_a_lapsed_approval_stops_with_the_exact_reason(string code)
+    {
+        api.WaitFailures.Enqueue(new RefusedException(ErrorCodes.Expired, "The approval is not valid."));
+        var call = Once with { OnPending = () => api.Decide("approved", approval => Lapse(approval, code)) };
+        (await Should.ThrowAsync<RefusedException>(() => RunAsync(call))).Code.ShouldBe(code);
+        api.Keys.Count.ShouldBe(1);
     }
 
     [Fact]
@@ -144,14 +164,19 @@ public sealed class ApprovalLoopTests
         Reasons().ShouldBe([WithdrawalReason]);
     }
 
+    private static void Lapse(JsonObject approval, string code)
+    {
+        approval["validUntil"] = DateTimeOffset.UnixEpoch;
+        if (code == ErrorCodes.Revoked)
+            approval["revoked"] = new JsonObject { ["by"] = "user:ann", ["reason"] = "Wrong build.", ["at"] = DateTimeOffset.UnixEpoch };
+    }
+
     private Task<Approval> RunAsync(TestCall call) => loop.RunAsync(call, stop.Token);
 
     private IEnumerable<string?> Reasons() => api.Approvals.Select(approval => (string?)approval["decision"]?["reason"]);
 
     private sealed record TestCall(WaitStrategy WaitStrategy) : IGatedCall
     {
-        public bool RetriesExpiredApproval { get; init; }
-
         public bool Collects { get; init; } = true;
 
         public Func<RequestOutcome, bool> Accept { get; init; } = _ => true;

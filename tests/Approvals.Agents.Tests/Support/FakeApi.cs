@@ -27,6 +27,9 @@ internal sealed partial class FakeApi : IApprovalApi
     /// <summary>The exceptions that the next waits throw.</summary>
     public Queue<RefusedException> WaitFailures { get; } = new();
 
+    /// <summary>Runs at the start of each wait.</summary>
+    public Action? BeforeWait { get; set; }
+
     public DateTimeOffset? Deadline { get; set; }
 
     /// <summary>Until when approvals count. After that a request that is made again is refused as expired.</summary>
@@ -116,6 +119,7 @@ internal sealed partial class FakeApi : IApprovalApi
 
     public async Task<Approval> WaitAsync(Guid id, TimeSpan limit, CancellationToken cancellationToken)
     {
+        BeforeWait?.Invoke();
         var change = decided.Task;
         lock (gate)
         {
@@ -165,7 +169,14 @@ internal sealed partial class FakeApi : IApprovalApi
         decided = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
     }
 
-    private static Approval Read(JsonObject approval) => ApprovalJson.Parse(JsonSerializer.SerializeToUtf8Bytes(approval));
+    private static Approval Read(JsonObject approval)
+    {
+        var read = ApprovalJson.Parse(JsonSerializer.SerializeToUtf8Bytes(approval));
+        var effective = read.Revoked is not null ? EffectiveStatus.Revoked
+            : read.ValidUntil <= TimeProvider.System.GetUtcNow() ? EffectiveStatus.Expired
+            : Enum.Parse<EffectiveStatus>(read.Status.ToString());
+        return read with { EffectiveStatus = effective };
+    }
 
     private JsonObject Find(Guid id) => Approvals.Single(approval => IdOf(approval) == id);
 

@@ -95,6 +95,23 @@ public sealed class ToolGateTests
         api.Bodies.ShouldAllBe(body => body["policy"]!.GetValue<string>() == "tools");
     }
 
+    [Theory]
+    [InlineData(true, "Do not proceed, and do not request approval again")]
+    [InlineData(false, "Call the tool again to request a new approval.")]
+    public async Task Approval_that_is_revoked_or_expired_lets_nothing_through(bool isRevoked, string advice)
+    {
+        var gate = Gate();
+        await gate.AskAsync(Call);
+        api.Decide("approved", approval =>
+        {
+            approval["validUntil"] = DateTimeOffset.UnixEpoch;
+            if (isRevoked)
+                approval["revoked"] = new JsonObject { ["by"] = "user:ann", ["at"] = DateTimeOffset.UnixEpoch };
+        });
+        (await gate.AskAsync(Call)).ShouldNotBeNull().ShouldContain(advice);
+        api.Approvals.Count.ShouldBe(1);
+    }
+
     [Fact]
     public async Task Approval_of_another_call_lets_nothing_through()
     {
