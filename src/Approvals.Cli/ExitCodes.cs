@@ -23,7 +23,7 @@ internal static class ExitCodes
     /// <summary>There was no decision within the time that the caller wanted to wait.</summary>
     public const int Pending = 13;
 
-    /// <summary>The request was approved, but the approval counts no more.</summary>
+    /// <summary>The request was approved, but the approval has expired or was revoked.</summary>
     public const int Expired = 14;
 
     /// <summary>Ended by SIGHUP (128 and its number), which says that the terminal was closed.</summary>
@@ -35,7 +35,9 @@ internal static class ExitCodes
     /// <summary>Ended by SIGTERM (128 and its number).</summary>
     public const int Terminated = 143;
 
-    public static int Of(Approval approval) => Of(approval.Status, approval.Decision?.Cause);
+    public static int Of(Approval approval) => approval.EffectiveStatus is EffectiveStatus.Expired or EffectiveStatus.Revoked
+        ? Expired
+        : Of(approval.Status, approval.Decision?.Cause);
 
     /// <param name="cause">One of <see cref="DecisionCauses"/>; null while it is pending.</param>
     public static int Of(ApprovalStatus status, string? cause) => status switch

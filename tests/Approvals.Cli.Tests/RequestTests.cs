@@ -170,10 +170,10 @@ public sealed class RequestTests : IDisposable
     {
         var service = new FakeService().On(Create, FakeService.Approval("approved"));
         var run = await Run.Async(service, "request", "--title", "Deploy", "--wait");
-        run.Error.ShouldContain("--idempotency-key " + service.Calls.Single().IdempotencyKey);
+        run.Error.ShouldContain("--idempotency-key " + service.Calls[0].IdempotencyKey);
         run = await Run.Async(service, "request", "--title", "Deploy", "--wait", "--idempotency-key", "build-4711");
         run.Error.ShouldBeEmpty();
-        service.Calls[^1].IdempotencyKey.ShouldBe("build-4711");
+        service.Calls.Last(call => call.Line == Create).IdempotencyKey.ShouldBe("build-4711");
     }
 
     [Theory]
@@ -249,7 +249,7 @@ public sealed class RequestTests : IDisposable
 
         service = new FakeService().On(Create, FakeService.Approval("cancelled", "cancel").Replace("Tests are red.", reason, StringComparison.Ordinal)).On(Create, FakeService.Approval("approved"));
         (await Run.Async(service, command)).Exit.ShouldBe(0);
-        service.Calls.Select(call => call.IdempotencyKey).ShouldBe(["build-4711", "build-4711+"]);
+        service.Calls.Select(call => call.IdempotencyKey).OfType<string>().ShouldBe(["build-4711", "build-4711+"]);
         (await Run.Async(new FakeService().On(Create, FakeService.Approval("cancelled", "cancel")), command)).Exit.ShouldBe(12, "a person withdrew it");
     }
 

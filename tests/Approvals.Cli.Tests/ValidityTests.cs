@@ -86,11 +86,25 @@ public sealed class ValidityTests
     [InlineData("pending", "request", "--title", "Deploy", "--wait")]
     public async Task Exit_code_tells_that_the_approval_has_expired(string found, params string[] command)
     {
-        var service = new FakeService().On(Create, FakeService.Approval()).On(Get, found == "pending" && command[0] == "wait" ? FakeService.Approval() : Approved).On(Get, Approved)
+        var expired = Approved.Replace("\"effectiveStatus\":\"approved\"", "\"effectiveStatus\":\"expired\"", StringComparison.Ordinal);
+        var service = new FakeService().On(Create, FakeService.Approval())
+            .On(Get, found == "pending" && command[0] == "wait" ? FakeService.Approval() : expired).On(Get, expired)
             .Refuse(Decision, HttpStatusCode.Gone, "expired", "It has expired.");
         var run = await Run.Async(service, [.. command, "-o", "json"]);
-        (run.Exit, run.Output).ShouldBe((14, Approved + "\n"));
+        (run.Exit, run.Output).ShouldBe((14, expired + "\n"));
         run.Error.ShouldContain("The approval has expired. Create a new request.\n");
+    }
+
+    [Theory]
+    [InlineData("wait", FakeService.Id)]
+    [InlineData("request", "--title", "Deploy", "--wait")]
+    public async Task Approval_that_is_revoked_after_the_wait_has_returned_exits_with_14(params string[] command)
+    {
+        var service = new FakeService { CurrentStatus = "revoked" };
+        service.On(Create, FakeService.Approval()).On(Get, FakeService.Approval()).On(Decision, FakeService.Approval("approved"));
+        var run = await Run.Async(service, command);
+        run.Exit.ShouldBe(14);
+        run.Output.ShouldMatch("Status +revoked\n");
     }
 
     [Fact]

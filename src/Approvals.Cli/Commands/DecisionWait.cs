@@ -27,35 +27,29 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
     /// <summary>Whether the request was withdrawn because its command ended, and not by a person.</summary>
     public static bool HasWithdrawn(Approval approval) => approval is { Status: ApprovalStatus.Cancelled, Decision.Reason: WithdrawalReason };
 
-    /// <summary>The exit code for an approval as it was read. Only the clock of the service says whether it has expired.</summary>
-    public static async Task<int> CodeAsync(ApprovalsClient client, Approval approval, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return ExitCodes.Of(approval.ValidUntil is null ? approval : await client.WaitForDecisionAsync(approval.Id, cancellationToken));
-        }
-        catch (ApprovalsException late) when (late.Code == ErrorCodes.Expired)
-        {
-            return ExitCodes.Expired;
-        }
-    }
+    /// <summary>The exit code for an approval that was read earlier. It is 0 only if the approval passes the check now.</summary>
+    public static async Task<int> CodeAsync(ApprovalsClient client, Approval approval, CancellationToken cancellationToken) =>
+        ExitCodes.Of(approval.Status == ApprovalStatus.Approved ? await CheckAsync(client, approval.Id, cancellationToken) : approval);
 
     /// <param name="approval">The approval as it was read or created.</param>
     public async Task<int> RunAsync(ParseResult parsed, Approval approval, CancellationToken cancellationToken)
     {
-        int code;
-        (approval, code) = approval.Status == ApprovalStatus.Pending ? await WaitAsync(approval, cancellationToken) : (approval, await CodeAsync(client, approval, cancellationToken));
-        if (code == ExitCodes.Pending && cancelsOnExit)
-        {
+        if (approval.Status == ApprovalStatus.Pending)
+            approval = await WaitAsync(approval, cancellationToken);
+        var isWithdrawn = approval.Status == ApprovalStatus.Pending && cancelsOnExit;
+        if (isWithdrawn)
             approval = await WithdrawAsync(approval);
-            // It can have been decided at the last moment.
-            code = approval.Status == ApprovalStatus.Cancelled ? ExitCodes.Pending : ExitCodes.Of(approval);
-        }
+        // It can have been approved at the last moment before the withdrawal.
+        if (approval.Status == ApprovalStatus.Approved)
+            approval = await CheckAsync(client, approval.Id, cancellationToken);
+        var code = isWithdrawn && approval.Status == ApprovalStatus.Cancelled ? ExitCodes.Pending : ExitCodes.Of(approval);
 
         // Whoever stops the command does not want what would follow an approval, even if it was there at that moment.
         cancellationToken.ThrowIfCancellationRequested();
         if (code == ExitCodes.Expired)
-            session.Terminal.Tell(approval.Revoked is null ? "The approval has expired. Create a new request." : "The approval was revoked.");
+            session.Terminal.Tell(approval.EffectiveStatus == EffectiveStatus.Revoked
+                ? "The approval was revoked."
+                : "The approval has expired. Create a new request.");
         var view = ApprovalView.Details(approval, session.PageOf(approval.Id));
         if (audience is null)
             session.Print(parsed, view);
@@ -66,8 +60,22 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
         return code;
     }
 
-    /// <returns>The decided approval, or the pending one when the time is over, and the exit code.</returns>
-    private async Task<(Approval Approval, int Code)> WaitAsync(Approval pending, CancellationToken cancellationToken)
+    /// <returns>The current approval, even if it did not pass the check.</returns>
+    private static async Task<Approval> CheckAsync(ApprovalsClient client, Guid id, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await client.EnsureApprovedAsync(id, cancellationToken);
+        }
+        catch (ApprovalsException refusal)
+            when (refusal.Problem?.Approval is { EffectiveStatus: not (null or EffectiveStatus.Approved) } read)
+        {
+            return read;
+        }
+    }
+
+    /// <returns>The decided approval, or the pending one when the time is over.</returns>
+    private async Task<Approval> WaitAsync(Approval pending, CancellationToken cancellationToken)
     {
         var howToGoOn = cancelsOnExit ? "" : $" The request is still pending. To resume waiting, run: approvals wait {pending.Id}";
         var deadline = pending.Deadline is null ? "" : $" until {Format.Time(pending.Deadline)}";
@@ -77,17 +85,16 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
             stop.CancelAfter(limit.Value);
         try
         {
-            var decided = await session.Terminal.WithProgressAsync("Waiting", () => client.WaitForDecisionAsync(pending.Id, stop.Token));
-            return (decided, ExitCodes.Of(decided));
+            return await session.Terminal.WithProgressAsync("Waiting", () => client.WaitForDecisionAsync(pending.Id, stop.Token));
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             session.Terminal.Tell($"No decision yet.{howToGoOn}");
-            return (pending, ExitCodes.Pending);
+            return pending;
         }
         catch (ApprovalsException late) when (late.Code == ErrorCodes.Expired)
         {
-            return (await client.GetAsync(pending.Id, cancellationToken), ExitCodes.Expired);
+            return await client.GetAsync(pending.Id, cancellationToken);
         }
         catch (Exception fault) when (fault is ApprovalsException or OperationCanceledException)
         {

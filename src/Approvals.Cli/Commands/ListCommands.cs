@@ -34,18 +34,29 @@ internal static class ListCommands
 
     public static Command History(Session session)
     {
-        var status = new Option<string?>("--status") { Description = "Filter by outcome.", HelpName = "STATUS" };
+        var status = new Option<string?>("--status")
+        {
+            Description = "Filter by decision. Expired and revoked approvals count as approved.",
+            HelpName = "STATUS",
+        };
         status.AcceptOnlyFromAmong("approved", "rejected", "cancelled");
+        var effective = new Option<string?>("--effective-status")
+        {
+            Description = "Filter by current state: approved (still valid), rejected, cancelled, expired or revoked.",
+            HelpName = "STATUS",
+        };
+        effective.AcceptOnlyFromAmong("approved", "rejected", "cancelled", "expired", "revoked");
         var from = Times.Option("--from", "Show requests decided at or after this time. For example, 7d means seven days ago.");
         var to = Times.Option("--to", "Show requests decided before this time.");
         var approver = new Option<string?>("--approver") { Description = "Show only requests that this principal voted on.", HelpName = "PRINCIPAL" };
         var filters = new ListFilters();
-        var command = new Command("history", "List decided requests, most recent first.") { status, from, to, approver };
+        var command = new Command("history", "List decided requests, most recent first.") { status, effective, from, to, approver };
         filters.AddTo(command);
         command.SetAction(async (parsed, cancellationToken) =>
         {
             Query List() => new Query("api/approvals/history")
                 .Add("status", parsed.GetValue(status))
+                .Add("effectiveStatus", parsed.GetValue(effective))
                 .Add("from", parsed.GetValue(from))
                 .Add("to", parsed.GetValue(to))
                 .Add("approver", parsed.GetValue(approver));

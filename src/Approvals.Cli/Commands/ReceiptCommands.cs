@@ -29,7 +29,9 @@ internal static class ReceiptCommands
     {
         var file = new Argument<string>("FILE") { Description = "The receipt file. Use - to read standard input." };
         var keys = new Option<string?>("--jwks") { Description = "The server's public keys (JWKS), as a file or URL. Use a file to verify offline. Default: fetch the keys from the server.", HelpName = "FILE|URL" };
-        var command = new Command("verify", "Verify a receipt's signature and print its contents. Exits with 1 if the receipt is invalid. A valid receipt for a rejection exits with 0.") { file, keys };
+        var description = "Verify a receipt's signature and print its contents. Exits with 1 if the receipt is invalid, "
+            + "and with 14 if it records a revocation. A valid receipt for a rejection exits with 0.";
+        var command = new Command("verify", description) { file, keys };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var text = (await session.Terminal.ReadAsync(parsed.GetValue(file)!, cancellationToken)).Trim();
@@ -41,7 +43,10 @@ internal static class ReceiptCommands
             };
             var receipt = Verify(text, keySet);
             session.Print(parsed, View(receipt), () => Encoding.UTF8.GetString(Base64Url.DecodeFromChars(text.Split('.')[1])));
-            return ExitCodes.Ok;
+            if (receipt.Revoked is null)
+                return ExitCodes.Ok;
+            session.Terminal.Tell("The signature is valid, but the approval was revoked.");
+            return ExitCodes.Expired;
         });
         return command;
     }
@@ -64,7 +69,10 @@ internal static class ReceiptCommands
         ("Requester", Format.Text(receipt.Requester)),
         ("Started by", Format.Text(ApprovalView.StartedBy(receipt.Initiator, receipt.Requester))),
         ("Workflow", Format.Text(string.Join(" / ", new[] { receipt.WorkflowId, receipt.JobId }.OfType<string>()))),
-        ("Outcome", Format.Text($"{receipt.Outcome.ToString().ToLowerInvariant()} ({receipt.Cause})")),
+        ("Outcome", Format.Text(receipt.Revoked is null
+            ? $"{receipt.Outcome.ToString().ToLowerInvariant()} ({receipt.Cause})"
+            : "revoked")),
+        ("Revoked by", Format.Text(receipt.Revoked is { } revoked ? $"{revoked.By}, {Format.Time(revoked.At)}" : null)),
         ("Decided", Format.Text(Format.Time(receipt.DecidedAt))),
         ("Valid until", Format.Text(Format.Time(receipt.ValidUntil))),
         ("Votes", Format.Text(string.Join('\n', receipt.Votes.Select(vote =>

@@ -1,6 +1,10 @@
 using System.CommandLine;
+using System.Net;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
+using Approvals.Cli.Service;
+using Approvals.Client;
+using Approvals.Client.Contracts;
 
 namespace Approvals.Cli.Commands;
 
@@ -18,8 +22,39 @@ internal static class RevokeCommand
             session.Print(parsed, ApprovalView.Details(approval, session.PageOf(approval.Id)));
             if (approval.Redeemed.Count > 0)
                 session.Terminal.Tell("Tokens that were already issued cannot be recalled. They remain valid until they expire.");
+            if (approval.Decision?.Allowance is { } granting)
+                await OfferToEndAsync(session, session.Api(parsed), granting, cancellationToken);
             return ExitCodes.Ok;
         });
         return command;
+    }
+
+    /// <summary>Revoking a request does not end the allowance that covered it, so the next similar request would be approved too.</summary>
+    private static async Task OfferToEndAsync(Session session, ServiceApi api, Guid granting, CancellationToken cancellationToken)
+    {
+        var advice = $"To end it too, run: approvals allowances --end {granting}";
+        try
+        {
+            if ((await ActiveAllowancesAsync(api, cancellationToken)).Items.Any(allowance => allowance.ApprovalId == granting))
+                session.Terminal.Tell($"The allowance that approved this request is still active. {advice}");
+        }
+        catch (ApprovalsException)
+        {
+            // The revocation has succeeded, so this failure does not change the exit code.
+            session.Terminal.Tell($"The allowance that approved this request may still be active. {advice}");
+        }
+    }
+
+    /// <summary>Only operators and auditors may list all allowances. Other callers get those that they granted or received.</summary>
+    private static async Task<AllowanceList> ActiveAllowancesAsync(ServiceApi api, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await api.GetAsync("api/allowances?all=true", ClientJson.Default.AllowanceList, cancellationToken);
+        }
+        catch (ApprovalsException refused) when (refused.Status is HttpStatusCode.Forbidden or HttpStatusCode.BadRequest)
+        {
+            return await api.GetAsync("api/allowances", ClientJson.Default.AllowanceList, cancellationToken);
+        }
     }
 }

@@ -13,7 +13,7 @@ internal static class ShowCommand
         var command = new Command("show", "Show a request with its votes and comments.") { id };
         command.SetAction(async (parsed, cancellationToken) =>
         {
-            var approval = await session.Client(parsed).GetAsync(parsed.GetValue(id), cancellationToken);
+            var approval = await session.Client(parsed).GetCurrentAsync(parsed.GetValue(id), cancellationToken);
             session.Print(parsed, ApprovalView.Details(approval, session.PageOf(approval.Id)));
             return ExitCodes.Ok;
         });

@@ -44,6 +44,7 @@ internal static class StatisticsCommand
             Format.Facts(
                 ("Total", Format.Cell(statistics.Total)),
                 ("Outcomes", Format.Text(Counts(statistics.ByOutcome))),
+                ("Revoked", Format.Text(statistics.Revoked is > 0 and var revoked ? $"{revoked} of the approved requests" : null)),
                 ("Causes", Format.Text(Counts(statistics.ByCause))),
                 ("Time to decision", Format.Text(statistics.TimeToDecisionMs is { P50: { } median, P95: { } slow } ? $"median {Duration(median)}, 95th percentile {Duration(slow)}" : null)),
                 ("Timed out", Format.Text(Share(statistics.TimeoutRate))),

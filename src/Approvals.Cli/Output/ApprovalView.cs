@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Approvals.Cli.Service;
+using Approvals.Client;
 using Approvals.Client.Contracts;
 using Spectre.Console;
 using Spectre.Console.Rendering;
@@ -73,12 +74,13 @@ internal static class ApprovalView
         return table;
     }
 
-    /// <summary>The status, and the cause where the status does not say it: <c>rejected (timeout)</c>.</summary>
+    /// <summary>The effective status, and the cause where the status does not say it: <c>rejected (timeout)</c>.</summary>
     public static string StatusOf(Approval approval)
     {
-        if (approval.Revoked is not null)
-            return "revoked";
-        var status = approval.Status.ToString().ToLowerInvariant();
+        var effective = EffectiveStatusOf(approval);
+        var status = effective.ToString().ToLowerInvariant();
+        if (effective is EffectiveStatus.Expired or EffectiveStatus.Revoked)
+            return status;
         return approval.Decision is { Cause: not ("votes" or "cancel") and var cause } ? $"{status} ({cause})" : status;
     }
 
@@ -131,7 +133,15 @@ internal static class ApprovalView
         _ => "rejected",
     };
 
-    private static Style StyleOf(Approval approval) => StyleOf(approval.Revoked is null ? approval.Status : ApprovalStatus.Rejected);
+    private static EffectiveStatus EffectiveStatusOf(Approval approval) =>
+        approval.EffectiveStatus ?? ApprovalCheck.RecordedStatusOf(approval);
+
+    private static Style StyleOf(Approval approval) => EffectiveStatusOf(approval) switch
+    {
+        EffectiveStatus.Revoked => new Style(Color.Red),
+        EffectiveStatus.Expired => Style.Plain,
+        _ => StyleOf(approval.Status),
+    };
 
     private static Style StyleOf(ApprovalStatus status) => status switch
     {
