@@ -1,0 +1,25 @@
+using Approvals.Samples.Tests.Agents;
+
+namespace Approvals.Samples.Tests.Conformance.Consumers;
+
+internal sealed class WorkflowCommandConsumer : Consumer
+{
+    public override string Name => "approvals workflow run";
+
+    public override bool IsSystemTier => true;
+
+    public override bool WaitsForSiblings => true;
+
+    public override bool AsksAgainAfterExpiry => true;
+
+    public override bool WaitsOutOutages => true;
+
+    public override async Task<Ending> RunAsync(Trial trial)
+    {
+        var file = Path.Combine(trial.Folder, "workflow.json");
+        await File.WriteAllTextAsync(file, WorkflowLibraryConsumer.WorkflowOf(trial), trial.Stopping);
+        return await trial.RunAsync("dotnet", [Tool.Assembly, "workflow", "run", file, "--command", "deploy=touch \"$MARKER\""]);
+    }
+
+    public override bool IsRefusal(Ending ending) => ending.ExitCode is 10 or 11 or 12 or 14;
+}
