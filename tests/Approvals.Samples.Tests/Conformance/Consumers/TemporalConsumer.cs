@@ -12,7 +12,7 @@ internal sealed class TemporalConsumer : Consumer
 
     public override string Name => "Temporal sample";
 
-    public override IReadOnlyList<string> Covers => ["samples/temporal"];
+    public override IReadOnlyList<string> Covers => ["samples/temporal", "approvals.webhooks"];
 
     public override bool IsSystemTier => true;
 
