@@ -15,6 +15,12 @@ internal sealed class GatedHookCall(HookCall call, JsonObject body, TimeSpan wai
     public const string HookEndedReason = "The agent no longer waits for an answer.";
     private const string DeadlineReason = "Nobody decided while the agent waited.";
 
+    /// <summary>
+    /// Replaces the wait in the key, so that hooks with different waits share a request. Released versions hash the actual wait,
+    /// and this is the value in the settings that they generate.
+    /// </summary>
+    private const long KeyedWaitMs = 540_000;
+
     /// <summary>How long the server has to time the request out before the hook withdraws it.</summary>
     private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(1);
 
@@ -29,9 +35,11 @@ internal sealed class GatedHookCall(HookCall call, JsonObject body, TimeSpan wai
 
     public RequestDraft NextDraft(CancellationToken cancellationToken)
     {
-        // Whole seconds give a retried call the same key.
         body["waitsForMs"] = 1000 * (long)Math.Max(1, Math.Ceiling((wait - time.GetElapsedTime(startedAt)).TotalSeconds));
-        return new RequestDraft(body, "hook-" + ToolJson.Hash(new JsonObject { ["body"] = body.DeepClone(), ["session"] = call.Session, ["id"] = call.Id }));
+        var keyed = body.DeepClone();
+        keyed["waitsForMs"] = KeyedWaitMs;
+        var key = "hook-" + ToolJson.Hash(new JsonObject { ["body"] = keyed, ["session"] = call.Session, ["id"] = call.Id });
+        return new RequestDraft(body, key, "sha256:" + ToolJson.Hash(body["context"]!));
     }
 
     public Task OnPendingAsync(Approval pending)

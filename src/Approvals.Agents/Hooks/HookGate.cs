@@ -35,6 +35,8 @@ public sealed class HookGate(string agent, HookFormat format, IApprovalApi api, 
 
         if (options.SkipsReadOnly && call is not null && format.IsReadOnly(call))
             return format.Skip;
+        if (call is { Id: null })
+            call = call with { Id = options.CreateCallId?.Invoke() };
         if (call is not null)
             return format.Write(call, await AskInTimeAsync(call, report, cancellationToken).ConfigureAwait(false));
         return input.ValueKind == JsonValueKind.Object && input.EnumerateObject().Any() ? RefuseOther(input) ?? HookReply.Nothing : Unreadable(format, "The hook input is empty.");

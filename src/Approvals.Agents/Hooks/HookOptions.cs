@@ -12,4 +12,7 @@ public sealed record HookOptions(TimeSpan Wait, HookVerdict WhenLate)
 
     /// <summary>Whether tools that are known to be read-only are left to the agent's own permissions.</summary>
     public bool SkipsReadOnly { get; init; }
+
+    /// <summary>Creates an ID for a call that has none, or returns null. Hooks that use the same ID for a call share one request.</summary>
+    public Func<string?>? CreateCallId { get; init; }
 }

@@ -5,6 +5,7 @@ using Approvals.Agents.Hooks;
 using Approvals.Agents.Requests;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Hooks.Settings;
+using Approvals.Cli.Login;
 using Approvals.Cli.Mcp;
 using Approvals.Cli.Output;
 
@@ -28,7 +29,16 @@ internal static class HookCommand
         var policy = new Option<string?>("--policy") { Description = "The named policy to use.", HelpName = "NAME" };
         var approvers = new Option<string[]>("--approver") { Description = "An approver: user:NAME, group:NAME or service:NAME. Can be repeated. Default: any approver.", HelpName = "PRINCIPAL" };
         var skip = new Option<bool>("--skip-read-only") { Description = "Skip approval for known read-only tools. The agent's own permissions still apply." };
-        var command = new Command(Name, "Request approval for a coding agent's tool call, read from standard input. Any error denies the call.") { agent, wait, late, policy, approvers, skip };
+        var instance = new Option<string?>("--instance")
+        {
+            Description = "A name that differs between two hooks of one agent, so that a call that reaches both creates one request.",
+            HelpName = "NAME",
+        };
+        var command = new Command(
+            Name, "Request approval for a coding agent's tool call, read from standard input. Any error denies the call.")
+        {
+            agent, wait, late, policy, approvers, skip, instance,
+        };
         command.Subcommands.Add(SettingsCommands.Install(session));
         command.Subcommands.Add(SettingsCommands.Check(session));
         command.SetAction(async (parsed, cancellationToken) =>
@@ -40,11 +50,12 @@ internal static class HookCommand
                 Policy = parsed.GetValue(policy),
                 Approvers = parsed.GetValue(approvers) ?? [],
                 SkipsReadOnly = parsed.GetValue(skip),
+                CreateCallId = () => CounterOf(session)?.NextId(input, parsed.GetValue(instance) ?? ""),
             };
             // An agent that is killed takes no hook with it.
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
             await using var parent = ParentProcess.OnEnd(stop.Cancel);
-            return Write(session, await AnswerAsync(session, name, format, () => McpCommand.ApiOf(session, parsed), OptionsFor, stop.Token));
+            return Write(session, await AnswerAsync(session, name, format, () => ApiOf(session, parsed, name), OptionsFor, stop.Token));
         });
         return command;
     }
@@ -58,6 +69,23 @@ internal static class HookCommand
         const string Reason = "The tool call was denied because the hook command has invalid arguments.";
         var words = parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(argument => argument.Tokens).Select(token => token.Value).Concat(parsed.UnmatchedTokens);
         return Write(session, words.Select(HookFormat.Find).OfType<HookFormat>().FirstOrDefault()?.Fail(Reason) ?? HookFormat.FailUnknown(Reason));
+    }
+
+    private static CallCounter? CounterOf(Session session) =>
+        (session.Environment("HOME") ?? session.Environment("USERPROFILE")) is { } home
+            ? new CallCounter(Path.Combine(home, ".cache", "approvals", "hook-calls"), TimeProvider.System)
+            : null;
+
+    /// <remarks>Gemini CLI also removes the variables that cause the removal, so the hook can only see that it has no token.</remarks>
+    private static IToolGateApi ApiOf(Session session, ParseResult parsed, string agent)
+    {
+        if (agent == "gemini" && session.GivenToken(parsed) is null && SavedLogin.Read(session.LoginPath) is null)
+        {
+            throw new UsageException("The hook has no API key. Gemini CLI removes APPROVALS_URL and APPROVALS_TOKEN from the environment "
+                + "of hooks if GITHUB_SHA is set or redaction is enabled. Run 'approvals login' before you start Gemini CLI.");
+        }
+
+        return McpCommand.ApiOf(session, parsed);
     }
 
     private static int Write(Session session, HookReply reply)

@@ -27,13 +27,25 @@ public sealed class HookGateTests
         lines.ShouldBe([$"Waiting for approval: {api.PageOf(approval["id"]!.GetValue<Guid>())}"]);
     }
 
-    /// <summary>A call that was pending before an upgrade must find its request again.</summary>
+    /// <summary>
+    /// A call that was pending before an upgrade must find its request again. Releases have this key with the installed wait.
+    /// </summary>
     [Fact]
     public async Task Idempotency_key_is_stable_across_versions()
     {
         api.Decision = _ => "approved";
         await new HookGate("claude-code", HookFormat.Find("claude-code")!, api, Options, new FakeTimeProvider()).AnswerAsync(HookFormat.Parse(WithId), null, default);
-        api.Keys.ShouldBe(["hook-80ebb84161695cb6f92e0c11174c14f8cb63b7d3354248817dd4a6fcd9ffe915"]);
+        api.Keys.ShouldBe(["hook-8ac62b8606fd6ddeea3ad6d081c6509b9b97ad333b172255c5daa345db1974f9"]);
+    }
+
+    [Fact]
+    public async Task Hooks_with_different_waits_share_a_request()
+    {
+        api.Decision = _ => "approved";
+        await AnswerAsync(WithId);
+        var other = Gate(Options with { Wait = TimeSpan.FromMinutes(9) });
+        DecisionIn(await other.AnswerAsync(HookFormat.Parse(WithId), null, default)).ShouldBe("allow");
+        api.Approvals.ShouldHaveSingleItem();
     }
 
     [Fact]

@@ -40,5 +40,17 @@ public sealed class HookFailureTests
         }
     }
 
+    /// <summary>With <c>GITHUB_SHA</c>, Gemini CLI starts the hook with almost no variables.</summary>
+    [Fact]
+    public async Task Gemini_hook_without_a_key_names_the_cause()
+    {
+        await using var output = new StringWriter();
+        using var input = new StringReader("""{"hook_event_name":"BeforeTool","tool_name":"a","tool_input":{}}""");
+        await new CommandLine(output, TextWriter.Null, _ => null, () => new FakeService(), input).RunAsync(["hook", "gemini"]);
+        var answer = JsonNode.Parse(output.ToString())!;
+        answer["decision"]!.GetValue<string>().ShouldBe("deny");
+        answer["reason"]!.GetValue<string>().ShouldContain("if GITHUB_SHA is set");
+    }
+
     private static Task<Run> RunAsync(string input, string line) => Run.Async(new FakeService(), input, CancellationToken.None, ["hook", .. line.Split(' ')]);
 }
