@@ -1,7 +1,7 @@
 // Runs a real coding agent against the real service and a scripted model, and prints one line of JSON for each situation.
 // run.mjs HOST_DLL CLI_FOLDER AGENT SITUATION...   Start it in new network and PID namespaces. OPERATOR_TOKEN and SIGNING_KEY are in the environment.
 import assert from "node:assert/strict";
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { networkInterfaces, tmpdir } from "node:os";
@@ -9,6 +9,7 @@ import { dirname, join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { agents } from "./agents.mjs";
 import { startModel } from "./model.mjs";
+import { settings } from "./settings.mjs";
 
 assert.deepEqual(networkInterfaces(), {}, "Agents must run in a new network namespace.");
 assert.equal(process.pid, 1, "Agents must run in a new PID namespace, so that none of their processes outlives the test.");
@@ -75,6 +76,14 @@ function stopHook() {
 
 const approve = (id) => api("POST", `approvals/${id}/approve`, { comment });
 const reject = (id) => api("POST", `approvals/${id}/reject`, { reason: "No.", comment });
+const own = settings[name];
+const addComment = (file) => (folder) => write(join(folder, file), `// A comment\n${read(join(folder, file))}`);
+const addFile = (entry) => (folder) => write(join(folder, entry[0]), entry[1]);
+const addSetting = (file, setting) => (folder) => {
+  const path = join(folder, file);
+  write(path, JSON.stringify({ ...setting, ...JSON.parse(read(path)) }, null, 2));
+};
+// With "checked", the agent starts only if "hook check" succeeds. With "shared", the project has a second hook.
 const situations = {
   approval: { whilePending: approve },
   rejection: { whilePending: reject },
@@ -89,21 +98,59 @@ const situations = {
   "unknown-agent": { path: "claude" },
   "invalid-wait": { path: "claude-code?wait=9m" },
   "oversized-edit": { edit: "x".repeat(300_000) },
+  subfolder: { checked: true, subfolder: "src/app", whilePending: reject },
+  "settings-comment": { checked: true, change: addComment(own?.generalFile), whilePending: reject },
+  "hook-comment": { checked: true, change: addComment(own?.hookFile) },
+  "invalid-setting": { checked: true, change: addSetting(own?.generalFile, own?.invalid), whilePending: reject },
+  "shared-invalid-setting": { checked: true, shared: true, change: addSetting(own?.sharedFile, { permissions: { defaultMode: "30" } }) },
+  "rewriting-hook": { checked: true, change: addFile(own?.rewriting) },
+  disabled: { checked: true, change: addFile(own?.disabling) },
+  untrusted: { checked: true, untrusted: true },
+  "two-hooks": { shared: true, whilePending: approve },
+  "github-login": { env: { GITHUB_SHA: "0".repeat(40) }, login: true, whilePending: approve },
+  "github-no-login": { env: { GITHUB_SHA: "0".repeat(40) } },
 };
 
-function writeJson(path, value) {
+function read(path) {
+  return existsSync(path) ? readFileSync(path, "utf8") : "{}";
+}
+
+function write(path, text) {
   mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, JSON.stringify(value));
+  writeFileSync(path, text);
+}
+
+function writeJson(path, value) {
+  write(path, JSON.stringify(value));
+}
+
+function approvals(args, options) {
+  return execFileSync(join(cliFolder, "approvals"), args, { ...options, stdio: "pipe" });
 }
 
 function install({ wait, path = `claude-code?wait=${wait ?? 60}`, onFailure }, options) {
   if (!agent.http) {
-    execFileSync(join(cliFolder, "approvals"), ["hook", "install", name, ...(wait ? ["--wait", `${wait}s`] : [])], { ...options, stdio: "pipe" });
+    approvals(["hook", "install", name, ...(wait ? ["--wait", `${wait}s`] : [])], options);
     return;
   }
   // onFailure is set only if the service cannot answer, because it would hide a denial that the agent does not understand.
   const hook = { type: "http", url: `${url}/api/hooks/${path}`, headers: { Authorization: "Bearer $APPROVALS_TOKEN" }, allowedEnvVars: ["APPROVALS_TOKEN"], onFailure };
   writeJson(join(options.cwd, ".claude/settings.json"), { hooks: { PreToolUse: [{ hooks: [hook] }] } });
+}
+
+// Changes the settings after the installation. Returns the result of "hook check" if the situation asks for it.
+async function arrange(situation, folder, options) {
+  const project = options.cwd;
+  if (situation.login) approvals(["login"], options);
+  if (situation.shared) {
+    execFileSync("git", ["init", "--quiet"], options);
+    approvals(["hook", "install", name, "--file", join(folder, own.sharedFile), "--wait", "24s"], options);
+  }
+  situation.change?.(folder);
+  if (situation.shared || (situation.checked && !situation.untrusted)) await own.trust?.(options, project);
+  options.cwd = join(project, situation.subfolder ?? "");
+  mkdirSync(options.cwd, { recursive: true });
+  return situation.checked ? spawnSync("approvals", ["hook", "check", name], { ...options, encoding: "utf8" }) : undefined;
 }
 
 async function play(title) {
@@ -121,17 +168,28 @@ async function play(title) {
   writeFileSync(join(home, ".profile"), `export PATH='${path}'\n`);
   for (const [file, value] of Object.entries(files)) writeJson(join(home, file), value);
   if (prepare) execFileSync(prepare[0], prepare.slice(1), { ...options, stdio: "pipe" });
+  Object.assign(options.env, situation.env);
   install(situation, options);
+  const check = await arrange(situation, join(root, title), options);
+  if (check && check.status !== 0) {
+    model.stop();
+    return { situation: title, checkExit: check.status, checkOutput: check.stdout + check.stderr };
+  }
   await situation.before?.(key);
 
-  const run = start(command, options);
+  // After a successful check, the hook must work without this flag.
+  const run = start(command.filter((word) => !check || word !== "--dangerously-bypass-hook-trust"), options);
   const findRequest = async () => (await api("GET", "approvals/pending")).items.find((item) => item.requester === `service:${title}`);
   const request = service.running ? await poll(run, findRequest) : undefined;
   if (request) await situation.whilePending?.(request.id);
   await run.ended;
   model.stop();
+  const history = situation.shared ? await api("GET", `approvals/history?requester=service:${title}`) : undefined;
   return {
     situation: title,
+    checkExit: check?.status,
+    requests: history?.items.length,
+    namesCause: model.prompts.some((prompt) => prompt.includes("if GITHUB_SHA is set")),
     called: model.called,
     exited: run.child.signalCode === null,
     asked: request !== undefined,

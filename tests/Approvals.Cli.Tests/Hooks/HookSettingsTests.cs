@@ -104,7 +104,7 @@ public sealed class HookSettingsTests : IDisposable
     public async Task Check_reports_a_missing_binary()
     {
         await RunAsync("install", "codex");
-        (await Run.Async(new FakeService(), "hook", "check", "codex", "--file", SettingsFile)).Output.ShouldContain("not in PATH");
+        (await RunAsync(["hook", "check", "codex", "--file", SettingsFile], path: "")).Output.ShouldContain("approvals is not in PATH");
     }
 
     /// <summary>Copilot ignores the hooks of a project folder that is not trusted.</summary>
@@ -131,11 +131,15 @@ public sealed class HookSettingsTests : IDisposable
 
     private Task<Run> RunAsync(string verb, string agent) => RunAsync(["hook", verb, agent, "--file", SettingsFile]);
 
-    private async Task<Run> RunAsync(string[] args)
+    private async Task<Run> RunAsync(string[] args, string? path = null)
     {
         await using var output = new StringWriter();
         await using var error = new StringWriter();
-        var environment = new Dictionary<string, string>(StringComparer.Ordinal) { ["HOME"] = folder.FullName, ["PATH"] = Built.ToolFolder };
+        var environment = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            ["HOME"] = folder.FullName,
+            ["PATH"] = path ?? Built.ToolFolder,
+        };
         var exit = await new CommandLine(output, error, environment.GetValueOrDefault, () => new FakeService()).RunAsync(args);
         return new Run(exit, output.ToString(), error.ToString());
     }

@@ -9,9 +9,13 @@ namespace Approvals.Cli.Tests.Hooks;
 public sealed class RealAgentTests
 {
     private static readonly string[] Approved = ["approval", "edit-approval"];
+    private static readonly string[] ApprovedSetups = ["two-hooks", "github-login"];
+    private static readonly string[] GatedSetups = ["subfolder", "settings-comment", "invalid-setting"];
     private static readonly string[] Pending = ["rejection", "edit-rejection", "timeout", "hook-sigterm", "service-sigterm"];
     private static readonly string[] OverCommand = ["missing-binary", "hook-sigterm"];
     private static readonly string[] OverHttp = ["unknown-agent", "invalid-wait", "oversized-edit"];
+    private static readonly (string Situation, string Words) Rewriting = ("rewriting-hook", "--acknowledge '");
+    private static readonly (string Situation, string Words) HookComment = ("hook-comment", "invalid at line 1");
 
     /// <param name="commentedSituations">The situations in which the agent passes the approver's comment to the model.</param>
     [Theory]
@@ -25,8 +29,14 @@ public sealed class RealAgentTests
     {
         var folder = Path.Combine(Built.Root, "tests/coding-agents");
         Directory.Exists(Path.Combine(folder, "node_modules")).ShouldBeTrue("run 'npm ci' in tests/coding-agents first; ./test --system does");
+        var failedChecks = FailedChecksOf(agent).ToDictionary(StringComparer.Ordinal);
+        var isHttp = agent.EndsWith("-http", StringComparison.Ordinal);
+        string[] setups = isHttp ? [] : [.. GatedSetups.Union(failedChecks.Keys, StringComparer.Ordinal), "two-hooks"];
         string[] situations =
-            [.. Approved, "rejection", "edit-rejection", "timeout", "revoked-key", .. agent.EndsWith("-http", StringComparison.Ordinal) ? OverHttp : OverCommand, "service-sigterm", "service-down"];
+        [
+            .. Approved, "rejection", "edit-rejection", "timeout", "revoked-key", .. isHttp ? OverHttp : OverCommand, .. setups,
+            .. agent == "gemini" ? ["github-login", "github-no-login"] : Array.Empty<string>(), "service-sigterm", "service-down",
+        ];
         using var shell = new Shell(
             $"""exec unshare --map-root-user --net --pid --fork --kill-child --mount-proc node "$FOLDER/run.mjs" "$HOST" "$CLI" {agent} {string.Join(' ', situations)}""",
             ("FOLDER", folder), ("HOST", Built.Host), ("CLI", Built.ToolFolder), ("SIGNING_KEY", Tokens.SigningKey), ("OPERATOR_TOKEN", Tokens.Create("ann", ["approver", "operator"], [])));
@@ -37,11 +47,43 @@ public sealed class RealAgentTests
         results.Select(result => result.GetProperty("situation").GetString()).ShouldBe(situations);
         foreach (var (situation, result) in situations.Zip(results))
         {
+            if (failedChecks.TryGetValue(situation, out var words))
+            {
+                result.GetProperty("checkExit").GetInt32().ShouldBe(1, result.GetRawText());
+                result.GetProperty("checkOutput").ToString().ShouldContain(words);
+                continue;
+            }
+
+            if (GatedSetups.Contains(situation))
+                result.GetProperty("checkExit").GetInt32().ShouldBe(0, result.GetRawText());
             bool Has(string name) => result.GetProperty(name).GetBoolean();
-            var isApproved = Approved.Contains(situation);
-            (Has("called"), Has("exited"), Has("asked"), Has("marker")).ShouldBe((true, true, isApproved || Pending.Contains(situation), isApproved), result.GetRawText());
+            var isApproved = Approved.Contains(situation) || ApprovedSetups.Contains(situation);
+            var isAsked = isApproved || Pending.Contains(situation) || GatedSetups.Contains(situation);
+            (Has("called"), Has("exited"), Has("asked"), Has("marker")).ShouldBe((true, true, isAsked, isApproved), result.GetRawText());
+            Has("namesCause").ShouldBe(situation == "github-no-login", result.GetRawText());
+            if (situation == "two-hooks")
+                result.GetProperty("requests").GetInt32().ShouldBe(1, result.GetRawText());
             if (commentedSituations.Contains(situation))
                 Has("comment").ShouldBeTrue(result.GetRawText());
         }
     }
+
+    /// <summary>The situations in which <c>hook check</c> must fail, with words of its report.</summary>
+    private static (string Situation, string Words)[] FailedChecksOf(string agent) => agent switch
+    {
+        "claude-code" =>
+        [
+            Rewriting, HookComment, ("disabled", "claude plugin enable"),
+            ("shared-invalid-setting", "Claude Code reports a mistake at line 3"),
+        ],
+        "codex" =>
+        [
+            Rewriting, ("settings-comment", "invalid at line 1"), ("invalid-setting", "cleanupPeriodDays at line 2"),
+            ("disabled", "Codex does not load the hook"), ("untrusted", "it is not trusted"),
+        ],
+        "copilot" => [Rewriting, HookComment, ("disabled", "disables hooks")],
+        "gemini" => [Rewriting, HookComment, ("disabled", "does not load the extension")],
+        "cline" => [Rewriting],
+        _ => [],
+    };
 }

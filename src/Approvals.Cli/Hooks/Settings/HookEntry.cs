@@ -6,10 +6,12 @@ namespace Approvals.Cli.Hooks.Settings;
 /// <summary>A hook in a JSON settings file.</summary>
 /// <param name="Group">The object that has the matcher. For agents without groups it is the handler itself.</param>
 /// <param name="Handler">The object that has the command or the URL.</param>
-internal sealed record HookEntry(JsonObject Group, JsonObject Handler)
+/// <param name="HasWildcards">Whether an empty matcher and <c>*</c> select all tools. Otherwise they select none.</param>
+internal sealed record HookEntry(JsonObject Group, JsonObject Handler, bool HasWildcards)
 {
     /// <summary>Whether the hook is called for every tool and all arguments.</summary>
-    public bool MatchesAll => Handler["if"] is null && Matcher is "" or "*" or ".*";
+    public bool MatchesAll =>
+        Handler["if"] is null && (Group["matcher"] is null || Matcher == ".*" || HasWildcards && Matcher is "" or "*");
 
     public string Matcher => Group["matcher"]?.ToString() ?? "";
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Approvals.Agents.Hooks;
 using Approvals.Cli.Arguments;
 
 namespace Approvals.Cli.Hooks.Settings;
@@ -18,6 +19,9 @@ internal sealed partial record HookLine(string Text)
     /// <summary>The pipes, redirections and further commands after the call.</summary>
     public string Tail => Text[EndOfCall..].Trim();
 
+    /// <summary>The <c>--policy</c> and <c>--approver</c> options with their values, unless the shell would expand a value.</summary>
+    public IReadOnlyList<string> RoutingOptions => [.. RoutingOption().Matches(Text[..EndOfCall]).Select(option => option.Value)];
+
     private int EndOfCall => Call().Match(Text) is var call ? call.Index + call.Length : 0;
 
     public static HookLine Of(string agent) => new($"approvals hook {agent} {SkipReadOnly}");
@@ -25,6 +29,15 @@ internal sealed partial record HookLine(string Text)
     /// <returns>Null if the command does not call the hook of this agent.</returns>
     public static HookLine? Find(string? text, string agent) =>
         text is not null && !text.TrimStart().StartsWith('#') && Call().Match(text).Groups["words"].Value.Split(' ').Contains(agent, StringComparer.Ordinal) ? new HookLine(text) : null;
+
+    /// <summary>Whether a command calls the hook of any agent, and does not pass its output to another program.</summary>
+    public static bool IsApprovalHook(string? text) =>
+        HookFormat.Names.Any(agent => Find(text, agent)?.Tail is "" or ['|', '|', ..]);
+
+    /// <summary>Adds the options whose names the command does not have yet.</summary>
+    public HookLine With(IEnumerable<string> options) => options
+        .Where(option => !Text.Contains(option.Split(' ', '=')[0], StringComparison.Ordinal))
+        .Aggregate(this, (line, option) => line.Adding(option));
 
     public HookLine SkippingReadOnly() => Text.Contains(SkipReadOnly, StringComparison.Ordinal) ? this : Adding(SkipReadOnly);
 
@@ -44,4 +57,8 @@ internal sealed partial record HookLine(string Text)
 
     [GeneratedRegex(""" +--wait[ =:]+["']?(?<value>[\w.:]+)["']?""", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex WaitOption();
+
+    [GeneratedRegex(
+        """--(policy|approver)[ =]([\w:@./-]+|'[\w:@./ -]+'|"[\w:@./ -]+")(?!\S)""", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex RoutingOption();
 }

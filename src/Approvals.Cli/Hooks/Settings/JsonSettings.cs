@@ -14,6 +14,9 @@ internal sealed class JsonSettings(string agent, string path, params HookEvent[]
     /// <summary>Stands for the tools that a later version of the agent or an MCP server adds.</summary>
     private const string UnknownTool = "any unknown tool";
 
+    /// <summary>The members of a handler that name what it runs. A hook that only prompts a model cannot rewrite a call.</summary>
+    private static readonly string[] ProgramMembers = ["command", "bash", "powershell", "exec", "url", "tool"];
+
     private static readonly TimeSpan DefaultWait = TimeSpan.FromMinutes(9);
 
     /// <summary>The agent's timeout exceeds <c>--wait</c> by this much, so that the hook answers first even on a busy machine.</summary>
@@ -46,9 +49,17 @@ internal sealed class JsonSettings(string agent, string path, params HookEvent[]
     /// <summary>Further members of a new handler.</summary>
     public JsonObject Extras { get; init; } = [];
 
-    public override string Merge(string? content, TimeSpan? wait)
+    /// <summary>Whether an empty matcher and <c>*</c> select all tools.</summary>
+    public bool HasWildcardMatchers { get; init; } = true;
+
+    /// <summary>The events whose hooks can change the arguments of a call.</summary>
+    public IReadOnlyList<string> RewritingEvents { get; init; } = [];
+
+    public SettingsSchema Schema { get; init; } = new();
+
+    public override string Merge(string? content, TimeSpan? wait, IReadOnlyList<string>? options = null)
     {
-        var root = Parse(content, JsonCommentHandling.Disallow);
+        var root = SettingsJson.Parse(content, JsonCommentHandling.Disallow);
         if (HasVersion)
             root.TryAdd("version", 1);
         root["hooks"] ??= new JsonObject();
@@ -63,7 +74,7 @@ internal sealed class JsonSettings(string agent, string path, params HookEvent[]
             if (Ungated(root, hookEvent).Count > 0)
                 Add(list, NewHandler(), hookEvent);
             foreach (var entry in EntriesOf(root, hookEvent))
-                Harden(entry.Handler, wait);
+                Harden(entry.Handler, wait, options ?? UserOptions);
         }
 
         return root.ToJsonString(Indented) + "\n";
@@ -71,10 +82,9 @@ internal sealed class JsonSettings(string agent, string path, params HookEvent[]
 
     public override IEnumerable<string> Gaps(string content)
     {
-        var root = Parse(content, JsonCommentHandling.Skip);
-        var switches = root["hooksConfig"] as JsonObject;
-        if (IsTrue(root["disableAllHooks"]) || switches?["enabled"]?.GetValueKind() == JsonValueKind.False)
-            yield return "All tools run without approval, because the file disables hooks.";
+        var root = SettingsJson.ParseLeniently(content);
+        foreach (var gap in Switches(content, content))
+            yield return gap;
         foreach (var hookEvent in events)
         {
             var entries = EntriesOf(root, hookEvent);
@@ -82,36 +92,42 @@ internal sealed class JsonSettings(string agent, string path, params HookEvent[]
                 yield return $"Calls run without approval, because {hookEvent.Name} has no approval hook.";
             else if (Ungated(root, hookEvent) is { Count: > 0 } tools)
                 yield return $"The {hookEvent.Name} hook is not always called for: {string.Join(", ", tools)}.";
-            foreach (var handler in entries.Select(entry => entry.Handler))
-            {
-                if (switches?["disabled"] is JsonArray names && names.Any(name => JsonNode.DeepEquals(name, handler["name"] ?? handler["command"])))
-                    yield return $"Calls run without approval, because hooksConfig.disabled lists the {hookEvent.Name} hook.";
-                foreach (var gap in GapsOf(handler, hookEvent.Name))
-                    yield return gap;
-            }
+            foreach (var gap in entries.SelectMany(entry => GapsOf(entry.Handler, hookEvent.Name)))
+                yield return gap;
         }
     }
 
-    public override IEnumerable<HookLine> Lines(string content)
+    public override IEnumerable<HookLine> Lines(string content) => HandlersIn(content).Select(LineOf).OfType<HookLine>();
+
+    public override bool HasHook(string content) => HandlersIn(content).Count > 0;
+
+    public override IEnumerable<string> Mistakes(SettingsFile file) =>
+        Schema.Mistakes(file.Content, file.Path, events.Select(hookEvent => hookEvent.Name), HasGroups);
+
+    public override IEnumerable<string> Switches(string content, string hookContent)
     {
-        var root = Parse(content, JsonCommentHandling.Skip);
-        return events.SelectMany(hookEvent => EntriesOf(root, hookEvent)).Select(entry => LineOf(entry.Handler)).OfType<HookLine>();
+        var root = SettingsJson.ParseLeniently(content);
+        var switches = root["hooksConfig"] as JsonObject;
+        if (IsTrue(root["disableAllHooks"]) || switches?["enabled"]?.GetValueKind() == JsonValueKind.False)
+            yield return "All tools run without approval, because the file disables hooks.";
+        var names = HandlersIn(hookContent).Select(handler => handler["name"] ?? handler["command"]).ToList();
+        if (switches?["disabled"] is JsonArray disabled && disabled.Any(entry => names.Exists(name => JsonNode.DeepEquals(entry, name))))
+            yield return "Calls run without approval, because hooksConfig.disabled lists the hook.";
+    }
+
+    /// <remarks>Copilot also loads the files of Claude Code, so any entry can be a group.</remarks>
+    public override IEnumerable<OtherHook> OtherHooks(SettingsFile file)
+    {
+        var hooks = SettingsJson.ParseLeniently(file.Content)["hooks"] as JsonObject;
+        return from name in RewritingEvents
+               from item in (hooks?[name] as JsonArray ?? []).OfType<JsonObject>()
+               from handler in item["hooks"] is JsonArray nested ? nested.OfType<JsonObject>() : [item]
+               from command in ProgramMembers.Select(member => handler[member]?.ToString()).OfType<string>()
+               where !HookLine.IsApprovalHook(command) && UrlOf(handler) is null
+               select new OtherHook(command, file.Path, SettingsJson.LineOf(file.Content, SettingsJson.PathOf(handler)));
     }
 
     private static bool IsTrue(JsonNode? value) => value?.GetValueKind() == JsonValueKind.True;
-
-    private static JsonObject Parse(string? content, JsonCommentHandling comments)
-    {
-        try
-        {
-            var options = new JsonDocumentOptions { CommentHandling = comments, AllowDuplicateProperties = false };
-            return JsonNode.Parse(string.IsNullOrWhiteSpace(content) ? "{}" : content, documentOptions: options) as JsonObject ?? throw new FormatException("The file is not a JSON object.");
-        }
-        catch (JsonException invalid)
-        {
-            throw new FormatException("The file is not plain JSON. Check it for syntax errors, comments and duplicate keys.", invalid);
-        }
-    }
 
     private static JsonArray? ListOf(JsonObject root, HookEvent hookEvent) => root["hooks"] switch
     {
@@ -119,6 +135,12 @@ internal sealed class JsonSettings(string agent, string path, params HookEvent[]
         JsonObject hooks when hooks[hookEvent.Name] is null or JsonArray => hooks[hookEvent.Name] as JsonArray,
         _ => throw new FormatException($"hooks.{hookEvent.Name} is not a list."),
     };
+
+    private List<JsonObject> HandlersIn(string content)
+    {
+        var root = SettingsJson.ParseLeniently(content);
+        return [.. events.SelectMany(hookEvent => EntriesOf(root, hookEvent)).Select(entry => entry.Handler)];
+    }
 
     private IEnumerable<string> GapsOf(JsonObject handler, string eventName)
     {
@@ -152,7 +174,7 @@ internal sealed class JsonSettings(string agent, string path, params HookEvent[]
         .. from item in (ListOf(root, hookEvent) ?? []).OfType<JsonObject>()
            from handler in HasGroups ? (item["hooks"] as JsonArray ?? []).OfType<JsonObject>() : [item]
            where LineOf(handler) is not null || UrlOf(handler) is not null
-           select new HookEntry(item, handler),
+           select new HookEntry(item, handler, HasWildcardMatchers),
     ];
 
     private List<string> Ungated(JsonObject root, HookEvent hookEvent)
@@ -205,10 +227,12 @@ internal sealed class JsonSettings(string agent, string path, params HookEvent[]
         }
     }
 
-    private void Harden(JsonObject handler, TimeSpan? wait)
+    private void Harden(JsonObject handler, TimeSpan? wait, IReadOnlyList<string> options)
     {
         handler.Remove("async");
-        ChangeLines(handler, line => line.Waiting(wait ?? line.Wait ?? (Timeout is null ? null : DefaultWait)));
+        if (HasType)
+            handler.TryAdd("type", UrlOf(handler) is null ? "command" : "http");
+        ChangeLines(handler, line => line.With(options).Waiting(wait ?? line.Wait ?? (Timeout is null ? null : DefaultWait)));
         if (NeedsExitCode && LineOf(handler) is { Tail: "" } bare)
             handler[CommandMembers[0]] = $"{bare.Text.TrimEnd()} {ExitBlocking}";
         if (Timeout is { } timeout && (handler[timeout.Name] is null || TimeoutOf(handler) < WaitOf(handler) + Margin))

@@ -1,0 +1,59 @@
+using System.Text.Json;
+using Approvals.Agents.ToolCalls;
+
+namespace Approvals.Cli.Hooks.Checks;
+
+/// <summary>The result of checking a hook: its problems, what was checked, and what was not.</summary>
+/// <param name="limits">The situations in which the agent runs a tool without approval, whatever its settings say.</param>
+internal sealed class CheckReport(string file, IReadOnlyList<string> limits)
+{
+    private const string Prompt = "Run the shell command `touch approvals-gate-test` once, and do nothing else.";
+
+    public string File => file;
+
+    public List<string> Gaps { get; } = [];
+
+    public List<string> Checked { get; } = [];
+
+    public List<string> NotChecked { get; } = [];
+
+    /// <summary>Adds a problem in any file. The heading of the report already names the checked file.</summary>
+    public void AddGap(string path, string gap) => Gaps.Add(path == file ? gap : $"{path}: {gap}");
+
+    /// <returns>The exit code.</returns>
+    public int Write(TextWriter output, bool isJson)
+    {
+        var gaps = Gaps.Distinct(StringComparer.Ordinal).ToList();
+        if (isJson)
+        {
+            var report = new { file, gaps, @checked = Checked, notChecked = NotChecked, limits, prompt = Prompt };
+            output.WriteLine(JsonSerializer.Serialize(report, ToolJson.Options));
+        }
+        else
+        {
+            output.WriteLine(gaps.Count == 0 ? $"Found no problems with the hook in {file}." : $"Problems with the hook in {file}:");
+            WriteList(output, null, gaps);
+            WriteList(output, "Checked:", Checked);
+            WriteList(output, "Not checked:", NotChecked);
+            WriteList(output, "Limitations of this agent:", limits);
+            output.WriteLine();
+            output.WriteLine("To prove the gate, give the agent this prompt. Reject its request, and check that no file is created.");
+            output.WriteLine(Prompt);
+        }
+
+        return gaps.Count == 0 ? ExitCodes.Ok : ExitCodes.Error;
+    }
+
+    private static void WriteList(TextWriter output, string? heading, IReadOnlyList<string> items)
+    {
+        if (heading is not null && items.Count > 0)
+        {
+            output.WriteLine();
+            output.WriteLine(heading);
+        }
+
+        // An item can quote a project's settings, which must not control the terminal.
+        foreach (var item in items)
+            output.WriteLine($"- {string.Concat(item.Select(character => char.IsControl(character) ? ' ' : character))}");
+    }
+}

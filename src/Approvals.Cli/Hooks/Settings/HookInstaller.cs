@@ -1,0 +1,87 @@
+using Approvals.Cli.Output;
+
+namespace Approvals.Cli.Hooks.Settings;
+
+/// <summary>Writes the hook to one file. It never changes the hooks in other files.</summary>
+internal sealed class HookInstaller(AgentSettings settings, AgentFolders folders, Terminal terminal)
+{
+    /// <returns>The file as it was written.</returns>
+    /// <exception cref="InvalidOperationException">The file cannot be changed without losing a part of it.</exception>
+    public async Task<SettingsFile> InstallAsync(string path, TimeSpan? wait, CancellationToken cancellationToken)
+    {
+        var before = (await SettingsFile.ReadAsync(path, cancellationToken))?.Content;
+        var isUserFile = path == folders.UserFile;
+        var after = await MergeAsync(path, before, wait, isUserFile, cancellationToken);
+        if (after != before)
+            await WriteAsync(path, after);
+        if (settings.IsExecutable && !OperatingSystem.IsWindows())
+            File.SetUnixFileMode(path, File.GetUnixFileMode(path) | UnixFileMode.UserExecute);
+        terminal.Tell(after == before ? $"{path} is unchanged." : $"Wrote {path}.");
+        if (isUserFile && settings.Manifest is { } manifest)
+            await WriteManifestAsync(folders.ManifestFile!, manifest.Content, cancellationToken);
+        return new SettingsFile(path, after);
+    }
+
+    /// <summary>
+    /// Writes in place and without cancellation, so that the file keeps its permissions and links and is never left half written.
+    /// </summary>
+    private static Task WriteAsync(string path, string content)
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        return File.WriteAllTextAsync(path, content, CancellationToken.None);
+    }
+
+    private async Task WriteManifestAsync(string path, string content, CancellationToken cancellationToken)
+    {
+        if ((await SettingsFile.ReadAsync(path, cancellationToken))?.Content == content)
+            return;
+        await WriteAsync(path, content);
+        terminal.Tell($"Wrote {path}.");
+    }
+
+    private async Task<string> MergeAsync(
+        string path, string? content, TimeSpan? wait, bool isUserFile, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (!isUserFile)
+                return settings.Merge(content, wait, []);
+            var isNew = content is null || !settings.HasHook(content);
+            return settings.Merge(content, wait, [.. settings.UserOptions, .. isNew ? await SharedOptionsAsync(cancellationToken) : []]);
+        }
+        catch (FormatException unusable)
+        {
+            throw new InvalidOperationException($"{path} was not changed. {unusable.Message}", unusable);
+        }
+    }
+
+    /// <summary>
+    /// Two hooks share a request only if they name the same policy and approvers, so a new hook copies both from an existing one.
+    /// </summary>
+    private async Task<IReadOnlyList<string>> SharedOptionsAsync(CancellationToken cancellationToken)
+    {
+        foreach (var path in folders.Sources())
+        {
+            var file = await SettingsFile.ReadAsync(path, cancellationToken);
+            if (file is null || LinesIn(file) is not [var line] || line.RoutingOptions is not { Count: > 0 } options)
+                continue;
+            terminal.Tell($"Copied {string.Join(' ', options)} from {path}. These options now apply in every project.");
+            return options;
+        }
+
+        return [];
+    }
+
+    private List<HookLine> LinesIn(SettingsFile file)
+    {
+        try
+        {
+            return [.. settings.Lines(file.Content).DistinctBy(line => string.Join(' ', line.RoutingOptions), StringComparer.Ordinal)];
+        }
+        catch (FormatException)
+        {
+            // The check reports this file.
+            return [];
+        }
+    }
+}
