@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Agents.Requests;
 using Approvals.Agents.ToolCalls;
+using Approvals.Client;
 using Approvals.Client.Contracts;
 
 namespace Approvals.Agents.Hooks;
@@ -81,6 +82,11 @@ public sealed class HookGate(string agent, HookFormat format, IApprovalApi api, 
             var loop = new ApprovalLoop(api, GatedHookCall.HookEndedReason, LongestWithdrawal, time);
             var decided = await loop.RunAsync(gatedCall, cancellationToken).ConfigureAwait(false);
             return GatedHookCall.IsUnanswered(decided) ? Late(call) : Judge(decided, body);
+        }
+        catch (RefusedException lapsed) when (lapsed.Code is ErrorCodes.Revoked or ErrorCodes.Expired)
+        {
+            var reason = $"The tool call was denied because its approval is not valid ({lapsed.Code}). {lapsed.Message}";
+            return new HookAnswer(HookVerdict.Refuse, $"{reason} Ask the user before you try again.");
         }
         catch (RefusedException refused)
         {

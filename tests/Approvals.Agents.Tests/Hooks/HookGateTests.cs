@@ -146,6 +146,7 @@ public sealed class HookGateTests
     [Theory]
     [InlineData("unavailable", "server is unavailable")]
     [InlineData("rate-limited", "rate-limited")]
+    [InlineData("revoked", "its approval is not valid (revoked)")]
     public async Task Call_is_refused_when_nobody_could_be_asked(string code, string words)
     {
         api.Refusal = new RefusedException(code, "No.");
