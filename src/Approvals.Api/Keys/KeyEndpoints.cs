@@ -24,7 +24,7 @@ internal static class KeyEndpoints
         keys.MapGet("", List).WithName("Keys")
             .WithSummary("Lists the API keys that have not been revoked, oldest first. Keys defined in the configuration are not included. Requires the operator role.");
         keys.MapDelete("/{id}", Revoke).RequireRecentSignIn().WithName("RevokeKey")
-            .WithSummary("Revokes an API key. Takes effect immediately on this node and within 5 seconds on other nodes. Requires the operator role.")
+            .WithSummary("Revokes an API key on every node, within seconds. Requires the operator role.")
             .Produces(204, "The API key was revoked.");
     }
 

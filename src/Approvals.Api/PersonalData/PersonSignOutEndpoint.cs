@@ -7,7 +7,7 @@ internal static class PersonSignOutEndpoint
 {
     public static void MapPersonSignOut(this RouteGroupBuilder people) =>
         people.MapPost("/sign-out", SignOut).WithName("SignOutPerson")
-            .WithSummary("Revokes all of a person's sessions and tokens. Takes effect immediately on this node and within 5 seconds on other nodes. Requires the operator role.");
+            .WithSummary("Revokes all of a person's sessions and tokens on every node, within seconds. Requires the operator role.");
 
     private static async Task<JsonAnswer<PersonSignOutView>> SignOut(string name, HttpContext context, PersonSignOut signOut)
     {

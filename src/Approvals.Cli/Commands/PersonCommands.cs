@@ -55,7 +55,7 @@ internal static class PersonCommands
             foreach (var key in answer.Keys)
                 table.AddRow(Format.Cell(key.Prefix + "…"), Format.Cell(key.Name), Format.Cell(key.Id.ToString()));
             session.Print(parsed, table);
-            session.Terminal.Tell($"Signed out {answer.Person}. This takes effect on every node within 5 seconds.");
+            session.Terminal.Tell($"Signed out {answer.Person}. This takes effect on every node within seconds.");
             if (answer.Keys.Count > 0)
                 session.Terminal.Tell("The API keys above were created by this person and are still valid. Revoke them with 'approvals key revoke ID'.");
             return ExitCodes.Ok;

@@ -74,7 +74,7 @@ public sealed class OperatorPageTests(SharedBrowserTestHost shared)
         var exported = await SendAsync("/people/export", "zed-people@company.com");
         (exported.Status, exported.Header("Location")).ShouldBe((303, "/api/people/zed-people%40company.com/export"));
         var signedOut = WebUtility.HtmlDecode((await SendAsync("/people/sign-out", "zed-people@company.com")).Text);
-        signedOut.ShouldContain("has been signed out. This takes effect on all nodes within 5 seconds.");
+        signedOut.ShouldContain("has been signed out. This takes effect on all nodes within seconds.");
         signedOut.ShouldContain("No one with this name has signed in.");
         (await SendAsync("/people/erase", "zed-people@company.com")).Text.ShouldContain("Erase permanently");
         foreach (var action in new[] { "export", "sign-out", "erase" })
