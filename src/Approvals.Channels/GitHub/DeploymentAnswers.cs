@@ -1,3 +1,4 @@
+using Approvals.Application.Reading;
 using Approvals.Application.Timers;
 using Approvals.Domain;
 using Microsoft.Extensions.Logging;
@@ -6,11 +7,13 @@ namespace Approvals.Channels.GitHub;
 
 /// <summary>Tells GitHub what people have decided about a deployment.</summary>
 /// <remarks>All methods throw <see cref="GitHubException"/> when GitHub does not take the answer.</remarks>
-public sealed class DeploymentAnswers(GitHubApi github, PublicLinks links, DatabaseClock clock, ILogger<DeploymentAnswers> log)
+public sealed class DeploymentAnswers(
+    GitHubApi github, IApprovalReader reader, PublicLinks links, DatabaseClock clock, ILogger<DeploymentAnswers> log)
 {
     /// <summary>Lets a run that waits go on, or rejects its deployment. A run that waits no more is left alone.</summary>
     public async Task AnswerRunAsync(Approval.Decided approval, GitHubDeployment deployment, long run, CancellationToken cancellationToken)
     {
+        approval = await ReadAgainAsync(approval, cancellationToken);
         var counts = Counts(approval);
         var review = new DeploymentReview(deployment.Environment, counts ? "approved" : "rejected", DecisionText.Comment(approval, counts, links.Approval(approval.Id)));
         try
@@ -33,6 +36,7 @@ public sealed class DeploymentAnswers(GitHubApi github, PublicLinks links, Datab
         // A deployment has no state until this service or its workflow reports one.
         if ((await github.StatesAsync(deployment.Repository, id, cancellationToken)).Count > 0)
             return;
+        approval = await ReadAgainAsync(approval, cancellationToken);
         var counts = Counts(approval);
         var state = new DeploymentState(counts ? "queued" : "failure", DecisionText.Line(approval, counts), links.Approval(approval.Id));
         if (!counts)
@@ -53,6 +57,11 @@ public sealed class DeploymentAnswers(GitHubApi github, PublicLinks links, Datab
             log.LogWarning("Approval {ApprovalId} started {Workflow}, but the deployment status could not be set on GitHub: {Reason}", approval.Id, workflow, unreported.Message);
         }
     }
+
+    /// <summary>The approval may have been revoked during the calls to GitHub that came before.</summary>
+    private async Task<Approval.Decided> ReadAgainAsync(Approval.Decided approval, CancellationToken cancellationToken) =>
+        await reader.FindAsync(approval.Id, cancellationToken) as Approval.Decided
+        ?? throw new InvalidOperationException($"The decision on approval {approval.Id} is no longer stored.");
 
     private bool Counts(Approval.Decided approval) => clock.StatusOf(approval) == EffectiveStatus.Approved;
 }

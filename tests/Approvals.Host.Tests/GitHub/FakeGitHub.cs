@@ -52,6 +52,9 @@ internal sealed class FakeGitHub : IAsyncDisposable
     /// <summary>Repositories for which the app is not installed.</summary>
     public ConcurrentDictionary<string, bool> Uninstalled { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>Runs once, while the next call about a repository waits for its response.</summary>
+    public ConcurrentDictionary<string, Func<Task>> BeforeNextResponse { get; } = new(StringComparer.Ordinal);
+
     public Uri Url => receiver.Url;
 
     public static async Task<FakeGitHub> StartAsync()
@@ -226,6 +229,8 @@ internal sealed class FakeGitHub : IAsyncDisposable
     {
         var status = GitHubDescription.Published.StatusOf(call.Method, call.Path);
         var parts = call.Path.Split('/');
+        if (parts is [_, "repos", _, _, ..] && BeforeNextResponse.TryRemove($"{parts[2]}/{parts[3]}", out var interruption))
+            await interruption();
         var run = parts is [_, "repos", _, _, "actions", "runs", var id, ..] ? runs.GetValueOrDefault(long.Parse(id, CultureInfo.InvariantCulture)) : null;
         switch (GitHubDescription.Published.PathOf(call.Method, call.Path))
         {
