@@ -2,7 +2,6 @@ using System.Data;
 using System.Data.Common;
 using System.Text.Json;
 using Approvals.Application.Statistics;
-using Approvals.Storage.Reading;
 
 namespace Approvals.Storage.Statistics;
 

@@ -1,6 +1,6 @@
 using Approvals.Domain;
 
-namespace Approvals.Storage.Reading;
+namespace Approvals.Storage;
 
 /// <summary>
 /// Selects rows of <c>approval_requests r</c> by <see cref="Approval.EffectiveStatusAt"/>. The storage contract tests compare the two.
