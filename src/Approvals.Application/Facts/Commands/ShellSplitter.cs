@@ -58,8 +58,14 @@ internal sealed class ShellSplitter
             EndCommand();
             SkipHereDocuments();
         }
-        else if (Take("||") || Take("&") || Take(";") || Take("`"))
+        else if (Take("||") || Take("&&") || Take(";") || Take("`"))
         {
+            EndCommand();
+        }
+        else if (Take("&"))
+        {
+            // The shell gives a background command /dev/null as its input.
+            isRedirected |= words.Count > 0;
             EndCommand();
         }
         else if (Take("|&") || Take("|"))
