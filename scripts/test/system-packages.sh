@@ -4,7 +4,8 @@
 set -euo pipefail
 
 gate=(postgresql strace chromium chromium-headless-shell iproute2 iptables haproxy curl procps)
-system=("${gate[@]}" postfix nginx apache2 libapache2-mod-auth-openidc prometheus systemd openssl git socat python3-{aiosmtpd,yaml,setuptools,wheel,pip})
+system=("${gate[@]}" postfix nginx apache2 libapache2-mod-auth-openidc prometheus systemd openssl git socat)
+system+=(python3-{aiosmtpd,yaml,setuptools,wheel,pip})
 case "${1:-}" in
   gate) wanted=("${gate[@]}") ;;
   system) wanted=("${system[@]}") ;;

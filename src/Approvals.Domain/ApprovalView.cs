@@ -229,7 +229,8 @@ public sealed record ApprovalView
     /// <summary>The approval as an item of a list. Large parts are left out, so that the size of a list stays bounded.</summary>
     public static ApprovalView InList(Approval approval, DateTimeOffset now)
     {
-        var view = Of(approval.Request.Routing is null ? approval : approval with { Request = approval.Request with { Routing = null } }, now);
+        var listed = approval.Request.Routing is null ? approval : approval with { Request = approval.Request with { Routing = null } };
+        var view = Of(listed, now);
         var omitsContext = approval.Request.Context.Size > MaxContextInList;
         var omitsRemarks = approval.AreRemarksLeftOut || Remarks.AreLarge(approval);
         return view with

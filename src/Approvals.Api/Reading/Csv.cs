@@ -19,8 +19,9 @@ public static partial class Csv
     public const string ContentType = "text/csv; charset=utf-8; header=present";
 
     public const string Header =
-        "id,title,status,cause,requester,workflowId,jobId,priority,createdAt,decidedAt,timeToDecisionMs,decidedBy,reason,approvals,rejections,tags,policy,policyVersion,initiator,votes,contextHash,revokedAt"
-        + ",effectiveStatus,revokedBy,revokedReason\r\n";
+        "id,title,status,cause,requester,workflowId,jobId,priority,createdAt,decidedAt,timeToDecisionMs,decidedBy,reason"
+        + ",approvals,rejections,tags,policy,policyVersion,initiator,votes,contextHash"
+        + ",revokedAt,effectiveStatus,revokedBy,revokedReason\r\n";
 
     /// <summary>Comes first in the file, because without it spreadsheet programs read UTF-8 in the old encoding of their locale.</summary>
     public const string ByteOrderMark = "\ufeff";

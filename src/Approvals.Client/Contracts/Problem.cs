@@ -8,7 +8,8 @@ namespace Approvals.Client.Contracts;
 /// <param name="Code">A stable code, such as <c>already-decided</c>; null when the answer did not come from the service.</param>
 /// <param name="TraceId">The id under which the service logged the request.</param>
 /// <param name="Errors">Messages by the name of the field; null when the problem is not about fields.</param>
-/// <param name="Approval">The decided approval, with <c>already-decided</c>; the one for which the key was used, with <c>idempotency-key-reused</c>, if the service knows it.
+/// <param name="Approval">The decided approval, with <c>already-decided</c>; the one for which the key was used, with
+/// <c>idempotency-key-reused</c>, if the service knows it.
 /// <see cref="ApprovalsClient.EnsureApprovedAsync"/> sets it to the approval that it read.</param>
 public sealed record Problem(
     string? Type,

@@ -7,7 +7,7 @@ namespace Approvals.Client.Workflows;
 /// <summary>
 /// Creates an approval and waits for its decision. The job succeeds when the request is approved and fails otherwise. The create request carries the
 /// idempotency key of the job, so a process that is started again finds the same approval and continues to wait. An approval that has expired is asked for
-/// anew. When the run is cancelled, the approval stays pending. When no job can use the approval any more, the request is cancelled.
+/// again. When the run is cancelled, the approval stays pending. When no job can use the approval any more, the request is cancelled.
 /// </summary>
 /// <param name="client">The client that creates the approval.</param>
 public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHandler, IExpiringJobHandler

@@ -9,7 +9,8 @@ internal sealed class ApprovalStatistics(SqlDatabase database) : IDecisionCounts
 {
     /// <summary>One statement, so that all figures belong to the same moment. People who use SQL can call the same function.</summary>
     private const string PostgresSql = $"""
-        SELECT total, by_outcome, by_cause, time_to_decision_ms, timeout_rate, escalation_rate, active_approvers, per_workflow, per_approver,
+        SELECT total, by_outcome, by_cause, time_to_decision_ms, timeout_rate, escalation_rate, active_approvers,
+          per_workflow, per_approver,
           (SELECT count(*) FROM approval_requests r
             WHERE {EffectiveStatusSql.IsRevoked}
               AND r.created_at >= coalesce(CAST(@from AS timestamptz), '-infinity')

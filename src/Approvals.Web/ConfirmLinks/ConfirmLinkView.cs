@@ -55,7 +55,9 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
 
     public static ConfirmLinkView Ask(Approval approval, Caller caller, DateTimeOffset now, bool leansToReject)
     {
-        var (approve, view, names) = (AvailableActions.Of(approval, caller, now).Approve, ApprovalView.Of(approval, now), ShownNames.WholeOf(ShownNames.In(approval)));
+        var approve = AvailableActions.Of(approval, caller, now).Approve;
+        var view = ApprovalView.Of(approval, now);
+        var names = ShownNames.WholeOf(ShownNames.In(approval));
         var deadline = approval.Deadline is { } end ? $" It will be {OutcomePreview.AtDeadline(view, names)} in {DisplayText.Left(end, now)} if no decision is made." : "";
         return new(200, Credentials.Mask(approval.Request.Title), $"You're voting as {ShownNames.Alone.Text(caller.Name)}. Your vote isn't recorded until you click a button on this page.")
         {

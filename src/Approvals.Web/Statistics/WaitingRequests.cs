@@ -23,7 +23,8 @@ public sealed record WaitingRequests(IReadOnlyList<ApprovalView> Oldest, int Cou
             .OrderByDescending(missing => missing.Requests).ThenBy(missing => missing.Since),
     ];
 
-    public static async Task<WaitingRequests> ReadAsync(IApprovalReader reader, DatabaseClock clock, Caller person, CancellationToken aborted)
+    public static async Task<WaitingRequests> ReadAsync(
+        IApprovalReader reader, DatabaseClock clock, Caller person, CancellationToken aborted)
     {
         var pending = await reader.PendingAsync(person, new PendingFilter { Sort = PendingSort.Created, Limit = MaxRead }, aborted);
         var oldest = pending.Items.Select(clock.ViewOf).ToList();

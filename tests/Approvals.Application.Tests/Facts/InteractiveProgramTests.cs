@@ -32,6 +32,8 @@ public sealed class InteractiveProgramTests
     [InlineData("docker compose -f dev.yml exec db psql", "psql")]
     [InlineData("kubectl -n shop exec -it web -c app -- /bin/bash", "bash")]
     [InlineData("pwsh -NoProfile", "pwsh")]
+    [InlineData("bash </dev/tty &", "bash")]
+    [InlineData("make watch & python3", "python3")]
     [InlineData("sh; sh; node; irb; psql", "sh, node, irb and 1 more")]
     public void Command_that_waits_for_more_commands_has_a_warning(string command, string programs)
     {
@@ -53,6 +55,7 @@ public sealed class InteractiveProgramTests
     [InlineData("psql shop -Atc 'SELECT 1'")]
     [InlineData("sqlite3 shop.db .tables")]
     [InlineData("ssh web1 uptime")]
+    [InlineData("python3 & make test")]
     [InlineData("ssh -N -L 5432:db:5432 web1")]
     [InlineData("docker exec web sh")]
     [InlineData("docker exec -it web ls -l")]

@@ -21,7 +21,8 @@ public sealed class LapsedApprovalTests
         ApprovalCommand approve = new ApprovalCommand.CastVote(Messages.Ann, Verdict.Approve);
         ApprovalCommand[] commands = isRevoked ? [approve, new ApprovalCommand.Revoke(Messages.Ann, "Mistake")] : [approve];
         var approval = Messages.Pending(Messages.Request with { ValidForMs = 3_600_000 }, commands);
-        var message = Messages.About(approval, MessageTemplates.Decided) with { Event = kind, Now = approval.UpdatedAt.AddMinutes(minutes) };
+        var now = approval.UpdatedAt.AddMinutes(minutes);
+        var message = Messages.About(approval, MessageTemplates.Decided) with { Event = kind, Now = now };
 
         var data = JsonElement.Parse(WebhookBody.Of(message, Messages.Links.Source)).GetProperty("data");
 

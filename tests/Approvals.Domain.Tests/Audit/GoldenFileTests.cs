@@ -206,11 +206,13 @@ public sealed class GoldenFileTests
 
     [Fact]
     public void View_of_a_pending_approval_matches_its_golden_file() =>
-        JsonSerializer.Serialize(ApprovalView.Of(PendingScenario().Approval!, Start), DomainJson.Compact.ApprovalView).ShouldMatchGoldenFile("view-pending");
+        JsonSerializer.Serialize(ApprovalView.Of(PendingScenario().Approval!, Start), DomainJson.Compact.ApprovalView)
+            .ShouldMatchGoldenFile("view-pending");
 
     [Fact]
     public void View_of_a_decided_approval_matches_its_golden_file() =>
-        JsonSerializer.Serialize(ApprovalView.Of(DecidedScenario().Approval!, Start), DomainJson.Compact.ApprovalView).ShouldMatchGoldenFile("view-decided");
+        JsonSerializer.Serialize(ApprovalView.Of(DecidedScenario().Approval!, Start), DomainJson.Compact.ApprovalView)
+            .ShouldMatchGoldenFile("view-decided");
 
     [Fact]
     public void Receipt_matches_its_golden_file() =>

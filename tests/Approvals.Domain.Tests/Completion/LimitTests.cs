@@ -137,9 +137,11 @@ public sealed class LimitTests
     [Fact]
     public void List_item_has_only_the_hash_of_a_large_context()
     {
-        var least = ApprovalView.InList(Given(Requested(Request() with { Context = new RawJson(Padded(8 * 1024)), ContextHash = "sha256:x" })).Approval!, Start);
+        var least = ApprovalView.InList(
+            Given(Requested(Request() with { Context = new RawJson(Padded(8 * 1024)), ContextHash = "sha256:x" })).Approval!, Start);
         (least.ContextOmitted, least.Context!.Size, least.Comments).ShouldBe((false, 8 * 1024, null));
-        var large = ApprovalView.InList(Given(Requested(Request() with { Context = new RawJson(Padded(8 * 1024 + 1)), ContextHash = "sha256:x" })).Approval!, Start);
+        var large = ApprovalView.InList(
+            Given(Requested(Request() with { Context = new RawJson(Padded(8 * 1024 + 1)), ContextHash = "sha256:x" })).Approval!, Start);
         (large.ContextOmitted, large.Context, large.ContextHash).ShouldBe((true, null, "sha256:x"));
     }
 

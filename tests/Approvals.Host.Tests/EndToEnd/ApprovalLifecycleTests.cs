@@ -234,7 +234,8 @@ public abstract class ApprovalLifecycleTests(SharedServices services)
             .Select(item => Domain.Audit.EventCodec.Read(
                 Guid.Parse(approval.Id), item.GetProperty("version").GetInt32(), item.GetProperty("at").GetDateTimeOffset(), item.GetProperty("payload").GetString()!));
         var replayed = rows.Aggregate((Approvals.Domain.Approval?)null, Approvals.Domain.Evolver.Evolve);
-        var view = System.Text.Json.JsonSerializer.Serialize(Approvals.Domain.ApprovalView.Of(replayed!, default), DomainJson.Compact.ApprovalView);
+        var view = System.Text.Json.JsonSerializer.Serialize(
+            Approvals.Domain.ApprovalView.Of(replayed!, default), DomainJson.Compact.ApprovalView);
         System.Text.Json.Nodes.JsonNode.DeepEquals(System.Text.Json.Nodes.JsonNode.Parse(view), System.Text.Json.Nodes.JsonNode.Parse(state.Text)).ShouldBeTrue();
     }
 }

@@ -218,8 +218,8 @@ public sealed class StoredFormatTests : IDisposable
         Path.Combine(AppContext.BaseDirectory, "../../../StoredFormats", format.ToString(CultureInfo.InvariantCulture), file);
 
     /// <summary>
-    /// Sets the clocks of the service and its database to one hour after the recording. Then the recorded retries and the overdue deadline are due, and nothing
-    /// else has expired, whatever today's date is.
+    /// Sets the clocks of the service and its database to one hour after the recording. Then the recorded retries and the overdue
+    /// deadline are due, and nothing else has expired, whatever today's date is.
     /// </summary>
     /// <returns>The setting for the service.</returns>
     private async Task<(string, string)> SetClockAsync(int format, string provider, string database)

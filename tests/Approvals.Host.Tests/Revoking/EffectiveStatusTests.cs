@@ -37,7 +37,8 @@ public sealed class EffectiveStatusTests(SqliteServices services)
         foreach (var filter in new[] { "approved", "expired", "revoked" })
         {
             var listed = (await Service.GetAsync(Shop, "/api/approvals/history?effectiveStatus=" + filter)).Expect(200);
-            var statuses = listed.Json.GetProperty("items").EnumerateArray().Select(item => item.GetProperty("effectiveStatus").GetString());
+            var statuses = listed.Json.GetProperty("items").EnumerateArray()
+                .Select(item => item.GetProperty("effectiveStatus").GetString());
             statuses.ShouldBe(filter == status ? [status] : []);
             var page = (await Service.GetAsync(Shop, "/history?effectiveStatus=" + filter)).Expect(200);
             page.Text.Contains(approval.Id, StringComparison.Ordinal).ShouldBe(filter == status);

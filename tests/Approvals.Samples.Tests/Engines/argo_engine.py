@@ -39,7 +39,9 @@ def run_http(template):
     http, retry = template["http"], template.get("retryStrategy", {})
     attempt = 0
     while True:
-        status, text = call(http.get("method", "GET"), render(http["url"]), {item["name"]: value_of(item) for item in http["headers"]}, render(http["body"]) if "body" in http else None)
+        headers = {item["name"]: value_of(item) for item in http["headers"]}
+        body = render(http["body"]) if "body" in http else None
+        status, text = call(http.get("method", "GET"), render(http["url"]), headers, body)
         if 200 <= status < 300:
             return text
         message = "received non-2xx response code: %d" % status

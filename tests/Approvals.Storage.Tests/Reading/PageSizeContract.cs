@@ -59,7 +59,8 @@ public abstract class PageSizeContract : JournalContract
         {
             page = await read(page.Next);
             page.Items.ShouldNotBeEmpty();
-            page.Items.Sum(item => (long)JsonSerializer.SerializeToUtf8Bytes(ApprovalView.InList(item, default), DomainJson.Compact.ApprovalView).Length)
+            page.Items.Select(item => ApprovalView.InList(item, default))
+                .Sum(view => (long)JsonSerializer.SerializeToUtf8Bytes(view, DomainJson.Compact.ApprovalView).Length)
                 .ShouldBeLessThan(ListPage.MaxSize);
             listed.AddRange(page.Items.Select(item => item.Id));
             pages++;

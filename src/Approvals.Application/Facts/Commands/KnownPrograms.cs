@@ -58,7 +58,8 @@ internal static class KnownPrograms
         .ToDictionary(StringComparer.Ordinal);
 
     /// <summary>The options that can stand between a program and its subcommand, and that take the next word as their value.</summary>
-    public static ProgramSyntax BeforeSubcommand { get; } = new() { Valued = "-n --namespace --context --kubeconfig -H --host -f --file -p" };
+    public static ProgramSyntax BeforeSubcommand { get; } =
+        new() { Valued = "-n --namespace --context --kubeconfig -H --host -f --file -p" };
 
     /// <param name="name">The name of a program, or of a program and its subcommand.</param>
     public static ProgramSyntax? Find(string name) => ByName.GetValueOrDefault(name);

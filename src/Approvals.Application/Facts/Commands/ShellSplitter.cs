@@ -13,6 +13,7 @@ internal sealed class ShellSplitter
     private int openParentheses;
     private bool isPiped;
     private bool isRedirected;
+    private bool readsTerminal;
 
     private ShellSplitter(string text) => this.text = text;
 
@@ -47,7 +48,9 @@ internal sealed class ShellSplitter
         var target = ReadWord();
         if (isHereDocument)
             hereDocumentEnds.Enqueue(target);
-        isRedirected |= isInput && target is not ("/dev/tty" or "/dev/stdin" or "0");
+        var isTerminal = target is "/dev/tty" or "/dev/stdin" or "0";
+        readsTerminal |= isInput && isTerminal;
+        isRedirected |= isInput && !isTerminal;
         return true;
     }
 
@@ -64,8 +67,8 @@ internal sealed class ShellSplitter
         }
         else if (Take("&"))
         {
-            // The shell gives a background command /dev/null as its input.
-            isRedirected |= words.Count > 0;
+            // The shell gives a background command /dev/null as its input, unless the command redirects its input.
+            isRedirected |= words.Count > 0 && !readsTerminal;
             EndCommand();
         }
         else if (Take("|&") || Take("|"))
@@ -162,6 +165,7 @@ internal sealed class ShellSplitter
         words.Clear();
         isPiped = false;
         isRedirected = false;
+        readsTerminal = false;
     }
 
     private bool Take(string token)

@@ -62,8 +62,11 @@ internal sealed class ToolCallReader
                 remarks.Add(ArtifactBlock.Verbatim(description) with { Heading = AgentDescription, Style = BlockStyle.Remark });
             else if (member.Value.Items().Any() && member.Value.Items().All(item => EditIn(item).Old is not null))
                 member.Value.Items().Index().ToList().ForEach(item => AddArguments(part.Item(item.Index), item.Item));
-            else if (MemberNames.IsSingleCommand(member.Name) && member.Value.AsString() is { Length: > 0 } program && programArguments.Count > 0)
-                AddArtifact(part.Name, CommandReader.Read(program) with { Warnings = CommandReader.WarningsOf([member.Value, .. programArguments]) });
+            else if (MemberNames.IsSingleCommand(member.Name) && programArguments.Count > 0 && member.Value.AsString() is [_, ..] program)
+                AddArtifact(part.Name, CommandReader.Read(program) with
+                {
+                    Warnings = CommandReader.WarningsOf([member.Value, .. programArguments]),
+                });
             else
                 AddValue(part.Name, member.Name, member.Value);
         }
