@@ -60,6 +60,7 @@ public static class ApiSetup
             .AddAllowances()
             .AddDecisions()
             .AddAudit()
+            .AddEvidence()
             .AddChanges()
             .AddCluster()
             .AddKeys()

@@ -1,3 +1,4 @@
+using Approvals.Application.Exports;
 using Approvals.Application.Reading;
 using Approvals.Domain.Principals;
 using Approvals.Http.Answers;

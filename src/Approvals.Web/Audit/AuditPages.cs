@@ -1,5 +1,6 @@
 using Approvals.Api.Evidence;
 using Approvals.Application.Audit;
+using Approvals.Application.Evidence;
 using Approvals.Application.Signing;
 using Approvals.Domain.Principals;
 using Approvals.Http.Queries;
@@ -37,14 +38,15 @@ internal static class AuditPages
     }
 
     /// <summary>Unlike in the API, the period includes its last day.</summary>
-    private static EvidenceAnswer Export(HttpContext context)
+    private static EvidenceAnswer Export(HttpContext context, EvidenceExport export)
     {
         var query = new QueryReader(context.Request);
         var (from, last) = (query.Time("from"), query.Time("to"));
         if (last < from)
             query.Fail("from", "The start date is after the end date.");
         query.ThrowIfInvalid();
-        return new EvidenceAnswer(context.Person(), from, DayOf(last) < DateOnly.MaxValue ? last!.Value.AddDays(1) : null);
+        var period = new EvidencePeriod(from, DayOf(last) < DateOnly.MaxValue ? last!.Value.AddDays(1) : null);
+        return new EvidenceAnswer(export, context.Person(), period);
     }
 
     private static DateOnly? DayOf(DateTimeOffset? at) => at is { } time ? DateOnly.FromDateTime(time.UtcDateTime) : null;

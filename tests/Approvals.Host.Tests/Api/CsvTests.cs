@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
-using Approvals.Api.Reading;
+using Approvals.Application.Exports;
 
 namespace Approvals.Host.Tests.Api;
 

@@ -1,6 +1,6 @@
 using Approvals.Domain.Audit;
 
-namespace Approvals.Api.Evidence;
+namespace Approvals.Application.Evidence;
 
 /// <summary>One request in the evidence archive.</summary>
 /// <param name="Receipt">A compact JWS; null if <paramref name="Problem"/> is set.</param>

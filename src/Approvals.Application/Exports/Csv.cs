@@ -7,12 +7,12 @@ using Approvals.Domain.Json;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Text;
 
-namespace Approvals.Api.Reading;
+namespace Approvals.Application.Exports;
 
 /// <summary>
-/// Writes the history as CSV (RFC 4180) in which no spreadsheet program finds a formula. Every field is quoted. An apostrophe is put before each text
-/// that could begin a formula: at the beginning of a field, and after a comma, a semicolon, a bar, a tab or a line end in it, because spreadsheet
-/// programs separate fields by another character where the comma is the decimal separator.
+/// Writes the history as CSV (RFC 4180) in which no spreadsheet program finds a formula. Every field is quoted. An apostrophe is put before
+/// each text that could begin a formula: at the beginning of a field, and after a comma, a semicolon, a bar, a tab or a line end in it,
+/// because spreadsheet programs separate fields by another character where the comma is the decimal separator.
 /// </summary>
 public static partial class Csv
 {
@@ -23,7 +23,7 @@ public static partial class Csv
         + ",approvals,rejections,tags,policy,policyVersion,initiator,votes,contextHash"
         + ",revokedAt,effectiveStatus,revokedBy,revokedReason\r\n";
 
-    /// <summary>Comes first in the file, because without it spreadsheet programs read UTF-8 in the old encoding of their locale.</summary>
+    /// <summary>Comes first in the file, because spreadsheets otherwise read UTF-8 in the legacy encoding of their locale.</summary>
     public const string ByteOrderMark = "\ufeff";
 
     public static string Rows(ApprovalList page, DatabaseClock clock) =>
@@ -36,12 +36,14 @@ public static partial class Csv
         var revocation = ((Approval.Decided)approval).Revocation;
         return Row(
             approval.Id.ToString(), request.Title, Word(ApprovalView.StatusOf(approval)), Word(decision.Cause), request.Requester.Text,
-            request.WorkflowId, request.JobId, Word(request.Priority), UtcJsonConverter.Text(approval.CreatedAt), UtcJsonConverter.Text(decision.At),
+            request.WorkflowId, request.JobId, Word(request.Priority),
+            UtcJsonConverter.Text(approval.CreatedAt), UtcJsonConverter.Text(decision.At),
             ((long)(decision.At - approval.CreatedAt).TotalMilliseconds).ToString(CultureInfo.InvariantCulture),
             string.Join('\n', decision.By), decision.Reason, Count(Verdict.Approve), Count(Verdict.Reject),
             string.Join('\n', request.Tags.Select(tag => $"{tag.Key}:{tag.Value}")),
             request.Policy?.Name, request.Policy?.Version.ToString(CultureInfo.InvariantCulture), request.StartedBy?.Text,
-            string.Join('\n', approval.Votes.Select(vote => $"{UtcJsonConverter.Text(vote.At)} {Word(vote.Verdict)} {vote.By}")), request.ContextHash,
+            string.Join('\n', approval.Votes.Select(vote => $"{UtcJsonConverter.Text(vote.At)} {Word(vote.Verdict)} {vote.By}")),
+            request.ContextHash,
             revocation is null ? null : UtcJsonConverter.Text(revocation.At), Word(status), revocation?.By.Text, revocation?.Reason);
 
         string Count(Verdict verdict) => approval.Votes.Count(vote => vote.Verdict == verdict).ToString(CultureInfo.InvariantCulture);
@@ -49,19 +51,26 @@ public static partial class Csv
 
     /// <summary>The row of an approval whose state cannot be read. The reason says so, and what is not known is empty.</summary>
     public static string Row(UnreadableApproval approval) => Row(
-        approval.Id.ToString(), approval.Title, approval.Status, null, approval.Requester, null, null, null, UtcJsonConverter.Text(approval.CreatedAt),
+        approval.Id.ToString(), approval.Title, approval.Status, null, approval.Requester, null, null, null,
+        UtcJsonConverter.Text(approval.CreatedAt),
         null, null, null, "(this server version cannot read this approval)", null, null, null, null, null, null, null, null, null,
         null, null, null);
 
-    private static string Row(params IEnumerable<string?> fields) => string.Join(',', fields.Select(HiddenCharacters.Mark).Select(Field)) + "\r\n";
+    private static string Row(params IEnumerable<string?> fields) =>
+        string.Join(',', fields.Select(HiddenCharacters.Mark).Select(Field)) + "\r\n";
 
-    public static string Field(string? text) => $"\"{FormulaStart().Replace(text ?? "", "'").Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
+    public static string Field(string? text) =>
+        $"\"{FormulaStart().Replace(text ?? "", "'").Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
 
     /// <summary>
-    /// Finds the place before a formula. Spreadsheet programs skip white space, quotes and invisible characters there, and accept the wide and small
-    /// forms of the signs. A tab or a line end at the very beginning counts as a formula too.
+    /// Finds the place before a formula. Spreadsheet programs skip white space, quotes and invisible characters there, and accept the wide
+    /// and small forms of the signs. A tab or a line end at the very beginning counts as a formula too.
     /// </summary>
-    [GeneratedRegex(@"(?<=^|[,;|\t\r\n\u2028\u2029])(?=([^\S\t\r\n\u2028\u2029]|[\p{Cf}""\u201c\u201d])*[=+\-@\uff1d\uff0b\uff0d\uff20\ufe62\ufe63\ufe66\ufe6b\u2212])|^(?=[\t\r\n])", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    [GeneratedRegex(
+        @"(?<=^|[,;|\t\r\n\u2028\u2029])(?=([^\S\t\r\n\u2028\u2029]|[\p{Cf}""\u201c\u201d])*"
+        + @"[=+\-@\uff1d\uff0b\uff0d\uff20\ufe62\ufe63\ufe66\ufe6b\u2212])|^(?=[\t\r\n])",
+        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture,
+        Timeout.Infinite)]
     private static partial Regex FormulaStart();
 
     private static string Word<T>(T value)

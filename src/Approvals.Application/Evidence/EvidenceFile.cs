@@ -1,4 +1,4 @@
-namespace Approvals.Api.Evidence;
+namespace Approvals.Application.Evidence;
 
 /// <summary>A file in the evidence archive, as the manifest lists it.</summary>
 /// <param name="Sha256">The lowercase hexadecimal hash of the uncompressed content.</param>

@@ -1,7 +1,8 @@
-namespace Approvals.Api.Evidence;
+namespace Approvals.Application.Evidence;
 
 /// <summary>The signed list of every other file in the evidence archive.</summary>
-internal sealed record EvidenceManifest(DateTimeOffset? From, DateTimeOffset? To, DateTimeOffset CreatedAt, string CreatedBy, long Requests, IReadOnlyList<EvidenceFile> Files)
+internal sealed record EvidenceManifest(
+    DateTimeOffset? From, DateTimeOffset? To, DateTimeOffset CreatedAt, string CreatedBy, long Requests, IReadOnlyList<EvidenceFile> Files)
 {
     /// <summary>The <c>typ</c> header, which distinguishes a manifest from a receipt or root that the same key signed.</summary>
     public const string Type = "approvals-evidence+json";

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Approvals.Domain.Json;
 
-namespace Approvals.Api.Evidence;
+namespace Approvals.Application.Evidence;
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, Converters = [typeof(UtcJsonConverter)])]
 [JsonSerializable(typeof(EvidenceRecord))]

@@ -4,10 +4,10 @@ using System.IO.Pipelines;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Approvals.Api.Evidence;
+namespace Approvals.Application.Evidence;
 
 /// <summary>Writes a ZIP archive to a response, and records the hash of each file.</summary>
-[SuppressMessage("Design", "CA1001", Justification = "Disposing a ZipArchive completes it, which only FinishAsync may do. It holds no unmanaged resource between entries.")]
+[SuppressMessage("Design", "CA1001", Justification = "Disposing a ZipArchive completes it, which only FinishAsync may do.")]
 internal sealed class EvidenceArchive
 {
     // ZipArchive also writes synchronously, which a response forbids. This pipe never blocks, and is drained after each entry.
@@ -36,7 +36,8 @@ internal sealed class EvidenceArchive
     public async Task AddAsync(string name, long records, Func<Stream, Task> write, CancellationToken cancellationToken)
     {
         using var hash = SHA256.Create();
-        await using (var entry = new CryptoStream(await zip.CreateEntry(name, CompressionLevel.Optimal).OpenAsync(cancellationToken), hash, CryptoStreamMode.Write))
+        var file = await zip.CreateEntry(name, CompressionLevel.Optimal).OpenAsync(cancellationToken);
+        await using (var entry = new CryptoStream(file, hash, CryptoStreamMode.Write))
             await write(entry);
         files.Add(new EvidenceFile(name, records, Convert.ToHexStringLower(hash.Hash!)));
         await SendAsync(cancellationToken);

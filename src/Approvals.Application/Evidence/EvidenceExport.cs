@@ -1,0 +1,114 @@
+using System.Globalization;
+using System.Text;
+using System.Text.Json;
+using Approvals.Application.Audit;
+using Approvals.Application.Exports;
+using Approvals.Application.NamedPolicies;
+using Approvals.Application.Reading;
+using Approvals.Application.Signing;
+using Approvals.Application.Timers;
+using Approvals.Domain;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Receipts;
+using Microsoft.Extensions.Logging;
+
+namespace Approvals.Application.Evidence;
+
+/// <summary>Streams the evidence archive for the requests decided in a period, with one page of requests in memory at a time.</summary>
+public sealed class EvidenceExport(
+    IApprovalReader reader,
+    IAuditRootStore roots,
+    INamedPolicyStore policies,
+    ReceiptKeys keys,
+    DatabaseClock clock,
+    TimeProvider time,
+    ILogger<EvidenceExport> log)
+{
+    private const int PageSize = 200;
+    private const int ProgressEvery = 10_000;
+
+    /// <param name="caller">An auditor or operator.</param>
+    /// <param name="open">
+    /// Gets the archive's file name and returns its destination. It is called after the first reads, so that the caller can still report an
+    /// unavailable database.
+    /// </param>
+    public async Task WriteAsync(Caller caller, EvidencePeriod period, Func<string, Stream> open, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        var signedRoots = await roots.AllAsync(cancellationToken);
+        await keys.SignerAsync(cancellationToken);
+
+        // After a failure the archive is left unfinished, so that it cannot pass for a complete one.
+        var archive = new EvidenceArchive(open(period.FileNameAt(now)));
+        var requests = await AddRequestsAsync(archive, caller, period, cancellationToken);
+        await AddPoliciesAsync(archive, cancellationToken);
+        await archive.AddLinesAsync("roots.jws", [.. signedRoots.Select(root => root.Text)], cancellationToken);
+        var manifest = new EvidenceManifest(period.From, period.To, now, caller.Name.Text, requests, archive.Files);
+        var payload = JsonSerializer.SerializeToUtf8Bytes(manifest, EvidenceJson.Default.EvidenceManifest);
+        var signer = await keys.SignerAsync(cancellationToken);
+        await archive.FinishAsync("manifest.jws", signer.Sign(payload, EvidenceManifest.Type), cancellationToken);
+    }
+
+    /// <returns>The number of requests.</returns>
+    private async Task<long> AddRequestsAsync(
+        EvidenceArchive archive, Caller caller, EvidencePeriod period, CancellationToken cancellationToken)
+    {
+        // A ZIP writer has one open entry at a time, so the CSV rows wait until all requests are written.
+        await using var csv = new OverflowBuffer();
+        await csv.WriteAsync(Encoding.UTF8.GetBytes(Csv.ByteOrderMark + Csv.Header), cancellationToken);
+        var filter = new HistoryFilter { From = period.From, To = period.To, Sort = HistorySort.Oldest, Limit = PageSize };
+        var count = 0L;
+        for (var part = 1; ; part++)
+        {
+            var page = await reader.HistoryAsync(caller, filter, cancellationToken);
+            var lines = await LinesOfAsync(page, cancellationToken);
+            await csv.WriteAsync(Encoding.UTF8.GetBytes(Csv.Rows(page, clock)), cancellationToken);
+            var name = string.Create(CultureInfo.InvariantCulture, $"requests/{part:D6}.jsonl");
+            if (lines.Count > 0)
+                await archive.AddLinesAsync(name, lines, cancellationToken);
+            if ((count + lines.Count) / ProgressEvery > count / ProgressEvery)
+                log.LogInformation("The evidence export for {Person} has written {Count} requests", caller.Name.Text, count + lines.Count);
+            count += lines.Count;
+            if (page.Next is null)
+                break;
+            filter = filter with { After = page.Next };
+        }
+
+        await archive.AddAsync("history.csv", count, entry => csv.CopyToAsync(entry, cancellationToken), cancellationToken);
+        log.LogInformation("{Person} exported the evidence for {Count} requests", caller.Name.Text, count);
+        return count;
+    }
+
+    private async Task<List<string>> LinesOfAsync(ApprovalList page, CancellationToken cancellationToken)
+    {
+        var signer = await keys.SignerAsync(cancellationToken);
+        var records = new List<EvidenceRecord>();
+        foreach (var approval in page.Items)
+            records.Add(await RecordOfAsync(approval, signer, cancellationToken));
+        foreach (var unreadable in page.Unreadable)
+            records.Add(new(unreadable.Id, null, "unreadable", await reader.AuditAsync(unreadable.Id, 0, cancellationToken)));
+        return records.ConvertAll(record => JsonSerializer.Serialize(record, EvidenceJson.Default.EvidenceRecord));
+    }
+
+    private async Task<EvidenceRecord> RecordOfAsync(Approval listed, SigningKey signer, CancellationToken cancellationToken)
+    {
+        var whole = listed.AreRemarksLeftOut ? await reader.FindAsync(listed.Id, cancellationToken) : null;
+        var approval = (Approval.Decided)(whole ?? listed);
+        var journal = await CheckedJournal.ReadAsync(reader, approval, cancellationToken);
+        if (journal.Fault is not null || approval.Erased)
+            return new(approval.Id, null, journal.Fault is null ? "erased" : "not-verified", journal.Rows);
+        var receipt = JsonSerializer.SerializeToUtf8Bytes(ReceiptView.Of(approval), DomainJson.Compact.ReceiptView);
+        return new(approval.Id, signer.Sign(receipt), null, journal.Rows);
+    }
+
+    private async Task AddPoliciesAsync(EvidenceArchive archive, CancellationToken cancellationToken)
+    {
+        var newest = await policies.NewestAsync(cancellationToken);
+        foreach (var name in newest.Select(change => change.Name).Order(StringComparer.Ordinal))
+        {
+            var changes = await policies.HistoryAsync(name, cancellationToken);
+            var lines = changes.Select(change => JsonSerializer.Serialize(change.Row, EvidenceJson.Default.JournalRow));
+            await archive.AddLinesAsync($"policies/{name}.jsonl", [.. lines], cancellationToken);
+        }
+    }
+}
