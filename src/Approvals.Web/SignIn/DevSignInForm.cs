@@ -1,25 +1,23 @@
 using System.Collections.Frozen;
 using Approvals.Domain.Principals;
-using Approvals.Http.Addresses;
 using Approvals.Http.Authentication;
 using Approvals.Http.Authentication.Tokens;
 using Approvals.Web.Components;
 
 namespace Approvals.Web.SignIn;
 
-/// <summary>The form of the development sign-in, which accepts every name, role and group.</summary>
-public sealed record DevSignInForm(string Name, string Roles, string Groups, string ReturnUrl)
+/// <summary>The fields that only the development sign-in has.</summary>
+public sealed record DevSignInForm(string Roles, string Groups)
 {
-    public static DevSignInForm Empty(string returnUrl) => new("", "requester, approver", "", returnUrl);
+    public static DevSignInForm Default { get; } = new("requester, approver", "");
 
-    public static DevSignInForm Read(HttpContext context, IFormCollection form) =>
-        new(form["name"].ToString(), form["roles"].ToString(), form["groups"].ToString(), Http.Addresses.ReturnUrl.Of(context, form["returnUrl"]));
+    public static DevSignInForm Read(IFormCollection form) => new(form["roles"].ToString(), form["groups"].ToString());
 
     /// <summary>Returns the identity, or the error message for the form.</summary>
-    public (Identity? Identity, string? Fault) Check()
+    public (Identity? Identity, string? Fault) Check(string userName)
     {
-        if (!Principal.TryParse("user:" + Name.Trim(), out var self))
-            return (null, Principal.DescribeError("user:" + Name.Trim(), "Enter a user name, such as ann@example.com."));
+        if (!Principal.TryParse("user:" + userName, out var self))
+            return (null, Principal.DescribeError("user:" + userName, "Enter a user name, such as ann@example.com."));
         var groups = new List<Principal>();
         foreach (var name in GroupsField.Names(Groups))
         {

@@ -1,0 +1,20 @@
+using Approvals.Api.Accounts;
+using Approvals.Http.Addresses;
+using Approvals.Http.Authentication.Passwords;
+
+namespace Approvals.Web.SignIn;
+
+/// <summary>Signs a local account in with its password.</summary>
+internal static class LocalAccountSignIn
+{
+    /// <summary>The response is the same for a wrong password and for a name that has no account.</summary>
+    public static async Task<IResult> SignInAsync(HttpContext context, SignInModel page, string password)
+    {
+        var passwords = context.RequestServices.GetRequiredService<PasswordSignIn>();
+        var check = UserNames.Parse(page.Name) is { } name ? await passwords.SignInAsync(context, name, password) : default;
+        if (check.PasswordId is not null)
+            return new SeeOther(page.ReturnUrl);
+        var (error, status) = PasswordForms.RefusalOf(context, check, "Incorrect name or password.");
+        return page.Refuse(error, status);
+    }
+}
