@@ -5,7 +5,6 @@ using Approvals.Http.Authentication.Embedding;
 using Approvals.Http.Authentication.Scim;
 using Approvals.Http.Authentication.Tokens;
 using Approvals.Http.RateLimiting;
-using Approvals.Http.Requests;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.JwtBearer;
 using Microsoft.Extensions.Options;
@@ -43,7 +42,7 @@ public static class AuthSetup
             .AddScheme<AuthenticationSchemeOptions, ScimTokenHandler>(ScimTokenHandler.SchemeName, null)
             .AddJwtBearer();
         services.AddSingleton<IConfigureOptions<JwtBearerOptions>, JwtAuthentication>();
-        services.AddSingleton<ValidatedTokens>().AddSingleton<JwtEvents>();
+        services.AddSingleton<JwtEvents>();
         services.AddHttpClient(ProviderHttpClient, client => (client.Timeout, client.MaxResponseContentBufferSize) = (TimeSpan.FromSeconds(60), MaxProviderBytes))
             // Singletons keep this client, so its handler never expires. It renews its connections instead, to pick up DNS changes.
             .UseSocketsHttpHandler((handler, _) => handler.PooledConnectionLifetime = TimeSpan.FromMinutes(2))
@@ -55,20 +54,7 @@ public static class AuthSetup
     }
 
     /// <summary>The framework authenticates the request, and handles the answers of an OpenID provider. Our own middleware stores who calls.</summary>
-    /// <remarks>An API call with a token that was just validated skips the framework's part, which would create several handlers only to find the same result.</remarks>
-    public static IApplicationBuilder UseCallers(this IApplicationBuilder app)
-    {
-        var validated = app.ApplicationServices.GetRequiredService<ValidatedTokens>();
-        RequestDelegate afterAuthentication = null!;
-        app.Use((context, next) =>
-        {
-            if (!context.Request.IsApiCall() || BearerToken.SchemeOf(context) != JwtAuthentication.Scheme || validated.Find(context.Request) is not { } identity)
-                return next(context);
-            context.Features.Set(new ValidatedToken(identity));
-            return afterAuthentication(context);
-        });
-        return app.UseAuthentication().Use(next => afterAuthentication = next).UseMiddleware<CallerMiddleware>();
-    }
+    public static IApplicationBuilder UseCallers(this IApplicationBuilder app) => app.UseAuthentication().UseMiddleware<CallerMiddleware>();
 
     /// <summary>The authority is asked for its keys only when the first token arrives, so an unavailable authority does not stop the start.</summary>
     private static AuthorityKeys KeysOf(Uri authority, IServiceProvider provider) => new(

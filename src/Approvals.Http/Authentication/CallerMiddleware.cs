@@ -4,7 +4,6 @@ using Approvals.Application.Journal;
 using Approvals.Domain.Principals;
 using Approvals.Http.Authentication.Embedding;
 using Approvals.Http.Authentication.Sessions;
-using Approvals.Http.Authentication.Tokens;
 using Approvals.Http.Errors;
 using Approvals.Http.Requests;
 using Microsoft.AspNetCore.Authentication;
@@ -20,7 +19,7 @@ public sealed class CallerMiddleware(RequestDelegate next, CallerResolver caller
 {
     public async Task InvokeAsync(HttpContext context)
     {
-        var refusal = await (context.Features.Get<ValidatedToken>() is { } token ? AcceptAsync(context, token.Identity) : AuthenticateAsync(context));
+        var refusal = await AuthenticateAsync(context);
         await (refusal?.ExecuteAsync(context) ?? next(context));
     }
 
