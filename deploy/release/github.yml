@@ -7,6 +7,9 @@ on:
     tags: ["[0-9]+.[0-9]+.[0-9]+*"]
 permissions:
   contents: read
+env:
+  # A dependency with a known vulnerability fails the release.
+  NuGetAudit: "true"
 jobs:
   test:
     runs-on: ubuntu-24.04

@@ -14,6 +14,8 @@ default:
 variables:
   FILES: $CI_API_V4_URL/projects/$CI_PROJECT_ID/packages/generic/approvals/$CI_COMMIT_TAG
   DOTNET_ROOT: $CI_PROJECT_DIR/.dotnet
+  # A dependency with a known vulnerability fails the release.
+  NuGetAudit: "true"
 
 .dotnet:
   before_script:
