@@ -6,4 +6,8 @@ namespace Approvals.Api.NamedPolicies;
 /// <param name="Examined">The number of requests that this batch compared.</param>
 /// <param name="Skipped">The number of erased or unreadable requests in this batch.</param>
 /// <param name="NextCursor">Null after the last batch.</param>
-public sealed record ReplayPage(int Examined, int Skipped, IReadOnlyList<ReplayDifference> Items, string? NextCursor);
+public sealed record ReplayPage(int Examined, int Skipped, IReadOnlyList<ReplayDifference> Items, string? NextCursor)
+{
+    /// <inheritdoc cref="ReplayDifference.NotSimulated"/>
+    public IReadOnlyList<string> NotSimulated { get; } = ReplayDifference.NotSimulated;
+}

@@ -22,6 +22,7 @@ internal static class PolicyReplayCommand
         ["approves-rejected"] = "Warning: people rejected or revoked these, but the draft would approve them automatically",
         ["approves"] = "The draft would approve these automatically",
         ["reroutes"] = "The draft would ask different approvers",
+        ["changes-terms"] = "The draft would route these in the same way, but under different terms",
         ["asks"] = "The draft would ask people instead of deciding automatically",
         ["rejects"] = "The draft would reject these automatically",
         ["refuses"] = "The draft would refuse to create these",
@@ -51,11 +52,13 @@ internal static class PolicyReplayCommand
     {
         var counts = new Dictionary<string, long>(StringComparer.Ordinal);
         var listed = new List<ReplayDifference>();
+        IReadOnlyList<string> notSimulated;
         var (examined, skipped, cursor) = (0L, 0L, (string?)null);
         do
         {
             var path = new Query($"api/policies/{file.Name}/replay").Add("from", from.UtcDateTime.ToString("O", CultureInfo.InvariantCulture)).Add("cursor", cursor).ToString();
             var page = await api.PostAsync(path, file.Document, AnswerJson.Default.JsonElement, AnswerJson.Default.ReplayPage, cancellationToken);
+            notSimulated = page.NotSimulated ?? [];
             foreach (var difference in page.Items)
             {
                 if ((counts[difference.Change] = counts.GetValueOrDefault(difference.Change) + 1) <= limit)
@@ -67,7 +70,8 @@ internal static class PolicyReplayCommand
             (examined, skipped, cursor) = (examined + page.Examined, skipped + page.Skipped, page.NextCursor);
         }
         while (cursor is not null);
-        return new ReplayReport(file.Name, examined, skipped, counts, [.. listed.OrderBy(difference => Headings.IndexOf(difference.Change))]);
+        List<ReplayDifference> items = [.. listed.OrderBy(difference => Headings.IndexOf(difference.Change))];
+        return new ReplayReport(file.Name, examined, skipped, counts, items) { NotSimulated = notSimulated };
     }
 
     private static IEnumerable<IRenderable> Sections(ReplayReport report)
@@ -87,6 +91,8 @@ internal static class PolicyReplayCommand
             : $"Policy {report.Policy}: {Count(report.Changes.Values.Sum())} of {Count(report.Examined)} requests would be treated differently.");
         if (report.Skipped > 0)
             yield return Format.Cell($"Skipped because they are erased or unreadable: {Count(report.Skipped)}.");
+        if (report.NotSimulated.Count > 0)
+            yield return Format.Cell($"Not simulated: {string.Join(", ", report.NotSimulated)}.");
     }
 
     private static string Count(long number) => number.ToString("N0", CultureInfo.InvariantCulture);

@@ -87,6 +87,24 @@ internal static class PolicyTerms
         bool IsHeld(TimeoutAction action) => action == held.TimeoutAction || action == TimeoutAction.Reject && held.TimeoutAction == TimeoutAction.Escalate;
     }
 
+    /// <summary>The fields that differ between two requests, among those that affect the decision but not the route.</summary>
+    public static IEnumerable<string> ChangedTerms(ApprovalRequest before, ApprovalRequest after)
+    {
+        (string Name, bool IsSame)[] terms =
+        [
+            ("requireMinRejections", before.RequireMinRejections == after.RequireMinRejections),
+            ("allowSelfApproval", before.AllowSelfApproval == after.AllowSelfApproval),
+            ("requireComment", before.RequireComment == after.RequireComment),
+            ("timeoutMs", before.TimeoutMs == after.TimeoutMs),
+            ("timeoutAction", before.TimeoutAction == after.TimeoutAction),
+            ("escalation", TextOf(before.Escalation) == TextOf(after.Escalation)),
+            ("inputs", TextOf(before.Inputs) == TextOf(after.Inputs)),
+            ("validForMs", before.ValidForMs == after.ValidForMs),
+            ("allowance", before.Allowance?.IsSameAs(after.Allowance) ?? after.Allowance is null),
+        ];
+        return terms.Where(term => !term.IsSame).Select(term => term.Name);
+    }
+
     private static bool IsOther(IReadOnlyList<string?>? set, IReadOnlyList<string?>? sent, StringComparer comparer) =>
         set is not null && sent is not null && !sent.ToHashSet(comparer).SetEquals(set);
 

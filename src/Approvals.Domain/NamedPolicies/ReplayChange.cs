@@ -17,6 +17,10 @@ public enum ReplayChange
     [JsonStringEnumMemberName("reroutes")]
     Reroutes,
 
+    /// <summary>The draft would route the request in the same way, but under other terms, such as another deadline.</summary>
+    [JsonStringEnumMemberName("changes-terms")]
+    ChangesTerms,
+
     /// <summary>A rule decided the request, and the draft would ask people.</summary>
     [JsonStringEnumMemberName("asks")]
     Asks,

@@ -13,7 +13,10 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
 {
     private const int MaxStagesText = 300;
 
-    /// <summary>Validates and routes the request again, as a create under the draft would. Allowances are not replayed.</summary>
+    /// <summary>The policy fields that restrict a request, but that a replay cannot compare. Every report names them.</summary>
+    public static IReadOnlyList<string> NotSimulated { get; } = ["requesters", "audiences", "redeemCauses"];
+
+    /// <summary>Validates and routes the request again, as a create under the draft would. Votes and allowances are not replayed.</summary>
     /// <param name="past">A request that was made under a named policy and was not erased.</param>
     /// <param name="draft">A policy that <see cref="PolicyValidator"/> has accepted.</param>
     /// <returns>Null if the draft would treat the request in the same way.</returns>
@@ -25,7 +28,8 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
         var refusal = request is null ? errors.First().Value[0]
             : draft.RequireInitiator == true && request.StartedBy is null ? "The policy requires an initiator."
             : minimum.Violation(request);
-        return (refusal is null ? Compare(past, request!) : (ReplayChange.Refuses, $"refused: {refusal}")) is var (change, after)
+        var difference = refusal is null ? Compare(past, minimum.Restrict(request!)) : (ReplayChange.Refuses, $"refused: {refusal}");
+        return difference is var (change, after)
             ? new ReplayDifference(past.Id, Credentials.Mask(original.Title), past.CreatedAt, change, Describe(past), after)
             : null;
     }
@@ -38,16 +42,25 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
         if (automatic is null && request.Stages.Count == 0)
             return (ReplayChange.Refuses, "refused: no stage applies");
         if (automatic is null)
-        {
-            var isSame = earlier is null && request.Stages.Select(QuorumOf).SequenceEqual(past.Request.Stages.Select(QuorumOf), StringComparer.Ordinal);
-            return isSame ? null : (earlier is null ? ReplayChange.Reroutes : ReplayChange.Asks, $"asks {Describe(request.Stages)}");
-        }
-
+            return earlier is null ? CompareAsked(past.Request, request) : (ReplayChange.Asks, $"asks {Describe(request.Stages)}");
+        if (automatic.Outcome == earlier && earlier == Outcome.Approved && request.ValidForMs != past.Request.ValidForMs)
+            return (ReplayChange.ChangesTerms, "approved automatically; changes validForMs");
         if (automatic.Outcome == earlier)
             return null;
         return automatic.Outcome == Outcome.Rejected
             ? (ReplayChange.Rejects, $"rejected automatically: {automatic.Reason}")
             : (WasRefusedByPeople(past) ? ReplayChange.ApprovesRejected : ReplayChange.Approves, "approved automatically");
+    }
+
+    /// <summary>Compares two requests that both ask people.</summary>
+    private static (ReplayChange Change, string After)? CompareAsked(ApprovalRequest before, ApprovalRequest after)
+    {
+        var isSameRoute = after.Stages.Select(QuorumOf).SequenceEqual(before.Stages.Select(QuorumOf), StringComparer.Ordinal);
+        var terms = string.Join(", ", PolicyTerms.ChangedTerms(before, after));
+        if (isSameRoute && terms.Length == 0)
+            return null;
+        var text = $"asks {Describe(after.Stages)}" + (terms.Length == 0 ? "" : $"; changes {terms}");
+        return (isSameRoute ? ReplayChange.ChangesTerms : ReplayChange.Reroutes, text);
     }
 
     private static bool WasRefusedByPeople(Approval past) =>

@@ -37,9 +37,7 @@ internal sealed class NamedPolicyStore(SqlDatabase database, IOlderVersions olde
 
     public async Task<bool> AppendAsync(PolicyChange change, CancellationToken cancellationToken)
     {
-        // An older version would let requesters choose their own rules, redeem approvals of any cause, or ignore conditions.
-        var document = change.ToPolicy().Document;
-        await older.ShutOutAsync(document.UsesRouting() ? NewFeature.Routing : document.RedeemCauses is null ? NewFeature.NamedPolicies : NewFeature.RedeemCauses, cancellationToken);
+        await older.ShutOutAsync(PolicyFeatures.NewestIn(change.ToPolicy().Document), cancellationToken);
         return (await database.Requests.WriteAsync(
             // A repeat after a broken connection finds its own row.
             """

@@ -1,6 +1,8 @@
 using System.Globalization;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Conditions;
+using Approvals.Domain.Highlights;
+using Approvals.Domain.Inputs;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
@@ -19,6 +21,8 @@ internal static class PolicyText
     /// <summary>Everything else that the policy says.</summary>
     public static IEnumerable<string> Further(NamedPolicy policy, ApprovalRequest terms)
     {
+        foreach (var (index, stage) in terms.Stages.Index().Where(stage => stage.Item.Name is not null))
+            yield return $"Stage {index + 1} is named “{stage.Name}”.";
         foreach (var rule in Rejections(terms))
             yield return $"Rejected automatically {rule}";
         if (terms.AutoApprove is { } condition)
@@ -36,9 +40,11 @@ internal static class PolicyText
         if (terms.RemindBeforeMs.Count > 0)
             yield return $"Reminders are sent {All(terms.RemindBeforeMs.Select(Duration))} before the deadline.";
         if (terms.Inputs.Count > 0)
-            yield return $"Approvers fill in {All(terms.Inputs.Select(input => input.Label ?? input.Name))}.";
+            yield return $"Approvers fill in {All(terms.Inputs.Select(Input))}.";
+        if (policy.FormFields() is { Count: > 0 } form)
+            yield return $"The request form asks for {All(form.Select(Input))}.";
         if (terms.Highlights is { Count: > 0 } highlights)
-            yield return $"Highlighted fields: {All(highlights.Select(highlight => highlight.Label ?? highlight.Path ?? highlight.After!))}.";
+            yield return $"Highlighted fields: {All(highlights.Select(Highlighted))}.";
         if (terms.Allowance is { } offer)
             yield return $"Approvers can allow {Allowance(offer)}.";
         if (terms.ValidForMs is { } valid)
@@ -65,8 +71,7 @@ internal static class PolicyText
         "allowance" when terms.Allowance is { } offer => Allowance(offer),
         "autoApprove" when terms.AutoApprove is { } condition => $"when {ConditionText.Of(condition)}",
         "autoReject" when terms.AutoReject is not null => string.Join('\n', Rejections(terms)),
-        "highlights" when terms.Highlights is { Count: > 0 } highlights =>
-            string.Join('\n', highlights.Select(highlight => $"{highlight.Label ?? highlight.Path ?? highlight.After}: {highlight.Path ?? $"{highlight.Before} → {highlight.After}"}")),
+        "highlights" when terms.Highlights is { Count: > 0 } highlights => string.Join('\n', highlights.Select(Highlighted)),
         _ => null,
     };
 
@@ -80,6 +85,32 @@ internal static class PolicyText
 
     private static string Allowance(AllowanceOffer offer) =>
         $"up to {Number(offer.Uses)} more requests for up to {Duration(offer.ForMs)} from the same requester and workflow, where {All(offer.SameAs.Select(ConditionText.NameOf))} {(offer.SameAs.Count == 1 ? "is" : "are")} the same, excluding requests with a different server or sandbox setting";
+
+    private static string Input(InputDefinition input) => WithDetails(
+        input.Label ?? input.Name,
+        input.Required ? "required" : null,
+        input.Type switch
+        {
+            InputType.Number => "a number",
+            InputType.Boolean => "yes or no",
+            InputType.Choice => All(input.Choices!, "or"),
+            _ => null,
+        },
+        input.Pattern is null ? null : $"must match {input.Pattern}",
+        input.Default is null ? null : $"default: {input.Default}");
+
+    private static string Highlighted(Highlight highlight)
+    {
+        var source = highlight.Path ?? $"{highlight.Before} → {highlight.After}";
+        return WithDetails(
+            highlight.Label ?? source,
+            highlight.Label is null ? null : source,
+            highlight.Kind == HighlightKind.Text ? null : $"shown as {highlight.Kind.ToString().ToLowerInvariant()}",
+            highlight.Currency);
+    }
+
+    private static string WithDetails(string name, params string?[] details) =>
+        string.Join("; ", details.OfType<string>()) is { Length: > 0 } text ? $"{name} ({text})" : name;
 
     private static string Stages(ApprovalRequest terms) => string.Join(", then ", terms.Stages.Select(stage =>
         All(stage.Rules.Select(Rule)) + (stage.When is { } when ? $" if {ConditionText.Of(when)}" : "")));

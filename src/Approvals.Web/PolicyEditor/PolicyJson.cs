@@ -12,7 +12,7 @@ using Approvals.Http.Errors;
 namespace Approvals.Web.PolicyEditor;
 
 /// <summary>A policy as the text of the JSON view.</summary>
-internal static class PolicyJson
+public static class PolicyJson
 {
     /// <summary>The page encodes the text as HTML, so the JSON needs no escapes of its own.</summary>
     private static readonly JsonWriterOptions Readable = new() { Indented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };

@@ -14,6 +14,9 @@ namespace Approvals.Web.Review;
 /// <summary>One row of the journal as a sentence.</summary>
 public sealed record TimelineText
 {
+    /// <summary>The icon of an event that has no text, and is shown by its type name.</summary>
+    public const string FallbackIcon = "flag";
+
     public required string Icon { get; init; }
 
     public required string Kind { get; init; }
@@ -85,7 +88,7 @@ public sealed record TimelineText
         ApprovalEvent.AllowanceEnded { Reason: AllowanceEnd.Person } => ("undo", "plain", "ended the allowance", null),
         ApprovalEvent.AllowanceEnded ended => ("lock", "plain", $"Allowance ended{Because(ended.Reason)}", null),
         ApprovalEvent.Erased erased => ("lock", "plain", "erased personal data", erased.Reason),
-        _ => ("flag", "plain", EventTypes.NameOf(recorded.Event), null),
+        _ => (FallbackIcon, "plain", EventTypes.NameOf(recorded.Event), null),
     };
 
     private static string Asked(ApprovalRequest request, ShownNames names) =>

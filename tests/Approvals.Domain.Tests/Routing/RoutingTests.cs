@@ -69,6 +69,7 @@ public sealed class RoutingTests
     [InlineData($$""" "autoApprove":{{Large}}""", ReplayChange.ApprovesRejected)]
     [InlineData($$""" "autoReject":[{"when":{{Large}},"reason":"No"}]""", ReplayChange.Rejects)]
     [InlineData(""" "approvers":["user:bob"]""", ReplayChange.Reroutes)]
+    [InlineData(""" "approvers":["user:ann"],"timeoutAction":"approve" """, ReplayChange.ChangesTerms)]
     [InlineData(""" "approvers":["user:rita"]""", ReplayChange.Refuses)]
     [InlineData($$""" "stages":[{"when":{"not":{{Large}}},"rules":[{"min":1}]}]""", ReplayChange.Refuses)]
     [InlineData(""" "stages":[{"name":"renamed","rules":[{"from":["user:ann"]}]}]""", null)]

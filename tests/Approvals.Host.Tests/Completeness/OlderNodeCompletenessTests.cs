@@ -1,0 +1,147 @@
+using System.Reflection;
+using Approvals.Application.Cluster;
+using Approvals.Application.Commands;
+using Approvals.Application.NamedPolicies;
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.Creation;
+using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Requests;
+
+namespace Approvals.Host.Tests.Completeness;
+
+/// <summary>Fails for a new event type, decision cause or policy field until someone decides what older nodes do with it.</summary>
+public sealed class OlderNodeCompletenessTests
+{
+    private const string Recipe = "Follow \"Guard against older nodes\" in CONTRIBUTING.md";
+
+    /// <summary>Known to commit 674ea94a, the oldest release that can share a database with this version. Never add to this list.</summary>
+    private static readonly string[] OriginalEvents =
+    [
+        "Requested", "VoteCast", "VoteRetracted", "Delegated", "DelegationRevoked", "Commented", "Reminded", "StageOpened", "Escalated",
+        "Decided", "Erased", "Cause.Votes", "Cause.Timeout", "Cause.Auto", "Cause.Cancel", "Cause.Override", "Cause.Unreachable",
+    ];
+
+    /// <summary>Known to version 0.1.0, the first release with named policies. Never add to this list.</summary>
+    private static readonly string[] OriginalFields =
+    [
+        "description", "requesters", "audiences", "requireInitiator", "approvers", "requireMinApprovers", "requireMinRejections",
+        "stages.name", "stages.rules.from", "stages.rules.min", "allowSelfApproval", "requireComment", "timeoutMs", "timeoutAction",
+        "escalation.afterMs", "escalation.to", "remindBeforeMs", "validForMs", "allowance.sameAs", "allowance.uses", "allowance.forMs",
+        "autoApprove.all", "autoApprove.any", "autoApprove.not", "autoApprove.path", "autoApprove.op", "autoApprove.value",
+        "inputs.name", "inputs.label", "inputs.type", "inputs.pattern", "inputs.choices", "inputs.required", "inputs.default",
+        "highlights.path", "highlights.before", "highlights.after", "highlights.label", "highlights.kind", "highlights.currency",
+        "notifyUsers", "notifyChannels", "callback",
+    ];
+
+    /// <summary>The fields that an older node can safely ignore. A form only fills in the context, which the API does not check.</summary>
+    private static readonly string[] IgnorableFields =
+        ["form.name", "form.label", "form.type", "form.pattern", "form.choices", "form.required", "form.default"];
+
+    private static readonly string[] RoutingFields =
+    [
+        "autoApprove.some", "autoApprove.every", "autoApprove.where", "autoReject.reason",
+        .. ConditionFields("autoReject.when"),
+        .. ConditionFields("stages.when"),
+    ];
+
+    private static readonly Dictionary<string, NewFeature> GuardedFields =
+        new(RoutingFields.Select(field => KeyValuePair.Create(field, NewFeature.Routing)), StringComparer.Ordinal)
+        {
+            ["redeemCauses"] = NewFeature.RedeemCauses,
+        };
+
+    /// <summary>For each later event or cause: its feature, and the call without which it cannot happen.</summary>
+    private static readonly Dictionary<string, (NewFeature Feature, Func<IOlderVersions, Task> Call)> GuardedEvents =
+        new(StringComparer.Ordinal)
+        {
+            ["Redeemed"] = (NewFeature.NamedPolicies, older => CreateAsync(older, PolicyExamples.For("audiences").Before)),
+            ["AllowanceUsed"] = (NewFeature.Allowances, CreateWithAllowanceAsync),
+            ["AllowanceEnded"] = (NewFeature.Allowances, CreateWithAllowanceAsync),
+            ["Revoked"] = (NewFeature.Revocations, older => SendAsync(older, new ApprovalCommand.Revoke(PolicyExample.Requester, "Wrong"))),
+            ["Cause.Superseded"] = (NewFeature.NamedPolicies, CreateWithConcurrencyAsync),
+            ["Cause.Allowance"] = (NewFeature.Allowances, CreateWithAllowanceAsync),
+        };
+
+    public static TheoryData<string> LaterEvents => [.. EventExamples.All.Keys.Except(OriginalEvents, StringComparer.Ordinal)];
+
+    public static TheoryData<string> LaterFields => [.. PolicyExamples.Fields.Except(OriginalFields, StringComparer.Ordinal)];
+
+    [Theory]
+    [MemberData(nameof(LaterEvents))]
+    public async Task Event_cannot_happen_while_an_older_node_is_running(string name)
+    {
+        GuardedEvents.ContainsKey(name).ShouldBeTrue($"Older nodes cannot read {name}. {Recipe}, and add a row to GuardedEvents.");
+        var (feature, call) = GuardedEvents[name];
+
+        (await RefusedFeatureAsync(call)).ShouldBe(feature, $"The call that leads to {name} does not exclude older nodes. {Recipe}.");
+    }
+
+    [Theory]
+    [MemberData(nameof(LaterFields))]
+    public async Task Policy_field_excludes_older_nodes_unless_they_can_ignore_it(string field)
+    {
+        var isGuarded = GuardedFields.TryGetValue(field, out var feature);
+        (isGuarded || IgnorableFields.Contains(field, StringComparer.Ordinal)).ShouldBeTrue(
+            $"Older nodes ignore {field}. If that is safe, add it to IgnorableFields. If not: {Recipe}, and add it to GuardedFields.");
+        var expected = isGuarded ? feature : NewFeature.NamedPolicies;
+        var policy = PolicyExamples.For(field).Before;
+
+        PolicyFeatures.NewestIn(policy).ShouldBe(expected, $"Return the feature of {field} from PolicyFeatures.NewestIn.");
+        // A request can have this field without a saved policy, so the create needs its own guard.
+        if (typeof(RequestTerms).GetProperties().Any(term => term.Name.Equals(field.Split('.')[0], StringComparison.OrdinalIgnoreCase)))
+        {
+            var refused = await RefusedFeatureAsync(older => CreateAsync(older, policy));
+            refused.ShouldBe(expected, $"Check the feature of {field} in AdmissionService.AdmitAsync.");
+        }
+    }
+
+    private static string[] ConditionFields(string parent) =>
+        [.. "all any not some every where path op value".Split(' ').Select(member => $"{parent}.{member}")];
+
+    private static async Task<NewFeature?> RefusedFeatureAsync(Func<IOlderVersions, Task> call)
+    {
+        var older = new RunningOlderNode();
+        var failure = await Record.ExceptionAsync(() => call(older));
+        return failure is OlderVersionException ? older.Refused : null;
+    }
+
+    private static Task CreateWithAllowanceAsync(IOlderVersions older) => CreateAsync(older, PolicyExamples.For("allowance.uses").Before);
+
+    private static Task CreateWithConcurrencyAsync(IOlderVersions older) =>
+        AdmitAsync(older, new CreateApprovalRequest { Title = "Deploy", Concurrency = "production" }, new PolicySet([]));
+
+    private static Task CreateAsync(IOlderVersions older, PolicyDocument policy) =>
+        AdmitAsync(older, PolicyExample.Request, new PolicySet([PolicyExample.Named(policy)]));
+
+    private static async Task AdmitAsync(IOlderVersions older, CreateApprovalRequest request, PolicySet policies)
+    {
+        var service = new AdmissionService(older, people: null!, credentials: null!, new RequestDefaults(), new AdmissionOptions());
+        await service.AdmitAsync(request, new Starters(PolicyExample.Requester, null), policies, CancellationToken.None);
+    }
+
+    /// <summary>Sends a command to an approved request. There is no gateway, because the guard must stop the command first.</summary>
+    private static async Task SendAsync(IOlderVersions older, ApprovalCommand command)
+    {
+        var reader = DispatchProxy.Create<IApprovalReader, ApprovedRequestReader>();
+        var service = new ApprovalCommandService(null!, reader, null!, null!, null!, MinimumPolicy.None, null!, null!, older, null!);
+        await service.SendAsync(Guid.Empty, command, CancellationToken.None);
+    }
+
+    /// <summary>Answers each <c>FindAsync</c> with the same approved request.</summary>
+    public class ApprovedRequestReader : DispatchProxy
+    {
+        protected override object Invoke(MethodInfo? targetMethod, object?[]? args) => Task.FromResult<Approval?>(EventExamples.Approved);
+    }
+
+    private sealed class RunningOlderNode : IOlderVersions
+    {
+        public NewFeature? Refused { get; private set; }
+
+        public Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)
+        {
+            Refused = feature;
+            return Task.FromException(new OlderVersionException());
+        }
+    }
+}
