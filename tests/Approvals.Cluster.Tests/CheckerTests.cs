@@ -94,8 +94,11 @@ public sealed class CheckerTests
         ["a member of the group votes"] = () => Asked().Approves(RecordedExample.Cleo).Approves(RecordedExample.Ann).Decided("approved", "votes"),
         ["a delegated vote is used"] = () => Asked().Delegates(RecordedExample.Ann, "user:dora").Approves("user:dora").Approves(RecordedExample.Bob).Decided("approved", "votes"),
         ["a delegation cannot be revoked once the delegate of the delegate has voted"] =
-            () => Asked().Delegates(RecordedExample.Ann, "user:dora").Delegates("user:dora", "user:eve").Approves("user:eve").AddOperation(Verb.Revoke, RecordedExample.Ann)
-                .With(scenario => scenario.Change(Verb.Revoke, revoke => revoke with { End = End.Fail, Code = "already-voted", Status = 409, Version = null, Seen = null }))
+            () => Asked().Delegates(RecordedExample.Ann, "user:dora").Delegates("user:dora", "user:eve").Approves("user:eve")
+                .AddOperation(Verb.RevokeDelegation, RecordedExample.Ann)
+                .With(scenario => scenario.Change(
+                    Verb.RevokeDelegation,
+                    revoke => revoke with { End = End.Fail, Code = "already-voted", Status = 409, Version = null, Seen = null }))
                 .Decided("cancelled", "cancel", RecordedExample.Requester).AddOperation(Verb.Cancel, RecordedExample.Requester),
         ["taken back before the vote was answered"] =
             () => Asked().Approves(RecordedExample.Ann).Retracts(RecordedExample.Ann).With(scenario => scenario.Change(Verb.Approve, vote => vote with { Completed = scenario.Last(Verb.Retract).Completed, Version = 3 }))

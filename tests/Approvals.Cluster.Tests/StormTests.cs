@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.Security.Cryptography;
 using Approvals.Cluster.Tests.History;
 using Approvals.Cluster.Tests.History.Checks;
 using Approvals.Cluster.Tests.Load;
@@ -16,7 +17,7 @@ namespace Approvals.Cluster.Tests;
 /// </summary>
 [Collection("Under load")]
 [Trait("Tier", "Soak")]
-public sealed class StormTests(ITestOutputHelper output)
+public sealed class StormTests(ITestOutputHelper output) : IDisposable
 {
     private const int Nodes = 3;
 
@@ -30,12 +31,23 @@ public sealed class StormTests(ITestOutputHelper output)
     /// <summary>Only faults whose name contains this text are caused. Empty for all faults.</summary>
     private static readonly string Only = Environment.GetEnvironmentVariable("APPROVALS_STORM_ONLY") ?? "";
 
+    private readonly string keyFile = Path.GetTempFileName();
+
+    public void Dispose() => File.Delete(keyFile);
+
     [Fact]
     public async Task Faults_cause_no_lost_doubled_early_missing_or_stale_result()
     {
         Report($"seed {Seed}");
-        // Many requests are refused here on purpose, and a log line for each would hide the lines about the cluster.
-        await using var cluster = await TestCluster.StartAsync(Nodes, namespaces: true, ("Serilog__MinimumLevel__Override__Serilog.AspNetCore.RequestLoggingMiddleware", "Warning"));
+        await File.WriteAllTextAsync(keyFile, RandomNumberGenerator.GetHexString(64));
+        await using var cluster = await TestCluster.StartAsync(
+            Nodes,
+            namespaces: true,
+            // Many requests are refused here on purpose, and a log line for each would hide the lines about the cluster.
+            ("Serilog__MinimumLevel__Override__Serilog.AspNetCore.RequestLoggingMiddleware", "Warning"),
+            // Nodes issue tokens only with these two settings.
+            ("PublicUrl", "https://approvals.example.com"),
+            ("DataProtection__KeyFile", keyFile));
         using var recorder = new Recorder(cluster.HistoryFile);
         var watch = Stopwatch.StartNew();
         var tally = new FaultTally();
@@ -43,7 +55,7 @@ public sealed class StormTests(ITestOutputHelper output)
         using var over = new CancellationTokenSource();
         var counting = Task.Run(() => counts.CollectAsync(over.Token));
         var placing = Task.Run(() => HeartbeatReader.RecordAsync(cluster, recorder, over.Token));
-        var clients = new LoadClients(recorder, cluster.ChooseEndpoint, Clients, Seed, deadlineClients: 3);
+        var clients = new LoadClients(recorder, cluster.ChooseEndpoint, Clients, Seed, deadlineClients: 3, policyClients: 2);
         // The content is checked even if the service did not recover, because it may show the reason.
         List<string> breaches = [.. await FailureOfAsync(BreakAsync(cluster, recorder, tally)), .. await FailureOfAsync(clients.StopAsync(WaiterLimit).WaitAsync(TimeSpan.FromMinutes(2)))];
         await over.CancelAsync();
@@ -61,9 +73,10 @@ public sealed class StormTests(ITestOutputHelper output)
             breaches.Add($"nobody got on with work for {gap}");
         var run = new CheckedRun(history, content, DeadlineBounds.Promised);
         var lateness = new LatenessReport(DeadlineCheck.Timers(run), DeadlineBounds.Promised);
-        foreach (var line in lateness.Lines())
+        var operations = new OperationReport(run);
+        foreach (var line in operations.Lines().Concat(lateness.Lines()))
             Report(line);
-        breaches.AddRange(lateness.Breaches().Concat(Checker.Check(run)));
+        breaches.AddRange(lateness.Breaches().Concat(operations.Breaches()).Concat(Checker.Check(run)));
         Report($"{breaches.Count} breaches");
         KeepFailedRun(cluster, breaches);
         breaches.ShouldBeEmpty();

@@ -25,6 +25,7 @@ internal sealed class ApprovalReplay
         Label = request.GetProperty("context") is { ValueKind: JsonValueKind.Object } context && context.TryGetProperty("label", out var label)
             ? label.GetString()
             : null;
+        Policy = request.Member("policy")?.Deserialize<PolicyVersion>(Recorder.Json);
         var states = new List<ReplayedState>();
         foreach (var replayedEvent in Events)
             states.Add(After(states.Count == 0 ? null : states[^1], replayedEvent));
@@ -45,6 +46,11 @@ internal sealed class ApprovalReplay
 
     public IReadOnlyList<IReadOnlyList<PolicyRule>> Stages { get; }
 
+    public IEnumerable<string?> StageNames => Request.Entries("stages").Select(stage => stage.Member("name")?.GetString());
+
+    /// <summary>The policy version under which the request was admitted; null if the requester chose the rules.</summary>
+    public PolicyVersion? Policy { get; }
+
     public int MinRejections { get; }
 
     public long? TimeoutMs { get; }
@@ -54,6 +60,16 @@ internal sealed class ApprovalReplay
     public IReadOnlyList<JsonElement> Escalation { get; }
 
     public ReplayedEvent? Decided => Events.FirstOrDefault(replayedEvent => replayedEvent.Type == "decided");
+
+    public bool IsRejectedAutomatically => Decided?.Text("cause") == "auto" && Decided.Text("outcome") == "rejected";
+
+    /// <summary>The approval whose allowance approved this request; null if none did.</summary>
+    public Guid? CoveredBy => Decided?.Text("cause") == "allowance" ? Decided.Event.GetProperty("allowance").GetGuid() : null;
+
+    public IEnumerable<ReplayedEvent> EventsOf(string type) => Events.Where(replayedEvent => replayedEvent.Type == type);
+
+    /// <summary>A top-level value of the context, such as <c>/amount</c>; null if it is missing.</summary>
+    public JsonElement? ValueAt(string pointer) => Request.Member("context")?.Member(pointer[1..]);
 
     /// <summary>The state at a version; null if the version was never reached.</summary>
     public ReplayedState? At(int version) => version >= 1 && version <= States.Count ? States[version - 1] : null;
@@ -96,7 +112,7 @@ internal sealed class ApprovalReplay
         return replayedEvent.Type switch
         {
             "requested" => next with { Deadline = TimeOf(replayedEvent, "deadline") },
-            "vote-cast" => next with { Votes = [.. next.Votes, VoteOf(replayedEvent, next)] },
+            "vote-cast" => next with { Votes = [.. next.Votes, VoteOf(replayedEvent, next) with { Grant = GrantOf(replayedEvent) }] },
             "vote-retracted" => next with { Votes = [.. next.Votes.Where(vote => vote.Person != replayedEvent.Text("by"))] },
             "delegated" => next with { Delegations = [.. DelegationsOfOthers(next, replayedEvent), (replayedEvent.Text("from")!, replayedEvent.Text("to")!)] },
             "delegation-revoked" => next with { Delegations = [.. DelegationsOfOthers(next, replayedEvent)] },
@@ -107,9 +123,30 @@ internal sealed class ApprovalReplay
                 Joined = [.. next.Joined, .. replayedEvent.Event.GetProperty("to").EnumerateArray().Select(name => name.GetString()!)],
                 Deadline = TimeOf(replayedEvent, "deadline"),
             },
-            "decided" => next with { Status = replayedEvent.Text("outcome")!, Deadline = null },
+            "decided" => next with
+            {
+                Status = replayedEvent.Text("outcome")!,
+                Deadline = null,
+                Allowance = GrantedBy(replayedEvent, next),
+            },
+            "allowance-used" when next.Allowance is { } allowance => next with { Allowance = allowance with { Used = allowance.Used + 1 } },
+            "allowance-ended" when next.Allowance is { } allowance => next with { Allowance = allowance with { IsEnded = true } },
+            "revoked" => next with { IsRevoked = true },
             _ => next,
         };
+    }
+
+    private static (int Uses, long ForMs)? GrantOf(ReplayedEvent vote) =>
+        vote.Event.Member("allowance") is { } grant ? (grant.GetProperty("uses").GetInt32(), grant.GetProperty("forMs").GetInt64()) : null;
+
+    /// <summary>An approval by votes grants the smallest values of its approving votes, or nothing if one of them grants none.</summary>
+    private static ReplayedAllowance? GrantedBy(ReplayedEvent decided, ReplayedState state)
+    {
+        var grants = state.Votes.Where(vote => vote.Verdict == "approve").Select(vote => vote.Grant).ToList();
+        if (decided.Text("outcome") != "approved" || decided.Text("cause") != "votes" || grants.Count == 0 || grants.Contains(null))
+            return null;
+        var until = decided.At.AddMilliseconds(grants.Min(grant => grant!.Value.ForMs));
+        return new ReplayedAllowance(grants.Min(grant => grant!.Value.Uses), until);
     }
 
     private static IEnumerable<(string From, string To)> DelegationsOfOthers(ReplayedState state, ReplayedEvent replayedEvent) =>

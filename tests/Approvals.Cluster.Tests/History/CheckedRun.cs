@@ -17,6 +17,7 @@ internal sealed class CheckedRun
         Replays = content.Approvals.Where(stored => stored.Journal.Count > 0 && stored.Journal[0].Type == "requested")
             .ToDictionary(stored => stored.Id, stored => new ApprovalReplay(stored, actors));
         Stored = content.Approvals.ToDictionary(stored => stored.Id);
+        Policies = content.Policies.ToDictionary(policy => policy.Id);
     }
 
     public RecordedHistory History { get; }
@@ -28,6 +29,8 @@ internal sealed class CheckedRun
     public IReadOnlyDictionary<Guid, ApprovalReplay> Replays { get; }
 
     public IReadOnlyDictionary<Guid, StoredApproval> Stored { get; }
+
+    public IReadOnlyDictionary<PolicyVersion, StoredPolicy> Policies { get; }
 
     /// <summary>The create operations, by the label of the approval.</summary>
     public ILookup<string, Operation> Creates { get; }

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using System.Text.Json;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
@@ -51,7 +52,11 @@ internal static class DatabaseContent
                 Timers = [.. wakeUps[Id(row[0])]],
                 OpenInboxRows = inbox[Id(row[0])].Count(),
             });
-        return new Content(approvals, readAt);
+        var policies = await RowsAsync(
+            connection,
+            "SELECT name, policy_version, payload FROM policy_changes WHERE type = 'policy-put'",
+            row => new StoredPolicy(new((string)row[0], Number(row[1])), JsonElement.Parse((string)row[2]).GetProperty("event")));
+        return new Content(approvals, readAt) { Policies = policies };
     }
 
     private static async Task<ILookup<Guid, T>> ByApprovalAsync<T>(DbConnection connection, string sql, Func<object[], T> read) =>

@@ -18,7 +18,10 @@ internal sealed record Operation
 
     public string? Key { get; init; }
 
-    /// <summary>The label of a create, the text of a comment, the delegate of a delegation, or the outcome of an override.</summary>
+    /// <summary>
+    /// The label of a create or a policy version, the text of a comment, the delegate of a delegation, the outcome of an override, the uses
+    /// that a vote grants, or the audience of a token.
+    /// </summary>
     public string? Argument { get; init; }
 
     /// <summary>When the request was sent, in microseconds since the Unix epoch, on a monotonic clock.</summary>
@@ -43,6 +46,16 @@ internal sealed record Operation
 
     /// <summary>The approvals of a list.</summary>
     public IReadOnlyList<Guid>? Listed { get; init; }
+
+    /// <summary>The policy version that a put stored.</summary>
+    public PolicyVersion? Policy { get; init; }
+
+    /// <summary>The <c>jti</c> claim of the token in the response.</summary>
+    public string? TokenId { get; init; }
+
+    public bool WasAcknowledgedBefore(long time) => End == End.Ok && Completed < time;
+
+    public bool Overlaps(Operation other) => Invoked < other.Completed && other.Invoked < Completed;
 
     public override string ToString() => $"#{Number} {Verb} by {Person} at node {Node}{(Argument is null ? "" : $" ({Argument})")}";
 }

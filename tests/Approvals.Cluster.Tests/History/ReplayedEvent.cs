@@ -7,4 +7,7 @@ internal sealed record ReplayedEvent(int Version, string Type, DateTimeOffset At
 {
     public string? Text(string member) =>
         Event.TryGetProperty(member, out var value) && value.ValueKind == JsonValueKind.String ? value.GetString() : null;
+
+    /// <summary>A member of the redemption in a <c>redeemed</c> event.</summary>
+    public string? Redemption(string member) => Event.Member("redemption")?.Member(member)?.GetString();
 }

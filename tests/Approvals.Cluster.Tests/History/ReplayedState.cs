@@ -23,6 +23,14 @@ internal sealed record ReplayedState
     /// <summary>The approvers that escalations have added.</summary>
     public IReadOnlyList<string> Joined { get; init; } = [];
 
+    /// <summary>Null if the approval granted no allowance.</summary>
+    public ReplayedAllowance? Allowance { get; init; }
+
+    /// <summary>When the allowance expires; null if there is none or its end is recorded.</summary>
+    public DateTimeOffset? AllowanceDeadline => Allowance is { IsEnded: false } ? Allowance.Until : null;
+
+    public bool IsRevoked { get; init; }
+
     public StandingVote? VoteOf(string person) => Votes.FirstOrDefault(vote => vote.Person == person);
 
     public string? DelegateOf(string person) => Delegations.Where(delegation => delegation.From == person).Select(delegation => delegation.To).FirstOrDefault();

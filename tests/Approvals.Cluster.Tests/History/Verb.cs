@@ -1,5 +1,6 @@
 namespace Approvals.Cluster.Tests.History;
 
+/// <summary>The operations of the load. Only those up to <see cref="Override"/> count as recovery from a fault.</summary>
 internal enum Verb
 {
     Create,
@@ -7,10 +8,14 @@ internal enum Verb
     Reject,
     Retract,
     Delegate,
-    Revoke,
+    RevokeDelegation,
     Comment,
     Cancel,
     Override,
+    PutPolicy,
+    EndAllowance,
+    Redeem,
+    RevokeApproval,
     Read,
 
     /// <summary>One long-polling request.</summary>

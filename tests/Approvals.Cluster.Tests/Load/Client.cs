@@ -54,7 +54,7 @@ internal sealed class Client(int number, LoadUsers users, SharedApprovals shared
             < 53 => AnswerAsync(known, On(Verb.Reject, voter, HttpMethod.Post, "/reject", new { reason = "no" }), cancellationToken),
             < 58 => AnswerAsync(known, On(Verb.Retract, voter, HttpMethod.Delete, "/vote"), cancellationToken),
             < 61 => DelegateAsync(known, voter, cancellationToken),
-            < 63 => AnswerAsync(known, On(Verb.Revoke, voter, HttpMethod.Delete, "/delegate"), cancellationToken),
+            < 63 => AnswerAsync(known, On(Verb.RevokeDelegation, voter, HttpMethod.Delete, "/delegate"), cancellationToken),
             < 72 => CommentAsync(known, voter, cancellationToken),
             < 74 => AnswerAsync(known, On(Verb.Cancel, known.Requester, HttpMethod.Post, "/cancel", new { reason = "not needed" }), cancellationToken),
             < 75 => OverrideAsync(known, cancellationToken),

@@ -13,8 +13,10 @@ internal sealed class LoadClients
     /// <param name="areHasty">True to send some requests with a key twice at the same time.</param>
     /// <param name="company">The company of the users. Each group of clients on the same database needs its own company.</param>
     /// <param name="deadlineClients">The number of additional clients that only create approvals and leave them to time out.</param>
+    /// <param name="policyClients">The number of additional clients that work under named policies. The nodes must issue tokens.</param>
     public LoadClients(
-        Recorder recorder, Func<Endpoint> chooseEndpoint, int clients, int seed, int approvals = 48, bool areHasty = false, string company = "example.com", int deadlineClients = 0)
+        Recorder recorder, Func<Endpoint> chooseEndpoint, int clients, int seed, int approvals = 48, bool areHasty = false,
+        string company = "example.com", int deadlineClients = 0, int policyClients = 0)
     {
         Waiters = new Waiters(recorder, chooseEndpoint);
         var users = new LoadUsers(recorder, company);
@@ -25,6 +27,12 @@ internal sealed class LoadClients
             var client = new Client(number, users, sharedApprovals, Waiters, new RecordingClient(recorder, chooseEndpoint, Random.Shared), random, areHasty);
             return Task.Run(() => number < clients ? client.RunAsync(stop.Token) : client.CreateUnattendedAsync(stop.Token));
         })];
+        foreach (var number in Enumerable.Range(clients + deadlineClients, policyClients))
+        {
+            var recording = new RecordingClient(recorder, chooseEndpoint, Random.Shared);
+            var client = new PolicyClient(number, users, sharedApprovals, recording, new Random(seed + number));
+            this.clients.Add(Task.Run(() => client.RunAsync(stop.Token)));
+        }
     }
 
     public Waiters Waiters { get; }

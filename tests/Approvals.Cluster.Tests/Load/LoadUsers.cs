@@ -6,7 +6,8 @@ namespace Approvals.Cluster.Tests.Load;
 /// <summary>The users of a run. Each approver is in one of three groups. Users cannot see or decide approvals of another company.</summary>
 internal sealed class LoadUsers
 {
-    private const int Teams = 3;
+    public const int Teams = 3;
+
     private const int PerTeam = 6;
 
     private readonly Dictionary<string, Person> byName = new(StringComparer.Ordinal);

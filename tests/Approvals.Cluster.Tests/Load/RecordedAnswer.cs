@@ -1,3 +1,4 @@
+using System.Buffers.Text;
 using System.Globalization;
 using System.Text.Json;
 using Approvals.Cluster.Tests.History;
@@ -16,6 +17,10 @@ internal static class RecordedAnswer
             return ended;
         if (operation.Verb == Verb.List && body is { } page)
             return ended with { Listed = [.. page.GetProperty("items").EnumerateArray().Select(item => item.GetProperty("id").GetGuid())] };
+        if (ended is { Verb: Verb.PutPolicy, End: End.Ok })
+            return ended with { Policy = body?.Deserialize<PolicyVersion>(Recorder.Json) };
+        if (Text(body, "token") is { } token)
+            return ended with { TokenId = Text(JsonElement.Parse(Base64Url.DecodeFromChars(token.Split('.')[1])), "jti") };
         if (status == 204 && answer.Headers.ETag is { } tag)
             return ended with { Version = int.Parse(tag.Tag.Trim('"'), CultureInfo.InvariantCulture), Seen = "pending" };
         return Approval(body) is { } approval

@@ -15,13 +15,17 @@ internal sealed class RecordedExample
     public const string Cleo = "user:cleo";
     public const string Requester = "user:ci";
     public const string Operator = "user:olga";
+    public const string PolicyName = "deploy";
 
     public static readonly DateTimeOffset Start = new(2026, 1, 31, 9, 30, 0, TimeSpan.Zero);
 
+    public static readonly object[] Rules = [new { from = new[] { Ann, Bob, "group:security" }, min = 2 }];
+
+    private readonly List<RecordedExample> others = [];
     private readonly List<(string Type, string? Actor, object Event, DateTimeOffset At)> events = [];
     private int seconds;
 
-    public Guid Id { get; } = Guid.Parse("0199a0b0-0000-7000-8000-000000000001");
+    public Guid Id { get; init; } = Guid.Parse("0199a0b0-0000-7000-8000-000000000001");
 
     public List<Operation> Operations { get; } = [];
 
@@ -30,6 +34,8 @@ internal sealed class RecordedExample
     public List<SettledPeriod> SettledPeriods { get; } = [];
 
     public List<ShardStay> ShardStays { get; } = [];
+
+    public List<StoredPolicy> Policies { get; } = [];
 
     /// <summary>Changes to the stored approval.</summary>
     public List<Func<StoredApproval, StoredApproval>> Tampering { get; } = [];
@@ -44,29 +50,41 @@ internal sealed class RecordedExample
 
     public int MinRejections { get; init; } = 1;
 
+    /// <summary>The version of the named policy under which the request is admitted; null if the requester chooses the rules.</summary>
+    public int? PolicyVersion { get; init; }
+
+    public string Tool { get; init; } = "write";
+
+    public int Amount { get; init; }
+
+    public bool HasSecondStage { get; init; }
+
     private long Clock => (Start.AddSeconds(seconds) - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
 
-    public DateTimeOffset Deadline => Start.AddSeconds(1).AddMinutes(2);
+    public DateTimeOffset Deadline { get; private set; }
 
     /// <summary>Adds the create request with its key and its acknowledgement.</summary>
     public RecordedExample Created(string? key = "key-1")
     {
-        var rules = new[] { new { from = new[] { Ann, Bob, "group:security" }, min = 2 } };
+        string[] stages = HasSecondStage ? ["review", "large"] : ["review"];
+        var policy = PolicyVersion is { } version ? new { name = PolicyName, version } : null;
+        Deadline = Start.AddSeconds(seconds + 1).AddMinutes(2);
         AddEvent("requested", Requester, new
         {
             id = Id,
             request = new
             {
                 requester = Requester,
-                stages = new[] { new { name = "review", rules } },
+                policy,
+                stages = stages.Select(name => new { name, rules = Rules }),
                 requireMinRejections = MinRejections,
                 allowSelfApproval = false,
                 timeoutMs = 120_000,
                 timeoutAction = TimeoutAction,
                 escalation = Array.Empty<object>(),
-                context = new { label = Label },
+                context = new { label = Label, policy = policy?.name, tool = Tool, amount = Amount },
             },
-            deadline = Start.AddSeconds(1).AddMinutes(2),
+            deadline = Deadline,
         });
         return AddOperation(Verb.Create, Requester, argument: Label, key: key);
     }
@@ -123,6 +141,14 @@ internal sealed class RecordedExample
         return this;
     }
 
+    /// <summary>Adds another approval to the run and returns it. Its steps begin at the current time.</summary>
+    public RecordedExample Add(RecordedExample other)
+    {
+        other.seconds = seconds;
+        others.Add(other);
+        return other;
+    }
+
     public Operation Last(Verb verb) => Operations.Last(operation => operation.Verb == verb);
 
     /// <summary>Replaces the last operation of this kind.</summary>
@@ -130,10 +156,16 @@ internal sealed class RecordedExample
 
     public IReadOnlyList<string> Check() => Checker.Check(Run());
 
-    public CheckedRun Run() => new(
-        new RecordedHistory([.. Operations.OrderBy(operation => operation.Invoked)], [new Actor(Cleo, ["group:security"]), new Actor(Ann, []), new Actor(Bob, [])], Faults, SettledPeriods) { ShardStays = ShardStays },
-        new Content([Stored(), .. Copies.Select(copy => copy(Stored()))], ReadAt),
-        DeadlineBounds.Promised);
+    public CheckedRun Run()
+    {
+        var operations = Operations.Concat(others.SelectMany(other => other.Operations)).OrderBy(operation => operation.Invoked);
+        Actor[] actors = [new(Cleo, ["group:security"]), new(Ann, []), new(Bob, [])];
+        StoredApproval[] approvals = [Stored(), .. Copies.Select(copy => copy(Stored())), .. others.Select(other => other.Stored())];
+        return new CheckedRun(
+            new RecordedHistory([.. operations], actors, Faults, SettledPeriods) { ShardStays = ShardStays },
+            new Content(approvals, ReadAt) { Policies = Policies },
+            DeadlineBounds.Promised);
+    }
 
     private string StatusNow() => events.FindLast(entry => entry.Type == "decided") is { Event: { } decided }
         ? JsonSerializer.SerializeToElement(decided).GetProperty("outcome").GetString()!
@@ -176,9 +208,17 @@ internal sealed class RecordedExample
             Comments = JsonSerializer.Serialize(Events("commented")),
             Journal = rows,
             Votes = votes,
-            Timers = pending ? [Deadline] : [],
+            Timers = pending ? [Deadline] : AllowanceTimers(),
             OpenInboxRows = pending ? 2 : 0,
         };
+    }
+
+    private List<DateTimeOffset> AllowanceTimers()
+    {
+        var grant = Events("vote-cast").Select(vote => JsonSerializer.SerializeToElement(vote).Member("allowance")).LastOrDefault();
+        if (grant is null || Events("allowance-ended").Any())
+            return [];
+        return [events.Find(entry => entry.Type == "decided").At.AddMilliseconds(grant.Value.GetProperty("forMs").GetInt64())];
     }
 
     private IEnumerable<object> Events(string type) => events.Where(entry => entry.Type == type).Select(entry => entry.Event);

@@ -9,7 +9,10 @@ internal static class AcknowledgementCheck
 {
     public static IEnumerable<string> Breaches(CheckedRun run)
     {
-        foreach (var operation in run.History.Operations.Where(operation => operation is { End: End.Ok, Approval: not null }))
+        // The response to a redeem contains no approval. TokenCheck looks for its token in the journal.
+        var acknowledged = run.History.Operations
+            .Where(operation => operation is { End: End.Ok, Approval: not null, Verb: not Verb.Redeem });
+        foreach (var operation in acknowledged)
         {
             if (!run.Replays.TryGetValue(operation.Approval!.Value, out var replay))
                 yield return $"{operation.Approval}: {operation} was acknowledged, and there is no such approval";
@@ -40,10 +43,12 @@ internal static class AcknowledgementCheck
         Verb.Reject => state.VoteOf(operation.Person)?.Verdict == "reject" ? null : "the vote is not",
         Verb.Retract => state.VoteOf(operation.Person) is null ? null : "the vote still stands",
         Verb.Delegate => state.DelegateOf(operation.Person) == operation.Argument ? null : "the delegation is not",
-        Verb.Revoke => state.DelegateOf(operation.Person) is null ? null : "the delegation still stands",
+        Verb.RevokeDelegation => state.DelegateOf(operation.Person) is null ? null : "the delegation still stands",
         Verb.Comment => state.Comments.Contains((operation.Person, operation.Argument!)) ? null : "the comment is not",
         Verb.Cancel => state.Status == "cancelled" ? null : $"it is {state.Status}",
         Verb.Override => state.Status == operation.Argument ? null : $"it is {state.Status}",
+        Verb.EndAllowance => state.AllowanceDeadline is null ? null : "the allowance is still active",
+        Verb.RevokeApproval => state.IsRevoked ? null : "it is not revoked",
         _ => null,
     };
 }

@@ -31,10 +31,12 @@ internal static class ContentCheck
         var comments = (stored.Comments is { } apart ? JsonElement.Parse(apart).EnumerateArray() : []).Select(comment => (Text(comment, "by"), Text(comment, "text")));
         if (!last.Comments.SequenceEqual(comments))
             yield return $"{stored.Id}: the comments of the state are not those of the journal";
-        if (last.Status != "pending" && (stored.Timers.Count > 0 || stored.OpenInboxRows > 0))
+        if (last.Status != "pending" && (stored.Timers.Any(timer => timer != last.AllowanceDeadline) || stored.OpenInboxRows > 0))
             yield return $"{stored.Id}: decided, and still {stored.Timers.Count} wake-ups and {stored.OpenInboxRows} open inbox rows";
         if (last is { Status: "pending", Deadline: { } deadline } && !stored.Timers.Contains(deadline))
             yield return $"{stored.Id}: pending with a deadline and without a wake-up for it";
+        if (last.AllowanceDeadline is { } until && !stored.Timers.Contains(until))
+            yield return $"{stored.Id}: an active allowance without a wake-up for its end";
         if (last.Status == "pending" && stored.OpenInboxRows == 0)
             yield return $"{stored.Id}: pending, and nobody is asked";
     }

@@ -44,6 +44,8 @@ internal static class DeadlineCheck
         var last = replay.States[^1];
         if (last.Status == "pending" && last.Deadline is { } ahead && run.Lateness.IsLate(ahead, run.Content.ReadAt, run.Lateness.BoundOf(id, ahead)))
             yield return $"{id}: still pending {(run.Content.ReadAt - ahead).TotalSeconds:0.0} s after its deadline";
+        if (last.AllowanceDeadline is { } until && run.Lateness.IsLate(until, run.Content.ReadAt, run.Lateness.BoundOf(id, until)))
+            yield return $"{id}: the allowance is still active {(run.Content.ReadAt - until).TotalSeconds:0.0} s after its end";
     }
 
     /// <summary>Checks timeouts against the clocks of the clients, because the journal cannot prove its own times.</summary>
@@ -64,6 +66,7 @@ internal static class DeadlineCheck
         "escalated" when replayedEvent.Text("trigger") == "timeout" => before.Deadline,
         "escalated" when replayedEvent.Text("trigger") == "schedule" =>
             replay.States[0].At.AddMilliseconds(replay.Escalation[replayedEvent.Event.GetProperty("level").GetInt32() - 1].GetProperty("afterMs").GetInt64()),
+        "allowance-ended" when replayedEvent.Text("reason") == "time" => before.AllowanceDeadline,
         _ => null,
     };
 }

@@ -47,6 +47,9 @@ internal static class JustificationCheck
         {
             "votes" or "unreachable" => NaiveRule.Next(replay, before) == Words(decided) ? null : "the votes do not say so",
             "timeout" => OfTimeout(replay, before, decided),
+            // RoutingCheck and AllowanceCheck judge these two causes.
+            "auto" when replay.IsRejectedAutomatically => null,
+            "allowance" when decided.Text("outcome") == "approved" => null,
             "auto" => decided.Version == 2 && replay.Label?.StartsWith("auto", StringComparison.Ordinal) == true ? null : "it was not asked to approve by itself",
             "cancel" => Asked(Verb.Cancel, null) && decided.Text("outcome") == "cancelled" ? null : "nobody cancelled",
             "override" => Asked(Verb.Override, decided.Text("outcome")) ? null : "nobody overrode",

@@ -14,7 +14,7 @@ internal static class OriginCheck
 
     private static IEnumerable<string> Of(Guid id, ApprovalReplay replay, CheckedRun run)
     {
-        foreach (var group in replay.Events.Skip(1).Where(replayedEvent => replayedEvent.Actor is not null).GroupBy(OperationOf))
+        foreach (var group in replay.Events.Skip(1).Where(IsRequestedDirectly).GroupBy(OperationOf))
         {
             var (verb, person, argument) = group.Key;
             var asked = run.On(id, verb).Where(operation => operation.Person == person && (argument is null || operation.Argument == argument)).ToList();
@@ -27,14 +27,27 @@ internal static class OriginCheck
         }
     }
 
+    /// <summary>Operations on other objects also use and end an allowance, such as a create or a policy change.</summary>
+    private static bool IsRequestedDirectly(ReplayedEvent replayedEvent) => replayedEvent.Type switch
+    {
+        "allowance-used" => false,
+        "allowance-ended" => replayedEvent.Text("reason") == "person",
+        _ => replayedEvent.Actor is not null,
+    };
+
     private static (Verb Verb, string Person, string? Argument) OperationOf(ReplayedEvent replayedEvent) => replayedEvent.Type switch
     {
+        "vote-cast" when replayedEvent.Event.Member("allowance") is { } grant =>
+            (Verb.Approve, replayedEvent.Actor!, grant.GetProperty("uses").GetRawText()),
         "vote-cast" => (replayedEvent.Text("verdict") == "approve" ? Verb.Approve : Verb.Reject, replayedEvent.Actor!, null),
         "vote-retracted" => (Verb.Retract, replayedEvent.Actor!, null),
         "delegated" => (Verb.Delegate, replayedEvent.Actor!, replayedEvent.Text("to")),
-        "delegation-revoked" => (Verb.Revoke, replayedEvent.Actor!, null),
+        "delegation-revoked" => (Verb.RevokeDelegation, replayedEvent.Actor!, null),
         "commented" => (Verb.Comment, replayedEvent.Actor!, replayedEvent.Text("text")),
         "decided" => (replayedEvent.Text("cause") == "override" ? Verb.Override : Verb.Cancel, replayedEvent.Actor!, null),
+        "allowance-ended" => (Verb.EndAllowance, replayedEvent.Actor!, null),
+        "redeemed" => (Verb.Redeem, replayedEvent.Actor!, replayedEvent.Redemption("audience")),
+        "revoked" => (Verb.RevokeApproval, replayedEvent.Actor!, null),
         _ => (Verb.Read, replayedEvent.Actor!, null),
     };
 }

@@ -9,12 +9,12 @@ internal static class RefusalCheck
         {
             if (!run.Replays.TryGetValue(operation.Approval ?? Guid.Empty, out var replay))
                 yield return $"{operation} was refused with {operation.Status} {operation.Code}";
-            else if (!WasTrue(operation, replay))
+            else if (!WasTrue(operation, replay, run.On(operation.Approval!.Value)))
                 yield return $"{operation.Approval}: {operation} was refused with {operation.Status} {operation.Code}, which was never so";
         }
     }
 
-    private static bool WasTrue(Operation operation, ApprovalReplay replay) => operation.Code switch
+    private static bool WasTrue(Operation operation, ApprovalReplay replay, IEnumerable<Operation> others) => operation.Code switch
     {
         // ReadCheck checks the version and the status in this response.
         "already-decided" => replay.Decided is not null && operation.Version is not null,
@@ -22,6 +22,12 @@ internal static class RefusalCheck
         "not-an-approver" => replay.States.Any(state => replay.VotingRightsOf(operation.Person, state).Count == 0),
         "stage-not-open" => replay.Stages.Count > 1,
         "delegation-refused" => operation.Verb == Verb.Delegate,
+        "not-decided" => operation.Verb is Verb.Redeem or Verb.RevokeApproval
+            && !others.Any(other => other.Seen is not (null or "pending") && other.Completed < operation.Invoked),
+        "not-approved" => operation.Verb is Verb.Redeem or Verb.RevokeApproval && replay.States[^1].Status is "rejected" or "cancelled",
+        // No policy of the load lets an approval expire, so only a revocation explains this refusal.
+        "expired" => operation.Verb == Verb.Redeem && replay.States[^1].IsRevoked
+            && others.Any(other => other.Verb == Verb.RevokeApproval && other.Invoked < operation.Completed),
         _ => false,
     };
 }

@@ -1,0 +1,54 @@
+namespace Approvals.Cluster.Tests.History;
+
+/// <summary>Counts the operations of a storm and their effects. An operation that never took effect was not tested.</summary>
+internal sealed class OperationReport(CheckedRun run)
+{
+    /// <summary>Each of these must occur in a storm.</summary>
+    private static readonly (string Name, Func<CheckedRun, int> Count)[] Effects =
+    [
+        ("policy versions that replaced another", run => run.Policies.Keys.Count(policy => policy.Version > 1)),
+        ("requests under a named policy", Requests(replay => replay.Policy is not null)),
+        ("requests with a conditional stage", Requests(replay => replay.Policy is not null && replay.Stages.Count > 1)),
+        ("requests that skipped a conditional stage", Requests(replay => replay.Policy is not null && replay.Stages.Count == 1)),
+        ("requests rejected by a rule", Requests(replay => replay.IsRejectedAutomatically)),
+        ("allowances granted", Requests(replay => replay.States[^1].Allowance is not null)),
+        ("allowances used up", Requests(replay => replay.States[^1].Allowance is { } allowance && allowance.Used == allowance.Uses)),
+        ("allowances ended by a person", Requests(replay => replay.EventsOf("allowance-ended").Any(IsByPerson))),
+        ("new requests covered by an allowance", Requests(replay => replay.CoveredBy is not null && IsDecidedAtCreation(replay))),
+        ("waiting requests covered by an allowance", Requests(replay => replay.CoveredBy is not null && !IsDecidedAtCreation(replay))),
+        ("tokens issued", run => run.Replays.Values.Sum(replay => replay.EventsOf("redeemed").Count())),
+        ("approvals revoked", Requests(replay => replay.States[^1].IsRevoked)),
+        ("redeems that raced a revocation on another node", Redeems(RacedRevocation)),
+        ("redeems refused after a revocation", Redeems((redeem, _) => redeem.Code == "expired")),
+    ];
+
+    private readonly ILookup<Verb, Operation> byVerb = run.History.Operations.ToLookup(operation => operation.Verb);
+
+    public IEnumerable<string> Lines() =>
+        Enum.GetValues<Verb>().Select(LineOf).Concat(Effects.Select(effect => $"{effect.Count(run),7} {effect.Name}"));
+
+    public IEnumerable<string> Breaches()
+    {
+        foreach (var verb in Enum.GetValues<Verb>().Where(verb => Count(verb, End.Ok) == 0))
+            yield return $"no {verb} operation was acknowledged";
+        foreach (var effect in Effects.Where(effect => effect.Count(run) == 0))
+            yield return $"the run has no {effect.Name}";
+    }
+
+    private static Func<CheckedRun, int> Requests(Func<ApprovalReplay, bool> predicate) => run => run.Replays.Values.Count(predicate);
+
+    private static Func<CheckedRun, int> Redeems(Func<Operation, CheckedRun, bool> predicate) =>
+        run => run.History.Operations.Count(operation => operation.Verb == Verb.Redeem && predicate(operation, run));
+
+    private static bool IsByPerson(ReplayedEvent ended) => ended.Text("reason") == "person";
+
+    private static bool IsDecidedAtCreation(ApprovalReplay replay) => replay.Decided!.At == replay.Events[0].At;
+
+    private static bool RacedRevocation(Operation redeem, CheckedRun run) => run.On(redeem.Approval!.Value, Verb.RevokeApproval)
+        .Any(revoke => revoke.End == End.Ok && revoke.Node != redeem.Node && revoke.Overlaps(redeem));
+
+    private string LineOf(Verb verb) => $"{byVerb[verb].Count(),7} {verb}: {Count(verb, End.Ok)} acknowledged, "
+        + $"{Count(verb, End.Fail)} refused, {Count(verb, End.Unknown)} without an answer";
+
+    private int Count(Verb verb, End end) => byVerb[verb].Count(operation => operation.End == end);
+}
