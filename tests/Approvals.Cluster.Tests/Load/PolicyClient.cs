@@ -51,7 +51,7 @@ internal sealed class PolicyClient(int number, LoadUsers users, SharedApprovals 
     {
         var uses = 1 + random.Next(LoadPolicy.MaxUses);
         var created = await CreateSeveralAsync(call, 1 + random.Next(3), cancellationToken);
-        if (created[0].Approval is not { } id || !await ApproveAsync(call, id, uses, cancellationToken))
+        if (created[0] is not { Seen: "pending", Approval: { } id } || !await ApproveAsync(call, id, uses, cancellationToken))
             return;
         var requests = CreateSeveralAsync(call, uses + 2, cancellationToken);
         var disturbance = random.Next(5) switch
@@ -68,7 +68,8 @@ internal sealed class PolicyClient(int number, LoadUsers users, SharedApprovals 
 
     private async Task RedeemAndRevokeAsync(Call call, CancellationToken cancellationToken)
     {
-        if ((await CreateAsync(call, cancellationToken)).Approval is not { } id || !await ApproveAsync(call, id, null, cancellationToken))
+        var created = await CreateAsync(call, cancellationToken);
+        if (created is not { Seen: "pending", Approval: { } id } || !await ApproveAsync(call, id, null, cancellationToken))
             return;
         if (random.Next(2) == 0)
             await RedeemAsync(call, id, cancellationToken);
