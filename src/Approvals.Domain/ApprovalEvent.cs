@@ -22,7 +22,16 @@ public abstract record ApprovalEvent
     /// <summary>The approval was created. This is always the first event.</summary>
     /// <param name="Deadline">When the timeout action is taken; null means never.</param>
     /// <param name="AutoApproval">The result of the auto-approval condition; null if the request has none.</param>
-    public sealed record Requested(Guid Id, ApprovalRequest Request, DateTimeOffset? Deadline, ConditionEvaluation? AutoApproval) : ApprovalEvent;
+    public sealed record Requested(Guid Id, ApprovalRequest Request, DateTimeOffset? Deadline, ConditionEvaluation? AutoApproval)
+        : ApprovalEvent
+    {
+        /// <summary>
+        /// True if the request lists one of its <see cref="ApprovalRequest.OtherStarters"/> as an approver, and is hidden from that inbox.
+        /// Versions before 0.3.0 did not hide it, and a rebuild must reproduce the rows that they stored.
+        /// </summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsHiddenFromListedStarters { get; init; }
+    }
 
     /// <summary>A person voted.</summary>
     /// <param name="OnBehalfOf">A delegator, if only delegated voting rights count in the stage; otherwise null.</param>

@@ -28,7 +28,11 @@ internal static class CreateRules
         if (automatic is null && request.Stages.Count == 0)
             return GuardResult.Refused(Refusal.NoStageApplies);
         DateTimeOffset? deadline = request.FirstDeadlineMs is { } timeout ? context.Now.AddMilliseconds(timeout) : null;
-        var result = context.Accept(command, command.Caller, new ApprovalEvent.Requested(context.Id, request, deadline, evaluation));
+        var requested = new ApprovalEvent.Requested(context.Id, request, deadline, evaluation)
+        {
+            IsHiddenFromListedStarters = !request.AllowSelfApproval && request.OtherStarters?.Intersect(request.Listed()).Any() == true,
+        };
+        var result = context.Accept(command, command.Caller, requested);
         if (automatic is not null)
             context.Raise(new ApprovalEvent.Decided(automatic.Outcome, Cause.Auto, []) { Reason = automatic.Reason });
         else if (command.Allowance is { } allowance)

@@ -21,7 +21,7 @@ public sealed record Starters(Caller Requester, Person? Initiator)
         List<Principal> own = [.. (Requester.Person?.NamesNow ?? []).Concat(Initiator?.NamesNow ?? []).Where(name => name != request.Requester && name != request.Initiator)];
         if (own.Count == 0)
             return null;
-        var asked = request.NamedInRules().Concat(request.Escalation.SelectMany(level => level.To)).ToHashSet();
+        var asked = request.Listed().ToHashSet();
         return own.Where(asked.Contains).ToList() is { Count: > 0 } others ? others : null;
     }
 }

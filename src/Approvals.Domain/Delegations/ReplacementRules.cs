@@ -19,6 +19,7 @@ internal static class ReplacementRules
             ?? DoneBefore(context.Approval!, command)
             ?? Guard.MustMatchVersion(context, command)
             ?? Guard.MustBePending(context)
+            ?? HasVoteToHandOver(context.Approval!, command)
             ?? Waited(context.Approval!, command, right)
             ?? DelegationRules.Acceptable(context, delegation, right)
             ?? Limits.Reached(context.Approval!.Delegations.Count, Limits.Delegations, "delegations, including revoked ones")
@@ -49,6 +50,12 @@ internal static class ReplacementRules
 
     private static GuardResult? DoneBefore(Approval approval, ApprovalCommand.Replace command) =>
         approval.DelegationFrom(command.From)?.To == command.To ? GuardResult.Done : null;
+
+    /// <summary>Otherwise the replacement would approve on behalf of someone who may not approve their own request.</summary>
+    private static GuardResult? HasVoteToHandOver(Approval approval, ApprovalCommand.Replace command) =>
+        approval.Request.KeepsFromDeciding(command.From)
+            ? GuardResult.Refused(RefusalCode.DelegationRefused, $"{command.From} started this request and has no vote to hand over.")
+            : null;
 
     private static GuardResult? Waited(Approval approval, ApprovalCommand.Replace command, VotingRight right) =>
         !command.From.IsUser || right is { Own.Count: 0, Received.Count: 0 } ? GuardResult.Refused(RefusalCode.DelegationRefused, $"{command.From} is not an approver for this request.")

@@ -9,10 +9,7 @@ namespace Approvals.Domain.Participants;
 public static class Eligibility
 {
     /// <summary>The principals that the approval names in its rules and escalation levels, including levels that were not taken yet.</summary>
-    public static IEnumerable<Principal> Named(Approval approval) =>
-        approval.Request.NamedInRules()
-            .Concat(approval.Request.Escalation.SelectMany(level => level.To))
-            .Distinct();
+    public static IEnumerable<Principal> Named(Approval approval) => approval.Request.Listed().Distinct();
 
     /// <summary>The named principals that the caller is or belongs to.</summary>
     public static IReadOnlyList<Principal> PrincipalsOf(Approval approval, Caller caller) =>

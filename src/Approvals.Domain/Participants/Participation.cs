@@ -23,10 +23,13 @@ public static class Participation
             || (approval.Request.Initiator is { } initiator && approval.MayBe(caller.Participant, new(initiator, approval.Request.InitiatorPerson)))
             || approval.Request.OtherStarters?.Any(name => approval.MayBe(caller.Participant, new(name))) == true);
 
-    /// <summary>True if this person may be one of those who approved, by an override, an allowance or a vote; by a vote also with another account.</summary>
+    /// <summary>
+    /// True if this person may be one of those who approved: by an override, an allowance, a vote or a delegate's vote. For votes, the
+    /// person's other accounts count too.
+    /// </summary>
     public static bool MayBeApprovedBy(this Approval.Decided approval, Participant participant) =>
         approval.Decision.By.Any(by => approval.MayBe(participant, new(by)))
-        || approval.Votes.Any(vote => vote.Verdict == Verdict.Approve && approval.MayBe(participant, new(vote.By, vote.Person)));
+        || approval.Votes.Any(vote => vote.Verdict == Verdict.Approve && approval.MayBeRepresentedBy(vote, participant));
 
     /// <summary>True if an allowance that the caller granted approved the request.</summary>
     public static bool IsCoveredByAllowanceOf(this Approval approval, Caller caller) =>
@@ -68,6 +71,10 @@ public static class Participation
             ?? approval.Delegations.FirstOrDefault(delegation => caller.Is(delegation.To, delegation.At, delegation.ToPerson))?.To
             ?? Eligibility.Named(approval).FirstOrDefault(name => name.IsUser && caller.Is(name, approval.CreatedAt))
             ?? caller.Name;
+
+    private static bool MayBeRepresentedBy(this Approval approval, Vote vote, Participant participant) =>
+        approval.MayBe(participant, new(vote.By, vote.Person))
+        || vote.Delegators.Any(delegator => approval.MayBe(participant, new(delegator, approval.DelegationFrom(delegator)?.FromPerson)));
 
     /// <summary>Compares a participant with one that the approval has recorded, including the aliases that the recorded participant's credential showed.</summary>
     private static bool MayBe(this Approval approval, Participant participant, Participant recorded)

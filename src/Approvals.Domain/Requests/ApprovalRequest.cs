@@ -157,6 +157,9 @@ public sealed record ApprovalRequest
     public IEnumerable<Principal> NamedInRules() =>
         Stages is [{ Rules: [var only] }] ? only.From : Stages.SelectMany(stage => stage.Rules).SelectMany(rule => rule.From);
 
+    /// <summary>The principals that the rules and the escalation levels name, with repeats.</summary>
+    public IEnumerable<Principal> Listed() => NamedInRules().Concat(Escalation.SelectMany(level => level.To));
+
     /// <summary>True if this principal asked, or started what asks, and the request does not allow self-approval.</summary>
     public bool KeepsFromDeciding(Principal principal) => KeepsFromDeciding(principal.Text);
 

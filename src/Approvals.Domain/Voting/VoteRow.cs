@@ -27,11 +27,14 @@ public sealed record VoteRow(Principal Principal, VoteRowVerdict Verdict, DateTi
         return rows.Count < 2 ? rows : [.. rows.GroupBy(row => row.Principal).Select(same => same.Last())];
     }
 
-    /// <summary>Hides the request from starters who would see it through a group. Names that the request lists get no row, so that stored approvals replay unchanged.</summary>
-    private static IEnumerable<VoteRow> OtherStarters(RecordedEvent recorded) =>
-        recorded.Event is ApprovalEvent.Requested { Request: { OtherStarters: { } names, AllowSelfApproval: false } request }
-            ? names.Except(request.NamedInRules().Concat(request.Escalation.SelectMany(level => level.To))).Select(name => new VoteRow(name, VoteRowVerdict.Delegated, recorded.At))
-            : [];
+    /// <summary>Hides the request from the other users who started the run, because they cannot vote on it.</summary>
+    private static IEnumerable<VoteRow> OtherStarters(RecordedEvent recorded)
+    {
+        if (recorded.Event is not ApprovalEvent.Requested { Request: { OtherStarters: { } names, AllowSelfApproval: false } } requested)
+            return [];
+        var hidden = requested.IsHiddenFromListedStarters ? names : names.Except(requested.Request.Listed());
+        return hidden.Select(name => new VoteRow(name, VoteRowVerdict.Delegated, recorded.At));
+    }
 
     private static VoteRow? Row(RecordedEvent recorded) => recorded.Event switch
     {

@@ -62,7 +62,7 @@ internal static class ApprovalLists
         MatchInitiator(dialect, conditions, names, filter.Initiator);
         var list = new ListBuilder(dialect, order, range, conditions) { Parts = PartsOf(filter) };
         if (filter.Mine)
-            return list.Assigned(AssigneesOf(reader), WaitsFor(names)).Page(page);
+            return list.Assigned(AssigneesOf(reader), WaitsFor(dialect, reader, names)).Page(page);
         return Visible(list, dialect, reader, names, filter.IsOwn, filter.Initiator, "r.status = 'pending'", "a.open", "NOT a.open AND a.decided_at IS NULL").Page(page);
     }
 
@@ -71,10 +71,21 @@ internal static class ApprovalLists
     {
         var (conditions, order) = (new SqlConditions(), new SortOrder("deadline"));
         var names = new ReaderNames(reader, dialect, conditions.Parameters);
-        return new ListBuilder(dialect, order, KeysetRange.Of(order, null, nullsComeLast: true).Single(), conditions).Assigned(AssigneesOf(reader), WaitsFor(names));
+        return new ListBuilder(dialect, order, KeysetRange.Of(order, null, nullsComeLast: true).Single(), conditions)
+            .Assigned(AssigneesOf(reader), WaitsFor(dialect, reader, names));
     }
 
-    private static string WaitsFor(ReaderNames names) => $"a.open AND {names.HasNotVoted} AND {names.NotOwn}{names.NotOfPredecessor("a")}";
+    private static string WaitsFor(ListDialect dialect, Caller reader, ReaderNames names) =>
+        $"a.open AND {names.HasNotVoted} AND {names.NotOwn}{names.NotOfPredecessor("a")}"
+        + (reader.Self.Kind == PrincipalKind.Service ? $" AND {CountsForService(dialect, names)}" : "");
+
+    /// <summary>Under a named policy, a service can vote only where it is named, and not through a group or the approver role.</summary>
+    private static string CountsForService(ListDialect dialect, ReaderNames names)
+    {
+        var policy = dialect.Sql.Either(
+            @"replace(p.request, '\u0000', '\ufffd')::json -> 'policy' ->> 'name'", "json_extract(p.request, '$.policy.name')");
+        return $"(a.principal {names.IsSelf} OR (SELECT {policy} FROM approval_requests p WHERE p.id = a.approval_id) IS NULL)";
+    }
 
     /// <summary>Adds the streams of the approvals that the reader may see. An initiator has a row in <c>approval_assignees</c>, which serves as the index.</summary>
     /// <param name="isOwn">True for only the requests that the reader created or initiated.</param>

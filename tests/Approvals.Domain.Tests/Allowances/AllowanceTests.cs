@@ -57,6 +57,14 @@ public sealed class AllowanceTests
     }
 
     [Fact]
+    public void Allowance_that_a_delegate_granted_does_not_cover_the_runs_of_the_delegator()
+    {
+        var scenario = Given(Asked(Request), DelegatedTo(Ann, Dora), Allowed(Dora, 2));
+        scenario.When(Use(1) with { Starters = [Ann.Participant] }).ThenRefused(RefusalCode.SelfApproval);
+        scenario.When(Use(1) with { Starters = [Bob.Participant] }).Then(AllowanceUsed(Ci));
+    }
+
+    [Fact]
     public void Key_takes_one_use_and_finds_it_again()
     {
         var scenario = Given(Asked(Request), Allowed(Ann, 1)).When(Use(1) with { Key = Some.Key("job") }).Then(AllowanceUsed(Ci));

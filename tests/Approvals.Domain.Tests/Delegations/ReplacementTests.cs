@@ -32,5 +32,22 @@ public sealed class ReplacementTests
         asked.When(Replace(Operator, Dora.Self, Present)).Last!.Changed.ShouldBeFalse("a repeat");
     }
 
+    [Fact]
+    public void Requester_or_starter_cannot_be_replaced_because_they_have_no_vote()
+    {
+        ApprovalRequest[] requests =
+        [
+            Request() with { Requester = Ann.Self },
+            Request() with { Initiator = Ann.Self },
+            Request() with { OtherStarters = [Ann.Self] },
+        ];
+        foreach (var request in requests)
+        {
+            Given(Requested(request)).When(Replace(Operator, Dora.Self, Present)).ThenRefused(RefusalCode.DelegationRefused);
+            var allowed = Given(Requested(request with { AllowSelfApproval = true }));
+            allowed.When(Replace(Operator, Dora.Self, Present)).Last!.Changed.ShouldBeTrue();
+        }
+    }
+
     private static ApprovalCommand.Replace Replace(Caller by, Principal to, Person? from) => new(by, Ann.Self, to, "Has left.") { FromPerson = from };
 }

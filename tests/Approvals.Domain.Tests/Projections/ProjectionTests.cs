@@ -95,6 +95,16 @@ public sealed class ProjectionTests
             [new VoteRow(Ann.Self, VoteRowVerdict.None, Start.AddMinutes(1)), new VoteRow(Bob.Self, VoteRowVerdict.None, Start.AddMinutes(1))]);
 
     [Fact]
+    public void Vote_rows_hide_the_request_from_other_starters_even_if_it_lists_them()
+    {
+        var created = Given(Requested(Request() with { OtherStarters = [Ann.Self, Dora.Self] })).Journal.Single();
+        VoteRow.Of([created]).Select(row => row.Principal).ShouldBe([Ann.Self, Dora.Self]);
+
+        var fromOlderVersion = (ApprovalEvent.Requested)created.Event with { IsHiddenFromListedStarters = false };
+        VoteRow.Of([created with { Event = fromOlderVersion }]).Select(row => row.Principal).ShouldBe([Dora.Self]);
+    }
+
+    [Fact]
     public void Scheduled_timers_are_the_upcoming_timers()
     {
         var scenario = Given(Requested(TwoStages with { RemindBeforeMs = [300_000] }));

@@ -1,0 +1,85 @@
+using Approvals.Domain.Principals;
+using Approvals.Domain.Tests.Combinations.Simulation;
+
+namespace Approvals.Domain.Tests.Combinations;
+
+/// <summary>Counts the requests that used each feature and each pair of features. Add new features to the table.</summary>
+internal sealed class Coverage
+{
+    private static readonly Feature[] Features =
+    [
+        new("later stage", Kind.Any, request => request.Ledger.Has<ApprovalEvent.StageOpened>()),
+        new("skipped stage", Kind.Any, request => request.Stages.Count < request.Terms.Stages!.Count),
+        new("initiator", Kind.Any, request => request.Submission.Initiator is not null),
+        new("escalation", Kind.Any, request => request.Ledger.Has<ApprovalEvent.Escalated>()),
+        new("delegation", Kind.Any, request => HasDelegation(request, (made, actor) => !made.Automatic && actor == made.From)),
+        new("out of office", Kind.Any, request => HasDelegation(request, (delegated, _) => delegated.Automatic)),
+        new("replacement", Kind.Any, request => HasDelegation(request, (delegated, actor) => actor != delegated.From)),
+        new("retraction", Kind.Any, request => request.Ledger.Has<ApprovalEvent.VoteRetracted>()),
+        new("erasure", Kind.Any, request => request.Ledger.Has<ApprovalEvent.Erased>()),
+        new("revocation", Kind.AfterApproval, request => request.Ledger.Has<ApprovalEvent.Revoked>()),
+        new("redemption", Kind.AfterApproval, request => request.Ledger.Has<ApprovalEvent.Redeemed>()),
+        new("expiry", Kind.AfterApproval, (request, world) => request.IsExpiredAt(world.Now)),
+        new("approval by votes", Kind.Decision, request => request.IsApproved && EndedBy(request, Cause.Votes)),
+        new("allowance", Kind.Decision, request => EndedBy(request, Cause.Allowance) || request.Ledger.Has<ApprovalEvent.AllowanceUsed>()),
+        new("timeout", Kind.Decision, request => EndedBy(request, Cause.Timeout)),
+        new("override", Kind.Decision, request => EndedBy(request, Cause.Override)),
+        new("superseding", Kind.Cancellation, request => EndedBy(request, Cause.Superseded)),
+        new("revoked delegation", Kind.Unpaired, request => request.Ledger.Has<ApprovalEvent.DelegationRevoked>()),
+        new("other starter", Kind.Unpaired, request => request.Submission.OtherStarter is not null),
+        new("own rules", Kind.Unpaired, request => request.Submission.HasOwnRules),
+        new("changed policy", Kind.Unpaired, request => request.Policy.Version > 1),
+        new("allowance for a waiting request", Kind.Unpaired, request => EndedBy(request, Cause.Allowance) && HasWaited(request)),
+        .. Enum.GetValues<Cause>().Select(cause => new Feature($"cause {cause}", Kind.Unpaired, request => EndedBy(request, cause))),
+    ];
+
+    private readonly Dictionary<string, int> counts = NamesOf(Features).ToDictionary(name => name, _ => 0, StringComparer.Ordinal);
+
+    /// <summary>Determines which features can meet in one request.</summary>
+    private enum Kind
+    {
+        Any,
+        AfterApproval,
+        Decision,
+        Cancellation,
+        Unpaired,
+    }
+
+    public IEnumerable<string> Missing => counts.Where(count => count.Value == 0).Select(count => count.Key);
+
+    public void Add(World world)
+    {
+        foreach (var request in world.Requests)
+        {
+            foreach (var name in NamesOf([.. Features.Where(feature => feature.IsUsedBy(request, world))]))
+                counts[name]++;
+        }
+    }
+
+    public override string ToString() =>
+        string.Join('\n', counts.OrderBy(count => count.Value).Select(count => $"{count.Value,6} {count.Key}"));
+
+    private static IEnumerable<string> NamesOf(Feature[] features) => features.SelectMany((first, index) => features
+        .Skip(index + 1)
+        .Where(second => CanMeet(first.Kind, second.Kind) && CanMeet(second.Kind, first.Kind))
+        .Select(second => $"{first.Name} + {second.Name}")
+        .Prepend(first.Name));
+
+    private static bool CanMeet(Kind one, Kind other) => (one, other) is not
+        ((Kind.Unpaired, _) or (Kind.Decision, Kind.Decision) or (Kind.Cancellation, not Kind.Any));
+
+    private static bool EndedBy(TrackedRequest request, Cause cause) => request.Ledger.Decision?.Cause == cause;
+
+    private static bool HasWaited(TrackedRequest request) => request.Ledger.Events[1].Event is not ApprovalEvent.Decided;
+
+    private static bool HasDelegation(TrackedRequest request, Func<ApprovalEvent.Delegated, Principal?, bool> matches) =>
+        request.Ledger.Events.Exists(recorded => recorded.Event is ApprovalEvent.Delegated delegated && matches(delegated, recorded.Actor));
+
+    private sealed record Feature(string Name, Kind Kind, Func<TrackedRequest, World, bool> IsUsedBy)
+    {
+        public Feature(string name, Kind kind, Func<TrackedRequest, bool> isUsedBy)
+            : this(name, kind, (request, _) => isUsedBy(request))
+        {
+        }
+    }
+}

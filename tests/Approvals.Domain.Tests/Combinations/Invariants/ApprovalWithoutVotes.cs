@@ -1,0 +1,54 @@
+using Approvals.Domain.Tests.Combinations.Simulation;
+
+namespace Approvals.Domain.Tests.Combinations.Invariants;
+
+/// <summary>A rule, a timeout or an allowance approves a request only where the policy and the approvers have permitted it.</summary>
+internal static class ApprovalWithoutVotes
+{
+    public static IEnumerable<string> Check(World world, TrackedRequest request)
+    {
+        if (request.Ledger.Decision is not { Outcome: Outcome.Approved, Cause: not (Cause.Votes or Cause.Override) } decision)
+            return [];
+        var passesAutoReject = (request.Terms.AutoReject ?? []).All(rule => request.Submission.Meets(rule!.When!) == false);
+        return RequirementsOf(world, request, decision)
+            .Append((IsMet: passesAutoReject, Fault: "an autoReject rule is true or unknown"))
+            .Where(requirement => !requirement.IsMet)
+            .Select(requirement => $"The request was approved with the cause {decision.Cause}, although {requirement.Fault}.");
+    }
+
+    private static (bool IsMet, string Fault)[] RequirementsOf(World world, TrackedRequest request, ApprovalEvent.Decided decision)
+    {
+        var terms = request.Terms;
+        var waited = (request.Ledger.DecidedAt - request.Ledger.Events[0].At).TotalMilliseconds;
+        return decision.Cause switch
+        {
+            Cause.Auto => [(terms.AutoApprove is { } condition && request.Submission.Meets(condition) == true, "autoApprove is not true")],
+            Cause.Timeout =>
+            [
+                (terms.TimeoutAction is "approve", "the timeout action is not approve"),
+                (!terms.TimeoutMs.IsNever && waited >= terms.TimeoutMs.Milliseconds, "the deadline has not passed"),
+            ],
+            Cause.Allowance => AllowanceRequirementsOf(world, request, world.Requests.Single(other => other.Id == decision.Allowance)),
+            _ => [(false, "that cause cannot approve")],
+        };
+    }
+
+    private static (bool IsMet, string Fault)[] AllowanceRequirementsOf(World world, TrackedRequest covered, TrackedRequest granting)
+    {
+        var grants = granting.Ledger.Ballots.ConvertAll(ballot => ballot.Grant);
+        var uses = world.Requests.Count(request => request.Ledger.Decision?.Allowance == granting.Id);
+        var age = (covered.Ledger.DecidedAt - granting.Ledger.DecidedAt).TotalMilliseconds;
+        return
+        [
+            (granting.Ledger.Decision is { Outcome: Outcome.Approved, Cause: Cause.Votes }, "votes did not approve the granting request"),
+            (grants.TrueForAll(grant => uses <= grant?.Uses), "an approver allowed fewer uses"),
+            (grants.TrueForAll(grant => age < grant?.ForMs), "the allowance had expired"),
+            (!(granting.Ledger.WithdrawnIn < covered.Ledger.DecidedIn), "the allowance was revoked, erased or ended"),
+            (!covered.Submission.HasOwnRules && covered.Policy.Version == granting.Policy.Version, "the policy version differs"),
+            (covered.Submission.Requester == granting.Submission.Requester, "the requester differs"),
+            (string.Equals(covered.Submission.Tool, granting.Submission.Tool, StringComparison.Ordinal), "a sameAs value differs"),
+            (covered.Stages.All(granting.Stages.Contains), "it needs a stage that the granting request skipped"),
+            (Quorum.IsMet(granting, covered), "the allowance depends on the voting right of someone who started the request"),
+        ];
+    }
+}

@@ -1,0 +1,56 @@
+using Approvals.Domain.Principals;
+using Approvals.Domain.Tests.Combinations.Simulation;
+
+namespace Approvals.Domain.Tests.Combinations.Invariants;
+
+/// <summary>
+/// An approval by votes fills every place of every stage that applies. Each place needs a different voter and a different person's right.
+/// The check searches all assignments, with the rules taken from the policy document.
+/// </summary>
+internal static class Quorum
+{
+    public static IEnumerable<string> Check(World world, TrackedRequest request)
+    {
+        if (request.Ledger.Decision is { Outcome: Outcome.Approved, Cause: Cause.Votes } && !IsMet(request, request))
+            yield return "The request was approved by votes without enough distinct, entitled people.";
+    }
+
+    /// <summary>True if the votes on one request meet its policy without the right of anyone who started the approved request.</summary>
+    public static bool IsMet(TrackedRequest voted, TrackedRequest approved)
+    {
+        if (voted.Stages.Count == 0 || voted.Ledger.LevelsByStage.Count != voted.Stages.Count)
+            return false;
+        List<Principal> excluded = approved.Terms.AllowSelfApproval == true ? [] : [.. approved.Submission.Starters];
+        return CanFill(voted, [.. PlacesOf(voted)], excluded, excluded);
+    }
+
+    private static IEnumerable<Place> PlacesOf(TrackedRequest request)
+    {
+        foreach (var (index, stage) in request.Stages.Index())
+        {
+            var joined = (request.Terms.Escalation ?? []).Take(request.Ledger.LevelsByStage[index]).SelectMany(level => level!.To!);
+            foreach (var rule in stage.Rules!)
+            {
+                for (var count = 0; count < rule!.Min; count++)
+                    yield return new Place(index, rule.From is not { Count: > 0 }, [.. rule.From ?? [], .. joined]);
+            }
+        }
+    }
+
+    private static bool CanFill(TrackedRequest request, Place[] places, List<Principal> usedVoters, List<Principal> usedRights) =>
+        places is not [var place, .. var rest]
+        || request.Ledger.Ballots
+            .Where(ballot => ballot.Stage == place.Stage && !usedVoters.Contains(ballot.Voter))
+            .Where(ballot => ballot.Rights[0].Owner.Is(Roles.Approver))
+            .Any(ballot => ballot.Rights
+                .Where(right => !right.IsRevoked && !usedRights.Contains(right.Owner.Self) && IsEntitled(request, right.Owner, place))
+                .Any(right => CanFill(request, rest, [.. usedVoters, ballot.Voter], [.. usedRights, right.Owner.Self])));
+
+    /// <summary>Under a named policy, a service is entitled only where it is named.</summary>
+    private static bool IsEntitled(TrackedRequest request, Caller person, Place place) =>
+        place.Names.Contains(person.Self.Text)
+        || ((person.Self.IsUser || request.Submission.HasOwnRules)
+            && (place.IsForAnyone || person.Groups.Any(group => place.Names.Contains(group.Text))));
+
+    private sealed record Place(int Stage, bool IsForAnyone, HashSet<string?> Names);
+}

@@ -1,0 +1,79 @@
+using System.Text.Json;
+using Approvals.Domain.Allowances;
+using Approvals.Domain.Audit;
+using Approvals.Domain.Receipts;
+using Approvals.Domain.Tests.Combinations.Simulation;
+
+namespace Approvals.Domain.Tests.Combinations.Invariants;
+
+/// <summary>A request is decided at most once, and every view of it agrees with the status that follows from its ledger.</summary>
+internal static class ViewsAgree
+{
+    public static IEnumerable<string> Check(World world, TrackedRequest request)
+    {
+        if (request.Ledger.Events.Count(recorded => recorded.Event is ApprovalEvent.Decided) > 1)
+            yield return "The request was decided twice.";
+        var expected = ExpectedStatus(request, world.Now);
+        foreach (var (view, status) in StatusesOf(request, world.Now).Where(shown => shown.Status != expected))
+            yield return $"The request is {expected}, but {view} says {status}.";
+        foreach (var (view, _) in ConsequencesOf(world, request, expected).Where(consequence => !consequence.Agrees))
+            yield return $"The request is {expected}, but {view} disagrees.";
+    }
+
+    private static EffectiveStatus ExpectedStatus(TrackedRequest request, DateTimeOffset now) =>
+        request.Ledger.Has<ApprovalEvent.Revoked>() ? EffectiveStatus.Revoked
+        : request.IsExpiredAt(now) ? EffectiveStatus.Expired
+        : StatusOf(request.Ledger.Decision?.Outcome);
+
+    private static IEnumerable<(string View, EffectiveStatus Status)> StatusesOf(TrackedRequest request, DateTimeOffset now)
+    {
+        var view = ApprovalView.Of(request.State, now);
+        yield return ("effectiveStatus", view.EffectiveStatus);
+        yield return ("the decision with validUntil", StatusOf(view.Decision?.Outcome, view.Revoked is not null, view.ValidUntil <= now));
+        yield return ("the list item", ApprovalView.InList(request.State, now).EffectiveStatus);
+        yield return ("the stored state", Stored(request.State).EffectiveStatusAt(now));
+        if (request.State is not Approval.Decided { Erased: false } decided)
+            yield break;
+        var receipt = ReceiptView.Of(decided);
+        yield return ("the receipt", StatusOf(receipt.Outcome, receipt.Revoked is not null, receipt.ValidUntil <= now));
+        yield return ("the replayed journal", Replayed(request).EffectiveStatusAt(now));
+    }
+
+    private static (string View, bool Agrees)[] ConsequencesOf(World world, TrackedRequest request, EffectiveStatus status)
+    {
+        var actions = AvailableActions.Of(request.State, Cast.Operator, world.Now);
+        var voters = Cast.Names.Select(world.CallerOf);
+        var redeemed = world.Try(request, Redemptions.Of(world.CallerOf(request.Submission.Requester), "unused audience"));
+        var isRedeemable = !request.Submission.HasOwnRules && !request.Ledger.Has<ApprovalEvent.Erased>();
+        var recorded = request.Ledger.Decision?.Outcome.ToString() ?? nameof(ApprovalStatus.Pending);
+        return
+        [
+            ("status", ApprovalView.StatusOf(request.State) == Enum.Parse<ApprovalStatus>(recorded)),
+            ("the Approve button", voters.All(by => AvailableActions.Of(request.State, by, world.Now).CanVote == request.Inbox.Lists(by))),
+            ("the Cancel button", actions.Cancel.IsOpen == (status is EffectiveStatus.Pending)),
+            ("the Revoke button", actions.RevokeApproval.IsOpen == (status is EffectiveStatus.Approved or EffectiveStatus.Expired)),
+            ("redeeming", redeemed.Changed == (isRedeemable && status is EffectiveStatus.Approved)),
+            ("its allowance", AllowanceRow.Of(request.State).Count == 0 || status is EffectiveStatus.Approved or EffectiveStatus.Expired),
+        ];
+    }
+
+    private static EffectiveStatus StatusOf(Outcome? outcome, bool isRevoked = false, bool isExpired = false) => outcome switch
+    {
+        _ when isRevoked => EffectiveStatus.Revoked,
+        _ when isExpired => EffectiveStatus.Expired,
+        null => EffectiveStatus.Pending,
+        Outcome.Approved => EffectiveStatus.Approved,
+        Outcome.Rejected => EffectiveStatus.Rejected,
+        _ => EffectiveStatus.Cancelled,
+    };
+
+    private static Approval Stored(Approval approval)
+    {
+        var text = JsonSerializer.Serialize(ApprovalSnapshot.Of(approval), DomainJson.Compact.ApprovalSnapshot);
+        return JsonSerializer.Deserialize(text, DomainJson.Compact.ApprovalSnapshot)!.Restore(approval.Id, approval.Request);
+    }
+
+    private static Approval Replayed(TrackedRequest request) => request.Ledger.Events
+        .Select(recorded => EventCodec.Read(request.Id, recorded.Version, recorded.At, EventCodec.WritePayload(recorded, "salt")))
+        .Aggregate((Approval?)null, Evolver.Evolve)!;
+}

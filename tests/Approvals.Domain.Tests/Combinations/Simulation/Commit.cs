@@ -1,0 +1,4 @@
+namespace Approvals.Domain.Tests.Combinations.Simulation;
+
+/// <summary>A result with events, and the state from which it was decided.</summary>
+internal sealed record Commit(TrackedRequest Request, Approval? Before, DecisionResult Result);

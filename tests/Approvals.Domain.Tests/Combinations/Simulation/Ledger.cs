@@ -1,0 +1,85 @@
+using Approvals.Domain.Participants;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Domain.Tests.Combinations.Simulation;
+
+/// <summary>
+/// Records what happened to one request, as an observer would. It takes no rights or counts from the product's events or state, so that
+/// invariants can judge the product by it.
+/// </summary>
+internal sealed class Ledger
+{
+    private readonly List<Right> delegations = [];
+
+    public List<Ballot> Ballots { get; } = [];
+
+    /// <summary>For each stage that has opened, the number of escalation levels that were taken before the stage closed.</summary>
+    public List<int> LevelsByStage { get; } = [0];
+
+    public List<RecordedEvent> Events { get; } = [];
+
+    public ApprovalEvent.Decided? Decision { get; private set; }
+
+    public DateTimeOffset DecidedAt { get; private set; }
+
+    /// <summary>The number of the commit that decided the request. Commits are numbered across all requests of a history.</summary>
+    public int DecidedIn { get; private set; }
+
+    /// <summary>The number of the first commit that revoked or erased the approval, or ended its allowance.</summary>
+    public int? WithdrawnIn { get; private set; }
+
+    public bool Has<TEvent>(Func<TEvent, bool>? matches = null) =>
+        Events.Exists(recorded => recorded.Event is TEvent happened && (matches is null || matches(happened)));
+
+    /// <param name="callerOf">Returns a person with their current groups.</param>
+    public void Record(RecordedEvent recorded, int commit, Func<Principal, Caller> callerOf)
+    {
+        Events.Add(recorded);
+        switch (recorded.Event)
+        {
+            case ApprovalEvent.VoteCast { Verdict: Verdict.Approve } vote:
+                Right[] rights = [new(callerOf(vote.By)), .. ReceivedBy(vote.By)];
+                Ballots.Add(new Ballot(vote.By, LevelsByStage.Count - 1, rights, vote.Allowance));
+                break;
+            case ApprovalEvent.VoteRetracted retracted:
+                Ballots.RemoveAll(ballot => ballot.Voter == retracted.By);
+                break;
+            case ApprovalEvent.Delegated delegated:
+                delegations.Add(new Right(callerOf(delegated.From), delegated.To));
+                break;
+            case ApprovalEvent.DelegationRevoked revoked:
+                delegations.Single(right => right.Owner.Self == revoked.From && !right.IsRevoked).IsRevoked = true;
+                break;
+            case ApprovalEvent.StageOpened:
+                LevelsByStage.Add(LevelsByStage[^1]);
+                break;
+            case ApprovalEvent.Escalated:
+                LevelsByStage[^1]++;
+                break;
+            case ApprovalEvent.Decided decided:
+                Decision = decided;
+                DecidedAt = recorded.At;
+                DecidedIn = commit;
+                break;
+            case ApprovalEvent.Revoked or ApprovalEvent.Erased or ApprovalEvent.AllowanceEnded:
+                WithdrawnIn ??= commit;
+                break;
+        }
+    }
+
+    private List<Right> ReceivedBy(Principal person)
+    {
+        List<Right> received = [];
+        Queue<Principal> holders = new([person]);
+        while (holders.TryDequeue(out var holder))
+        {
+            foreach (var right in delegations.Where(right => !right.IsRevoked && right.DelegatedTo == holder).Except(received).ToList())
+            {
+                received.Add(right);
+                holders.Enqueue(right.Owner.Self);
+            }
+        }
+
+        return received;
+    }
+}

@@ -1,0 +1,212 @@
+using Approvals.Domain.Participants;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Domain.Tests.Combinations.Simulation;
+
+/// <summary>Generates the steps of a history. To add an operation, add a method and give it a weight in one of the tables.</summary>
+internal sealed class Operations(Random random, World world)
+{
+    private static readonly Operation[] General =
+    [
+        new(8, next => next.Submit()),
+        new(8, next => next.Wait()),
+        new(1, next => next.ChangePolicy()),
+        new(2, next => next.ChangeGroups()),
+    ];
+
+    private static readonly Operation[] WhilePending =
+    [
+        new(26, next => next.Approve()),
+        new(2, next => next.Reject()),
+        new(8, next => next.Retract()),
+        new(8, next => next.Delegate()),
+        new(4, next => next.RevokeDelegation()),
+        new(5, next => next.Replace()),
+        new(2, next => next.Override()),
+        new(1, next => next.Cancel()),
+        new(2, next => next.GoOutOfOffice()),
+    ];
+
+    private static readonly Operation[] AfterDecision =
+    [
+        new(4, next => next.Revoke()),
+        new(4, next => next.Redeem()),
+        new(3, next => next.Erase()),
+        new(1, next => next.EndAllowance()),
+    ];
+
+    private int submitted;
+
+    public Step Next()
+    {
+        if (world.Requests.Count == 0)
+            return random.OneIn(3) ? GoOutOfOffice() : Submit();
+        var hasPending = world.Requests.Exists(request => request.IsPending);
+        var hasDecided = world.Requests.Exists(request => !request.IsPending);
+        Operation[] choices = [.. General, .. hasPending ? WhilePending : [], .. hasDecided ? AfterDecision : []];
+        var ticket = random.Next(choices.Sum(choice => choice.Weight));
+        return choices.First(choice => (ticket -= choice.Weight) < 0).Create(this);
+    }
+
+    /// <summary>A step that sends a command to one request.</summary>
+    private static Step Command(TrackedRequest target, Principal sender, string action, Func<Caller, ApprovalCommand> command)
+    {
+        var number = target.Submission.Number;
+        return new Step($"#{number}: {sender} {action}", current =>
+        {
+            if (current.Requests.Find(request => request.Submission.Number == number) is not { } found)
+                return "The request does not exist.";
+            var result = current.Send(found, command(current.CallerOf(sender)));
+            if (result.Events.Any(recorded => recorded.Event is ApprovalEvent.Decided))
+                current.ApproveWaiting(found);
+            return result.Refusal?.Detail;
+        });
+    }
+
+    private static Step Change(string text, Action<World> change) => new(text, current =>
+    {
+        change(current);
+        return null;
+    });
+
+    private Step Submit()
+    {
+        var requester = Cast.Requesters[random.OneIn(5) ? 1 : 0].Self;
+        var initiator = requester.IsUser || random.OneIn(3) ? null : random.Pick(Cast.Users);
+        var amount = random.Pick<int?>([5, 50, 50, 500, 500, 5000, null]);
+        var submission = new Submission(++submitted, requester, random.OneIn(8) ? "delete" : "deploy", amount)
+        {
+            Initiator = initiator,
+            OtherStarter = initiator is not null && random.OneIn(4) ? random.Pick([.. Cast.Users.Except([initiator])]) : null,
+            Concurrency = random.OneIn(2) ? "production" : null,
+            HasOwnRules = random.OneIn(8),
+        };
+        return new Step(submission.ToString(), current => current.Submit(submission));
+    }
+
+    private Step Wait()
+    {
+        var minutes = random.Pick([1, 10, 10, 20, 30]);
+        return Change($"{minutes} min pass", current => current.Wait(minutes));
+    }
+
+    private Step ChangePolicy()
+    {
+        var policy = RandomPolicies.Next(random);
+        return Change($"the policy becomes: {PolicyText.Of(policy)}", current => current.ChangePolicy(policy));
+    }
+
+    private Step ChangeGroups()
+    {
+        var user = random.Pick(Cast.Users);
+        List<Principal> groups = [.. Cast.Groups.Where(_ => random.OneIn(2))];
+        var text = $"the groups of {user} become [{string.Join(' ', groups)}]";
+        return Change(text, current => current.SetGroups(user, groups)) with { AffectsAllRequests = true };
+    }
+
+    private Step GoOutOfOffice()
+    {
+        var named = world.Policy.Terms().NamedInRules().ToList();
+        var user = random.Prefer(Cast.Users, named.Contains);
+        var standIn = random.Pick([.. Cast.Users.Except([user])]);
+        return Change($"{user} is out of office, with the delegate {standIn}", current => current.OutOfOffice[user] = standIn);
+    }
+
+    private Step Approve()
+    {
+        var request = Pending();
+        var grant = request.State.Request.Allowance is null || random.OneIn(8) ? null : new AllowanceGrant(random.Pick([1, 2]), 1_200_000);
+        var action = grant is null ? "approves" : $"approves and allows {grant.Uses} more for 20 min";
+        return Command(request, Voter(request), action, by => new ApprovalCommand.CastVote(by, Verdict.Approve) { Allowance = grant });
+    }
+
+    private Step Reject()
+    {
+        var request = Pending();
+        return Command(request, Voter(request), "rejects", by => new ApprovalCommand.CastVote(by, Verdict.Reject) { Reason = "No" });
+    }
+
+    private Step Retract()
+    {
+        var request = random.Prefer(world.Requests, candidate => candidate.IsPending && candidate.State.Votes.Count > 0);
+        var voter = random.Prefer(Cast.Names, name => request.State.VoteOf(name)?.Stage == request.State.Stage);
+        return Command(request, voter, "retracts the vote", by => new ApprovalCommand.RetractVote(by));
+    }
+
+    private Step Delegate()
+    {
+        var request = Pending();
+        var from = random.OneIn(4) ? random.Pick(Cast.Names) : Voter(request);
+        var to = world.CallerOf(random.Pick(Cast.Users));
+        return Command(request, from, $"delegates to {to.Self}", by => new ApprovalCommand.Delegate(by, to.Self, null)
+        {
+            ToPerson = to.Person,
+        });
+    }
+
+    private Step RevokeDelegation()
+    {
+        var request = Pending();
+        var from = random.Prefer(Cast.Names, name => request.State.DelegationFrom(name) is not null);
+        return Command(request, from, "revokes the delegation", by => new ApprovalCommand.RevokeDelegation(by));
+    }
+
+    private Step Replace()
+    {
+        var request = Pending();
+        var from = world.CallerOf(random.Prefer(Cast.Users, request.State.Request.NamedInRules().Contains));
+        var to = world.CallerOf(random.Pick(Cast.Users));
+        var action = $"replaces {from.Self} with {to.Self}";
+        return Command(request, Operator(), action, by => new ApprovalCommand.Replace(by, from.Self, to.Self, null)
+        {
+            FromPerson = from.Person,
+            ToPerson = to.Person,
+        });
+    }
+
+    private Step Override()
+    {
+        var outcome = random.OneIn(4) ? Outcome.Rejected : Outcome.Approved;
+        return Command(Pending(), Operator(), $"overrides as {outcome}", by => new ApprovalCommand.Override(by, outcome, "Outage"));
+    }
+
+    private Step Cancel()
+    {
+        var request = Pending();
+        return Command(request, Starter(request), "cancels", by => new ApprovalCommand.Cancel(by, null));
+    }
+
+    private Step Revoke()
+    {
+        var request = Approved();
+        return Command(request, Starter(request), "revokes the approval", by => new ApprovalCommand.Revoke(by, "Mistake"));
+    }
+
+    private Step Redeem()
+    {
+        var request = Approved();
+        return Command(request, request.Submission.Requester, "redeems", by => Redemptions.Of(by, "production"));
+    }
+
+    private Step Erase()
+    {
+        var request = random.Prefer(world.Requests, candidate => !candidate.IsPending);
+        var person = random.OneIn(2) ? random.Pick(Cast.Users) : null;
+        var action = person is null ? "erases the request" : $"erases the request and {person}";
+        return Command(request, Operator(), action, by => new ApprovalCommand.Erase(by, "Privacy", person));
+    }
+
+    private Step EndAllowance() => Command(Approved(), Operator(), "ends the allowance", by => new ApprovalCommand.EndAllowance(by));
+
+    private TrackedRequest Pending() => random.Prefer(world.Requests, request => request.IsPending);
+
+    private TrackedRequest Approved() => random.Prefer(world.Requests, request => request.IsApproved);
+
+    private Principal Voter(TrackedRequest request) => random.Prefer(Cast.Names, name => request.Inbox.Lists(world.CallerOf(name)));
+
+    private Principal Starter(TrackedRequest request) => random.Prefer(Cast.Names, request.Submission.Starters.Contains);
+
+    private Principal Operator() => random.Prefer(Cast.Names, name => name == Cast.Operator.Self);
+
+    private sealed record Operation(int Weight, Func<Operations, Step> Create);
+}

@@ -1,0 +1,94 @@
+using Approvals.Domain.Allowances;
+using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+
+namespace Approvals.Domain.Tests.Combinations.Simulation;
+
+/// <summary>The work that spans several requests. It calls the domain in the same order as the application services.</summary>
+internal static class Services
+{
+    /// <returns>Null if the request was created; otherwise the reason why it was not.</returns>
+    public static string? Submit(this World world, Submission submission)
+    {
+        var requester = world.CallerOf(submission.Requester);
+        var admission = Admission.Of(
+            submission.ToDraft(world.Policy.Name, world.Policy.Document),
+            requester,
+            new PolicySet([world.Policy]),
+            new RequestDefaults(),
+            initiator: submission.Initiator is { } initiator ? world.CallerOf(initiator).Person : null,
+            otherStarters: submission.OtherStarter is { } other ? [other] : null);
+        if (admission.Request is not { } admitted)
+            return admission.Refusal?.Detail ?? admission.Errors.First().Value[0];
+
+        var request = new TrackedRequest(world.IdOf(submission.Number), submission, world.Policy);
+        var create = new ApprovalCommand.Create(requester, admitted, MinimumPolicy.None);
+        if (world.Try(request, create).After is Approval.Pending)
+            create = create with { Allowance = UseAllowance(world, request.Id, admitted) };
+        if (world.Send(request, create).Refusal is { } refusal)
+            return refusal.Detail;
+        SupersedeOlder(world, request);
+        world.Requests.Add(request);
+        return null;
+    }
+
+    /// <summary>Approves the pending requests that a newly granted allowance covers.</summary>
+    public static void ApproveWaiting(this World world, TrackedRequest granting)
+    {
+        foreach (var waiting in world.Requests.Where(request => request.IsPending))
+        {
+            if (granting.State is Approval.Decided { Allowance: not null } approval
+                && UseOf(world, approval, waiting.Id, waiting.State.Request) is { } use
+                && WaitingRequestRules.Approve(approval, waiting.State, use, world.Now) is var (counted, decision))
+            {
+                world.Save(granting, counted);
+                world.Save(waiting, decision);
+            }
+        }
+    }
+
+    /// <summary>Tries every allowance, not only those that the database would find, so the domain must refuse the rest.</summary>
+    private static AllowanceReference? UseAllowance(World world, Guid id, ApprovalRequest request)
+    {
+        foreach (var granting in world.Requests)
+        {
+            if (granting.State is Approval.Decided { Allowance: not null } approval
+                && UseOf(world, approval, id, request) is { } use
+                && world.Send(granting, use).Refusal is null)
+                return new AllowanceReference(granting.Id, approval.Decision.By);
+        }
+
+        return null;
+    }
+
+    private static ApprovalCommand.UseAllowance? UseOf(World world, Approval granting, Guid id, ApprovalRequest request)
+    {
+        if (CoveredCall.Of(request) is not { } call)
+            return null;
+        var others = (request.OtherStarters ?? []).Select(name => new Participant(name));
+        return new ApprovalCommand.UseAllowance(world.CallerOf(request.Requester), id, call)
+        {
+            Target = CallTarget.Of(request),
+            SkippedStages = request.Routing?.SkippedStages.ToList(),
+            Starters = request.StartedBy is { } starter ? [world.CallerOf(starter).Participant, .. others] : [],
+            WithoutSay = GranterRights.WithoutSay(granting, name => RightsOf(world, name)),
+        };
+    }
+
+    /// <summary>An erased person has no known rights.</summary>
+    private static KnownRights? RightsOf(World world, Principal name) => Cast.Names.Contains(name)
+        ? new KnownRights(world.CallerOf(name).Groups.ToHashSet(), world.CallerOf(name).Roles, world.Now, IsDated: true)
+        : null;
+
+    private static void SupersedeOlder(World world, TrackedRequest newer)
+    {
+        if (newer.Submission.Concurrency is null || newer.Ledger.Decision?.Outcome == Outcome.Rejected)
+            return;
+        foreach (var older in world.Requests.Where(older => GroupOf(older.Submission) == GroupOf(newer.Submission)))
+            world.Send(older, new ApprovalCommand.Supersede(newer.Id));
+
+        static (Principal, bool, string?) GroupOf(Submission submission) =>
+            (submission.Requester, submission.HasOwnRules, submission.Concurrency);
+    }
+}

@@ -1,0 +1,63 @@
+using System.Globalization;
+using Approvals.Domain.Conditions;
+using Approvals.Domain.Json;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+
+namespace Approvals.Domain.Tests.Combinations.Simulation;
+
+/// <summary>The values that a requester submits.</summary>
+/// <param name="Number">Identifies the request in its history, even after shrinking has removed other requests.</param>
+/// <param name="Amount">Null if the context has no amount, which makes every condition unknown.</param>
+internal sealed record Submission(int Number, Principal Requester, string Tool, int? Amount)
+{
+    public Principal? Initiator { get; init; }
+
+    /// <summary>Another user who started the run, such as the user who reran a GitHub workflow.</summary>
+    public Principal? OtherStarter { get; init; }
+
+    public string? Concurrency { get; init; }
+
+    /// <summary>True if the request repeats the policy's rules instead of naming the policy.</summary>
+    public bool HasOwnRules { get; init; }
+
+    public IEnumerable<Principal> Starters => new[] { Requester, Initiator, OtherStarter }.OfType<Principal>();
+
+    /// <summary>Evaluates a condition from <see cref="RandomPolicies"/> without the product's evaluator. Null means unknown.</summary>
+    public bool? Meets(Condition condition)
+    {
+        var limit = int.Parse(condition.Value!.Text, CultureInfo.InvariantCulture);
+        return Amount is not { } amount ? null : condition.Op is "gt" ? amount > limit : amount < limit;
+    }
+
+    public CreateApprovalRequest ToDraft(string policy, RequestTerms terms)
+    {
+        var amount = Amount is null ? "" : string.Create(CultureInfo.InvariantCulture, $",\"amount\":{Amount}");
+        var draft = new CreateApprovalRequest
+        {
+            Title = "Deploy",
+            Context = new RawJson($"{{\"tool\":\"{Tool}\"{amount}}}"),
+            Initiator = Initiator?.Text,
+            Concurrency = Concurrency,
+        };
+        return !HasOwnRules ? draft with { Policy = policy } : draft with
+        {
+            Stages = terms.Stages,
+            RequireMinRejections = terms.RequireMinRejections,
+            AllowSelfApproval = terms.AllowSelfApproval,
+            TimeoutMs = terms.TimeoutMs,
+            TimeoutAction = terms.TimeoutAction,
+            Escalation = terms.Escalation,
+            AutoApprove = terms.AutoApprove,
+            AutoReject = terms.AutoReject,
+            ValidForMs = terms.ValidForMs,
+        };
+    }
+
+    public override string ToString() => $"{Requester} submits #{Number}: {Tool}"
+        + (Amount is null ? "" : $", amount {Amount}")
+        + (Initiator is null ? "" : $", initiator {Initiator}")
+        + (OtherStarter is null ? "" : $", also started by {OtherStarter}")
+        + (Concurrency is null ? "" : $", concurrency {Concurrency}")
+        + (HasOwnRules ? ", with the policy's rules as its own" : "");
+}

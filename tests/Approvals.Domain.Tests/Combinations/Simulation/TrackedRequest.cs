@@ -1,0 +1,33 @@
+using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Requests;
+
+namespace Approvals.Domain.Tests.Combinations.Simulation;
+
+/// <summary>One request: the product's state and inbox rows, and the independent records by which they are judged.</summary>
+internal sealed class TrackedRequest(Guid id, Submission submission, NamedPolicy policy)
+{
+    public Guid Id => id;
+
+    public Submission Submission => submission;
+
+    /// <summary>The policy version that was current when the request was submitted.</summary>
+    public NamedPolicy Policy => policy;
+
+    public PolicyDocument Terms => policy.Document;
+
+    /// <summary>The stages that apply according to the policy document.</summary>
+    public IReadOnlyList<StageSpec> Stages { get; } =
+        [.. policy.Document.Stages!.OfType<StageSpec>().Where(stage => stage.When is null || submission.Meets(stage.When) != false)];
+
+    public Approval State { get; set; } = null!;
+
+    public Ledger Ledger { get; } = new();
+
+    public ModelInbox Inbox { get; } = new();
+
+    public bool IsPending => Ledger.Decision is null;
+
+    public bool IsApproved => Ledger.Decision?.Outcome == Outcome.Approved;
+
+    public bool IsExpiredAt(DateTimeOffset now) => IsApproved && (now - Ledger.DecidedAt).TotalMilliseconds >= Terms.ValidForMs;
+}

@@ -1,0 +1,66 @@
+using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.OutOfOffice;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Domain.Tests.Combinations.Simulation;
+
+/// <summary>The service without actors or a database: one named policy, its requests, the people and a virtual clock.</summary>
+/// <param name="seed">Makes the request IDs unique among histories.</param>
+internal sealed class World(int seed, PolicyDocument policy)
+{
+    private static readonly DateTimeOffset Beginning = new(2026, 1, 31, 9, 30, 0, TimeSpan.Zero);
+
+    private readonly Dictionary<Principal, Caller> callers = Cast.Everyone.ToDictionary(caller => caller.Self);
+
+    public DateTimeOffset Now { get; private set; } = Beginning;
+
+    public NamedPolicy Policy { get; private set; } = VersionOf(1, policy);
+
+    public List<TrackedRequest> Requests { get; } = [];
+
+    public List<Commit> Commits { get; } = [];
+
+    /// <summary>The delegate of each user who is out of office.</summary>
+    public Dictionary<Principal, Principal> OutOfOffice { get; } = [];
+
+    public Caller CallerOf(Principal name) => callers[name];
+
+    public Guid IdOf(int number) => new(seed, (short)number, 0x7000, 0x80, 0, 0, 0, 0, 0, 0, 0);
+
+    public void ChangePolicy(PolicyDocument document) => Policy = VersionOf(Policy.Version + 1, document);
+
+    public void SetGroups(Principal name, IReadOnlyCollection<Principal> groups) => callers[name] = callers[name] with { Groups = groups };
+
+    public void Wait(int minutes)
+    {
+        Now = Now.AddMinutes(minutes);
+        foreach (var request in Requests)
+            Send(request, new ApprovalCommand.RunDueTimers());
+    }
+
+    /// <summary>Decides a command without committing the result.</summary>
+    public DecisionResult Try(TrackedRequest request, ApprovalCommand command) => Decider.Decide(request.Id, request.State, command, Now);
+
+    /// <summary>Decides and commits a command, as an entity does.</summary>
+    public DecisionResult Send(TrackedRequest request, ApprovalCommand command)
+    {
+        var result = Try(request, command);
+        result = OutOfOfficeDelegation.Delegate(request.Id, result, Now, OutOfOffice.GetValueOrDefault, name => callers[name].Person);
+        Save(request, result);
+        return result;
+    }
+
+    public void Save(TrackedRequest request, DecisionResult result)
+    {
+        if (result.Events.Count == 0)
+            return;
+        Commits.Add(new Commit(request, request.State, result));
+        request.Inbox.Write(request.State, result);
+        request.State = result.After!;
+        foreach (var recorded in result.Events)
+            request.Ledger.Record(recorded, Commits.Count, CallerOf);
+    }
+
+    private static NamedPolicy VersionOf(int version, PolicyDocument document) =>
+        new("deploy", version, document) { UpdatedAt = Beginning, UpdatedBy = Cast.Operator.Self };
+}
