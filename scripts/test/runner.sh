@@ -16,8 +16,13 @@ run_project() {
   local project="Approvals.$name.Tests" output="$results/$label-$name"
   # Naming the assembly saves MSBuild more than a second.
   local -a target=("tests/$project/bin/Release/net10.0/$project.dll") collector=() settings=()
-  # A 64 MiB nursery saves a tenth of the CPU time of an in-process server. Short-lived server processes would inherit it and start more slowly.
-  [ "$label" != fast ] || settings=(DOTNET_GCgen0size=4000000)
+  # The server optimizes its hot methods without delay, which a process that lives for seconds never earns back. The values are hexadecimal.
+  case "$label" in
+    # The default delay of 100 ms. A 64 MiB nursery saves a tenth of the CPU time of an in-process server.
+    fast) settings=(DOTNET_TC_CallCountingDelayMs=64 DOTNET_GCgen0size=4000000) ;;
+    # A delay of 5 s, because these servers are compiled ahead of time.
+    gate | system) settings=(DOTNET_TC_CallCountingDelayMs=1388) ;;
+  esac
   if [ "$coverage" = yes ]; then
     # Only the project file knows where the collector is. It also names run settings that leave out the PostgreSQL tests.
     target=("tests/$project/$project.csproj" -c Release --no-build -p:RunSettingsFilePath=)
@@ -58,4 +63,9 @@ run_projects() {
   done
   wait
   for name in "$@"; do count "$label-$name"; done
+}
+
+list_slowest_tests() {
+  local files=("$results"/*.trx)
+  [ ! -e "${files[0]}" ] || python3 scripts/test/slowest.py "${files[@]}"
 }

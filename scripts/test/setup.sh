@@ -65,10 +65,11 @@ provide_npm_packages() {
   done
 }
 
-# Builds the solution. The arguments go to MSBuild.
+# Builds the solution, or the solution filter in $solution. The arguments go to MSBuild.
 build() {
   # The compiler runs for about a minute, so it optimizes its hot methods without the usual delay.
-  DOTNET_TC_CallCountingDelayMs=0 DOTNET_TieredPGO=0 dotnet build Approvals.sln -c Release --nologo --verbosity quiet -clp:ErrorsOnly -p:UseSharedCompilation=true "$@"
+  DOTNET_TC_CallCountingDelayMs=0 DOTNET_TieredPGO=0 dotnet build "${solution:-Approvals.sln}" -c Release --nologo --verbosity quiet \
+    -clp:ErrorsOnly -p:UseSharedCompilation=true "$@"
 }
 
 step() { echo "== $* ($((SECONDS / 60))m$((SECONDS % 60))s)"; }

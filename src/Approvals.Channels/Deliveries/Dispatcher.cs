@@ -18,6 +18,8 @@ namespace Approvals.Channels.Deliveries;
 internal sealed class Dispatcher : BackgroundService
 {
     private static readonly TimeSpan CountInterval = TimeSpan.FromSeconds(10);
+
+    private static readonly TimeSpan ShortestWait = TimeSpan.FromMilliseconds(1);
     private const int MostCounted = 100_000;
 
     private readonly IDeliveryQueue queue;
@@ -130,10 +132,14 @@ internal sealed class Dispatcher : BackgroundService
     private async Task WaitAsync(CancellationToken cancellationToken)
     {
         using var waiting = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var (pause, untilPoll) = (delay.Remaining, UntilPoll);
+        var pause = Waitable(delay.Remaining);
+        var untilPoll = Waitable(UntilPoll);
         await Task.WhenAny(
             ready.Any ? Task.Delay(pause, time, waiting.Token) : trigger.Raised.WaitToReadAsync(waiting.Token).AsTask(),
             Task.Delay(pause > untilPoll ? pause : untilPoll, time, waiting.Token));
         await waiting.CancelAsync();
     }
+
+    /// <summary>A delay below one millisecond completes immediately, so the loop would spin until that time has passed.</summary>
+    private static TimeSpan Waitable(TimeSpan left) => left > TimeSpan.Zero && left < ShortestWait ? ShortestWait : left;
 }

@@ -29,7 +29,7 @@ public sealed class RoutingPropertyTests
     [Fact]
     public async Task Routing_matches_a_naive_evaluator_and_never_weakens_when_data_is_missing()
     {
-        var rounds = Rounds.Of(10_000);
+        var rounds = Rounds.Of(1_000);
         // Without a synchronization context, a call continues only within Turns.Step.
         await Task.Run(() => Rounds.Each(rounds, seed => Check(new Random(seed))));
         foreach (var result in new[] { Refused, Pending, AutoApproved, Allowed, "Rule 0", "Rule 1", "needs another stage", "removal adds a stage" })

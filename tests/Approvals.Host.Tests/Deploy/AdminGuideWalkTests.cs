@@ -4,6 +4,7 @@ namespace Approvals.Host.Tests.Deploy;
 
 /// <summary>Runs the commands of the cluster, systemd and upgrade pages in order, on a Debian machine that has neither the server nor a database.</summary>
 [Trait("Tier", "System")]
+[Trait("Kind", "Release")]
 public sealed class AdminGuideWalkTests(ServerRelease release) : IClassFixture<ServerRelease>
 {
     /// <summary>The addresses of Slack, of the mail server and of the webhook receiver lead to the program that plays them. It counts as public.</summary>

@@ -12,8 +12,11 @@ namespace Approvals.Host.Tests.EndToEnd;
 /// Calls every route of the service as everybody who can stand in some relation to an approval. The answers are in Golden/authorization.txt. A new route
 /// needs an entry in <see cref="Bodies"/> or <see cref="Forms"/>, or the test fails.
 /// </summary>
-public sealed partial class AuthorizationTests : IAsyncLifetime
+/// <remarks>Each state of the approval has a subclass with its own server, so that the two tables are checked concurrently.</remarks>
+public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetime
 {
+    private static readonly Lock GoldenGate = new();
+
     private static readonly User Root = User.Of("root@company.com", ["operator", "auditor"]);
     private static readonly User Requester = User.Of("ci@company.com", ["requester"]);
     private static readonly User Delegator = User.Approver("bob@company.com");
@@ -151,6 +154,10 @@ public sealed partial class AuthorizationTests : IAsyncLifetime
             using var page = await SendAsync(user, HttpMethod.Get, "/settings");
             formTokens[name] = TokenField().Match(await page.Content.ReadAsStringAsync()).Groups["token"].Value;
         }
+
+        // One table shows the policy routes for a policy that exists, and the other for one that does not.
+        if (isDecided)
+            (await service.SendAsync(Root, HttpMethod.Put, "/api/policies/unknown", new { approvers = new[] { "group:security" } })).Expect(201);
     }
 
     public async Task DisposeAsync()
@@ -162,40 +169,49 @@ public sealed partial class AuthorizationTests : IAsyncLifetime
     [Fact]
     public async Task Every_route_answers_every_caller_as_the_table_says_and_a_refused_call_changes_nothing()
     {
-        var table = new StringBuilder();
-        foreach (var isDecided in new[] { false, true })
+        var state = isDecided ? "decided" : "pending";
+        var table = new StringBuilder($"approval is {state}".PadRight(48));
+        table.AppendJoin("", Callers.Select(caller => caller.Name.PadLeft(10)));
+        var approval = await CreateAsync();
+        foreach (var route in Routes())
         {
-            var state = isDecided ? "decided" : "pending";
-            table.Append(CultureInfo.InvariantCulture, $"{"approval is " + state,-48}{string.Concat(Callers.Select(caller => caller.Name.PadLeft(10)))}\n");
-            var approval = await CreateAsync(isDecided);
-            foreach (var route in Routes())
+            table.Append(CultureInfo.InvariantCulture, $"\n{route,-48}");
+            var onlyReads = route.StartsWith("GET ", StringComparison.Ordinal);
+            foreach (var (name, user) in Callers)
             {
-                table.Append(CultureInfo.InvariantCulture, $"{route,-48}");
-                var onlyReads = route.StartsWith("GET ", StringComparison.Ordinal);
-                foreach (var (name, user) in Callers)
+                var status = await StatusAsync(route, name, user, approval);
+                status.ShouldBeLessThan(500, $"{name}, {state}: {route}");
+                table.Append(CultureInfo.InvariantCulture, $"{status,10}");
+                if (!onlyReads && !await IsUnchangedAsync(approval))
                 {
-                    var status = await StatusAsync(route, name, user, approval);
-                    status.ShouldBeLessThan(500, $"{name}, {state}: {route}");
-                    table.Append(CultureInfo.InvariantCulture, $"{status,10}");
-                    if (!onlyReads && !await IsUnchangedAsync(approval))
-                    {
-                        status.ShouldBeLessThan(400, $"{name}, {state}: {route} changed the approval");
-                        approval = await CreateAsync(isDecided);
-                    }
+                    status.ShouldBeLessThan(400, $"{name}, {state}: {route} changed the approval");
+                    approval = await CreateAsync();
                 }
-
-                if (onlyReads)
-                    (await IsUnchangedAsync(approval)).ShouldBeTrue($"{state}: {route} changed the approval");
-                table.Append('\n');
             }
 
-            table.Append('\n');
+            if (onlyReads)
+                (await IsUnchangedAsync(approval)).ShouldBeTrue($"{state}: {route} changed the approval");
         }
 
+        CompareWithGolden(table.ToString());
+    }
+
+    /// <summary>The golden file has one table for each state of the approval, and an empty line after each table.</summary>
+    private void CompareWithGolden(string table)
+    {
         var golden = Path.Combine(AppContext.BaseDirectory, "../../../Golden/authorization.txt");
-        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
-            await File.WriteAllTextAsync(golden, table.ToString());
-        table.ToString().ShouldBe(await File.ReadAllTextAsync(golden));
+        var position = isDecided ? 1 : 0;
+        lock (GoldenGate)
+        {
+            var tables = File.ReadAllText(golden).Split("\n\n");
+            if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
+            {
+                tables[position] = table;
+                File.WriteAllText(golden, string.Join("\n\n", tables));
+            }
+
+            table.ShouldBe(tables[position]);
+        }
     }
 
     /// <summary>All routes of the service, with each form of the approval page by itself.</summary>
@@ -211,7 +227,7 @@ public sealed partial class AuthorizationTests : IAsyncLifetime
     /// An approval in which each caller has the relation to it that the column says. It waits for two more votes of the first stage, so that one vote does not
     /// decide it.
     /// </summary>
-    private async Task<Approval> CreateAsync(bool isDecided)
+    private async Task<Approval> CreateAsync()
     {
         var approval = await service.CreateAsync(Requester, new
         {

@@ -2,11 +2,20 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net.Http.Headers;
 using System.Threading.Channels;
+using Akka.Actor;
+using Approvals.Actors.Changes;
+using Approvals.Actors.Timers;
+using Approvals.Application.Access;
+using Approvals.Application.Cluster;
 using Approvals.Application.Deliveries;
 using Approvals.Domain.Notifications;
+using Approvals.Host.Operations;
 using Approvals.Host.Tests.Operations;
 using Approvals.Host.Tests.Support;
 using Approvals.Testing;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Hosting;
 using Npgsql;
 using Xunit.Abstractions;
 
@@ -17,8 +26,9 @@ namespace Approvals.Host.Tests.EndToEnd;
 /// feature that adds cost to every command has to save it elsewhere.
 /// </summary>
 /// <remarks>
-/// The tests run alone, because allocations and statements are counted for the whole process. Periodic background work falls into some of the
-/// runs and can only add to a count, so the tests judge the lower quartile. Nothing is batched here, so the figures are higher than under load.
+/// The tests run alone, because allocations and statements are counted for the whole process. They judge the mean, so that a
+/// cost that only some requests pay counts too. Periodic work is stopped, because its share would depend on the speed of the machine.
+/// Nothing is batched here, so the figures are higher than under load.
 /// </remarks>
 [Collection(TelemetryCollection.Name)]
 public sealed class CostBudgetTests(ITestOutputHelper output) : IAsyncLifetime
@@ -27,7 +37,7 @@ public sealed class CostBudgetTests(ITestOutputHelper output) : IAsyncLifetime
     private const long SqlCommandBudget = 22;
     private const long WrittenRowBudget = 33;
 
-    private const int WarmUpRuns = 10, Runs = 41;
+    private const int WarmUpRuns = 10, Runs = 40;
 
     private const string Create = """
         {"title":"Approve production deployment","description":"Review build artifacts","context":{"environment":"production","build":4711,"costUsd":12.5},
@@ -38,26 +48,43 @@ public sealed class CostBudgetTests(ITestOutputHelper output) : IAsyncLifetime
 
     private static readonly User Requester = User.Of("rita", ["requester"]), Ann = User.Approver("ann"), Bob = User.Approver("bob");
 
+    private static readonly (string Key, string Value)[] Settings =
+    [
+        ("RateLimits:PermitsPerMinute", "1000000"),
+        ("Channels:Delivery:PollInterval", "10m"),
+        ("Cluster:HeartbeatInterval", "10m"),
+        ("Cluster:NodeTimeout", "20m"),
+    ];
+
+    /// <summary>These services work on a schedule, whether or not requests arrive.</summary>
+    private static readonly Type[] PeriodicServices =
+        [typeof(DueScanner), typeof(OverdueScanner), typeof(MovingShardScanner), typeof(Reconciliation), typeof(ServiceGauges)];
+
     private readonly Channel<bool> notified = Channel.CreateUnbounded<bool>();
     private Service service = null!;
     private string connectionString = null!;
+    private IInternalActorRef? shardWatch;
 
     public async Task InitializeAsync()
     {
         connectionString = await PreparedDatabase.OnPostgresAsync();
-        service = new Service("postgres", connectionString, ("RateLimits:PermitsPerMinute", "1000000"), ("Channels:Delivery:PollInterval", "1m"))
-        {
-            ChangeServices = services => services.Decorate<IOutbox>(outbox => new ObservedOutbox(outbox, notified.Writer)),
-        };
+        service = new Service("postgres", connectionString, Settings) { ChangeServices = ChangeServices };
+        await DecideOneAsync();
+        await StopPeriodicServicesAsync();
+        await SuspendShardWatchAsync();
         for (var run = 0; run < WarmUpRuns; run++)
             await DecideOneAsync();
     }
 
-    public async Task DisposeAsync() => await service.DisposeAsync();
+    public async Task DisposeAsync()
+    {
+        shardWatch?.Resume();
+        await service.DisposeAsync();
+    }
 
     [Fact]
     public async Task Allocated_bytes_stay_within_the_budget() =>
-        Judge("bytes allocated", await GrowthPerRunAsync(() => Task.FromResult(GC.GetTotalAllocatedBytes(precise: true))), AllocatedBytesBudget);
+        Judge("bytes allocated", await MeanGrowthAsync(() => Task.FromResult(GC.GetTotalAllocatedBytes(precise: true))), AllocatedBytesBudget);
 
     [Fact]
     public async Task Written_rows_stay_within_the_budget()
@@ -77,51 +104,73 @@ public sealed class CostBudgetTests(ITestOutputHelper output) : IAsyncLifetime
         await countEveryRow.ExecuteNonQueryAsync();
         await using var written = database.CreateCommand("SELECT last_value FROM written_rows");
 
-        Judge("rows written", await GrowthPerRunAsync(async () => (long)(await written.ExecuteScalarAsync())!), WrittenRowBudget);
+        Judge("rows written", await MeanGrowthAsync(async () => (long)(await written.ExecuteScalarAsync())!), WrittenRowBudget);
     }
 
     [Fact]
     public async Task Sql_commands_stay_within_the_budget()
     {
-        var (sent, run) = (new ConcurrentQueue<(string Sql, int Run)>(), 0);
+        var sent = new ConcurrentQueue<string>();
         using var listener = new ActivityListener
         {
             ShouldListenTo = source => source.Name == "Npgsql",
             Sample = (ref _) => ActivitySamplingResult.AllData,
-            ActivityStopped = command => sent.Enqueue((command.GetTagItem("db.query.text") as string ?? command.DisplayName, Volatile.Read(ref run))),
+            ActivityStopped = command => sent.Enqueue(command.GetTagItem("db.query.text") as string ?? command.DisplayName),
         };
         ActivitySource.AddActivityListener(listener);
-        for (; run < Runs; run++)
-            await DecideOneAsync();
 
-        var usual = sent.GroupBy(command => command.Sql, command => command.Run)
-            .Select(runs => (Sql: runs.Key, Count: LowerQuartile(Enumerable.Range(0, Runs).Select(number => runs.LongCount(each => each == number)))))
-            .Where(command => command.Count > 0).ToList();
-        usual.ForEach(command => output.WriteLine($"{command.Count} x {command.Sql.ReplaceLineEndings(" ")[..Math.Min(command.Sql.Length, 120)]}"));
-        Judge("SQL commands", usual.Sum(command => command.Count), SqlCommandBudget);
+        var mean = await MeanGrowthAsync(() => Task.FromResult<long>(sent.Count));
+
+        foreach (var (sql, count) in sent.CountBy(text => text.ReplaceLineEndings(" "), StringComparer.Ordinal))
+            output.WriteLine($"{(double)count / Runs:N2} x {sql[..Math.Min(sql.Length, 120)]}");
+        Judge("SQL commands", mean, SqlCommandBudget);
     }
 
-    private static long LowerQuartile(IEnumerable<long> counts) => counts.Order().ElementAt(Runs / 4);
-
-    private void Judge(string name, long measured, long budget)
+    private void ChangeServices(IServiceCollection services)
     {
-        output.WriteLine($"{measured:N0} {name}; the budget is {budget:N0}");
-        measured.ShouldBeLessThanOrEqualTo(budget, $"too many {name}");
-        measured.ShouldBeGreaterThan(budget / 2, $"the number of {name} is far below the budget; check the count, and then lower the budget");
+        services.Decorate<IOutbox>(outbox => new ObservedOutbox(outbox, notified.Writer));
+        // The stopped reconciliation does not confirm cached permissions, so they would expire on a running clock.
+        services.RemoveAll<AccessCache>();
+        services.AddSingleton(provider => ActivatorUtilities.CreateInstance<AccessCache>(provider, new StoppedTime()));
     }
 
-    private async Task<long> GrowthPerRunAsync(Func<Task<long>> counter)
+    private async Task StopPeriodicServicesAsync()
     {
-        var counts = new List<long>();
+        var hosted = service.Services.GetServices<IHostedService>().ToList();
+        foreach (var type in PeriodicServices)
+            await hosted.Single(type.IsInstanceOfType).StopAsync(CancellationToken.None);
+    }
+
+    /// <summary>This actor starts the shards, and then asks each of them for statistics every second.</summary>
+    private async Task SuspendShardWatchAsync()
+    {
+        var shards = service.Services.GetRequiredService<IShards>();
+        await Eventually.Async(() => shards.Hosted.Count == Shard.Count, because: "not all shards have started");
+        var selection = service.Services.GetRequiredService<ActorSystem>().ActorSelection("/user/shard-watch");
+        shardWatch = (IInternalActorRef)await selection.ResolveOne(Eventually.DefaultDeadline, CancellationToken.None);
+        shardWatch.Suspend();
+    }
+
+    private void Judge(string name, double mean, double budget)
+    {
+        output.WriteLine($"{mean:N2} {name}; the budget is {budget:N0}");
+        mean.ShouldBeLessThanOrEqualTo(budget, $"too many {name}");
+        mean.ShouldBeGreaterThan(budget / 2, $"the number of {name} is far below the budget; check the count, and then lower the budget");
+    }
+
+    /// <summary>Counts without gaps between the runs, so that work that continues after the end of a run is included.</summary>
+    private async Task<double> MeanGrowthAsync(Func<Task<long>> counter)
+    {
+        var counts = new List<long>(Runs + 1) { await counter() };
         for (var run = 0; run < Runs; run++)
         {
-            var before = await counter();
             await DecideOneAsync();
-            counts.Add(await counter() - before);
+            counts.Add(await counter());
         }
 
-        output.WriteLine(string.Join(", ", counts.Order()));
-        return LowerQuartile(counts);
+        var growth = counts.Zip(counts.Skip(1), (before, after) => after - before).ToList();
+        output.WriteLine("Each run: " + string.Join(", ", growth));
+        return growth.Average();
     }
 
     /// <summary>Each command waits for the notifications of the previous one, so that every run does the same work.</summary>
@@ -148,6 +197,11 @@ public sealed class CostBudgetTests(ITestOutputHelper output) : IAsyncLifetime
         await response.Content.CopyToAsync(Stream.Null);
         ((int)response.StatusCode).ShouldBe(expectedStatus);
         return response.Headers.Location;
+    }
+
+    private sealed class StoppedTime : TimeProvider
+    {
+        public override long GetTimestamp() => 0;
     }
 
     private sealed class ObservedOutbox(IOutbox outbox, ChannelWriter<bool> written) : IOutbox

@@ -26,12 +26,13 @@ public sealed class Service : IAsyncDisposable
             builder.UseEnvironment("Production");
             builder.UseSetting("Database:Provider", provider);
             builder.UseSetting("RateLimits:PermitsPerMinute", "0");
-            builder.UseSetting("Database:ConnectionString", connectionString ?? $"Data Source={Path.Combine(directory, "approvals.db")}");
+            builder.UseSetting("Database:ConnectionString", connectionString ?? PreparedDatabase.OnSqlite(directory));
             builder.UseSetting("Auth:Jwt:SigningKey", Testing.Tokens.SigningKey);
             builder.UseSetting("Cluster:DrainDelay", "0");
             foreach (var (key, value) in settings.Prepend(TestLimits.Setting))
                 builder.UseSetting(key, value);
             builder.ConfigureTestServices(services => services.Replace(ServiceDescriptor.Singleton<INodeExit, HostExit>()));
+            builder.ConfigureTestServices(services => services.UseCheapPasswordHashes());
             builder.ConfigureTestServices(services => ChangeServices?.Invoke(services));
         });
     }

@@ -196,7 +196,7 @@ public sealed partial class BackupTests : IDisposable
     private sealed class Load : IAsyncDisposable
     {
         /// <summary>Between two approvals of one writer, because everything that is created has to be restored, copied and verified again.</summary>
-        private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(10);
+        private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(40);
 
         private readonly System.Collections.Concurrent.ConcurrentDictionary<Guid, string> acknowledged = new();
         private readonly CancellationTokenSource end = new();

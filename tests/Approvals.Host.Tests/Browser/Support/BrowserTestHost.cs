@@ -22,11 +22,12 @@ public sealed class BrowserTestHost : IAsyncDisposable
         {
             builder.UseEnvironment(environment);
             builder.ConfigureTestServices(services => services.AddSingleton(LoggerFactory.Create(logging => logging.AddProvider(log))));
+            builder.ConfigureTestServices(services => services.UseCheapPasswordHashes());
             builder.ConfigureTestServices(services => changeServices?.Invoke(services));
             builder.UseUrls("http://127.0.0.1:0");
             builder.UseSetting("Database:Provider", connectionString is null ? "sqlite" : "postgres");
             builder.UseSetting("RateLimits:PermitsPerMinute", "0");
-            builder.UseSetting("Database:ConnectionString", connectionString ?? $"Data Source={Path.Combine(directory, "approvals.db")}");
+            builder.UseSetting("Database:ConnectionString", connectionString ?? PreparedDatabase.OnSqlite(directory));
             builder.UseSetting("Auth:Jwt:SigningKey", Testing.Tokens.SigningKey);
             builder.UseSetting("Cluster:DrainDelay", "0");
             builder.UseSetting("Testing:ClockOffsetFile", ClockOffset);

@@ -48,6 +48,9 @@ umount -l /before
 rmdir /before
 
 rm -rf /etc/postgresql/15/main /var/lib/postgresql/15/main
+# At boot, systemd would empty /tmp. That takes seconds, and would remove a repository that was cloned there.
+mkdir -p /etc/tmpfiles.d
+ln -sf /dev/null /etc/tmpfiles.d/tmp.conf
 # The packages are installed already, so apt-get only says whether they could be.
 printf 'APT::Get::Simulate "true";\nAcquire::Retries "0";\n' >/etc/apt/apt.conf.d/99machine
 

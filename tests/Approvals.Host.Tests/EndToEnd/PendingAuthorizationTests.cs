@@ -1,0 +1,3 @@
+namespace Approvals.Host.Tests.EndToEnd;
+
+public sealed class PendingAuthorizationTests() : AuthorizationTests(isDecided: false);
