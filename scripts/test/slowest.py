@@ -2,7 +2,7 @@
 import sys
 from xml.etree import ElementTree
 
-RESULT = "{http://microsoft.com/schemas/VisualStudio/TeamTest/2010}UnitTestResult"
+NAMESPACE = "{http://microsoft.com/schemas/VisualStudio/TeamTest/2010}"
 SHOWN = 10
 NAME_LENGTH = 170
 
@@ -13,11 +13,16 @@ def seconds_of(duration: str) -> float:
 
 
 def main(files: list[str]) -> None:
-    results = [result for file in files for result in ElementTree.parse(file).iter(RESULT)]
-    tests = [(seconds_of(result.get("duration", "0:0:0")), result.get("testName", "")) for result in results]
+    tests = []
+    for file in files:
+        for result in ElementTree.parse(file).iter(
+                f"{NAMESPACE}UnitTestResult"):
+            seconds = seconds_of(result.get("duration", "0:0:0"))
+            name = result.get("testName", "").removeprefix("Approvals.")
+            tests.append((seconds, name[:NAME_LENGTH]))
     print("Slowest tests:")
     for seconds, name in sorted(tests, reverse=True)[:SHOWN]:
-        print(f"{seconds:7.1f} s  {name.removeprefix('Approvals.')[:NAME_LENGTH]}")
+        print(f"{seconds:7.1f} s  {name}")
 
 
 if __name__ == "__main__":
