@@ -22,7 +22,8 @@ public sealed class ClientInstallationTests(LiveService service)
             var program = blocks[5]["csharp\n".Length..]
                 .Replace("https://approvals.example.com", service.Url, StringComparison.Ordinal).Replace("apiKey", $"\"{LiveService.ApiKey}\"", StringComparison.Ordinal)
                 .Replace("group:security", "group:ops", StringComparison.Ordinal);
-            await File.WriteAllTextAsync(Path.Combine(folder, "Program.cs"), program + "Console.WriteLine(decided.Status);\n");
+            program += "void Deploy() => Console.WriteLine(\"Deployed\");\n";
+            await File.WriteAllTextAsync(Path.Combine(folder, "Program.cs"), program);
             // The package goes elsewhere than into the checkout, which is built already. A restore would make its next build look for packages in this folder.
             var inCheckout = blocks[1].Replace("-o packages", $"--no-restore -o {folder}/packages", StringComparison.Ordinal).Replace("$PWD", folder, StringComparison.Ordinal);
             var script = $"""
@@ -46,7 +47,7 @@ public sealed class ClientInstallationTests(LiveService service)
             await using var run = Sample.Start(service, "dotnet", [Path.Combine(folder, "built/project.dll")]);
             await service.ApproveAsync("Deploy build 4711");
             (await run.ExitAsync()).ShouldBe(0, run.Output);
-            run.Output.ShouldBe("Approved\n");
+            run.Output.ShouldBe("Deployed\n");
         }
         finally
         {
