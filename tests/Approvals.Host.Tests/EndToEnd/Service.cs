@@ -6,6 +6,7 @@ using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
+using Microsoft.AspNetCore.Mvc.Testing.Handlers;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -51,6 +52,13 @@ public sealed class Service : IAsyncDisposable
     {
         _ = Client;
         return factory.CreateClient(new WebApplicationFactoryClientOptions { AllowAutoRedirect = followsRedirects });
+    }
+
+    /// <summary>A client that keeps cookies and follows no redirects, for a service whose clock is ahead by this offset.</summary>
+    public HttpClient NewClient(TimeSpan clockOffset)
+    {
+        _ = Client;
+        return factory.CreateDefaultClient(new CookieContainerHandler(), new CookieExpiryShift(-clockOffset));
     }
 
     /// <summary>Opens the WebSocket stream as <paramref name="user"/>. A browser page sends its <paramref name="origin"/> too.</summary>

@@ -151,7 +151,7 @@ public sealed class StoredFormatTests : IDisposable
         var password = recorded.GetProperty("account").GetProperty("password").GetString()!;
         foreach (var path in new[] { "/sign-in", recorded.GetProperty("invitation").GetString()! })
         {
-            using var browser = new BrowserClient(service.NewClient(followsRedirects: false));
+            using var browser = new BrowserClient(service.NewClient(clockOffset));
             (await LocalSite.SubmitAsync(browser, path, ("name", name), ("password", password))).Status.ShouldBe(303, path);
             (await browser.GetAsync("/api/me")).Text.ShouldContain("group:local-team");
         }
