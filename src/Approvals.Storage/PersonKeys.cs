@@ -29,6 +29,6 @@ internal static class PersonKeys
 
     public static bool IsName(string key) => !key.StartsWith(Prefix, StringComparison.Ordinal);
 
-    /// <summary>An expression for the key of a person's record. It is <c>@name</c> if the id is null.</summary>
-    public static string RecordOf(string personId) => $"coalesce('{Prefix}' || CAST({personId} AS text), @name)";
+    /// <summary>An expression for the key of a person's record. It is <paramref name="name"/> if the id is null.</summary>
+    public static string RecordOf(string personId, string name = "@name") => $"coalesce('{Prefix}' || CAST({personId} AS text), {name})";
 }

@@ -89,7 +89,7 @@ public static class StorageServices
             .AddSingleton<IAccessStore, AccessStore>()
             .AddSingleton<IPersonStore, PersonStore>()
             .AddSingleton<IPeopleList, PeopleList>()
-            .AddSingleton<IKnownMembers, KnownMembers>()
+            .AddSingleton<IMembershipStore, MembershipStore>()
             .AddSingleton<ILocalAccountStore, LocalAccountStore>()
             .AddSingleton<IInvitationStore, InvitationStore>()
             .AddSingleton<ISignInAttempts, SignInAttempts>()

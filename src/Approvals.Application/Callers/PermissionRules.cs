@@ -9,6 +9,12 @@ namespace Approvals.Application.Callers;
 /// <summary>Computes a user's groups and roles from a <see cref="PersonAccess"/> snapshot and the settings.</summary>
 public sealed class PermissionRules(RoleGrants grants, DirectoryOptions directory, AccessOptions options, TimeProvider time)
 {
+    /// <summary>The settings that a query for members needs in order to follow these rules.</summary>
+    public MembershipSources Sources { get; } = new(
+        options.LocalAccounts,
+        directory is { IsUsed: true, DecidesGroups: true },
+        [.. grants.Grants.Where(grant => IsApprover(grant.Role)).Select(grant => grant.Who)]);
+
     public static Caller ServiceOf(Credential credential) => new(credential.Self, credential.Groups, credential.Roles) { ShownGroups = credential.ShownGroups };
 
     /// <summary>
@@ -40,7 +46,48 @@ public sealed class PermissionRules(RoleGrants grants, DirectoryOptions director
     public AccountAccess? AccountOf(PersonAccess access) => options.LocalAccounts ? access.Account : null;
 
     /// <summary>The permissions of a user who votes without a credential. Groups from a credential apply only for <see cref="AccessOptions.MembershipTrust"/>.</summary>
-    public TrustedRights TrustedRightsOf(Principal name, PersonAccess access)
+    public TrustedRights TrustedRightsOf(Principal name, PersonAccess access) =>
+        TrustedGroupsOf(name, access) with { IsApprover = IsTrustedApprover(name, access) };
+
+    /// <summary>Like <see cref="TrustedRightsOf"/>, but keeps the permissions that a new sign-in would confirm.</summary>
+    /// <returns>Null for an unknown or deactivated user.</returns>
+    public Member? MemberOf(StoredMember stored)
+    {
+        var name = stored.Name;
+        var access = stored.Access;
+        if (access.Person is { } person ? !person.IsActive || !person.NamesNow.Contains(name) : access.Permissions?.IsSignedOut != false)
+            return null;
+        var member = new Member(name, FrozenSet<Principal>.Empty, Roles.None)
+        {
+            Person = access.Person,
+            DisplayName = stored.DisplayName,
+            Source = stored.Source,
+            IsTrustedApprover = IsTrustedApprover(name, access),
+        };
+        if (AccountOf(access) is { } account)
+            return member with { Groups = account.Groups, Roles = RolesOf(name, account), IsStale = IsSignedOut(account, access) };
+
+        var newest = access.Permissions;
+        var isPresumedApprover = newest is null && !grants.Assigns(Roles.Approver);
+        if (DirectoryGroupsOf(access) is { } current)
+        {
+            var roles = (newest?.Rights.Roles ?? Roles.None) | GrantsOf(member.Names, current);
+            var isSignedOut = newest?.IsSignedOut == true;
+            return member with { Groups = current, Roles = roles, IsStale = isSignedOut, IsPresumedApprover = isPresumedApprover };
+        }
+
+        if (newest is { IsSignedOut: false, Rights: var shown })
+        {
+            var roles = shown.Roles | GrantsOf(member.Names, shown.Groups);
+            return member with { Groups = shown.Groups, Roles = roles, IsStale = !IsRecent(newest) };
+        }
+
+        if (options.LocalAccounts && stored.InvitedGroups is { } offered)
+            return member with { Groups = offered, Roles = stored.InvitedRoles | grants.Of(name, offered), IsInvited = true };
+        return stored.Source == PersonSource.Local ? null : member with { IsStale = true, IsPresumedApprover = isPresumedApprover };
+    }
+
+    private TrustedRights TrustedGroupsOf(Principal name, PersonAccess access)
     {
         if (access.Person is { IsActive: false })
             return new TrustedRights([], HasLostRole: true) { Person = access.Person };
@@ -52,7 +99,7 @@ public sealed class PermissionRules(RoleGrants grants, DirectoryOptions director
             null => current is null ? TrustedRights.Nothing : new TrustedRights([], !IsApprover(RolesWithoutCredential(access.Person!, current))),
             { IsSignedOut: true } => new TrustedRights([], HasLostRole: true),
             var newest => new TrustedRights(
-                newest.Age < options.MembershipTrust ? [.. newest.Rights.Groups] : [],
+                IsRecent(newest) ? [.. newest.Rights.Groups] : [],
                 !IsApprover(newest.Rights.Roles | GrantsOf(access.Person?.NamesNow ?? [name], current ?? newest.Rights.Groups))),
         };
         return current is null ? rights with { Person = access.Person } : rights with { Person = access.Person, Groups = current, AreComplete = true };
@@ -75,8 +122,27 @@ public sealed class PermissionRules(RoleGrants grants, DirectoryOptions director
 
     /// <summary>A local account keeps its permissions until an operator changes them, or signs the user out and the user has not signed in again.</summary>
     private KnownRights? AccountRightsOf(Principal name, PersonAccess access) => AccountOf(access) is not { } account ? null
-        : access.NameSignedOutAt is { } signedOutAt && !(account.SignedInAt > signedOutAt) ? NoRights(signedOutAt)
+        : IsSignedOut(account, access) ? NoRights(access.NameSignedOutAt!.Value)
         : new KnownRights(account.Groups, RolesOf(name, account), time.GetUtcNow(), IsDated: true);
+
+    private static bool IsSignedOut(AccountAccess account, PersonAccess access) =>
+        access.NameSignedOutAt is { } signedOutAt && !(account.SignedInAt > signedOutAt);
+
+    private bool IsRecent(KnownPerson known) => known.Age < options.MembershipTrust;
+
+    /// <summary>A grant alone is not enough, because a pattern such as <c>user:*</c> also matches names that nobody has verified.</summary>
+    private bool IsTrustedApprover(Principal name, PersonAccess access)
+    {
+        if (access.Person is { IsActive: false })
+            return false;
+        if (AccountRightsOf(name, access) is { } local)
+            return IsApprover(local.Roles);
+        if (access.Permissions is { IsSignedOut: true })
+            return false;
+        var recent = access.Permissions is { } newest && IsRecent(newest) ? newest.Rights : null;
+        return (DirectoryGroupsOf(access) ?? recent?.Groups) is { } groups
+            && IsApprover((recent?.Roles ?? Roles.None) | GrantsOf(access.Person?.NamesNow ?? [name], groups));
+    }
 
     private Roles RolesOf(Principal name, AccountAccess account) => account.Roles | grants.Of(name, account.Groups);
 
@@ -84,7 +150,7 @@ public sealed class PermissionRules(RoleGrants grants, DirectoryOptions director
 
     private static bool IsApprover(Roles roles) => (roles & Roles.Approver) != Roles.None;
 
-    private FrozenSet<Principal>? DirectoryGroupsOf(PersonAccess access) => directory is { IsUsed: true, DecidesGroups: true } ? access.DirectoryGroups : null;
+    private FrozenSet<Principal>? DirectoryGroupsOf(PersonAccess access) => Sources.Directory ? access.DirectoryGroups : null;
 
     /// <summary>
     /// The roles of a directory user who has never shown a credential. If the settings assign the approver role, the user needs such a grant. Otherwise

@@ -15,5 +15,11 @@ public sealed record TrustedRights(IReadOnlyCollection<Principal> Groups, bool H
     /// <summary>True if the groups are those of the company's directory, which knows all of them.</summary>
     public bool AreComplete { get; init; }
 
+    /// <summary>
+    /// True if a local account, a recently used credential or a grant to a SCIM user shows the approver role. The user can then vote on a
+    /// request that names nobody.
+    /// </summary>
+    public bool IsApprover { get; init; }
+
     public static TrustedRights Nothing { get; } = new([], HasLostRole: false);
 }

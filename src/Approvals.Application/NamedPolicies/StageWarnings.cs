@@ -10,7 +10,8 @@ namespace Approvals.Application.NamedPolicies;
 public static class StageWarnings
 {
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
-    public static async Task<IReadOnlyList<PolicyWarning>> FindAsync(IEnumerable<NamedPolicy> policies, IKnownMembers members, CancellationToken cancellationToken)
+    public static async Task<IReadOnlyList<PolicyWarning>> FindAsync(
+        IEnumerable<NamedPolicy> policies, IMembershipReader members, CancellationToken cancellationToken)
     {
         var warnings = new List<PolicyWarning>();
         foreach (var policy in policies)
@@ -30,12 +31,13 @@ public static class StageWarnings
     }
 
     /// <summary>Checks each rule, and then all rules together, because a vote counts toward one rule only.</summary>
-    private static async Task<string?> ShortageAsync(Stage stage, IKnownMembers members, CancellationToken cancellationToken)
+    private static async Task<string?> ShortageAsync(Stage stage, IMembershipReader members, CancellationToken cancellationToken)
     {
         var combined = new Rule(stage.Rules.Any(rule => rule.IsAnyone) ? [] : [.. stage.Rules.SelectMany(rule => rule.From).Distinct()], stage.Rules.Sum(rule => rule.Min));
         foreach (var rule in stage.Rules.Count == 1 ? stage.Rules : [.. stage.Rules, combined])
         {
-            var known = rule.From.Count(principal => principal.Kind == PrincipalKind.Service) + await members.CountAsync(rule.From, cancellationToken);
+            var known = rule.From.Count(principal => principal.Kind == PrincipalKind.Service)
+                + await members.CountApproversAsync(rule.From, atMost: rule.Min, cancellationToken);
             if (known < rule.Min)
             {
                 return $"needs {rule.Min} {(rule.Min == 1 ? "approval" : "approvals")}{(rule.IsAnyone ? "" : $" from {string.Join(", ", rule.From)}")}, "

@@ -13,16 +13,18 @@ internal static class KnownPersonRows
     /// <summary>True if the row <c>k</c> belongs to the holder <c>h</c> of its name. A credential from before the name's transfer is the previous holder's.</summary>
     public const string IsHolders = "coalesce(k.issued_at, k.as_of) >= h.since";
 
-    /// <param name="personId">An expression that is null if only <c>@name</c> is known.</param>
-    public static string Columns(SqlDialect dialect, string personId) => $"""
-        {StoredColumns}, clock_timestamp(), CASE WHEN {personId} IS NULL THEN {SignOutOf(dialect, "@name")} ELSE (
+    /// <param name="personId">An expression that is null if only <paramref name="name"/> is known.</param>
+    public static string Columns(SqlDialect dialect, string personId, string name = "@name") => $"""
+        {StoredColumns}, clock_timestamp(), CASE WHEN {personId} IS NULL THEN {SignOutOf(dialect, name)} ELSE (
           SELECT max(s.signed_out_at) FROM name_holders h JOIN signed_out_people s ON s.person_digest = {dialect.Sha256("h.name")}
           WHERE h.person_id = {personId} AND s.signed_out_at >= h.since) END
         """;
 
     /// <summary>Yields a row for the user's record and for each of its copies; see <see cref="PersonKeys"/>.</summary>
-    public static string Join(SqlDialect dialect, string personId) => "LEFT JOIN known_people k ON k.person " + dialect.InQuery(
-        $"SELECT {PersonKeys.RecordOf(personId)} UNION ALL SELECT h.name FROM name_holders h JOIN known_people k ON k.person = h.name WHERE h.person_id = {personId} AND {IsHolders}");
+    public static string Join(SqlDialect dialect, string personId, string name = "@name") =>
+        "LEFT JOIN known_people k ON k.person " + dialect.InQuery(
+            $"SELECT {PersonKeys.RecordOf(personId, name)} UNION ALL SELECT h.name FROM name_holders h "
+            + $"JOIN known_people k ON k.person = h.name WHERE h.person_id = {personId} AND {IsHolders}");
 
     public static string SignOutOf(SqlDialect dialect, string name) => $"(SELECT signed_out_at FROM signed_out_people WHERE person_digest = {dialect.Sha256(name)})";
 

@@ -26,12 +26,27 @@ internal sealed class PersonAccessReader(SqlDatabase database)
     {
         var rows = await database.Requests.QueryAsync(
             query.Subject is null ? byName : bySubject, new { name = query.Name.Text, query.Issuer, query.Subject }, Read, cancellationToken);
-        var person = PersonRows.ToPeople(rows.Select(row => row.Person).OfType<PersonRows.Row>()).SingleOrDefault();
-        var permissions = KnownPersonRows.ToKnownPerson([.. rows.Select(row => row.Permissions)]);
-        return new(rows[0].Token, new PersonAccess(person, rows[0].Groups?.SelectMany(NamesOfGroup).ToFrozenSet(), permissions, rows[0].NameSignedOutAt) { Account = rows[0].Account });
+        return new(rows[0].Token, ToAccess(rows));
     }
 
-    internal static string Statement(SqlDialect dialect, string personId)
+    /// <param name="rows">All rows of one person.</param>
+    internal static PersonAccess ToAccess(IReadOnlyList<Row> rows)
+    {
+        var person = PersonRows.ToPeople(rows.Select(row => row.Person).OfType<PersonRows.Row>()).SingleOrDefault();
+        var permissions = KnownPersonRows.ToKnownPerson([.. rows.Select(row => row.Permissions)]);
+        var groups = rows[0].Groups?.SelectMany(NamesOfGroup).ToFrozenSet();
+        return new PersonAccess(person, groups, permissions, rows[0].NameSignedOutAt) { Account = rows[0].Account };
+    }
+
+    internal static string Statement(SqlDialect dialect, string personId) =>
+        $"SELECT {Columns(dialect, personId, "@name")} FROM access_versions v {Joins(dialect, personId, "@name")} WHERE v.scope = 'people'";
+
+    /// <summary>The tables to join to <c>access_versions v</c>.</summary>
+    internal static string Joins(SqlDialect dialect, string personId, string name) =>
+        $"LEFT JOIN people p ON p.id = {personId} {PersonRows.JoinNames} {KnownPersonRows.Join(dialect, personId, name)}";
+
+    /// <summary>The first columns of a statement whose rows <see cref="Read"/> reads.</summary>
+    internal static string Columns(SqlDialect dialect, string personId, string name)
     {
         const string memberships = """
             FROM directory_users u JOIN directory_members m ON m.user_id = u.id AND m.removed_at IS NULL JOIN directory_groups g ON g.id = m.group_id
@@ -39,18 +54,15 @@ internal sealed class PersonAccessReader(SqlDatabase database)
             """;
         var group = $"g.name || '{Separator}' || coalesce(g.external_id, '')";
         return $"""
-            SELECT {PersonRows.Columns}, v.token,
+            {PersonRows.Columns}, v.token,
               CASE WHEN EXISTS (SELECT 1 FROM directory_users u WHERE u.person_id = p.id)
                 THEN {dialect.Either($"ARRAY(SELECT {group} {memberships})", $"(SELECT json_group_array({group}) {memberships})")} END,
-              {KnownPersonRows.SignOutOf(dialect, "@name")}, a.password_id, a.roles, a.groups, a.signed_in_at, {KnownPersonRows.Columns(dialect, personId)}
-            FROM access_versions v LEFT JOIN people p ON p.id = {personId}
-              {PersonRows.JoinNames}
-              {KnownPersonRows.Join(dialect, personId)}
-            WHERE v.scope = 'people'
+              {KnownPersonRows.SignOutOf(dialect, name)}, a.password_id, a.roles, a.groups, a.signed_in_at,
+              {KnownPersonRows.Columns(dialect, personId, name)}
             """;
     }
 
-    private static Row Read(DbDataReader row) => new()
+    internal static Row Read(DbDataReader row) => new()
     {
         Token = row.GetString(TokenColumn),
         Person = row.IsDBNull(0) ? null : PersonRows.Read(row),
@@ -67,7 +79,7 @@ internal sealed class PersonAccessReader(SqlDatabase database)
         return DirectoryGroup.NamesOf(Principal.Parse(parts[0]), parts[1]);
     }
 
-    private sealed record Row
+    internal sealed record Row
     {
         public required string Token { get; init; }
 

@@ -9,7 +9,8 @@ namespace Approvals.Web.NamedPolicies;
 
 /// <summary>Checks and saves the policy changes that operators make on pages.</summary>
 internal sealed class PolicyChanges(
-    NamedPolicyService policies, AllowanceService allowances, IDirectoryGroupStore groups, DirectoryOptions directory, IKnownMembers members, ILogger<NamedPolicyService> log)
+    NamedPolicyService policies, AllowanceService allowances, IDirectoryGroupStore groups, DirectoryOptions directory,
+    IMembershipReader members, ILogger<NamedPolicyService> log)
 {
     public async Task<IReadOnlyList<PolicyWarning>> WarningsAsync(NamedPolicy policy, CancellationToken cancellationToken) =>
         [.. await PolicyWarnings.FindAsync([policy], directory.IsUsed ? groups : null, cancellationToken), .. await StageWarnings.FindAsync([policy], members, cancellationToken)];

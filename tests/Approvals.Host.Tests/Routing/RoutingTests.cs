@@ -114,7 +114,7 @@ public abstract class RoutingTests(SharedServices services)
         async Task<List<string>> WarningsAsync()
         {
             var policy = (await services.One.Services.GetRequiredService<ICurrentPolicies>().CurrentAsync()).Find(name)!;
-            return [.. (await StageWarnings.FindAsync([policy], services.One.Services.GetRequiredService<IKnownMembers>(), default)).Select(warning => warning.Problem)];
+            return [.. (await StageWarnings.FindAsync([policy], services.One.Services.GetRequiredService<IMembershipReader>(), default)).Select(warning => warning.Problem)];
         }
     }
 

@@ -1,3 +1,5 @@
+using Approvals.Application.Access;
+using Approvals.Application.Callers;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.People;
 using Approvals.Application.Scim;
@@ -18,7 +20,15 @@ internal static class PolicyWarningCheck
         return
         [
             .. await PolicyWarnings.FindAsync(policies, directory, cancellationToken),
-            .. await StageWarnings.FindAsync(policies, storage.GetRequiredService<IKnownMembers>(), cancellationToken),
+            .. await StageWarnings.FindAsync(policies, MembersOf(storage, auth), cancellationToken),
         ];
+    }
+
+    private static MembershipReader MembersOf(IServiceProvider storage, AuthOptions auth)
+    {
+        var directory = new DirectoryOptions(auth.Scim is not null, auth.Scim?.DecidesGroups ?? true);
+        var access = new AccessOptions { MembershipTrust = auth.MembershipTrust, LocalAccounts = auth.LocalAccounts };
+        var rules = new PermissionRules(auth.Roles, directory, access, TimeProvider.System);
+        return new MembershipReader(storage.GetRequiredService<IMembershipStore>(), storage.GetRequiredService<IKnownPeopleStore>(), rules);
     }
 }

@@ -1,0 +1,8 @@
+using Approvals.Storage.Tests.Support;
+
+namespace Approvals.Storage.Tests.Access;
+
+public sealed class PostgresMembershipReaderTests : MembershipContract
+{
+    protected override async Task<Database> NewDatabaseAsync() => await PostgresDatabaseOf.EmptyAsync();
+}

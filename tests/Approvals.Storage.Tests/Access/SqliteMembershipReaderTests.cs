@@ -1,0 +1,8 @@
+using Approvals.Storage.Tests.Support;
+
+namespace Approvals.Storage.Tests.Access;
+
+public sealed class SqliteMembershipReaderTests : MembershipContract
+{
+    protected override Task<Database> NewDatabaseAsync() => Task.FromResult<Database>(new SqliteFile());
+}
