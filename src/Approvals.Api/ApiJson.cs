@@ -82,6 +82,7 @@ namespace Approvals.Api;
 [JsonSerializable(typeof(CreatedKeyView))]
 [JsonSerializable(typeof(KeyList))]
 [JsonSerializable(typeof(InvitationView))]
+[JsonSerializable(typeof(UnlockView))]
 [JsonSerializable(typeof(CallerView))]
 [JsonSerializable(typeof(StoppedAgentView))]
 [JsonSerializable(typeof(PersonExportView))]

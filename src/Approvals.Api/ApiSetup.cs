@@ -106,6 +106,7 @@ public static class ApiSetup
         var operators = app.MapGroup("/api").WithTags("Approvals").RequireCaller().RequireRole(Roles.Operator, "operator");
         operators.MapKeys();
         operators.MapInvitations();
+        operators.MapUnlock();
         operators.MapPeople();
         operators.MapTemplates();
         operators.MapWebhooks();

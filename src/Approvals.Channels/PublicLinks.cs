@@ -12,6 +12,9 @@ public sealed class PublicLinks(Uri? baseUrl)
     /// <summary>The domain in the Message-Id of mails.</summary>
     public string Domain { get; } = baseUrl?.IdnHost ?? "approvals.invalid";
 
+    /// <returns>The URL of a page; null without a public address.</returns>
+    public string? To(string path) => root is null ? null : root + path;
+
     /// <returns>The page of an approval; null without a public address.</returns>
     public string? Approval(Guid id) => root is null ? null : $"{root}/approvals/{id}";
 

@@ -9,4 +9,8 @@ namespace Approvals.Client;
 /// <param name="At">When the vote was cast, in UTC.</param>
 /// <param name="Channel"><c>api</c>, <c>web</c>, <c>slack</c> or <c>email</c>.</param>
 /// <param name="Stage">Zero-based index of the stage in which the vote was cast.</param>
-public sealed record ReceiptVote(string By, string? OnBehalfOf, Verdict Verdict, DateTimeOffset At, string Channel, int Stage);
+public sealed record ReceiptVote(string By, string? OnBehalfOf, Verdict Verdict, DateTimeOffset At, string Channel, int Stage)
+{
+    /// <summary>The operator who saw the link that reset the voter's password after the request was created; otherwise null.</summary>
+    public string? ResetBy { get; init; }
+}

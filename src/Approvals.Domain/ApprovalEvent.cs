@@ -64,6 +64,10 @@ public abstract record ApprovalEvent
         /// <inheritdoc cref="Vote.InvitedBy"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Principal? InvitedBy { get; init; }
+
+        /// <inheritdoc cref="Vote.ResetBy"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Principal? ResetBy { get; init; }
     }
 
     /// <summary>A person took a vote back.</summary>
@@ -84,6 +88,10 @@ public abstract record ApprovalEvent
         /// <summary>That of the <see cref="Delegation"/>.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Guid? ToPerson { get; init; }
+
+        /// <inheritdoc cref="Vote.ResetBy"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Principal? ResetBy { get; init; }
     }
 
     /// <summary>

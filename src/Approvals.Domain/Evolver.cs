@@ -107,6 +107,7 @@ public static class Evolver
         Person = recorded.Person,
         Allowance = vote.Allowance,
         InvitedBy = vote.InvitedBy,
+        ResetBy = vote.ResetBy,
     };
 
     private static Approval Escalate(Approval approval, ApprovalEvent.Escalated escalated) => approval switch

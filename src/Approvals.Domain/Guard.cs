@@ -6,6 +6,10 @@ namespace Approvals.Domain;
 /// <summary>Checks that several commands share. The order in which a command calls its checks is part of the API contract.</summary>
 public static class Guard
 {
+    private static GuardResult AfterReset => GuardResult.Refused(
+        RefusalCode.NotAnApprover,
+        "You cannot decide this request because an operator's link reset your password after the request was created.");
+
     /// <summary>A caller who may not see an approval gets the same answer as for one that does not exist.</summary>
     public static GuardResult? MustBeVisible(DecisionContext context, Caller caller) =>
         context.Approval is { } approval && Visibility.MayRead(approval, caller)
@@ -34,9 +38,12 @@ public static class Guard
             : GuardResult.Refused(RefusalCode.SelfApproval, "You cannot approve or reject a request that you initiated because its policy does not allow self-approval.");
 
     /// <summary>Prevents an operator from resetting an approver's account in order to decide a waiting request in that approver's name.</summary>
-    public static GuardResult? MustNotPredateReset(DecisionContext context, Caller caller) => caller.Person?.WasResetSince(context.Approval!.CreatedAt) == true
-        ? GuardResult.Refused(RefusalCode.NotAnApprover, "You cannot decide this request because your account was reset after the request was created.")
-        : null;
+    public static GuardResult? MustNotBeExcludedByReset(DecisionContext context, Caller caller) =>
+        context.Approval!.IsExcludedByReset(caller.Person) ? AfterReset : null;
+
+    /// <summary>An override cannot be marked like a vote, and an operator could use another operator's account for self-approval.</summary>
+    public static GuardResult? MustNotPredateReset(DecisionContext context, Caller caller) =>
+        context.Approval!.ResetBy(caller.Person) is null ? null : AfterReset;
 
     public static GuardResult? MustBeStarterOrOperator(DecisionContext context, Caller caller, string refusal) =>
         context.Approval!.IsInitiator(caller) ? null : MustBeRequesterOrOperator(context, caller, refusal);

@@ -32,6 +32,10 @@ public sealed record VoteView
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Principal? InvitedBy { get; init; }
 
+    /// <inheritdoc cref="Vote.ResetBy"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Principal? ResetBy { get; init; }
+
     public static VoteView Of(Vote vote) => new()
     {
         By = vote.By,
@@ -44,5 +48,6 @@ public sealed record VoteView
         Channel = vote.Channel,
         At = vote.At,
         InvitedBy = vote.InvitedBy,
+        ResetBy = vote.ResetBy,
     };
 }

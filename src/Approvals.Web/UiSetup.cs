@@ -39,6 +39,7 @@ public static class UiSetup
         services.AddSingleton<ReviewReader>();
         services.AddSingleton<DeskReader>();
         services.AddSingleton<PeopleReader>();
+        services.AddSingleton<RecentLinks>();
         services.AddSingleton<PolicyChanges>();
         services.AddSingleton<GuideLibrary>();
         // With the default level, which is the fastest, the first load of the inbox exceeds 60 KB.

@@ -57,6 +57,18 @@ public sealed class OperatorTests
     }
 
     [Fact]
+    public async Task Person_is_invited_by_email_and_unlocked()
+    {
+        var service = new FakeService()
+            .On("POST /api/invitations", """{"url":null,"expiresAt":"2026-01-31T09:00:00.000Z"}""", HttpStatusCode.Created)
+            .On("POST /api/people/ann%40example.com/unlock", """{"person":"user:ann@example.com"}""");
+        var invited = await Run.Async(service, "person", "invite", "ann@example.com", "--display-name", "Ann Lee", "--send");
+        invited.Output.ShouldBe("Emailed a link to ann@example.com.\n", invited.Error);
+        service.Calls[0].Body.ShouldBe("""{"name":"ann@example.com","displayName":"Ann Lee","send":true}""");
+        (await Run.Async(service, "person", "unlock", "ann@example.com")).Error.ShouldBe("Unlocked ann@example.com.\n");
+    }
+
+    [Fact]
     public async Task Person_is_signed_out_and_the_keys_that_still_work_are_shown()
     {
         var service = new FakeService().On(

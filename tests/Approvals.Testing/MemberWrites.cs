@@ -18,7 +18,8 @@ public sealed class MemberWrites(IServiceProvider services)
     {
         var digest = Guid.NewGuid().ToString();
         var spec = new InvitationSpec(Principal.User(name), roles, groups);
-        await services.GetRequiredService<IInvitationStore>().AddAsync(digest, spec, Some.Operator.Self, TimeSpan.FromHours(1), default);
+        var link = new NewLink(digest, Some.Operator.Self, TimeSpan.FromHours(1), IsEmailed: false);
+        await services.GetRequiredService<IInvitationStore>().AddAsync(link, spec, default);
         return digest;
     }
 
@@ -27,7 +28,7 @@ public sealed class MemberWrites(IServiceProvider services)
     {
         var digest = await InviteAsync(name, roles, groups);
         var password = new StoredPassword(Guid.NewGuid(), "hash");
-        await services.GetRequiredService<IInvitationStore>().AcceptAsync(digest, Principal.User(name), password, default);
+        await services.GetRequiredService<IInvitationStore>().AcceptAsync(digest, Principal.User(name), null, password, default);
     }
 
     /// <summary>Records a credential that is newer than all earlier ones.</summary>

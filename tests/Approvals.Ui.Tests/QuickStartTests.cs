@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Text.RegularExpressions;
 using Approvals.Testing;
 using Approvals.Ui.Tests.Support;
@@ -84,6 +85,39 @@ public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
         await bob.Locator("#password").FillAsync(Password);
         await ClickAsync(bob, "Sign in");
         await Expect(bob).ToHaveURLAsync(server.Url + "/");
+        faults.ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Pages_for_a_forgotten_password_and_a_failed_email_are_accessible()
+    {
+        // Nothing listens on the mail port, so the invitation fails.
+        await using var server = await Node.StartAsync(
+            home.FullName,
+            ("ASPNETCORE_ENVIRONMENT", "Production"),
+            ("PublicUrl", "http://approvals.example.com"),
+            ("Channels__Email__Host", "127.0.0.1"),
+            ("Channels__Email__Port", Ports.Free().ToString(CultureInfo.InvariantCulture)));
+        await Eventually.Async(() => server.Output.Contains("/invite/", StringComparison.Ordinal));
+        await using var browser = await site.Browser.NewContextAsync();
+        var ann = await browser.NewPageAsync();
+        await ann.GotoAsync(server.Url + "/sign-in");
+        await ann.GetByRole(AriaRole.Link, new() { Name = "Forgot password?" }).ClickAsync();
+        await CheckAsync(ann, "forgot-password");
+        await ann.Locator("#name").FillAsync("ann@example.com");
+        await ClickAsync(ann, "Email me a link");
+        await Expect(ann.Locator("h1")).ToHaveTextAsync("Check your email");
+        await CheckAsync(ann, "forgot-password-sent");
+
+        await ann.GotoAsync(server.Url + Regex.Match(server.Output, @"/invite/\w+", RegexOptions.None, TimeSpan.FromMinutes(1)).Value);
+        await ann.Locator("#name").FillAsync("ann@example.com");
+        await ann.Locator("#password").FillAsync(Password);
+        await ClickAsync(ann, "Create account");
+        await ann.GetByRole(AriaRole.Link, new() { Name = "Invite a person" }).ClickAsync();
+        await ann.Locator("#invite-name").FillAsync("bob@example.com");
+        await ClickAsync(ann, "Send invitation");
+        await Expect(ann.Locator(".notice.fault")).ToContainTextAsync("The email wasn't sent");
+        await CheckAsync(ann, "invite-failed");
         faults.ShouldBeEmpty();
     }
 

@@ -109,6 +109,8 @@ export interface Decision {
 export interface Vote {
   by: Principal;
   onBehalfOf: Principal | null;
+  /** The operator who saw the link that reset the voter's password after the request was created. */
+  resetBy?: Principal;
   verdict: "approve" | "reject";
   reason: string | null;
   comment: string | null;

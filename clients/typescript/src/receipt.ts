@@ -25,7 +25,7 @@ interface ReceiptContent {
   workflowId: string | null;
   jobId: string | null;
   policy: { name: string; version: number } | null;
-  votes: { by: Principal; onBehalfOf: Principal | null; verdict: "approve" | "reject"; at: string; channel: string; stage: number }[];
+  votes: { by: Principal; onBehalfOf: Principal | null; verdict: "approve" | "reject"; at: string; channel: string; stage: number; resetBy?: Principal }[];
   /** The earlier approval whose allowance approved this request, if the cause is `allowance`. */
   allowance?: { approvalId: string; by: Principal[] } | null;
   contextHash: string;

@@ -14,9 +14,17 @@ namespace Approvals.Api.Accounts;
 /// <param name="Groups">Null keeps the groups of an existing account.</param>
 public sealed record InvitationBody([property: Required] string? Name, IReadOnlyList<string?>? Roles, IReadOnlyList<string?>? Groups) : IRequestBody
 {
+    /// <summary>The full name. Null keeps the full name of an existing account.</summary>
+    public string? DisplayName { get; init; }
+
+    /// <summary>True emails the link to the user instead of returning it.</summary>
+    public bool? Send { get; init; }
+
     public void Check(ValidationErrors errors)
     {
         errors.Add("name", UserNames.DescribeError(Name), when: UserNames.Parse(Name) is null);
+        if (FullNames.FindError(DisplayName?.Trim() ?? "") is { } error)
+            errors.Add("displayName", error);
         KeyBody.CheckPermissions(errors, Roles, Groups);
     }
 
@@ -24,5 +32,8 @@ public sealed record InvitationBody([property: Required] string? Name, IReadOnly
     public InvitationSpec ToSpec() => new(
         UserNames.Parse(Name)!,
         Roles?.Aggregate(Domain.Principals.Roles.None, (all, role) => all | RoleNames.Find(role!)!.Value),
-        Groups?.Select(group => Principal.Group(KeyBody.NameOf(group!))).Distinct().ToList());
+        Groups?.Select(group => Principal.Group(KeyBody.NameOf(group!))).Distinct().ToList())
+    {
+        DisplayName = string.IsNullOrWhiteSpace(DisplayName) ? null : DisplayName.Trim(),
+    };
 }

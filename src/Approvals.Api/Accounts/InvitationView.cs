@@ -1,4 +1,4 @@
 namespace Approvals.Api.Accounts;
 
-/// <param name="Url">The link to give to the user. It is shown only once.</param>
-public sealed record InvitationView(string Url, DateTimeOffset ExpiresAt);
+/// <param name="Url">The link to give to the user, which is shown only once. Null if it was emailed.</param>
+public sealed record InvitationView(string? Url, DateTimeOffset ExpiresAt);

@@ -48,7 +48,8 @@ public static class Examples
 
     public const string CreateKey = """{ "name": "ci", "roles": ["requester"], "groups": ["builders"], "expiresAt": "2031-01-31T09:30:00Z" }""";
 
-    public const string Invite = """{ "name": "dana@company.com", "roles": ["requester", "approver"], "groups": ["security"] }""";
+    public const string Invite =
+        """{ "name": "dana@company.com", "displayName": "Dana Reyes", "roles": ["requester", "approver"], "groups": ["security"] }""";
 
     public const string Batch = """
         {

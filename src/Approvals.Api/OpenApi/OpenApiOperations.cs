@@ -15,7 +15,8 @@ namespace Approvals.Api.OpenApi;
 /// </summary>
 internal static class OpenApiOperations
 {
-    private static readonly ErrorKind[] CommonErrors = [ErrorKind.TooLarge, ErrorKind.UnsupportedMediaType, ErrorKind.IdempotencyKeyReused, ErrorKind.RateLimited];
+    private static readonly ErrorKind[] CommonErrors =
+        [ErrorKind.Forbidden, ErrorKind.TooLarge, ErrorKind.UnsupportedMediaType, ErrorKind.IdempotencyKeyReused, ErrorKind.RateLimited];
 
     public static Task Describe(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken cancellationToken)
     {

@@ -17,4 +17,17 @@ public enum AccountChangeType
 
     /// <summary>The account became an SSO or SCIM user.</summary>
     Merged,
+
+    /// <summary>The operator did not see the link.</summary>
+    InvitedByEmail,
+
+    /// <inheritdoc cref="InvitedByEmail"/>
+    ResetRequestedByEmail,
+
+    /// <summary>A link could not be emailed, and was revoked.</summary>
+    EmailFailed,
+
+    /// <summary>The user replaced the password with a link from Forgot password.</summary>
+    Recovered,
+    Unlocked,
 }

@@ -6,7 +6,7 @@ public enum AccountStatus
     Invited,
     Active,
 
-    /// <summary>Too many sign-in attempts failed. The account needs a reset.</summary>
+    /// <summary>Too many sign-in attempts failed. The account must be unlocked or reset.</summary>
     Locked,
     Deactivated,
 }

@@ -13,12 +13,16 @@ public interface ILocalAccountStore
     /// <summary>The history of the person who holds the name, newest first. It outlives a merge into an SSO or SCIM user.</summary>
     Task<IReadOnlyList<AccountChange>> HistoryAsync(Principal name, CancellationToken cancellationToken);
 
-    /// <summary>Stores the roles and groups of <paramref name="edited"/>.</summary>
+    /// <summary>Stores the full name, roles and groups of <paramref name="edited"/>.</summary>
     /// <returns>False if the stored account has another version or is gone.</returns>
     Task<bool> EditAsync(LocalAccount edited, Principal by, CancellationToken cancellationToken);
 
     /// <summary>Removes the password, the sessions, and the unused links for and from the account.</summary>
     Task DeactivateAsync(Principal name, Principal by, CancellationToken cancellationToken);
+
+    /// <summary>Clears the failed sign-ins, and changes nothing else.</summary>
+    /// <returns>False if the name has no local account.</returns>
+    Task<bool> UnlockAsync(Principal name, Principal by, CancellationToken cancellationToken);
 
     /// <summary>Replaces the password and ends the account's sessions.</summary>
     /// <returns>False if the password is no longer <paramref name="current"/>.</returns>

@@ -6,8 +6,9 @@ namespace Approvals.Application.Accounts;
 public interface ISignInAttempts
 {
     /// <summary>Counts an attempt as failed before the password is checked, so that concurrent guesses cannot exceed the limit.</summary>
-    Task<SignInAttempt> BeginAsync(Principal name, CancellationToken cancellationToken);
+    /// <param name="browser">A browser in which the user has signed in before. Null for all others, which share one count.</param>
+    Task<SignInAttempt> BeginAsync(Principal name, Guid? browser, CancellationToken cancellationToken);
 
-    /// <summary>Clears the failures and records the sign-in. Call this after the session is stored.</summary>
-    Task SucceedAsync(Principal name, CancellationToken cancellationToken);
+    /// <summary>Clears the failures that apply to the browser, and records the sign-in. Call this after the session is stored.</summary>
+    Task SucceedAsync(Principal name, Guid? browser, CancellationToken cancellationToken);
 }

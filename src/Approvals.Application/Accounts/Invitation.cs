@@ -5,4 +5,8 @@ namespace Approvals.Application.Accounts;
 /// <summary>A valid link with which a user sets a password.</summary>
 /// <param name="Name">The account, or null for a setup link, whose user chooses the name.</param>
 /// <param name="IsReset">True if the account has had a password before.</param>
-public sealed record Invitation(Principal? Name, Principal IssuedBy, DateTimeOffset ExpiresAt, bool IsReset);
+public sealed record Invitation(Principal? Name, Principal IssuedBy, DateTimeOffset ExpiresAt, bool IsReset)
+{
+    /// <summary>True if the link went only to the user's mailbox, so that no operator saw it.</summary>
+    public bool IsEmailed { get; init; }
+}

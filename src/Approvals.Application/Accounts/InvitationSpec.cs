@@ -8,4 +8,7 @@ namespace Approvals.Application.Accounts;
 public sealed record InvitationSpec(Principal Name, Roles? Roles, IReadOnlyList<Principal>? Groups)
 {
     public const Roles DefaultRoles = Domain.Principals.Roles.Requester | Domain.Principals.Roles.Approver;
+
+    /// <summary>The full name, which applies immediately. Null keeps the full name of an existing account.</summary>
+    public string? DisplayName { get; init; }
 }

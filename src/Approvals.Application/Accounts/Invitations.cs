@@ -15,19 +15,28 @@ public sealed class Invitations(IInvitationStore store, IOlderVersions olderVers
     private const string Alphabet = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
     private const int TokenLength = 40;
 
+    /// <summary>Limits how often strangers can have a user emailed. At the limit, the user's mailbox already has a valid link.</summary>
+    private const int MaxRecoveryLinks = 3;
+
     public static readonly TimeSpan Lifetime = TimeSpan.FromHours(72);
+
+    /// <summary>The lifetime of a link from Forgot password.</summary>
+    public static readonly TimeSpan RecoveryLifetime = TimeSpan.FromHours(1);
 
     /// <summary>The issuer of links that the server prints for its administrator.</summary>
     public static Principal Server { get; } = Principal.Service("approvals-server");
 
     /// <summary>Invites a new user, or resets an existing local account. Nothing changes for the account until the link is used.</summary>
+    /// <param name="isEmailed">True only if no operator will see the link.</param>
     /// <returns>Null if the name belongs to an SSO or SCIM user.</returns>
     /// <exception cref="OlderVersionException">A node is running that does not know local accounts.</exception>
-    public async Task<IssuedInvitation?> IssueAsync(InvitationSpec spec, Principal issuedBy, CancellationToken cancellationToken)
+    public async Task<IssuedInvitation?> IssueAsync(
+        InvitationSpec spec, Principal issuedBy, bool isEmailed, CancellationToken cancellationToken)
     {
         await olderVersions.ShutOutAsync(NewFeature.LocalAccounts, cancellationToken);
         var token = NewToken();
-        if (await store.AddAsync(DigestOf(token), spec, issuedBy, Lifetime, cancellationToken) is not { } invitation)
+        var link = new NewLink(DigestOf(token), issuedBy, Lifetime, isEmailed);
+        if (await store.AddAsync(link, spec, cancellationToken) is not { } invitation)
             return null;
         log.LogInformation("{Operator} issued {Kind:l} link for {User}", issuedBy.Text, invitation.IsReset ? "a reset" : "an invitation", spec.Name.Text);
         return new IssuedInvitation(PathPrefix + token, invitation);
@@ -40,16 +49,30 @@ public sealed class Invitations(IInvitationStore store, IOlderVersions olderVers
         return await store.AddSetupLinkAsync(DigestOf(token), Server, Lifetime, cancellationToken) is { } link ? new IssuedInvitation(PathPrefix + token, link) : null;
     }
 
+    /// <summary>Issues the link for Forgot password. It must only be emailed.</summary>
+    /// <returns>Null if the name has no account with a password, or has too many such links.</returns>
+    public async Task<IssuedInvitation?> IssueRecoveryLinkAsync(Principal name, CancellationToken cancellationToken)
+    {
+        var token = NewToken();
+        var link = new NewLink(DigestOf(token), name, RecoveryLifetime, IsEmailed: true);
+        var invitation = await store.AddRecoveryLinkAsync(link, MaxRecoveryLinks, cancellationToken);
+        return invitation is null ? null : new IssuedInvitation(PathPrefix + token, invitation);
+    }
+
+    /// <inheritdoc cref="IInvitationStore.RevokeUnsentAsync"/>
+    public Task RevokeUnsentAsync(IssuedInvitation issued) => store.RevokeUnsentAsync(DigestOf(issued.Token), CancellationToken.None);
+
     /// <summary>Returns null unless the link is valid. This does not use the link up.</summary>
     public async Task<Invitation?> FindAsync(string token, CancellationToken cancellationToken) =>
         token.Length == TokenLength ? await store.FindAsync(DigestOf(token), cancellationToken) : null;
 
     /// <inheritdoc cref="IInvitationStore.AcceptAsync"/>
     /// <exception cref="OlderVersionException">A node is running that does not know local accounts.</exception>
-    public async Task<AcceptResult> AcceptAsync(string token, Principal name, StoredPassword password, CancellationToken cancellationToken)
+    public async Task<AcceptResult> AcceptAsync(
+        string token, Principal name, string? displayName, StoredPassword password, CancellationToken cancellationToken)
     {
         await olderVersions.ShutOutAsync(NewFeature.LocalAccounts, cancellationToken);
-        var result = await store.AcceptAsync(DigestOf(token), name, password, cancellationToken);
+        var result = await store.AcceptAsync(DigestOf(token), name, displayName, password, cancellationToken);
         if (result == AcceptResult.Accepted)
             log.LogInformation("{User} set a password with a link", name.Text);
         return result;

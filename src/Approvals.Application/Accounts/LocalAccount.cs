@@ -3,9 +3,11 @@ using Approvals.Domain.Principals;
 namespace Approvals.Application.Accounts;
 
 /// <summary>A user who signs in with a password that this server stores.</summary>
-/// <param name="Version">Increases with every change of the roles or groups.</param>
+/// <param name="Version">Increases with every change of the full name, roles or groups.</param>
 public sealed record LocalAccount(Principal Name, Roles Roles, IReadOnlyList<Principal> Groups, int Version)
 {
+    public string? DisplayName { get; init; }
+
     public required AccountStatus Status { get; init; }
 
     public required DateTimeOffset? SignedInAt { get; init; }

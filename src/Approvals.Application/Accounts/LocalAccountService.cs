@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Approvals.Application.Accounts;
 
-/// <summary>Edits and deactivates local accounts for operators. Operators cannot lock themselves out, so one operator always remains.</summary>
+/// <summary>Edits, unlocks and deactivates local accounts. Operators cannot lock themselves out, so one operator always remains.</summary>
 public sealed class LocalAccountService(ILocalAccountStore store, AccessCache cache, ILogger<LocalAccountService> log)
 {
     /// <returns>Why nothing was changed, or null on success.</returns>
@@ -29,5 +29,14 @@ public sealed class LocalAccountService(ILocalAccountStore store, AccessCache ca
         await cache.CommittedAsync();
         log.LogInformation("{Operator} deactivated {User}", caller.Name.Text, name.Text);
         return null;
+    }
+
+    /// <inheritdoc cref="ILocalAccountStore.UnlockAsync"/>
+    public async Task<bool> UnlockAsync(Principal name, Caller caller, CancellationToken cancellationToken)
+    {
+        if (!await store.UnlockAsync(name, caller.Name, cancellationToken))
+            return false;
+        log.LogInformation("{Operator} unlocked {User}", caller.Name.Text, name.Text);
+        return true;
     }
 }

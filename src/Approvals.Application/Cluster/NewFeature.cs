@@ -20,4 +20,7 @@ public enum NewFeature
 
     /// <summary>Revoked approvals, which older versions would treat as valid.</summary>
     Revocations,
+
+    /// <summary>Votes after a password reset by an operator, whose mark older versions would drop.</summary>
+    VotesAfterReset,
 }

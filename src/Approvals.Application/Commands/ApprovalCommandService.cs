@@ -43,6 +43,8 @@ public sealed class ApprovalCommandService(
 
         if (command is ApprovalCommand.Revoke revoke && await PrepareAsync(id, revoke, cancellationToken) is { } refused)
             return refused;
+        if (command is ApprovalCommand.CastVote { Caller.Person.Account.ResetAt: not null } vote)
+            await PrepareAsync(id, vote, cancellationToken);
         var result = await gateway.AskAsync(id, command, cancellationToken);
         // After a restore, this line is the only record of which approvals to revoke again.
         if (command is ApprovalCommand.Revoke revocation && result.Changed)
@@ -101,5 +103,14 @@ public sealed class ApprovalCommandService(
             return new CommandResult(approval, refusal, Changed: false);
         await older.ShutOutAsync(NewFeature.Revocations, cancellationToken);
         return null;
+    }
+
+    /// <summary>Excludes older versions if the vote will be accepted with the mark of a reset, which they would drop.</summary>
+    /// <exception cref="OlderVersionException">A node of an older version is up.</exception>
+    private async Task PrepareAsync(Guid id, ApprovalCommand.CastVote command, CancellationToken cancellationToken)
+    {
+        var approval = await reader.FindAsync(id, command.Caller, cancellationToken);
+        if (approval?.ResetBy(command.Caller.Person) is not null && Decider.Decide(id, approval, command, approval.UpdatedAt).Changed)
+            await older.ShutOutAsync(NewFeature.VotesAfterReset, cancellationToken);
     }
 }

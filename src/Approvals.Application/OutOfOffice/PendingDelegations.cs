@@ -4,6 +4,7 @@ using Approvals.Application.Gateway;
 using Approvals.Application.People;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.OutOfOffice;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.Logging;
@@ -27,9 +28,11 @@ public sealed class PendingDelegations(IApprovalGateway gateway, CallerResolver 
         var hasChanged = false;
         foreach (var (person, to) in Of(message))
         {
-            // Users who were deactivated, lost the approver role or were reset since have no vote to delegate.
+            // Users who were deactivated or lost the approver role have no vote to delegate.
             var rights = await callers.FindRightsAsync(person, cancellationToken);
-            if (rights.Person is { IsActive: false } || (rights.HasLostRole && !options.MembersAreApprovers) || rights.Person?.WasResetSince(message.Approval.CreatedAt) == true)
+            if (rights.Person is { IsActive: false } || (rights.HasLostRole && !options.MembersAreApprovers))
+                continue;
+            if (message.Approval.IsExcludedByReset(rights.Person))
                 continue;
             var command = OutOfOfficeDelegation.Command(person, to, await directory.FindAsync(to, cancellationToken));
             var result = await gateway.AskAsync(message.ApprovalId, command, cancellationToken);

@@ -1,3 +1,4 @@
+using Approvals.Application.Accounts;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Channels.Email;
@@ -7,6 +8,7 @@ public static class EmailServices
     public static IServiceCollection AddEmail(this IServiceCollection services, EmailOptions options)
     {
         services.AddSingleton(options);
+        services.AddSingleton<IAccountMailer, AccountMailer>();
         return options.IsConfigured
             ? services.AddSingleton<IMailTransport, SmtpTransport>().AddSingleton<ConfirmLinkIssuer>().AddSingleton<IChannel, EmailChannel>()
             : services;

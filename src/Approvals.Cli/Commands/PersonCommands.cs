@@ -12,7 +12,10 @@ namespace Approvals.Cli.Commands;
 internal static class PersonCommands
 {
     public static Command Build(Session session) =>
-        new("person", "Invite a person, sign them out, or export or erase their data. Requires the operator role.") { Invite(session), SignOut(session), Export(session), Erase(session) };
+        new("person", "Invite or unlock a person, sign them out, or export or erase their data. Requires the operator role.")
+        {
+            Invite(session), Unlock(session), SignOut(session), Export(session), Erase(session),
+        };
 
     private static Argument<string> Name() => new("NAME") { Description = "The user name, with or without the user: prefix." };
 
@@ -28,18 +31,41 @@ internal static class PersonCommands
             HelpName = "ROLE",
         };
         var groups = new Option<string[]>("--group") { Description = "A group to add the person to. Can be repeated. Default: the groups of an existing account.", HelpName = "NAME" };
-        var command = new Command("invite", "Print a one-time link that sets the password of a new or existing local account.") { name, roles, groups };
+        var displayName = new Option<string>("--display-name") { Description = "The person's full name.", HelpName = "TEXT" };
+        var send = new Option<bool>("--send") { Description = "Email the link to the person instead of printing it." };
+        var command = new Command("invite", "Print or email a one-time link that sets the password of a new or existing local account.")
+        {
+            name, displayName, roles, groups, send,
+        };
         command.SetAction(async (parsed, cancellationToken) =>
         {
-            var body = new InvitationBody(parsed.GetValue(name)!, ListOf(roles), ListOf(groups));
+            var body = new InvitationBody(parsed.GetValue(name)!, ListOf(roles), ListOf(groups))
+            {
+                DisplayName = parsed.GetValue(displayName),
+                Send = parsed.GetValue(send) ? true : null,
+            };
             var link = await session.Api(parsed).PostAsync("api/invitations", body, AnswerJson.Default.InvitationBody, AnswerJson.Default.InvitationLink, cancellationToken);
-            session.Print(parsed, link.Url);
-            session.Terminal.Tell($"Send this link to {body.Name}. It works once and expires at {Format.Time(link.ExpiresAt)}.");
+            session.Print(parsed, link.Url ?? $"Emailed a link to {body.Name}.");
+            var next = link.Url is null ? "The link" : $"Send this link to {body.Name}. It";
+            session.Terminal.Tell($"{next} works once and expires at {Format.Time(link.ExpiresAt)}.");
             return ExitCodes.Ok;
 
             string[]? ListOf(Option<string[]> option) => parsed.GetResult(option) is null
                 ? null
                 : [.. parsed.GetValue(option)!.SelectMany(value => value.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))];
+        });
+        return command;
+    }
+
+    private static Command Unlock(Session session)
+    {
+        var name = Name();
+        var command = new Command("unlock", "Clear the failed sign-ins of a local account. Its password stays the same.") { name };
+        command.SetAction(async (parsed, cancellationToken) =>
+        {
+            await session.Api(parsed).PostAsync(PathOf(parsed.GetValue(name)!, "unlock", null), cancellationToken);
+            session.Terminal.Tell($"Unlocked {parsed.GetValue(name)}.");
+            return ExitCodes.Ok;
         });
         return command;
     }

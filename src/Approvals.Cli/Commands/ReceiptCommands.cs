@@ -76,7 +76,8 @@ internal static class ReceiptCommands
         ("Decided", Format.Text(Format.Time(receipt.DecidedAt))),
         ("Valid until", Format.Text(Format.Time(receipt.ValidUntil))),
         ("Votes", Format.Text(string.Join('\n', receipt.Votes.Select(vote =>
-            $"{vote.Verdict.ToString().ToLowerInvariant()} by {vote.By}{(vote.OnBehalfOf is { } delegator ? $" on behalf of {delegator}" : "")}, {Format.Time(vote.At)}, {vote.Channel}")))),
+            $"{vote.Verdict.ToString().ToLowerInvariant()} by {vote.By}{(vote.OnBehalfOf is { } delegator ? $" on behalf of {delegator}" : "")}, {Format.Time(vote.At)}, {vote.Channel}"
+            + ApprovalView.ResetMark(vote.ResetBy))))),
         ("Context", Format.Text(receipt.ContextHash)),
         ("Policy", Format.Text(string.Join(", ", new[] { ApprovalView.PolicyOf(receipt.Policy), receipt.PolicyHash }.OfType<string>()))),
         ("Audit", Format.Text($"version {receipt.Audit.Version}, {receipt.Audit.Hash}")));

@@ -114,8 +114,11 @@ internal static class ApprovalView
     private static string StageLine(Stage stage) => (stage.Name is null ? "" : stage.Name + ": ")
         + string.Join(" and ", stage.Rules.Select(rule => $"{rule.Min} of {(rule.From.Count == 0 ? "all approvers" : string.Join(", ", rule.From))}"));
 
+    public static string ResetMark(string? resetBy) => resetBy is null ? "" : $" (after a password reset by {resetBy})";
+
     private static string VoteLine(Vote vote) =>
         $"{vote.Verdict.ToString().ToLowerInvariant()} by {vote.By}{(vote.OnBehalfOf is { } delegator ? $" on behalf of {delegator}" : "")}, {Format.Time(vote.At)}"
+        + ResetMark(vote.ResetBy)
         + Suffix(vote.Reason) + Suffix(vote.Comment) + Suffix(vote.Inputs is { ValueKind: JsonValueKind.Object } inputs ? inputs.GetRawText() : null);
 
     private static string Suffix(string? text) => string.IsNullOrEmpty(text) || text == "{}" ? "" : ": " + text;

@@ -1,3 +1,3 @@
 namespace Approvals.Cli.Service;
 
-internal sealed record InvitationLink(string Url, DateTimeOffset ExpiresAt);
+internal sealed record InvitationLink(string? Url, DateTimeOffset ExpiresAt);

@@ -34,5 +34,7 @@ internal sealed class ServiceApi(HttpClient http)
     public Task<JsonElement> PutAsync(string path, JsonElement body, CancellationToken cancellationToken) =>
         repeater.SendAsync(Call.Put(path, body, AnswerJson.Default.JsonElement), AnswerJson.Default.JsonElement, cancellationToken);
 
+    public Task PostAsync(string path, CancellationToken cancellationToken) => repeater.SendAsync(Call.Post(path), cancellationToken);
+
     public Task DeleteAsync(string path, CancellationToken cancellationToken) => repeater.SendAsync(Call.Delete(path), cancellationToken);
 }

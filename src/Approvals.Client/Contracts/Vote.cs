@@ -13,4 +13,8 @@ namespace Approvals.Client.Contracts;
 /// <param name="Channel"><c>api</c>, <c>web</c>, <c>slack</c> or <c>email</c>.</param>
 /// <param name="At">When the vote was cast, in UTC.</param>
 public sealed record Vote(
-    string By, string? OnBehalfOf, Verdict Verdict, string? Reason, string? Comment, JsonElement? Inputs, int Stage, string Channel, DateTimeOffset At);
+    string By, string? OnBehalfOf, Verdict Verdict, string? Reason, string? Comment, JsonElement? Inputs, int Stage, string Channel, DateTimeOffset At)
+{
+    /// <summary>The operator who saw the link that reset the voter's password after the request was created; otherwise null.</summary>
+    public string? ResetBy { get; init; }
+}

@@ -15,16 +15,13 @@ public static class PasswordRules
     /// <summary>A password needs this many characters that are not part of a blocked word, a sequence or a repetition.</summary>
     private const int MinUnpredictable = 6;
 
-    /// <summary>The words from which the most common long passwords are built, and the name of this product.</summary>
-    private static readonly string[] BlockedWords =
-    [
-        "password", "passw0rd", "p@ssword", "p@ssw0rd", "approvals", "approval", "administrator", "admin", "operator", "changeme", "welcome", "letmein", "iloveyou", "secret",
-    ];
+    private static readonly char[] Separators = [' ', '-', '_', '.', ',', '+'];
 
     /// <summary>The alphabet, digits, keyboard rows and keyboard columns. Each also counts backward.</summary>
     private static readonly string[] Sequences =
     [
         "abcdefghijklmnopqrstuvwxyz", "01234567890", "qwertyuiopasdfghjklzxcvbnm", "1q2w3e4r5t6y7u8i9o0p", "1qaz2wsx3edc4rfv5tgb6yhn", "qazwsxedcrfvtgbyhn", "!@#$%^&*()",
+        "q1w2e3r4t5y6u7i8o9p0", "1qazxsw23edcvfr4", "1qa2ws3ed4rf5tg",
     ];
 
     /// <summary>The text to hash. Keyboards encode accented letters in different ways.</summary>
@@ -44,11 +41,15 @@ public static class PasswordRules
 
     private static bool IsPredictable(string text, Principal user)
     {
-        string[] names = [user.Name, user.Name.Split('@')[0]];
-        var rest = names.Where(name => name.Length >= 3).Concat(BlockedWords).Aggregate(text, (left, word) => left.Replace(word, "", StringComparison.Ordinal));
+        string[] names = [WithoutSeparators(user.Name), WithoutSeparators(user.Name.Split('@')[0])];
+        // The longest parts come first, because some contain others.
+        var blocked = CommonPasswords.Parts.Concat(names.Where(name => name.Length >= 3)).OrderByDescending(part => part.Length);
+        var rest = blocked.Aggregate(WithoutSeparators(text), (left, part) => left.Replace(part, "", StringComparison.Ordinal));
         rest = WithoutRepetitions(rest);
         return Enumerable.Range(0, rest.Length).Count(at => at == 0 || !Continues(rest[at - 1], rest[at])) < MinUnpredictable;
     }
+
+    private static string WithoutSeparators(string text) => string.Concat(text.Split(Separators));
 
     /// <summary>The shortest prefix of which the text is a repetition.</summary>
     private static string WithoutRepetitions(string text) =>

@@ -6,7 +6,7 @@ public static class SignInThrottle
     /// <summary>The number of consecutive failures from which the next attempt must wait.</summary>
     public const int FreeAttempts = 5;
 
-    /// <summary>After this many consecutive failures, the password is refused until the account is reset.</summary>
+    /// <summary>After this many consecutive failures, the password is refused until the account is unlocked or reset.</summary>
     public const int MaxFailures = 100;
 
     public static readonly TimeSpan FirstDelay = TimeSpan.FromSeconds(30);

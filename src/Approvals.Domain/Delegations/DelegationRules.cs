@@ -14,7 +14,7 @@ internal static class DelegationRules
             ?? Guard.MustHaveRole(command.Caller, Roles.Approver)
             ?? Guard.MustNotBeOwnRequest(context, command.Caller)
             ?? HasVotingRight(context, command.Caller, right)
-            ?? Guard.MustNotPredateReset(context, command.Caller)
+            ?? Guard.MustNotBeExcludedByReset(context, command.Caller)
             ?? DoneBefore(context, command)
             ?? Guard.MustMatchVersion(context, command)
             ?? Guard.MustBePending(context)
@@ -42,6 +42,7 @@ internal static class DelegationRules
             Automatic = command.Automatic,
             FromPerson = command.Caller.Person?.Id,
             ToPerson = command.ToPerson?.Id,
+            ResetBy = approval.ResetBy(command.Caller.Person),
         };
 
     private static ApprovalEvent.DelegationRevoked Revoked(Delegation delegation) => new(delegation.From, delegation.To);

@@ -93,7 +93,7 @@ public sealed record Admission
 
         return policy.Document.RequireInitiator == true && request.StartedBy is null
             ? Refuse(caller, $"Policy {policy.Name} requires an initiator.", new Dictionary<string, string[]>(StringComparer.Ordinal) { ["initiator"] = ["Specify the user who started the run, as user:NAME."] })
-            : Accept(WithVetoChannels(request, policy, defaults), caller);
+            : Accept(WithVetoChannels(request, policy, defaults) with { ExcludesResetAccounts = policy.RestrictsOverrides }, caller);
     }
 
     private static Admission Accept(ApprovalRequest request, Caller caller) => request.Stages.Count == 0 && AutomaticDecision.Of(request) is null

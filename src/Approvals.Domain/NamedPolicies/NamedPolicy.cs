@@ -44,6 +44,12 @@ public sealed record NamedPolicy(string Name, int Version, PolicyDocument Docume
     /// <summary>True if <c>redeemCauses</c> is absent or lists the cause with this JSON name.</summary>
     public bool AllowsCause(string cause) => Document.RedeemCauses?.Contains(cause, StringComparer.Ordinal) ?? true;
 
+    /// <summary>
+    /// True if an operator's override cannot take the place of votes. An operator must then not get those votes by resetting an account
+    /// either. Every setting that restricts overrides belongs here.
+    /// </summary>
+    public bool RestrictsOverrides => !AllowsCause("override");
+
     /// <summary>What holds for a request under this policy, for people to read. Title, context and requester are those of no request.</summary>
     public ApprovalRequest Terms() => CreateRequestValidator.Read(new ValidationErrors(), PolicyTerms.RequestOf(Document), UpdatedBy, new RequestDefaults());
 

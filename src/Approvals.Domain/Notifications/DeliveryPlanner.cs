@@ -19,9 +19,9 @@ public sealed class DeliveryPlanner(IRecipientDirectory directory)
     public DeliveryPlan Plan(OutboxMessage message)
     {
         var planned = new PlannedDeliveries(message, this);
-        // These are the names that nobody has any more, so only the requester is told.
+        // These approvers have lost their vote, so only the requester is told.
         if (message.Event == NotificationKind.Undelivered)
-            planned.Unreached.AddRange(message.Recipients.Select(name => NobodyHas(name)));
+            planned.Unreached.AddRange(message.Recipients.Select(name => LostVoteOf(message, name)));
         else
             message.Recipients.ToList().ForEach(recipient => PlanRecipient(planned, recipient));
         NotifyRequesterOfUnreached(planned);
@@ -236,6 +236,11 @@ public sealed class DeliveryPlanner(IRecipientDirectory directory)
 
     /// <summary>True if the approval meant somebody who had the name before.</summary>
     private static bool IsOfSomebodyElse(OutboxMessage message, string recipient) => message.Names.GetValueOrDefault(recipient)?.Since > message.Approval.CreatedAt;
+
+    private static string LostVoteOf(OutboxMessage message, string name) =>
+        message.Approval.Request.ExcludesResetAccounts && message.Names.ContainsKey(name) && !IsOfSomebodyElse(message, name)
+            ? LostVoteText.AfterReset(message.Approval, name)
+            : NobodyHas(name);
 
     private static string NobodyHas(string name) => $"{name}: this name no longer belongs to any user, so no one can vote with it.";
 

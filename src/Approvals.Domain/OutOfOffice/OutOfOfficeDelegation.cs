@@ -1,5 +1,6 @@
 using Approvals.Domain.Inbox;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Domain.OutOfOffice;
@@ -30,7 +31,7 @@ public static class OutOfOfficeDelegation
         {
             if (standInOf(person) is not { } standIn || result.After is not Approval.Pending pending || !NotificationRelevance.IsAsked(pending, person.Text) || !tried.Add(person))
                 continue;
-            if (personOf?.Invoke(person)?.WasResetSince(pending.CreatedAt) == true)
+            if (pending.IsExcludedByReset(personOf?.Invoke(person)))
                 continue;
             var delegated = Decider.Decide(id, pending, Command(person, standIn, personOf?.Invoke(standIn)), now);
             if (delegated.Refusal is not null)

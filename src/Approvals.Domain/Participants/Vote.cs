@@ -45,6 +45,10 @@ public sealed record Vote(Principal By, Principal? OnBehalfOf, Verdict Verdict)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Principal? InvitedBy { get; init; }
 
+    /// <summary>The operator who saw the link that reset the account after the request was created, or null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Principal? ResetBy { get; init; }
+
     /// <summary>The vote without the voting right of a delegator who has these principals.</summary>
     internal Vote Without(Principal delegator, IReadOnlyList<Principal> principals)
     {

@@ -30,9 +30,6 @@ public sealed record Person(Guid Id, IReadOnlyList<HeldName> Names)
     public bool Holds(Principal name, DateTimeOffset at) =>
         Names.Any(held => held.Name == name && held.Until is null) && Names.Any(held => held.Name == name && held.Since <= at && !(held.Until <= at));
 
-    /// <summary>True if an operator's link has replaced the person's password since that time.</summary>
-    public bool WasResetSince(DateTimeOffset time) => Account?.ResetAt >= time;
-
     /// <summary>True if the name is the person's now, or was at any time after <paramref name="since"/>.</summary>
     public bool HasHeld(Principal name, DateTimeOffset since) => Names.Any(held => held.Name == name && !(held.Until <= since));
 }

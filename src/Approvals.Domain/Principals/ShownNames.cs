@@ -8,8 +8,6 @@ namespace Approvals.Domain.Principals;
 /// </summary>
 public sealed class ShownNames
 {
-    private const int MaxDisplayName = 60;
-
     private static readonly string[] Kinds = ["user:", "group:", "service:"];
     private static readonly string[] Endings = [" group", "group)", " service", "service)"];
 
@@ -100,12 +98,8 @@ public sealed class ShownNames
 
     private string BasisOf(Principal principal) => whole ? principal.Name : DisplayNameOf(principal) ?? ShortOf(principal);
 
-    /// <summary>Many providers let users choose their display name, so a name that could pass for an email address or hide characters is not used.</summary>
     private string? DisplayNameOf(Principal principal) =>
-        displayNames?.GetValueOrDefault(principal)?.Trim() is { Length: > 0 and <= MaxDisplayName } name && !name.Any(char.IsControl) && !HiddenCharacters.Any(name)
-        && !Confusables.Skeleton(name).Contains('@', StringComparison.Ordinal) && Confusables.In(name).Count == 0
-            ? name
-            : null;
+        displayNames?.GetValueOrDefault(principal)?.Trim() is { Length: > 0 } name && FullNames.FindError(name) is null ? name : null;
 
     private string LookOf(Principal principal) => Confusables.Skeleton(BasisOf(principal));
 

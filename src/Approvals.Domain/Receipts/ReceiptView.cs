@@ -68,6 +68,7 @@ public sealed record ReceiptView
             At = vote.At,
             Channel = vote.Channel,
             Stage = vote.Stage,
+            ResetBy = vote.ResetBy,
         })],
         ContextHash = approval.Request.ContextHash,
         PolicyHash = PolicyView.Of(approval.Request).Hash(),

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 
@@ -19,4 +20,8 @@ public sealed record ReceiptVote
 
     /// <summary>Zero-based index of the stage.</summary>
     public required int Stage { get; init; }
+
+    /// <inheritdoc cref="Vote.ResetBy"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Principal? ResetBy { get; init; }
 }

@@ -15,6 +15,7 @@ internal static class RedemptionRules
         ?? Guard.MustMatchVersion(context, command)
         ?? Approved(context, command)
         ?? CauseAllowed((Approval.Decided)context.Approval!, command)
+        ?? NoVoteAfterReset(context.Approval!, command)
         ?? RedeemedBefore(context, command)
         ?? context.Accept(command, command.Caller, new ApprovalEvent.Redeemed(RedemptionOf((Approval.Decided)context.Approval!, command, context.Now)));
 
@@ -54,6 +55,15 @@ internal static class RedemptionRules
             RefusalCode.PolicyViolation,
             $"This approval cannot be redeemed because policy {approval.Request.Policy!.Name} does not list the cause {approval.Decision.Cause.ToString().ToLowerInvariant()} in redeemCauses.")
         : null;
+
+    /// <summary>Such a vote was accepted if the policy gained its restriction later, or if version 0.2.0 created the request.</summary>
+    private static GuardResult? NoVoteAfterReset(Approval approval, ApprovalCommand.Redeem command) =>
+        command.AllowedCauses?.Contains(Cause.Override) == false
+        && approval.Votes.FirstOrDefault(vote => vote is { Verdict: Verdict.Approve, ResetBy: not null }) is { } marked
+            ? GuardResult.Refused(
+                RefusalCode.PolicyViolation,
+                $"This approval cannot be redeemed because {marked.By} voted after a password reset by an operator. Create a new request.")
+            : null;
 
     private static GuardResult? RedeemedBefore(DecisionContext context, ApprovalCommand.Redeem command) =>
         ((Approval.Decided)context.Approval!).RedemptionFor(command.Audience) switch

@@ -86,6 +86,10 @@ public sealed record ApprovalRequest
     /// <summary>True if the requester, and who started the run, may vote.</summary>
     public bool AllowSelfApproval { get; init; }
 
+    /// <summary>True if an account cannot vote after an operator's link has reset it. The named policy sets this.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool ExcludesResetAccounts { get; init; }
+
     /// <summary>True if every vote needs a comment or a reason.</summary>
     public bool RequireComment { get; init; }
 

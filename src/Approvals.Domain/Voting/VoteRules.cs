@@ -22,7 +22,7 @@ internal static class VoteRules
             ?? Guard.MustHaveRole(command.Caller, Roles.Approver)
             ?? Guard.MustNotBeOwnRequest(context, command.Caller)
             ?? Entitled(context, command.Caller, right)
-            ?? Guard.MustNotPredateReset(context, command.Caller)
+            ?? Guard.MustNotBeExcludedByReset(context, command.Caller)
             ?? VotedTheSameBefore(context, command)
             ?? Guard.MustMatchVersion(context, command)
             ?? Guard.MustBePending(context)
@@ -38,7 +38,7 @@ internal static class VoteRules
         ?? Guard.Replay(context, command)
         ?? Guard.MustHaveRole(command.Caller, Roles.Approver)
         ?? EntitledOrVoted(context, command.Caller)
-        ?? Guard.MustNotPredateReset(context, command.Caller)
+        ?? Guard.MustNotBeExcludedByReset(context, command.Caller)
         ?? NothingToRetract(context, command.Caller)
         ?? Guard.MustMatchVersion(context, command)
         ?? Guard.MustBePending(context)
@@ -119,6 +119,7 @@ internal static class VoteRules
             Delegators = [.. received.Select(delegation => delegation.From)],
             Allowance = command.Allowance,
             InvitedBy = command.Caller.Person?.Account?.InvitedBy,
+            ResetBy = approval.ResetBy(command.Caller.Person),
         });
         // Whoever rejects wants the request to end, so only a vote to approve gives rights back.
         if (command.Verdict == Verdict.Approve)

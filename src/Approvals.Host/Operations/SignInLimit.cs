@@ -14,19 +14,27 @@ namespace Approvals.Host.Operations;
 /// </summary>
 public static class SignInLimit
 {
+    /// <summary>A request for a reset link can send an email, so it has a lower limit.</summary>
+    private const int RecoveriesPerMinute = 10;
+
     private static readonly PathString[] Forms = ["/sign-in", "/invite"];
 
     /// <summary>Must come before authentication, which carries out the sign-in at a provider.</summary>
     public static void UseSignInLimit(this IApplicationBuilder app, RateLimitOptions options)
     {
         var policy = new RateLimitPolicy("minute", options.SignInsPerMinute);
+        var recoveries = policy with { Permits = Math.Min(policy.Permits, RecoveriesPerMinute) };
         // No call of the API is a sign-in, and the limiter takes a lock for every request that passes it.
         app.UseOutsideApi(pages => pages.UseRateLimiter(new()
         {
             GlobalLimiter = PartitionedRateLimiter.Create<HttpContext, string>(
-                context => StepOf(context.Request) is { } step ? policy.For(step + RateLimitPolicy.NetworkOf(context.Connection.RemoteIpAddress)) : RateLimitPolicy.Unlimited),
-            OnRejected = (refused, aborted) => new(RefuseAsync(refused, policy, aborted)),
+                context => StepOf(context.Request) is { } step
+                    ? PolicyOf(context).For(step + RateLimitPolicy.NetworkOf(context.Connection.RemoteIpAddress))
+                    : RateLimitPolicy.Unlimited),
+            OnRejected = (refused, aborted) => new(RefuseAsync(refused, PolicyOf(refused.HttpContext), aborted)),
         }));
+
+        RateLimitPolicy PolicyOf(HttpContext context) => IsRecovery(context.Request) ? recoveries : policy;
     }
 
     /// <summary>Not one of our pages, because rendering it would cost more than the sign-in that is refused.</summary>
@@ -37,7 +45,8 @@ public static class SignInLimit
         policy.AddTo(response.Headers, left: 0, seconds);
         response.StatusCode = StatusCodes.Status429TooManyRequests;
         response.ContentType = "text/plain; charset=utf-8";
-        return response.WriteAsync($"Too many sign-in attempts from your IP address. Try again in {seconds} seconds.", aborted);
+        var attempts = IsRecovery(refused.HttpContext.Request) ? "password reset requests" : "sign-in attempts";
+        return response.WriteAsync($"Too many {attempts} from your IP address. Try again in {seconds} seconds.", aborted);
     }
 
     /// <summary>
@@ -48,5 +57,9 @@ public static class SignInLimit
         request.Path.StartsWithSegments(SignInEndpoints.ProviderPath, StringComparison.OrdinalIgnoreCase) ? "redirect "
         : request.Path.StartsWithSegments(OidcSignIn.CallbackPath, StringComparison.OrdinalIgnoreCase) ? "sign-in "
         : HttpMethods.IsPost(request.Method) && Array.Exists(Forms, form => request.Path.StartsWithSegments(form, StringComparison.OrdinalIgnoreCase)) ? "sign-in "
+        : IsRecovery(request) ? "recovery "
         : null;
+
+    private static bool IsRecovery(HttpRequest request) =>
+        HttpMethods.IsPost(request.Method) && request.Path.StartsWithSegments(ForgotPasswordPages.Path, StringComparison.OrdinalIgnoreCase);
 }

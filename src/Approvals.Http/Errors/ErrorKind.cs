@@ -34,6 +34,7 @@ public sealed record ErrorKind(string Code, int Status, string Title)
     public static readonly ErrorKind IdempotencyKeyReused = new("idempotency-key-reused", 422, "The Idempotency-Key was reused with a different body");
     public static readonly ErrorKind CommentRequired = new("comment-required", 422, "A comment is required");
     public static readonly ErrorKind InvalidInputs = new("invalid-inputs", 422, "The inputs are missing or invalid");
+    public static readonly ErrorKind EmailFailed = new("email-failed", 424, "The email could not be sent");
     public static readonly ErrorKind RateLimited = new("rate-limited", 429, "Too many requests");
     public static readonly ErrorKind Internal = new("internal-error", 500, "An internal error occurred");
     public static readonly ErrorKind Unavailable = new("unavailable", 503, "Service unavailable");
@@ -42,7 +43,7 @@ public sealed record ErrorKind(string Code, int Status, string Title)
     [
         InvalidRequest, Unauthenticated, Forbidden, NotAnApprover, SelfApproval, PolicyViolation, NotFound, MethodNotAllowed, AlreadyDecided, AlreadyCollected, NotDecided, NotVerified,
         AlreadyVoted, TooMany, StageNotOpen, DelegationRefused, InFlight, NotApproved, AlreadyRedeemed, ContextMismatch, NameTaken, ExpiredByKey, Revoked, Expired, Erased, VersionMismatch, TooLarge, UnsupportedMediaType, IdempotencyKeyReused, CommentRequired,
-        InvalidInputs, RateLimited, Internal, Unavailable,
+        InvalidInputs, EmailFailed, RateLimited, Internal, Unavailable,
     ];
 
     /// <summary>The entry of this error on the errors page, from the service's own root.</summary>

@@ -1,6 +1,5 @@
 using System.Data.Common;
 using Approvals.Application.Accounts;
-using Approvals.Application.Callers;
 using Approvals.Domain.Principals;
 using Approvals.Storage.People;
 
@@ -14,13 +13,16 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
     private const Roles AllRoles = Roles.Requester | Roles.Approver | Roles.Auditor | Roles.Operator;
 
     private readonly PersonStore people = new(database);
+    private readonly RecoveryLinkRows recoveryLinks = new(database.Dialect);
+    private readonly NameTransfer names = new(database.Dialect);
 
-    public Task<Invitation?> AddAsync(string digest, InvitationSpec spec, Principal issuedBy, TimeSpan lifetime, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
+    public Task<Invitation?> AddAsync(
+        NewLink link, InvitationSpec spec, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
         async connection =>
         {
             await people.LockAsync(connection, cancellationToken);
             // The transaction runs again if its connection broke before the answer.
-            if (await FindAsync(connection, digest, cancellationToken) is { } stored)
+            if (await FindAsync(connection, link.Digest, cancellationToken) is { } stored)
                 return stored.Invitation;
             var existing = (await connection.QueryAsync(
                 "SELECT person_id FROM local_accounts WHERE name = @Text", new { spec.Name.Text }, row => (Guid?)row.GetGuid(0), cancellationToken)).SingleOrDefault();
@@ -30,14 +32,45 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
             await connection.ExecuteAsync(
                 """
                 DELETE FROM invitations WHERE person_id = @person;
-                INSERT INTO invitations (token_digest, person_id, roles, groups, issued_by, expires_at)
-                VALUES (@digest, @person, @roles, @groups, @issuer, date_trunc('milliseconds', clock_timestamp()) + @lifetime)
+                INSERT INTO invitations (token_digest, person_id, roles, groups, issued_by, is_emailed, expires_at)
+                VALUES (@Digest, @person, @roles, @groups, @issuer, @IsEmailed, date_trunc('milliseconds', clock_timestamp()) + @Lifetime)
                 """,
-                new { digest, person, roles = (int?)offered.Roles, groups = LocalAccountRows.TextsOf(offered.Groups), issuer = issuedBy.Text, lifetime }, cancellationToken);
-            var invitation = (await FindAsync(connection, digest, cancellationToken))!.Invitation;
+                new
+                {
+                    link.Digest,
+                    person,
+                    roles = (int?)offered.Roles,
+                    groups = LocalAccountRows.TextsOf(offered.Groups),
+                    issuer = link.IssuedBy.Text,
+                    link.IsEmailed,
+                    link.Lifetime,
+                },
+                cancellationToken);
+            if (spec.DisplayName is not null)
+                await LocalAccountRows.SetFullNameAsync(connection, person, spec.DisplayName, cancellationToken);
+            var invitation = (await FindAsync(connection, link.Digest, cancellationToken))!.Invitation;
             await LocalAccountRows.RecordAsync(
-                connection, person, invitation.IsReset ? AccountChangeType.ResetRequested : AccountChangeType.Invited, issuedBy, offered.Roles, offered.Groups, cancellationToken);
+                connection, person, ChangeOf(invitation), link.IssuedBy, offered.Roles, offered.Groups, cancellationToken);
             return invitation;
+        },
+        cancellationToken);
+
+    public Task<Invitation?> AddRecoveryLinkAsync(NewLink link, int limit, CancellationToken cancellationToken) =>
+        database.Requests.TransactionAsync(
+            connection => recoveryLinks.AddAsync(connection, link, limit, cancellationToken), cancellationToken);
+
+    public Task RevokeUnsentAsync(string digest, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
+        async connection =>
+        {
+            if (await FindAsync(connection, digest, cancellationToken) is not { Person: { } person, Invitation.IssuedBy: var issuer })
+            {
+                return await connection.ExecuteAsync(
+                    "DELETE FROM recovery_links WHERE token_digest = @digest", new { digest }, cancellationToken);
+            }
+
+            await people.LockAsync(connection, cancellationToken);
+            await LocalAccountRows.RecordAsync(connection, person, AccountChangeType.EmailFailed, issuer, null, null, cancellationToken);
+            return await connection.ExecuteAsync("DELETE FROM invitations WHERE token_digest = @digest", new { digest }, cancellationToken);
         },
         cancellationToken);
 
@@ -55,13 +88,19 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
         return await FindAsync(digest, cancellationToken);
     }
 
-    public async Task<Invitation?> FindAsync(string digest, CancellationToken cancellationToken) =>
-        (await database.Requests.ReadAsync(connection => FindAsync(connection, digest, cancellationToken), cancellationToken))?.Invitation;
+    public Task<Invitation?> FindAsync(string digest, CancellationToken cancellationToken) => database.Requests.ReadAsync(
+        async connection => (await FindAsync(connection, digest, cancellationToken))?.Invitation
+            ?? await RecoveryLinkRows.FindAsync(connection, digest, cancellationToken),
+        cancellationToken);
 
-    public Task<AcceptResult> AcceptAsync(string digest, Principal name, StoredPassword password, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
+    public Task<AcceptResult> AcceptAsync(
+        string digest, Principal name, string? displayName, StoredPassword password,
+        CancellationToken cancellationToken) => database.Requests.TransactionAsync(
         async connection =>
         {
             await people.LockAsync(connection, cancellationToken);
+            if (await RecoveryLinkRows.UseAsync(connection, digest, password, cancellationToken))
+                return AcceptResult.Accepted;
             if (await FindAsync(connection, digest, cancellationToken) is not { } link)
             {
                 // The transaction runs again if its connection broke before the answer.
@@ -71,23 +110,37 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
 
             if ((link.Person ?? await CompleteSetupAsync(connection, name, link.Invitation.IssuedBy, cancellationToken)) is not { } person)
                 return AcceptResult.NameTaken;
+            if (link.Person is null)
+                await LocalAccountRows.SetFullNameAsync(connection, person, displayName, cancellationToken);
             await PersonStore.ReactivateAsync(connection, person, cancellationToken);
+            await SignInAttempts.ClearAsync(connection, name, cancellationToken);
+            var isOperatorReset = link.Invitation is { IsReset: true, IsEmailed: false };
             await LocalAccountRows.EndSessionsAsync(connection, name, cancellationToken);
             await connection.ExecuteAsync(
                 """
-                UPDATE local_accounts SET password_hash = @Hash, password_id = @Id, failures = 0, invited_by = @issuer, version = version + 1,
+                UPDATE local_accounts SET password_hash = @Hash, password_id = @Id, invited_by = @issuer, version = version + 1,
                   roles = coalesce((SELECT roles FROM invitations WHERE token_digest = @digest), roles),
                   groups = coalesce((SELECT groups FROM invitations WHERE token_digest = @digest), groups),
-                  reset_at = CASE WHEN invited_by IS NOT NULL THEN date_trunc('milliseconds', clock_timestamp()) END
+                  reset_at = CASE WHEN @isOperatorReset THEN date_trunc('milliseconds', clock_timestamp()) END
                 WHERE person_id = @person;
-                DELETE FROM invitations WHERE token_digest = @digest;
-                DELETE FROM sign_in_attempts WHERE name_digest = @nameDigest
+                DELETE FROM invitations WHERE token_digest = @digest
                 """,
-                new { person, digest, password.Hash, password.Id, issuer = link.Invitation.IssuedBy.Text, nameDigest = SignOuts.DigestOf(name) }, cancellationToken);
+                new { person, digest, password.Hash, password.Id, issuer = link.Invitation.IssuedBy.Text, isOperatorReset },
+                cancellationToken);
+            if (isOperatorReset)
+                await names.TellRequestersOfResetAsync(connection, name, cancellationToken);
             await LocalAccountRows.RecordAsync(connection, person, link.Invitation.IsReset ? AccountChangeType.Reset : AccountChangeType.Activated, name, null, null, cancellationToken);
             return AcceptResult.Accepted;
         },
         cancellationToken);
+
+    private static AccountChangeType ChangeOf(Invitation invitation) => invitation switch
+    {
+        { IsReset: true, IsEmailed: true } => AccountChangeType.ResetRequestedByEmail,
+        { IsReset: true } => AccountChangeType.ResetRequested,
+        { IsEmailed: true } => AccountChangeType.InvitedByEmail,
+        _ => AccountChangeType.Invited,
+    };
 
     /// <summary>Creates the first operator, and invalidates all setup links. Returns null if the name is in use.</summary>
     private static async Task<Guid?> CompleteSetupAsync(DbConnection connection, Principal name, Principal issuedBy, CancellationToken cancellationToken)
@@ -120,13 +173,17 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
 
     private static async Task<Link?> FindAsync(DbConnection connection, string digest, CancellationToken cancellationToken) => (await connection.QueryAsync(
         $"""
-        SELECT a.person_id, a.name, i.issued_by, i.expires_at, a.invited_by IS NOT NULL FROM invitations i LEFT JOIN local_accounts a ON a.person_id = i.person_id
+        SELECT a.person_id, a.name, i.issued_by, i.expires_at, a.invited_by IS NOT NULL, i.is_emailed
+        FROM invitations i LEFT JOIN local_accounts a ON a.person_id = i.person_id
         WHERE i.token_digest = @digest AND i.expires_at > clock_timestamp() AND (a.person_id IS NOT NULL OR (i.person_id IS NULL AND {IsSetupOpen}))
         """,
         new { digest },
         row => new Link(
             row.IsDBNull(0) ? null : row.GetGuid(0),
-            new Invitation(row.IsDBNull(1) ? null : Principal.Parse(row.GetString(1)), Principal.Parse(row.GetString(2)), row.Time(3), row.GetBoolean(4))),
+            new Invitation(row.IsDBNull(1) ? null : Principal.Parse(row.GetString(1)), Principal.Parse(row.GetString(2)), row.Time(3), row.GetBoolean(4))
+            {
+                IsEmailed = row.GetBoolean(5),
+            }),
         cancellationToken)).SingleOrDefault();
 
     /// <param name="Person">Null for a setup link.</param>

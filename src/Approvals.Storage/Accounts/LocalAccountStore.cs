@@ -12,7 +12,8 @@ internal sealed class LocalAccountStore(SqlDatabase database) : ILocalAccountSto
 
     public Task<LocalAccount?> FindAsync(Principal name, CancellationToken cancellationToken) => database.Requests.QuerySingleOrDefaultAsync(
         """
-        SELECT a.roles, a.groups, a.version, p.left_at IS NOT NULL, a.password_id IS NULL, a.failures, a.signed_in_at, i.expires_at
+        SELECT a.roles, a.groups, a.version, p.left_at IS NOT NULL, a.password_id IS NULL, a.failures, a.signed_in_at, i.expires_at,
+          a.known_browser_failures, p.display_name
         FROM local_accounts a JOIN people p ON p.id = a.person_id LEFT JOIN invitations i ON i.person_id = a.person_id WHERE a.name = @Text
         """,
         new { name.Text },
@@ -20,15 +21,19 @@ internal sealed class LocalAccountStore(SqlDatabase database) : ILocalAccountSto
         {
             Status = row.GetBoolean(3) ? AccountStatus.Deactivated
                 : row.GetBoolean(4) ? AccountStatus.Invited
-                : row.GetInt32(5) >= SignInThrottle.MaxFailures ? AccountStatus.Locked
+                : Math.Max(row.GetInt32(5), row.GetInt32(8)) >= SignInThrottle.MaxFailures ? AccountStatus.Locked
                 : AccountStatus.Active,
             SignedInAt = row.TimeOrNull(6),
             LinkExpiresAt = row.TimeOrNull(7),
+            DisplayName = row.TextOrNull(9),
         },
         cancellationToken);
 
     public Task<IReadOnlyList<AccountChange>> HistoryAsync(Principal name, CancellationToken cancellationToken) => database.Requests.QueryAsync(
-        $"SELECT type, at, changed_by, roles, groups FROM account_changes WHERE person_id = {PersonRows.HolderOf("@Text")} ORDER BY number DESC",
+        $"""
+        SELECT coalesce(exact_type, type), at, changed_by, roles, groups FROM account_changes
+        WHERE person_id = {PersonRows.HolderOf("@Text")} ORDER BY number DESC
+        """,
         new { name.Text },
         row => new AccountChange(
             Enum.Parse<AccountChangeType>(row.GetString(0), ignoreCase: true), row.Time(1), row.IsDBNull(2) ? null : Principal.Parse(row.GetString(2)),
@@ -40,6 +45,7 @@ internal sealed class LocalAccountStore(SqlDatabase database) : ILocalAccountSto
         new { edited.Name.Text, edited.Version, roles = (int)edited.Roles, groups = LocalAccountRows.TextsOf(edited.Groups) },
         async (connection, person) =>
         {
+            await LocalAccountRows.SetFullNameAsync(connection, person, edited.DisplayName, cancellationToken);
             // An unused link must not bring the old permissions back.
             await connection.ExecuteAsync("UPDATE invitations SET roles = NULL, groups = NULL WHERE person_id = @person", new { person }, cancellationToken);
             if (!edited.Roles.HasFlag(Roles.Operator))
@@ -58,6 +64,16 @@ internal sealed class LocalAccountStore(SqlDatabase database) : ILocalAccountSto
             await LocalAccountRows.EndSessionsAsync(connection, name, cancellationToken);
             await people.DeactivateAsync(connection, (await people.ReadAsync(connection, [person], cancellationToken))[0], cancellationToken);
             await LocalAccountRows.RecordAsync(connection, person, AccountChangeType.Deactivated, by, null, null, cancellationToken);
+        },
+        cancellationToken);
+
+    public Task<bool> UnlockAsync(Principal name, Principal by, CancellationToken cancellationToken) => ChangeAsync(
+        "SELECT person_id FROM local_accounts WHERE name = @Text",
+        new { name.Text },
+        async (connection, person) =>
+        {
+            await SignInAttempts.ClearAsync(connection, name, cancellationToken);
+            await LocalAccountRows.RecordAsync(connection, person, AccountChangeType.Unlocked, by, null, null, cancellationToken);
         },
         cancellationToken);
 

@@ -13,6 +13,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time) : I
         [NewFeature.LocalAccounts] = new(database, time, since: 32),
         [NewFeature.Routing] = new(database, time, since: 34),
         [NewFeature.Revocations] = new(database, time, since: 34),
+        [NewFeature.VotesAfterReset] = new(database, time, since: 36),
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)

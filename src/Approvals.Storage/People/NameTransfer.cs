@@ -1,5 +1,7 @@
 using System.Data.Common;
+using Approvals.Domain.Inbox;
 using Approvals.Domain.Preferences;
+using Approvals.Domain.Principals;
 using Approvals.Storage.Preferences;
 
 namespace Approvals.Storage.People;
@@ -44,6 +46,30 @@ internal sealed class NameTransfer(SqlDialect dialect)
 
     /// <summary>Whoever asked a name for a vote that nobody can cast any more is told, because nobody inherits it. The dispatcher makes the deliveries.</summary>
     public Task TellRequestersAsync(DbConnection connection, string[] names, CancellationToken cancellationToken) => connection.ExecuteAsync(
+        Notices(
+            dialect.Either("array_agg(a.principal)", "json_group_array(a.principal)"),
+            $"a.principal {dialect.In("@names")} AND a.open",
+            "a.principal"),
+        new { names, kind = EnumNames.Of(NotificationKind.Undelivered) }, cancellationToken);
+
+    /// <summary>Notifies the requesters of the pending requests on which an account cannot vote because it was just reset.</summary>
+    public async Task TellRequestersOfResetAsync(DbConnection connection, Principal name, CancellationToken cancellationToken)
+    {
+        var groups = await connection.QueryAsync(
+            "SELECT groups FROM local_accounts WHERE name = @Text", new { name.Text }, row => row.Texts(0), cancellationToken);
+        string[] principals = [name.Text, InboxRow.Anyone, .. groups[0]];
+        // The two parts of the second line match the two indexes of pending requests.
+        var isAffected = $"""
+            a.principal {dialect.In("@principals")} AND r.requester <> @name AND {RequestSql.ExcludesResetAccounts(dialect, "r")}
+              AND (a.open OR (NOT a.open AND a.decided_at IS NULL))
+            """;
+        await connection.ExecuteAsync(
+            Notices(dialect.Either("ARRAY[@name]", "json_array(@name)"), isAffected, "@name"),
+            new { name = name.Text, principals, kind = EnumNames.Of(NotificationKind.Undelivered) }, cancellationToken);
+    }
+
+    /// <summary>Adds a notice for each pending request with a matching row <c>a</c>, unless the voter has voted.</summary>
+    private string Notices(string recipients, string condition, string voter) =>
         $"""
         INSERT INTO approval_intents (approval_id, created_at, version, shard, priority, event, channels, recipients)
         SELECT a.approval_id, clock_timestamp(),
@@ -54,11 +80,10 @@ internal sealed class NameTransfer(SqlDialect dialect)
           {dialect.Either(
               @"ARRAY(SELECT json_array_elements_text(replace(r.request, '\u0000', '\ufffd')::json -> 'notifyChannels'))",
               "json_extract(r.request, '$.notifyChannels')")},
-          {dialect.Either("array_agg(a.principal)", "json_group_array(a.principal)")}
+          {recipients}
         FROM approval_assignees a JOIN approval_requests r ON r.id = a.approval_id
-        WHERE a.principal {dialect.In("@names")} AND a.open AND r.status = 'pending'
-          AND NOT EXISTS (SELECT 1 FROM approval_votes v WHERE v.approval_id = a.approval_id AND v.principal = a.principal)
+        WHERE {condition} AND r.status = 'pending'
+          AND NOT EXISTS (SELECT 1 FROM approval_votes v WHERE v.approval_id = a.approval_id AND v.principal = {voter})
         GROUP BY a.approval_id, a.priority, r.request
-        """,
-        new { names, kind = EnumNames.Of(NotificationKind.Undelivered) }, cancellationToken);
+        """;
 }

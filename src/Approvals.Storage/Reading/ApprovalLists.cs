@@ -76,7 +76,7 @@ internal static class ApprovalLists
     }
 
     private static string WaitsFor(ListDialect dialect, Caller reader, ReaderNames names) =>
-        $"a.open AND {names.HasNotVoted} AND {names.NotOwn}{names.NotOfPredecessor("a")}"
+        $"a.open AND {names.HasNotVoted} AND {names.NotOwn}{names.NotOfPredecessor("a")}{names.NotExcludedByReset()}"
         + (reader.Self.Kind == PrincipalKind.Service ? $" AND {CountsForService(dialect, names)}" : "");
 
     /// <summary>Under a named policy, a service can vote only where it is named, and not through a group or the approver role.</summary>

@@ -57,6 +57,12 @@ internal sealed class ReaderNames
     /// <param name="table">The name of the rows, which have a principal and the time of the creation.</param>
     public string NotOfPredecessor(string table) => string.Concat(reused.Select(condition => " AND " + condition.Replace("{0}", table, StringComparison.Ordinal)));
 
+    /// <summary>Begins with AND, unless it is empty. Excludes the rows <c>a</c> on which the reader cannot vote after a reset.</summary>
+    public string NotExcludedByReset() => reader.Person?.Account?.ResetAt is not { } resetAt ? "" : $"""
+         AND (a.created_at > {Parameter(parameters, resetAt)}
+          OR NOT (SELECT {RequestSql.ExcludesResetAccounts(dialect.Sql, "x")} FROM approval_requests x WHERE x.id = a.approval_id))
+        """;
+
     private static IEnumerable<string> RequestersOf(Person person, DynamicParameters parameters) =>
         person.Names.Select(held => $"r.requester = {Parameter(parameters, held.Name.Text)} {(During(held, "r", parameters) is { } then ? " AND " + then : "")}");
 

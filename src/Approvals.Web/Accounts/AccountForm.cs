@@ -11,14 +11,23 @@ public sealed record AccountForm(string Name, IReadOnlyList<string> Roles, strin
 {
     public static AccountForm Empty { get; } = new("", RoleNames.Of(InvitationSpec.DefaultRoles), "");
 
+    /// <summary>Null if the form has no such field.</summary>
+    public string? DisplayName { get; init; }
+
     /// <summary>Validation errors by field.</summary>
     public IReadOnlyDictionary<string, string[]> Errors { get; init; } = new Dictionary<string, string[]>(StringComparer.Ordinal);
 
-    public static AccountForm Of(LocalAccount account) => new(account.Name.Name, RoleNames.Of(account.Roles), GroupsField.Text(account.Groups));
+    public static AccountForm Of(LocalAccount account) => new(account.Name.Name, RoleNames.Of(account.Roles), GroupsField.Text(account.Groups))
+    {
+        DisplayName = account.DisplayName,
+    };
 
-    public static AccountForm Read(IFormCollection form) => new(form["name"].ToString(), [.. form["roles"].OfType<string>()], form["groups"].ToString());
+    public static AccountForm Read(IFormCollection form) => new(form["name"].ToString(), [.. form["roles"].OfType<string>()], form["groups"].ToString())
+    {
+        DisplayName = form["displayName"],
+    };
 
-    public InvitationBody ToBody() => new(Name, Roles, GroupsField.Names(Groups));
+    public InvitationBody ToBody() => new(Name, Roles, GroupsField.Names(Groups)) { DisplayName = DisplayName };
 
     public AccountForm WithError(string field, string message) => this with { Errors = new Dictionary<string, string[]>(StringComparer.Ordinal) { [field] = [message] } };
 

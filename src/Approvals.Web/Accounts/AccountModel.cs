@@ -11,6 +11,9 @@ public sealed record AccountModel(LocalAccount Account, IReadOnlyList<AccountCha
     /// <summary>The link that was just created, or null.</summary>
     public string? Link { get; init; }
 
+    /// <summary>Why the link could not be emailed, or null.</summary>
+    public string? EmailError { get; init; }
+
     public string? Confirmation { get; init; }
 
     public string? Error { get; init; }

@@ -14,7 +14,7 @@ using Approvals.Web.Rendering;
 
 namespace Approvals.Web.Accounts;
 
-/// <summary>The pages on which operators invite, edit, reset and deactivate local accounts.</summary>
+/// <summary>The pages on which operators invite, edit, reset, unlock and deactivate local accounts.</summary>
 internal static class AccountPages
 {
     private const string Stale = "Nothing was changed. Sign in again to continue.";
@@ -27,7 +27,8 @@ internal static class AccountPages
         var forms = people.MapForms();
         forms.MapPost("/invite", Invite).WithListFields(field => field == "roles");
         forms.MapPost("/edit", Edit).WithListFields(field => field == "roles");
-        forms.MapPost("/reset", (HttpContext context, Invitations invitations) => ChangeAsync(context, (account, _) => IssueAsync(context, invitations, new(account.Name, null, null))));
+        forms.MapPost("/reset", (Delegate)Reset);
+        forms.MapPost("/unlock", Unlock);
         forms.MapPost("/deactivate", Deactivate);
     }
 
@@ -46,14 +47,28 @@ internal static class AccountPages
         }
     }
 
-    private static Task<IResult> Show(HttpContext context, string? name, string? done) => PageOfAsync(context, UserNames.Parse(name), model => model with
+    private static async Task<IResult> Show(HttpContext context, string? name, string? done, RecentLinks recent)
     {
-        Confirmation = done switch { "saved" => "Saved. The change applies to open sessions too.", "deactivated" => "The account has been deactivated.", _ => null },
-    });
+        var account = UserNames.Parse(name);
+        var link = account is not null && done == "created" ? await recent.FindAsync(context, account) : null;
+        if (link is not null)
+            context.KeepOutOfCaches();
+        return await PageOfAsync(context, account, model => model with { Link = link, Confirmation = ConfirmationOf(done) });
+    }
 
-    private static async Task<IResult> Invite(HttpContext context, Invitations invitations, ILocalAccountStore accounts)
+    private static string? ConfirmationOf(string? done) => done switch
     {
-        var form = Validate(AccountForm.Read(await BodyReader.ReadFormAsync(context)));
+        "saved" => "Saved. The change applies to open sessions too.",
+        "deactivated" => "The account has been deactivated.",
+        "emailed" => "The link has been emailed.",
+        "unlocked" => "The account has been unlocked.",
+        _ => null,
+    };
+
+    private static async Task<IResult> Invite(HttpContext context, ILocalAccountStore accounts)
+    {
+        var fields = await BodyReader.ReadFormAsync(context);
+        var form = Validate(AccountForm.Read(fields));
         if (!CallerFilters.HasRecentSignIn(context))
             return Page.Of<InvitePage>(new InviteModel(form, MayChange: false) { Error = Stale }, StatusCodes.Status403Forbidden);
         if (form.Errors.Count > 0)
@@ -62,7 +77,16 @@ internal static class AccountPages
         // A reset has consequences that this form does not explain.
         if (await accounts.FindAsync(spec.Name, context.RequestAborted) is { Status: AccountStatus.Active or AccountStatus.Locked })
             return Refuse(form.WithError("name", "This person already has an account. To reset it, select the person on the People page."), StatusCodes.Status409Conflict);
-        return await IssueAsync(context, invitations, spec) ?? Refuse(form.WithError("name", Problems.NameTaken.Detail), StatusCodes.Status409Conflict);
+        try
+        {
+            return await IssueAsync(context, spec, fields)
+                ?? Refuse(form.WithError("name", Problems.NameTaken.Detail), StatusCodes.Status409Conflict);
+        }
+        catch (AccountMailException failure)
+        {
+            var error = $"The email wasn't sent. Try again, or create a link to copy. Reason: {failure.Message}";
+            return Page.Of<InvitePage>(new InviteModel(form, MayChange: true) { Error = error }, ErrorKind.EmailFailed.Status);
+        }
 
         static IResult Refuse(AccountForm form, int status) => Page.Of<InvitePage>(new InviteModel(form, MayChange: true) { Error = "No link was created. Fix the errors below." }, status);
     }
@@ -74,11 +98,35 @@ internal static class AccountPages
             return await PageOfAsync(context, account.Name, model => model with { Form = form, Error = "Nothing was saved. Fix the errors below." }, StatusCodes.Status422UnprocessableEntity);
         var spec = form.ToBody().ToSpec();
         var edited = account with { Roles = spec.Roles!.Value, Groups = spec.Groups!, Version = int.TryParse(fields["version"], CultureInfo.InvariantCulture, out var version) ? version : 0 };
+        if (form.DisplayName is not null)
+            edited = edited with { DisplayName = spec.DisplayName };
         return await ResultOfAsync(context, account, await accounts.EditAsync(edited, context.Person(), context.RequestAborted), "saved");
+    });
+
+    private static Task<IResult> Reset(HttpContext context) => ChangeAsync(context, async (account, fields) =>
+    {
+        try
+        {
+            return await IssueAsync(context, new InvitationSpec(account.Name, null, null), fields);
+        }
+        catch (AccountMailException failure)
+        {
+            var status = ErrorKind.EmailFailed.Status;
+            return await PageOfAsync(context, account.Name, model => model with { EmailError = failure.Message }, status);
+        }
     });
 
     private static Task<IResult> Deactivate(HttpContext context, LocalAccountService accounts) => ChangeAsync(context, async (account, _) =>
         await ResultOfAsync(context, account, await accounts.DeactivateAsync(account.Name, context.Person(), context.RequestAborted), "deactivated"));
+
+    /// <summary>Needs no recent sign-in, because it grants nothing.</summary>
+    private static async Task<IResult> Unlock(HttpContext context, LocalAccountService accounts)
+    {
+        var fields = await BodyReader.ReadFormAsync(context);
+        return UserNames.Parse(fields["name"]) is { } name && await accounts.UnlockAsync(name, context.Person(), context.RequestAborted)
+            ? Done(name, "unlocked")
+            : NoAccount;
+    }
 
     /// <summary>Runs a change of the account that the form names, if the operator signed in recently.</summary>
     private static async Task<IResult> ChangeAsync(HttpContext context, Func<LocalAccount, IFormCollection, Task<IResult?>> change)
@@ -91,17 +139,30 @@ internal static class AccountPages
             : await PageOfAsync(context, account.Name, model => model with { Error = Stale }, StatusCodes.Status403Forbidden);
     }
 
-    /// <summary>Returns null if the name belongs to a user who has no local account.</summary>
-    private static async Task<IResult?> IssueAsync(HttpContext context, Invitations invitations, InvitationSpec spec)
+    /// <summary>Emails the link if possible, unless the form has <c>send=false</c>. Otherwise, the account page shows the link.</summary>
+    /// <returns>Null if the name belongs to a user who has no local account.</returns>
+    /// <exception cref="AccountMailException">The email was not sent.</exception>
+    private static async Task<IResult?> IssueAsync(HttpContext context, InvitationSpec spec, IFormCollection fields)
     {
-        if (await invitations.IssueAsync(spec, context.Person().Name, context.RequestAborted) is not { } issued)
+        var services = context.RequestServices;
+        if (fields["send"] != "false" && services.GetRequiredService<IAccountMailer>().FindObstacle(spec.Name) is null)
+        {
+            var emails = services.GetRequiredService<EmailInvitations>();
+            var sent = await emails.InviteAsync(spec, context.Person().Name, context.RequestAborted);
+            return sent is null ? null : Done(spec.Name, "emailed");
+        }
+
+        var invitations = services.GetRequiredService<Invitations>();
+        if (await invitations.IssueAsync(spec, context.Person().Name, isEmailed: false, context.RequestAborted) is not { } issued)
             return null;
-        context.KeepOutOfCaches();
-        return await PageOfAsync(context, spec.Name, model => model with { Link = context.Links().To(issued.Path, context.Request) });
+        services.GetRequiredService<RecentLinks>().Remember(context, issued);
+        return Done(spec.Name, "created");
     }
 
+    private static SeeOther Done(Principal account, string done) => new($"{AccountText.PathOf(account)}&done={done}");
+
     private static async Task<IResult> ResultOfAsync(HttpContext context, LocalAccount account, string? error, string done) => error is null
-        ? new SeeOther($"{AccountText.PathOf(account.Name)}&done={done}")
+        ? Done(account.Name, done)
         : await PageOfAsync(context, account.Name, model => model with { Error = error }, StatusCodes.Status409Conflict);
 
     private static async Task<IResult> PageOfAsync(HttpContext context, Principal? name, Func<AccountModel, AccountModel> complete, int status = StatusCodes.Status200OK)

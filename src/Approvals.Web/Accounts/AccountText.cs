@@ -19,7 +19,12 @@ internal static class AccountText
         AccountChangeType.Activated => "Invitation accepted",
         AccountChangeType.Reset => "Password reset",
         AccountChangeType.PasswordChanged => "Password changed",
-        AccountChangeType.Edited => "Permissions changed",
+        AccountChangeType.Edited => "Account edited",
+        AccountChangeType.InvitedByEmail => "Invitation by email",
+        AccountChangeType.ResetRequestedByEmail => "Reset link by email",
+        AccountChangeType.EmailFailed => "Email failed, link revoked",
+        AccountChangeType.Recovered => "Password reset with Forgot password",
+        AccountChangeType.Unlocked => "Unlocked",
         AccountChangeType.Deactivated => "Deactivated",
         _ => "Merged into an SSO or SCIM user",
     };

@@ -72,7 +72,8 @@ public sealed record TimelineText
         ApprovalEvent.VoteCast { Verdict: Verdict.Approve } vote => ("check", "good", "approved" + For(vote, names) + Allowed(vote.Allowance), vote.Comment),
         ApprovalEvent.VoteCast vote => ("cross", "bad", "rejected" + For(vote, names), Join(vote.Reason, vote.Comment)),
         ApprovalEvent.VoteRetracted => ("undo", "plain", "retracted their vote", null),
-        ApprovalEvent.Delegated handed => ("hand", "plain", $"delegated their vote to {names.Text(handed.To)}" + (handed.Automatic ? " while out of office" : ""), handed.Reason),
+        ApprovalEvent.Delegated handed => ("hand", "plain", $"delegated their vote to {names.Text(handed.To)}" + (handed.Automatic ? " while out of office" : "")
+            + AfterReset(handed.ResetBy), handed.Reason),
         ApprovalEvent.DelegationRevoked back when recorded.Actor is null =>
             ("undo", "plain", $"The vote was returned to {names.Text(back.From)} because the request could not be approved without it", null),
         ApprovalEvent.DelegationRevoked revoked => ("undo", "plain", $"revoked the delegation to {names.Text(revoked.To)}", null),
@@ -96,7 +97,10 @@ public sealed record TimelineText
         + (request.Initiator is { } person ? $" and reported that {names.Text(person)} started the run" : "");
 
     private static string For(ApprovalEvent.VoteCast vote, ShownNames names) =>
-        (vote.OnBehalfOf is { } other ? $" on behalf of {names.Text(other)}" : "") + (vote.InvitedBy is { } issuer ? $" (account invited by {ShownNames.Alone.Text(issuer)})" : "");
+        (vote.OnBehalfOf is { } other ? $" on behalf of {names.Text(other)}" : "")
+        + (AfterReset(vote.ResetBy) ?? (vote.InvitedBy is { } issuer ? $" (account invited by {ShownNames.Alone.Text(issuer)})" : ""));
+
+    private static string? AfterReset(Principal? by) => by is null ? null : $" (after a password reset by {ShownNames.Alone.Text(by)})";
 
     private static string? Join(string? reason, string? comment) => comment is null ? reason : $"{reason}\n{comment}";
 

@@ -9,6 +9,10 @@ public sealed record InvitationModel(string Path, Invitation? Invitation)
     /// <summary>The name that the user typed into the form of a setup link.</summary>
     public string Name { get; init; } = "";
 
+    public string DisplayName { get; init; } = "";
+
+    public string? DisplayNameError { get; init; }
+
     public string? Error { get; init; }
 
     public string? NameError { get; init; }

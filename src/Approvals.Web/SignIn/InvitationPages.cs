@@ -2,6 +2,7 @@ using Approvals.Api.Accounts;
 using Approvals.Application.Accounts;
 using Approvals.Application.Cluster;
 using Approvals.Domain.Accounts;
+using Approvals.Domain.Principals;
 using Approvals.Http.Addresses;
 using Approvals.Http.Authentication;
 using Approvals.Http.Authentication.Passwords;
@@ -33,14 +34,16 @@ internal static class InvitationPages
         if (RepeatedFields.Find(form) is { } repeated)
             return PageOf(model with { Error = RepeatedFields.Describe(repeated) }, StatusCodes.Status400BadRequest);
         var password = form["password"].ToString();
-        model = model with { Name = form["name"].ToString() };
+        model = model with { Name = form["name"].ToString(), DisplayName = form["displayName"].ToString().Trim() };
         if ((invitation.Name ?? UserNames.Parse(model.Name)) is not { } name)
             return PageOf(model with { NameError = UserNames.DescribeError(model.Name) }, StatusCodes.Status422UnprocessableEntity);
+        if (invitation.Name is null && FullNames.FindError(model.DisplayName) is { } invalid)
+            return PageOf(model with { DisplayNameError = invalid }, StatusCodes.Status422UnprocessableEntity);
         if (PasswordRules.FindError(password, name) is { } weak)
             return PageOf(model with { PasswordError = weak }, StatusCodes.Status422UnprocessableEntity);
         try
         {
-            return await signIn.AcceptAsync(context, token, name, password) switch
+            return await signIn.AcceptAsync(context, token, name, model.DisplayName is "" ? null : model.DisplayName, password) switch
             {
                 AcceptResult.Accepted => new SeeOther(ReturnUrl.Home),
                 AcceptResult.NameTaken => PageOf(model with { NameError = "This name belongs to another user. Choose a different name." }, StatusCodes.Status409Conflict),

@@ -1,4 +1,5 @@
 using Approvals.Api.Accounts;
+using Approvals.Domain.Accounts;
 using Approvals.Http.Addresses;
 using Approvals.Http.Authentication.Passwords;
 
@@ -7,14 +8,18 @@ namespace Approvals.Web.SignIn;
 /// <summary>Signs a local account in with its password.</summary>
 internal static class LocalAccountSignIn
 {
-    /// <summary>The response is the same for a wrong password and for a name that has no account.</summary>
+    private static readonly string Incorrect = "Incorrect name or password. "
+        + $"If you're sure of both, your account may be locked after {SignInThrottle.MaxFailures} failed attempts. "
+        + "Use a browser in which you've signed in before, reset your password, or ask an operator to unlock it.";
+
+    /// <summary>The response is the same for a wrong password, a locked account and a name that has no account.</summary>
     public static async Task<IResult> SignInAsync(HttpContext context, SignInModel page, string password)
     {
         var passwords = context.RequestServices.GetRequiredService<PasswordSignIn>();
         var check = UserNames.Parse(page.Name) is { } name ? await passwords.SignInAsync(context, name, password) : default;
         if (check.PasswordId is not null)
             return new SeeOther(page.ReturnUrl);
-        var (error, status) = PasswordForms.RefusalOf(context, check, "Incorrect name or password.");
+        var (error, status) = PasswordForms.RefusalOf(context, check, Incorrect);
         return page.Refuse(error, status);
     }
 }

@@ -15,6 +15,9 @@ internal static class PasswordForms
         var seconds = (int)Math.Ceiling(check.Wait.TotalSeconds);
         context.Response.Headers.RetryAfter = seconds.ToString(CultureInfo.InvariantCulture);
         var minutes = (seconds + 59) / 60;
-        return ($"Too many failed attempts. Try again in {(minutes == 1 ? "a minute" : $"{minutes} minutes")}, or ask an operator for a reset link.", StatusCodes.Status429TooManyRequests);
+        var wait = minutes == 1 ? "a minute" : $"{minutes} minutes";
+        var error = $"Too many failed attempts. Try again in {wait}, use another browser in which you've signed in before, "
+            + "or ask an operator to unlock your account.";
+        return (error, StatusCodes.Status429TooManyRequests);
     }
 }

@@ -23,11 +23,12 @@ public static class SignInEndpoints
         pages.MapGet(ProviderPath, AtProvider);
         pages.MapPost("/sign-out", SignOutAsync);
         pages.MapInvitationPages();
+        pages.MapForgotPassword();
     }
 
     private static RazorComponentResult Show(HttpContext context, string? returnUrl, string? failed)
     {
-        var page = SignInModel.For(context, ReturnUrl.Of(context, returnUrl));
+        var page = SignInModel.For(context, ReturnUrl.Of(context, returnUrl)).WithCurrentUser(context);
         if (failed is null)
             return page.Render();
         return context.RequestServices.GetService<SignInFaults>()?.Find(context) is { } nameless

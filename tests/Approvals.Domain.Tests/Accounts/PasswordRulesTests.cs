@@ -10,6 +10,7 @@ public sealed class PasswordRulesTests
     [Theory]
     [InlineData("walnut ferry lantern")]
     [InlineData("alllowercaseletters")]
+    [InlineData("my dragon sells umbrellas")]
     [InlineData("739184620573918")]
     [InlineData("夏の海と冬の山と春の川と秋の空へ")]
     public void Long_password_needs_no_particular_characters(string password) => PasswordRules.FindError(password, User).ShouldBeNull();
@@ -23,6 +24,13 @@ public sealed class PasswordRulesTests
     [InlineData("PasswordPassword1", "easy to guess")]
     [InlineData("annabelle@example.com", "easy to guess")]
     [InlineData("kx7kx7kx7kx7kx7kx7", "easy to guess")]
+    [InlineData("correcthorsebatterystaple", "easy to guess")]
+    [InlineData("Correct-Horse-Battery-Staple1!", "easy to guess")]
+    [InlineData("the quick brown fox jumps over the lazy dog", "easy to guess")]
+    [InlineData("this is my secure password", "easy to guess")]
+    [InlineData("q1w2e3r4t5y6u7i8o9p0", "easy to guess")]
+    [InlineData("football12345678", "easy to guess")]
+    [InlineData("               ", "easy to guess")]
     public void Short_or_predictable_password_is_refused(string password, string reason) => PasswordRules.FindError(password, User).ShouldNotBeNull().ShouldContain(reason);
 
     [Fact]

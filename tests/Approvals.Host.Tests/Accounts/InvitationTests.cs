@@ -1,3 +1,5 @@
+using System.Buffers.Text;
+using System.Text.Json;
 using Approvals.Application.Journal;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.Support;
@@ -42,7 +44,7 @@ public sealed class InvitationTests
 
     [Theory]
     [MemberData(nameof(Databases))]
-    public async Task Reset_ends_sessions_and_cannot_vote_on_older_requests(string provider)
+    public async Task Reset_ends_sessions_and_marks_votes_on_older_requests(string provider)
     {
         await using var site = await StartAsync(provider);
         using var before = await site.JoinAsync(Bob, groups: ["ops"]);
@@ -53,9 +55,14 @@ public sealed class InvitationTests
         using var after = await site.JoinAsync(Bob, password: OtherPassword);
         (await before.GetAsync("/api/me")).Status.ShouldBe(401);
         (await SignInAsync(before, Bob, Password)).Status.ShouldBe(401);
-        (await after.CallAsync(HttpMethod.Post, older + "/approve")).Status.ShouldBe(403);
+        var marked = await after.CallAsync(HttpMethod.Post, older + "/approve");
+        marked.Json.GetProperty("votes")[0].GetProperty("resetBy").GetString().ShouldBe("user:op@example.com");
+        (await after.GetAsync(older["/api".Length..])).Text.ShouldContain("After a password reset by <bdi>op");
+        var receipt = JsonElement.Parse(Base64Url.DecodeFromChars((await after.GetAsync(older + "/receipt")).Text.Split('.')[1]));
+        receipt.GetProperty("votes")[0].GetProperty("resetBy").GetString().ShouldBe("user:op@example.com");
         var vote = await after.CallAsync(HttpMethod.Post, await site.AskAsync("group:ops") + "/approve");
         vote.Json.GetProperty("votes")[0].GetProperty("invitedBy").GetString().ShouldBe("user:op@example.com");
+        vote.Text.ShouldNotContain("resetBy");
     }
 
     [Theory]
@@ -111,7 +118,9 @@ public sealed class InvitationTests
             : await StartAsync("sqlite", ("Database:Provider", provider), ("Database:ConnectionString", await SharedPostgres.CreateDatabaseAsync()));
         var (first, second) = ((await site.Invitations.IssueSetupLinkAsync(default))!.Path, (await site.Invitations.IssueSetupLinkAsync(default))!.Path);
         using var ann = site.Host.Visitor();
-        (await SubmitAsync(ann, first, ("name", "ann@example.com"), ("password", Password))).Status.ShouldBe(303);
+        var created = await SubmitAsync(ann, first, ("name", "ann@example.com"), ("displayName", "Ann Lee"), ("password", Password));
+        created.Status.ShouldBe(303);
+        (await site.FullNameAsync("ann@example.com")).ShouldBe("Ann Lee");
         (await ann.GetAsync("/api/me")).Text.ShouldContain("\"operator\"");
         (await ann.GetAsync("/")).Text.ShouldContain("data-checklist");
 

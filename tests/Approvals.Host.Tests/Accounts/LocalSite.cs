@@ -1,5 +1,8 @@
 using System.Net.Http.Json;
 using Approvals.Application.Accounts;
+using Approvals.Application.People;
+using Approvals.Channels.Email;
+using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Support;
 using Approvals.Storage;
@@ -12,6 +15,7 @@ namespace Approvals.Host.Tests.Accounts;
 /// <summary>A server in the Production environment on a new database, with the calls that tests of local accounts share.</summary>
 internal sealed class LocalSite(BrowserTestHost host) : IAsyncDisposable
 {
+    public const string PublicUrl = "http://approvals.example.com";
     public const string Password = "walnut ferry lantern";
     public const string OtherPassword = "granite meadow violin";
 
@@ -28,8 +32,27 @@ internal sealed class LocalSite(BrowserTestHost host) : IAsyncDisposable
     public static async Task<LocalSite> StartAsync(string provider, params (string Key, string Value)[] settings) => new(BrowserTestHost.StartIn(
         "Production", provider == "sqlite" ? settings : [("Database:Provider", provider), ("Database:ConnectionString", await PreparedDatabase.OnPostgresAsync()), .. settings]));
 
+    /// <summary>Starts a server that sends its emails to the mailbox.</summary>
+    public static async Task<LocalSite> StartAsync(string provider, Mailbox mailbox, params (string Key, string Value)[] settings)
+    {
+        List<(string, string)> all = [("PublicUrl", PublicUrl), ("Channels:Email:Host", "127.0.0.1"), .. settings];
+        if (provider != "sqlite")
+            all.AddRange([("Database:Provider", provider), ("Database:ConnectionString", await PreparedDatabase.OnPostgresAsync())]);
+        return new(BrowserTestHost.StartIn("Production", services => services.AddSingleton<IMailTransport>(mailbox), [.. all]));
+    }
+
+    public static Task<BrowserResponse> ForgotAsync(BrowserClient browser, string name) =>
+        SubmitAsync(browser, "/forgot-password", ("name", name));
+
+    /// <summary>Loads the page that a form has redirected to.</summary>
+    public static Task<BrowserResponse> FollowAsync(BrowserClient browser, BrowserResponse redirect)
+    {
+        redirect.Status.ShouldBe(303, redirect.Text);
+        return browser.GetAsync(redirect.Header("Location")!);
+    }
+
     public static async Task<BrowserResponse> SubmitAsync(BrowserClient browser, string path, params (string Name, string Value)[] fields) =>
-        await browser.PostFormAsync(path, [await browser.FormTokenAsync(path.StartsWith("/invite/", StringComparison.Ordinal) || path == "/sign-in" ? "/sign-in" : "/settings"), .. fields], ("Sec-Fetch-Site", "same-origin"));
+        await browser.PostFormAsync(path, [await browser.FormTokenAsync(path.StartsWith("/invite/", StringComparison.Ordinal) || path is "/sign-in" or "/forgot-password" ? "/sign-in" : "/settings"), .. fields], ("Sec-Fetch-Site", "same-origin"));
 
     public static Task<BrowserResponse> SignInAsync(BrowserClient browser, string name, string password) => SubmitAsync(browser, "/sign-in", ("name", name), ("password", password));
 
@@ -58,6 +81,13 @@ internal sealed class LocalSite(BrowserTestHost host) : IAsyncDisposable
     /// <returns>The API path of the request.</returns>
     public async Task<string> AskAsync(params string[] approvers) =>
         "/api/approvals/" + (await CallAsync(Operator, HttpMethod.Post, "/api/approvals", new { title = "Deploy", approvers })).Json.GetProperty("id").GetString();
+
+    public async Task<string?> FullNameAsync(string name)
+    {
+        var user = Principal.User(name);
+        var names = await host.Services.GetRequiredService<IDisplayNames>().FindAsync([user], TimeProvider.System.GetUtcNow(), default);
+        return names.GetValueOrDefault(user);
+    }
 
     public async Task<object?> SqlAsync(string sql)
     {

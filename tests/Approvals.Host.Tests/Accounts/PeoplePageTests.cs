@@ -25,7 +25,7 @@ public sealed class PeoplePageTests
         (await SubmitAsync(ann, "/people/edit", ("name", Bob), ("version", version), ("roles", "auditor"), ("groups", "legal"))).Status.ShouldBe(303);
         (await bob.GetAsync("/api/me")).Text.ShouldContain("""["auditor"],"groups":["group:legal"]""");
         (await SubmitAsync(ann, "/people/edit", ("name", Bob), ("version", version), ("roles", "approver"))).Status.ShouldBe(409, "the form is outdated");
-        (await SubmitAsync(ann, "/people/reset", ("name", Bob))).Text.ShouldContain("/invite/");
+        (await FollowAsync(ann, await SubmitAsync(ann, "/people/reset", ("name", Bob)))).Text.ShouldContain("/invite/");
         (await SubmitAsync(ann, "/people/deactivate", ("name", Bob))).Status.ShouldBe(303);
         (await bob.GetAsync("/api/me")).Status.ShouldBe(401);
         (await SignInAsync(bob, Bob, Password)).Status.ShouldBe(401);
@@ -52,6 +52,64 @@ public sealed class PeoplePageTests
         (await site.CallAsync(Operator, HttpMethod.Post, $"/api/people/{Bob}/erase", new { reason = "Requested" })).Status.ShouldBe(200);
         (await site.SqlAsync("SELECT (SELECT count(*) FROM local_accounts) + (SELECT count(*) FROM account_changes)")).ShouldBe(0L);
         (await SignInAsync(bob, Bob, Password)).Status.ShouldBe(401);
+    }
+
+    [Theory]
+    [MemberData(nameof(Databases))]
+    public async Task Full_name_is_stored_from_the_invitation_and_the_account_form(string provider)
+    {
+        await using var site = await StartAsync(provider);
+        using var ann = await site.JoinAsync(Ann, ["operator"]);
+        var refused = await SubmitAsync(ann, "/people/invite", ("name", Bob), ("displayName", Ann));
+        refused.Status.ShouldBe(422);
+        refused.Text.ShouldContain("not an email address");
+
+        (await SubmitAsync(ann, "/people/invite", ("name", Bob), ("displayName", " Bob Stone "))).Status.ShouldBe(303);
+        await site.InviteAsync(Bob);
+        (await site.FullNameAsync(Bob)).ShouldBe("Bob Stone");
+        (await SubmitAsync(ann, "/people/edit", ("name", Bob), ("version", "1"), ("displayName", "Robert Stone"))).Status.ShouldBe(303);
+        (await SubmitAsync(ann, "/people/edit", ("name", Bob), ("version", "2"), ("roles", "auditor"))).Status.ShouldBe(303);
+        (await site.FullNameAsync(Bob)).ShouldBe("Robert Stone");
+        var export = await site.CallAsync(Operator, HttpMethod.Get, $"/api/people/{Bob}/export");
+        export.Json.GetProperty("account").GetProperty("displayName").GetString().ShouldBe("Robert Stone");
+        (await SubmitAsync(ann, "/people/edit", ("name", Bob), ("version", "3"), ("displayName", ""))).Status.ShouldBe(303);
+        (await site.FullNameAsync(Bob)).ShouldBeNull();
+    }
+
+    [Fact]
+    public async Task Reloading_the_page_with_a_new_link_keeps_the_link_valid_and_no_other_operator_sees_it()
+    {
+        await using var site = await StartAsync("sqlite");
+        using var ann = await site.JoinAsync(Ann, ["operator"]);
+        var created = await SubmitAsync(ann, "/people/invite", ("name", Bob), ("roles", "approver"));
+        var page = await FollowAsync(ann, created);
+        page.Header("Cache-Control").ShouldBe("no-store");
+        var link = page.Text.Substring(page.Text.IndexOf("/invite/", StringComparison.Ordinal), 48);
+        created.Header("Set-Cookie")!.ShouldNotContain(link[^40..]);
+        (await FollowAsync(ann, created)).Text.ShouldContain(link);
+
+        // Another operator signs in on the same browser.
+        (await SubmitAsync(ann, await site.InviteAsync("carl", ["operator"]), ("password", Password))).Status.ShouldBe(303);
+        (await FollowAsync(ann, created)).Text.ShouldNotContain(link);
+
+        using var bob = site.Host.Visitor();
+        (await bob.SendAsync(HttpMethod.Head, link, null)).Status.ShouldBe(200);
+        (await bob.GetAsync(link, ("Sec-Purpose", "prefetch"))).Status.ShouldBe(200);
+        (await SubmitAsync(bob, link, ("password", Password))).Status.ShouldBe(303);
+    }
+
+    [Fact]
+    public async Task Sign_in_again_says_why_and_fills_in_the_name()
+    {
+        await using var site = await StartAsync("sqlite");
+        using var ann = await site.JoinAsync(Ann, ["operator"]);
+        site.Host.AdvanceClock(TimeSpan.FromMinutes(11));
+        await Testing.Eventually.Async(
+            async () => (await ann.GetAsync("/people/invite")).Text.Contains("Sign in again", StringComparison.Ordinal));
+
+        var page = (await ann.GetAsync("/sign-in?returnUrl=/people/invite")).Text;
+        page.ShouldContain("within 10 minutes of signing in");
+        page.ShouldContain($"name=\"name\" value=\"{Ann}\"");
     }
 
     [Fact]

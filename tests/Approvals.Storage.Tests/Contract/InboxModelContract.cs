@@ -29,7 +29,7 @@ public abstract class InboxModelContract : JournalContract
         {
             foreach (var (world, next) in worlds.Zip(operations))
                 await AdvanceAsync(world, next);
-            foreach (var reader in Cast.Everyone)
+            foreach (var reader in Cast.Everyone.Concat(ResetAt(worlds[checkpoint].Now)))
             {
                 var expected = worlds.SelectMany(world => world.Requests).Where(request => request.Inbox.Lists(reader)).ToList();
                 (await InboxAsync(reader)).ShouldBe(expected.Select(request => request.Id), ignoreOrder: true, reader.Self.Text);
@@ -52,6 +52,10 @@ public abstract class InboxModelContract : JournalContract
 
         (await InboxAsync(bot)).ShouldBe(votable, ignoreOrder: true);
     }
+
+    private static IEnumerable<Caller> ResetAt(DateTimeOffset time) => Cast.Everyone
+        .Where(caller => caller.Person is not null)
+        .Select(caller => caller with { Person = caller.Person! with { Account = new AccountOrigin(Cast.Operator.Self, time) } });
 
     private async Task<Guid> CreateAsync(PolicyReference? policy, Principal[] approvers)
     {

@@ -63,9 +63,11 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
             INSERT INTO signed_out_people VALUES ('d', 9, 'scope');
             INSERT INTO session_renewals VALUES ('0199aaaa-0001-7000-8000-000000000005', '0199aaaa-0001-7000-8000-000000000006', 10, 'a');
             INSERT INTO sessions VALUES ('0199aaaa-0001-7000-8000-000000000007', 'd', 't', 12, 13, 4102444800000);
-            INSERT INTO local_accounts VALUES ('0199aaaa-0001-7000-8000-000000000009', 'user:ann', 3, '["group:a"]', 1, 'h', '0199aaaa-0001-7000-8000-000000000013', 0, 'user:op', NULL, 14);
-            INSERT INTO invitations VALUES ('d', '0199aaaa-0001-7000-8000-000000000009', NULL, NULL, 'user:op', 15);
-            INSERT INTO account_changes VALUES ('0199aaaa-0001-7000-8000-000000000009', 1, 'Invited', 16, 'user:op', 3, '[]');
+            INSERT INTO local_accounts VALUES ('0199aaaa-0001-7000-8000-000000000009', 'user:ann', 3, '["group:a"]', 1, 'h', '0199aaaa-0001-7000-8000-000000000013', 0, 'user:op', NULL, 14, 2);
+            INSERT INTO invitations VALUES ('d', '0199aaaa-0001-7000-8000-000000000009', NULL, NULL, 'user:op', 15, 1);
+            INSERT INTO recovery_links VALUES ('r', '0199aaaa-0001-7000-8000-000000000013', 18);
+            INSERT INTO account_changes
+              VALUES ('0199aaaa-0001-7000-8000-000000000009', 1, 'Invited', 16, 'user:op', 3, '[]', 'invitedByEmail');
             INSERT INTO sign_in_attempts VALUES ('d', 2, 17);
             INSERT INTO completed_setup VALUES ('first-operator');
             INSERT INTO idempotency_keys VALUES ('s', 'h', 't', 11);

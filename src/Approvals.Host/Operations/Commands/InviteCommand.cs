@@ -1,12 +1,10 @@
 using System.CommandLine;
 using Approvals.Api.Accounts;
 using Approvals.Application.Accounts;
-using Approvals.Application.Journal;
 using Approvals.Domain.Requests;
 using Approvals.Host.CommandLine;
 using Approvals.Host.Configuration;
 using Approvals.Http.Errors;
-using Approvals.Storage;
 
 namespace Approvals.Host.Operations.Commands;
 
@@ -18,9 +16,16 @@ internal static class InviteCommand
         var name = new Argument<string>("NAME") { Description = "The user name, such as ann@example.com." };
         var roles = ListOptions.Roles("Defaults to the roles of an existing account, or to requester and approver.");
         var groups = ListOptions.Groups("Defaults to the groups of an existing account.");
-        var command = new Command("invite", "Print a one-time link that sets the password of a new or existing local account. The server can keep running.") { name, roles, groups };
-        command.SetAction((parsed, cancellationToken) => context.RunAsync(
-            () => RunAsync(context, new InvitationBody(parsed.GetValue(name), parsed.ValuesOf(roles), parsed.ValuesOf(groups)), cancellationToken)));
+        var displayName = new Option<string>("--display-name") { Description = "The user's full name.", HelpName = "TEXT" };
+        var command = new Command("invite", "Print a one-time link that sets the password of a new or existing local account. The server can keep running.") { name, displayName, roles, groups };
+        command.SetAction((parsed, cancellationToken) =>
+        {
+            var body = new InvitationBody(parsed.GetValue(name), parsed.ValuesOf(roles), parsed.ValuesOf(groups))
+            {
+                DisplayName = parsed.GetValue(displayName),
+            };
+            return context.RunAsync(() => RunAsync(context, body, cancellationToken));
+        });
         return command;
     }
 
@@ -36,18 +41,11 @@ internal static class InviteCommand
         }
 
         var settings = context.Settings;
-        if (!settings.Auth.LocalAccounts)
-            throw new InvalidOperationException(Problems.LocalAccountsOff.Detail);
-        await using var services = new ServiceCollection().AddLogging().AddStorage(settings.Database).AddSingleton<Invitations>().BuildServiceProvider();
-        // A link for a database that no server uses would never work, so a missing schema is not created.
-        if ((await services.GetRequiredService<ISchema>().CompareAsync(cancellationToken)).Missing.Count > 0)
-        {
-            throw new InvalidOperationException(
-                "The database is empty or has pending migrations. Run this command with the server's settings and in its working directory, or run 'db migrate' first.");
-        }
-
-        var issued = await services.GetRequiredService<Invitations>().IssueAsync(body.ToSpec(), Invitations.Server, cancellationToken)
-            ?? throw new InvalidOperationException(Problems.NameTaken.Detail);
+        var issued = await AccountDatabase.UseAsync(
+            settings,
+            services => services.GetRequiredService<Invitations>()
+                .IssueAsync(body.ToSpec(), Invitations.Server, isEmailed: false, cancellationToken),
+            cancellationToken) ?? throw new InvalidOperationException(Problems.NameTaken.Detail);
         var url = ServerUrl.Of(settings.PublicUrl, settings.ListenAddresses);
         await context.Output.WriteLineAsync((url ?? ServerUrl.Fallback) + issued.Path);
         await context.Errors.WriteLineAsync($"The link works once and expires in {Invitations.Lifetime.TotalHours:0} hours.");

@@ -72,6 +72,7 @@ public static class OperatorCommands
             new Option<string>(ServerArguments.EnvFileOption) { Description = "Read environment variables from a file of NAME=value lines.", HelpName = "FILE", Recursive = true },
             new Option<bool>(ServerArguments.DemoOption) { Description = "Start with sample data in a temporary database, and with sign-in that needs no password." },
             InviteCommand.Build(context),
+            UnlockCommand.Build(context),
             DoctorCommand.Build(context),
             DatabaseCommand.Build(context),
             AuditCommand.Build(context),

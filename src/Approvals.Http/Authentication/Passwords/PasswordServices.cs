@@ -10,6 +10,10 @@ public static class PasswordServices
         .AddSingleton<IPasswordHasher<object>>(new PasswordHasher<object>(Options.Create(new PasswordHasherOptions { IterationCount = PasswordHashes.Iterations })))
         .AddSingleton<PasswordHashes>()
         .AddSingleton<PasswordSignIn>()
+        .AddSingleton<KnownBrowsers>()
         .AddSingleton<Invitations>()
+        .AddSingleton<EmailInvitations>()
+        .AddSingleton<AccountMailQueue>()
+        .AddHostedService(provider => provider.GetRequiredService<AccountMailQueue>())
         .AddSingleton<LocalAccountService>();
 }

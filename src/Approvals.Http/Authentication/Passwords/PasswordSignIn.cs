@@ -1,11 +1,14 @@
 using Approvals.Application.Accounts;
+using Approvals.Domain.Accounts;
 using Approvals.Domain.Principals;
 using Approvals.Http.Authentication.Sessions;
 
 namespace Approvals.Http.Authentication.Passwords;
 
 /// <summary>Starts sessions for local accounts: with the password, with a link, or after a password change. Callers check new passwords against the rules first.</summary>
-public sealed class PasswordSignIn(PasswordHashes hashes, ISignInAttempts attempts, Invitations invitations, ILocalAccountStore accounts, ILogger<PasswordSignIn> log)
+public sealed class PasswordSignIn(
+    PasswordHashes hashes, ISignInAttempts attempts, KnownBrowsers browsers, Invitations invitations, ILocalAccountStore accounts,
+    AccountMailQueue mail, ILogger<PasswordSignIn> log)
 {
     public async Task<PasswordCheck> SignInAsync(HttpContext context, Principal name, string password)
     {
@@ -15,10 +18,10 @@ public sealed class PasswordSignIn(PasswordHashes hashes, ISignInAttempts attemp
         return check;
     }
 
-    public async Task<AcceptResult> AcceptAsync(HttpContext context, string token, Principal name, string password)
+    public async Task<AcceptResult> AcceptAsync(HttpContext context, string token, Principal name, string? displayName, string password)
     {
         var stored = await HashAsync(password, context.RequestAborted);
-        var result = await invitations.AcceptAsync(token, name, stored, CancellationToken.None);
+        var result = await invitations.AcceptAsync(token, name, displayName, stored, CancellationToken.None);
         if (result == AcceptResult.Accepted)
             await StartSessionAsync(context, name, stored.Id);
         return result;
@@ -41,13 +44,19 @@ public sealed class PasswordSignIn(PasswordHashes hashes, ISignInAttempts attemp
     {
         // The reservation comes first, so that an attempt which is refused for overload does not count as a failure.
         using var reservation = await hashes.ReserveAsync(context.RequestAborted);
-        var attempt = await attempts.BeginAsync(name, context.RequestAborted);
+        var attempt = await attempts.BeginAsync(name, browsers.Find(context, name), context.RequestAborted);
         if (attempt.Wait > TimeSpan.Zero)
             return new PasswordCheck(null, attempt.Wait);
         if (hashes.Verify(password, attempt.Password))
             return new PasswordCheck(attempt.Password!.Id, TimeSpan.Zero);
         // A name without an account may be a password that was typed into the wrong field.
         log.LogInformation("A sign-in as {User} from {Address} failed", attempt.Password is null ? "(no active account)" : name.Text, context.Connection.RemoteIpAddress);
+        if (attempt.IsLast)
+        {
+            log.LogWarning("{User} was locked after {Failures} failed sign-ins", name.Text, SignInThrottle.MaxFailures);
+            mail.AddLockNotice(name);
+        }
+
         return default;
     }
 
@@ -59,7 +68,9 @@ public sealed class PasswordSignIn(PasswordHashes hashes, ISignInAttempts attemp
 
     private async Task StartSessionAsync(HttpContext context, Principal name, Guid passwordId)
     {
+        var browser = browsers.Find(context, name);
         await Session.StartAsync(context, new Identity(name, [], Roles.None) { PasswordId = passwordId });
-        await attempts.SucceedAsync(name, CancellationToken.None);
+        await attempts.SucceedAsync(name, browser, CancellationToken.None);
+        browsers.Remember(context, name);
     }
 }

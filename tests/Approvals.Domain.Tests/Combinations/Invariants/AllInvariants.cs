@@ -5,7 +5,8 @@ namespace Approvals.Domain.Tests.Combinations.Invariants;
 /// <summary>The promises that users rely on. Each invariant returns one sentence per violation. Add new invariants here.</summary>
 internal static class AllInvariants
 {
-    private static readonly Invariant[] EachStep = [SelfApproval.Check, Quorum.Check, ApprovalWithoutVotes.Check, InboxMatchesVoting.Check];
+    private static readonly Invariant[] EachStep =
+        [SelfApproval.Check, Quorum.Check, ApprovalWithoutVotes.Check, InboxMatchesVoting.Check, VotesAfterReset.Check];
 
     /// <summary>These are too slow to run after every step. Requests reach the end of a history in every status.</summary>
     private static readonly Invariant[] EachHistory = [ViewsAgree.Check];

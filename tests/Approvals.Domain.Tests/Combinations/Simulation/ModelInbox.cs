@@ -39,6 +39,7 @@ internal sealed class ModelInbox
         return reader.Is(Roles.Approver)
             && names.Any(name => assignees.GetValueOrDefault(name))
             && !votes.Contains(reader.Self)
+            && !(request.ExcludesResetAccounts && state.CreatedAt <= reader.Person?.Account?.ResetAt)
             && (request.Requester != reader.Self || request.AllowSelfApproval);
     }
 }

@@ -25,6 +25,7 @@ internal sealed class Operations(Random random, World world)
         new(2, next => next.Override()),
         new(1, next => next.Cancel()),
         new(2, next => next.GoOutOfOffice()),
+        new(3, next => next.ResetPassword()),
     ];
 
     private static readonly Operation[] AfterDecision =
@@ -110,6 +111,15 @@ internal sealed class Operations(Random random, World world)
         var user = random.Prefer(Cast.Users, named.Contains);
         var standIn = random.Pick([.. Cast.Users.Except([user])]);
         return Change($"{user} is out of office, with the delegate {standIn}", current => current.OutOfOffice[user] = standIn);
+    }
+
+    private Step ResetPassword()
+    {
+        var request = Pending();
+        var user = random.Prefer(Cast.Users, name => request.ResetUsers.Contains(name) || request.Inbox.Lists(world.CallerOf(name)));
+        var isEmailed = random.OneIn(4);
+        var text = $"{user} resets the password with a link that {(isEmailed ? "was emailed" : "an operator saw")}";
+        return Change(text, current => current.ResetPassword(user, isEmailed)) with { AffectsAllRequests = true };
     }
 
     private Step Approve()

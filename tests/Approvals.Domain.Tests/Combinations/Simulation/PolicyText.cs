@@ -20,6 +20,7 @@ internal static class PolicyText
             .. (policy.AutoReject ?? []).Select(rule => "auto-reject" + If(rule!.When)),
             policy.ValidForMs is { } valid ? $"valid for {Minutes(valid)}" : null,
             policy.Allowance is null ? null : "offers an allowance",
+            policy.RedeemCauses is { } causes ? $"redeems [{string.Join(' ', causes)}]" : null,
         ];
         return string.Join("; ", parts.OfType<string>());
     }

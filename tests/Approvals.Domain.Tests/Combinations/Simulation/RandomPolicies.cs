@@ -34,6 +34,7 @@ internal static class RandomPolicies
         AutoReject = random.OneIn(5) ? [new AutoRejectSpec(Amount("gt", 4000), "Too expensive")] : null,
         ValidForMs = random.OneIn(3) ? null : 10 * Minute,
         Allowance = random.OneIn(3) ? null : new AllowanceSpec(["/tool"], 2, 30 * Minute),
+        RedeemCauses = random.Pick<string[]?>([null, null, ["votes"], ["votes", "override"]]),
     };
 
     private static StageSpec StageOf(Random random) => new(null, random.OneIn(4) ? [RuleOf(random), RuleOf(random)] : [RuleOf(random)])

@@ -1,4 +1,5 @@
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 
 namespace Approvals.Domain.Tests.Combinations.Simulation;
@@ -24,6 +25,9 @@ internal sealed class TrackedRequest(Guid id, Submission submission, NamedPolicy
     public Ledger Ledger { get; } = new();
 
     public ModelInbox Inbox { get; } = new();
+
+    /// <summary>The users whose password comes from a link that an operator saw after the request was submitted.</summary>
+    public HashSet<Principal> ResetUsers { get; } = [];
 
     public bool IsPending => Ledger.Decision is null;
 

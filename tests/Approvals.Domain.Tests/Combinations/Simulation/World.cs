@@ -31,6 +31,22 @@ internal sealed class World(int seed, PolicyDocument policy)
 
     public void SetGroups(Principal name, IReadOnlyCollection<Principal> groups) => callers[name] = callers[name] with { Groups = groups };
 
+    /// <summary>Takes a minute, so that no later request has the same time as the reset.</summary>
+    public void ResetPassword(Principal name, bool isEmailed)
+    {
+        var account = new AccountOrigin(Cast.Operator.Self, isEmailed ? null : Now);
+        callers[name] = callers[name] with { Person = callers[name].Person! with { Account = account } };
+        foreach (var request in Requests)
+        {
+            if (isEmailed)
+                request.ResetUsers.Remove(name);
+            else
+                request.ResetUsers.Add(name);
+        }
+
+        Wait(1);
+    }
+
     public void Wait(int minutes)
     {
         Now = Now.AddMinutes(minutes);

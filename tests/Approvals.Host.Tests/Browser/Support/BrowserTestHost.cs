@@ -55,6 +55,9 @@ public sealed class BrowserTestHost : IAsyncDisposable
 
     public static BrowserTestHost StartIn(string environment, params (string Key, string Value)[] settings) => new(environment, null, settings);
 
+    public static BrowserTestHost StartIn(string environment, Action<IServiceCollection> changeServices, (string, string)[] settings) =>
+        new(environment, null, settings, changeServices);
+
     /// <summary>Starts one of several nodes on the same PostgreSQL database.</summary>
     public static BrowserTestHost StartOn(string connectionString, params (string Key, string Value)[] settings) => new("Development", connectionString, settings);
 

@@ -1,0 +1,10 @@
+-- Loses: Unused links from Forgot password
+-- Effect: These users need a reset link from an operator.
+-- Count: SELECT count(*) FROM recovery_links r JOIN local_accounts a ON a.password_id = r.password_id WHERE r.expires_at > clock_timestamp()
+-- Loses: Details in the history of local accounts
+-- Effect: The history does not show which links were emailed, and lists unlocks and failed emails as edits.
+-- Count: SELECT count(*) FROM account_changes WHERE exact_type IS NOT NULL
+ALTER TABLE account_changes DROP COLUMN exact_type;
+ALTER TABLE local_accounts DROP COLUMN known_browser_failures;
+ALTER TABLE invitations DROP COLUMN is_emailed;
+DROP TABLE recovery_links;

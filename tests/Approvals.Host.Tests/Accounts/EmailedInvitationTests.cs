@@ -1,0 +1,66 @@
+using Approvals.Channels.Email;
+using static Approvals.Host.Tests.Accounts.LocalSite;
+
+namespace Approvals.Host.Tests.Accounts;
+
+public sealed class EmailedInvitationTests
+{
+    private const string Ann = "ann@example.com";
+    private const string Bob = "bob@example.com";
+
+    private readonly Mailbox mailbox = new();
+
+    [Fact]
+    public async Task Link_goes_only_to_the_mailbox_unless_the_operator_asks_for_it()
+    {
+        await using var site = await StartAsync("sqlite", mailbox, ("Channels:Email:AllowedDomains:0", "example.com"));
+        string[] roles = ["operator"];
+        var invited = await site.CallAsync(Operator, HttpMethod.Post, "/api/invitations", new { name = Ann, roles, send = true });
+        invited.Status.ShouldBe(201);
+        invited.Text.ShouldContain("\"url\":null");
+        using var ann = site.Host.Visitor();
+        (await SubmitAsync(ann, await mailbox.NextLinkAsync(), ("password", Password))).Status.ShouldBe(303);
+
+        var page = await FollowAsync(ann, await SubmitAsync(ann, "/people/invite", ("name", Bob)));
+        page.Text.ShouldContain("The link has been emailed");
+        page.Text.ShouldNotContain("/invite/");
+        var mail = await mailbox.NextAsync();
+        mail.To.ShouldBe(Bob);
+        mail.Text.ShouldContain($"{Ann} invited you");
+        (await FollowAsync(ann, await SubmitAsync(ann, "/people/reset", ("name", Bob), ("send", "false")))).Text.ShouldContain("/invite/");
+
+        foreach (var name in (string[])["carl", "carl@example.org"])
+        {
+            (await site.CallAsync(Operator, HttpMethod.Post, "/api/invitations", new { name, send = true })).Status.ShouldBe(400);
+            (await FollowAsync(ann, await SubmitAsync(ann, "/people/invite", ("name", name)))).Text.ShouldContain("/invite/");
+        }
+    }
+
+    [Theory]
+    [InlineData("sqlite")]
+    [InlineData("postgres")]
+    public async Task Failed_email_is_reported_without_the_token_and_its_link_is_revoked(string provider)
+    {
+        await using var site = await StartAsync(provider, mailbox);
+        using var ann = await site.JoinAsync(Ann, ["operator"]);
+        mailbox.Reply = mail => throw new MailRefusedException(554, $"Blocked URL {Mailbox.LinkIn(mail)}");
+        Browser.Support.BrowserResponse[] responses =
+        [
+            await site.CallAsync(Operator, HttpMethod.Post, "/api/invitations", new { name = Bob, send = true }),
+            await SubmitAsync(ann, "/people/invite", ("name", Bob)),
+            await SubmitAsync(ann, "/people/reset", ("name", Bob)),
+        ];
+
+        foreach (var response in responses)
+        {
+            var link = await mailbox.NextLinkAsync();
+            response.Status.ShouldBe(424);
+            response.Text.ShouldContain("Blocked URL");
+            string.Concat([response.Text, .. site.Host.Log]).ShouldNotContain(link[^40..]);
+            (await ann.GetAsync(link)).Status.ShouldBe(404);
+        }
+
+        responses[^1].Text.ShouldContain("Email failed, link revoked");
+        site.Host.Log.ShouldContain(line => line.Contains("Could not email", StringComparison.Ordinal));
+    }
+}

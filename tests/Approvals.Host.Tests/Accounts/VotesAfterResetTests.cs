@@ -1,0 +1,77 @@
+using Approvals.Testing;
+using static Approvals.Host.Tests.Accounts.LocalSite;
+
+namespace Approvals.Host.Tests.Accounts;
+
+public sealed class VotesAfterResetTests
+{
+    private const string Bob = "bob@example.com";
+
+    private readonly Mailbox mailbox = new();
+
+    public static TheoryData<string> Databases => Providers;
+
+    [Theory]
+    [MemberData(nameof(Databases))]
+    public async Task Under_redeemCauses_an_operators_link_takes_the_vote_until_the_user_resets_by_email(string provider)
+    {
+        await using var site = await StartAsync(provider, mailbox);
+        (await site.JoinAsync(Bob, groups: ["ops"])).Dispose();
+        var byName = await AskUnderPolicyAsync(site, "named", $"user:{Bob}");
+        var byGroup = await AskUnderPolicyAsync(site, "group", "group:ops");
+        var ordinary = await site.AskAsync("group:ops");
+
+        using var bob = await site.JoinAsync(Bob);
+        (await InboxAsync()).ShouldBe([ordinary]);
+        (await bob.CallAsync(HttpMethod.Post, byName + "/approve")).Status.ShouldBe(403);
+        (await bob.CallAsync(HttpMethod.Post, byGroup + "/delegate", new { to = "user:carl" })).Status.ShouldBe(403);
+        await Eventually.Async(async () => await NoticesAsync($"user:{Bob}") == 1 && await NoticesAsync("An approver") == 1);
+        (await bob.CallAsync(HttpMethod.Post, ordinary + "/delegate", new { to = "user:carl" })).Status.ShouldBe(200);
+        (await bob.GetAsync(ordinary["/api".Length..])).Text.ShouldContain("after a password reset by op");
+
+        using var phone = site.Host.Visitor();
+        await ForgotAsync(phone, Bob);
+        (await SubmitAsync(phone, await mailbox.NextLinkAsync(), ("password", Password))).Status.ShouldBe(303);
+        var vote = await phone.CallAsync(HttpMethod.Post, byName + "/approve");
+        vote.Status.ShouldBe(200);
+        vote.Text.ShouldNotContain("resetBy");
+
+        (await site.CallAsync(Operator, HttpMethod.Post, "/api/invitations", new { name = Bob, send = true })).Status.ShouldBe(201);
+        (await SubmitAsync(bob, await mailbox.NextLinkAsync(), ("password", Password))).Status.ShouldBe(303);
+        (await InboxAsync()).ShouldBe([byGroup]);
+        (await bob.CallAsync(HttpMethod.Post, byGroup + "/approve")).Text.ShouldNotContain("resetBy");
+        (await InboxAsync()).ShouldBeEmpty();
+
+        async Task<IEnumerable<string>> InboxAsync() => (await bob.GetAsync("/api/approvals/pending?mine=true")).Json
+            .GetProperty("items").EnumerateArray().Select(item => $"/api/approvals/{item.GetProperty("id")}");
+
+        async Task<long> NoticesAsync(string approver) => (long)(await site.SqlAsync($"""
+            SELECT count(*) FROM approval_notifications
+            WHERE channel = 'in-app' AND recipient = 'user:op@example.com' AND note LIKE '{approver} cannot vote%'
+            """))!;
+    }
+
+    [Fact]
+    public async Task Marked_vote_waits_for_older_nodes_to_stop()
+    {
+        await using var site = await StartAsync("postgres");
+        (await site.JoinAsync(Bob)).Dispose();
+        var older = await site.AskAsync($"user:{Bob}");
+        using var bob = await site.JoinAsync(Bob);
+        await site.SqlAsync($"""
+            INSERT INTO cluster_nodes (id, state, version, schema_version, started_at, heartbeat_at, armed, akka_address, akka_uid)
+            VALUES ('older', 'up', '0.2.0', 35, now(), now() + interval '1 hour', 0, 'akka.tcp://approvals@127.0.0.1:{Ports.Free()}', 1)
+            """);
+        (await bob.CallAsync(HttpMethod.Post, older + "/approve")).Status.ShouldBe(503);
+        await site.SqlAsync("DELETE FROM cluster_nodes WHERE id = 'older'");
+        await Eventually.Async(async () => (await bob.CallAsync(HttpMethod.Post, older + "/approve")).Status == 200);
+    }
+
+    private static async Task<string> AskUnderPolicyAsync(LocalSite site, string policy, string approver)
+    {
+        var document = new { approvers = new[] { approver }, redeemCauses = (string[])["votes"] };
+        (await site.CallAsync(Operator, HttpMethod.Put, $"/api/policies/{policy}", document)).Status.ShouldBe(201);
+        var created = await site.CallAsync(Operator, HttpMethod.Post, "/api/approvals", new { title = "Deploy", policy });
+        return $"/api/approvals/{created.Json.GetProperty("id")}";
+    }
+}
