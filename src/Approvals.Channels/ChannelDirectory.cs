@@ -29,7 +29,7 @@ public sealed class ChannelDirectory : IRecipientDirectory
         try
         {
             if (byName[channel].DestinationsOf(target) is { Count: > 0 } destinations)
-                return new RecipientDestinations(destinations);
+                return new RecipientDestinations(destinations) { IsGroupAddress = target.Group?.HasAddressFor(channel) == true };
         }
         catch (Exception fault)
         {

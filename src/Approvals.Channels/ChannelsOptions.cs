@@ -31,6 +31,23 @@ public sealed class ChannelsOptions
     /// <summary>The channels for a request that names none.</summary>
     public IReadOnlyList<string> Default { get; init; } = ["in-app"];
 
+    /// <summary>True if <see cref="Default"/> comes from the settings.</summary>
+    public bool IsDefaultSet { get; init; }
+
+    /// <summary>
+    /// Replaces <see cref="Default"/> on a database that version 0.3.0 or later created. Null if it would change nothing.
+    /// </summary>
+    public IReadOnlyList<string>? DefaultOfNewInstallation => IsDefaultSet ? null : (Email.IsConfigured, Slack.IsConfigured) switch
+    {
+        (true, true) => ["in-app", "email", "slack"],
+        (true, false) => ["in-app", "email"],
+        (false, true) => ["in-app", "slack"],
+        _ => (IReadOnlyList<string>?)null,
+    };
+
+    /// <summary>The largest group whose members are notified individually. Zero turns member notifications off.</summary>
+    public int MaxGroupRecipients { get; init; } = 50;
+
     /// <summary>True to offer Approve even in a message that cannot include the request's artifacts in full.</summary>
     public bool ApproveWhenTruncated { get; init; }
 

@@ -19,4 +19,14 @@ public sealed class GroupOptions
 
     /// <summary>Members who are also notified one by one, over their own channels.</summary>
     public IReadOnlyList<Principal> Users { get; init; } = [];
+
+    /// <summary>True if the group has a destination on the channel that is not just the channel's fallback.</summary>
+    public bool HasAddressFor(string channel) => channel switch
+    {
+        "email" => Emails.Count > 0,
+        "slack" => SlackChannel is not null,
+        "teams" => TeamsWebhookUrl is not null,
+        "discord" => DiscordWebhookUrl is not null,
+        _ => false,
+    };
 }

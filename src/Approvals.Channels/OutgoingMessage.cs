@@ -80,4 +80,10 @@ public sealed record OutgoingMessage
     /// Always false for a channel that is not <see cref="IChannel.IsForPeople"/>.
     /// </summary>
     public bool IsMinimal { get; init; }
+
+    /// <summary>
+    /// True if the recipient's membership is not confirmed, so that even the title must be left out. <see cref="IsMinimal"/> is then true
+    /// too, and also for a digest that contains this message.
+    /// </summary>
+    public bool IsLinkOnly { get; init; }
 }

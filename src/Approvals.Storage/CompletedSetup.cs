@@ -6,4 +6,5 @@ internal static class CompletedSetup
     public const string FirstOperator = "first-operator";
 
     public const string Checklist = "checklist";
+    public const string DefaultChannels = "default-channels";
 }

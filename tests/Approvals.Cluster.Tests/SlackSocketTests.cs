@@ -66,6 +66,7 @@ public sealed class SlackSocketTests
 
     /// <summary>The time limits are raised, so that a slow machine does not acknowledge before the vote.</summary>
     private static Task<HostProcess> StartAsync(NodesOnDatabase site, FakeSlackSockets slack, string appToken) => site.StartNodeAsync(
+        ("Channels__Default", "in-app"),
         ("Channels__Slack__BotToken", "xoxb-1"), ("Channels__Slack__AppToken", appToken), ("Channels__Slack__BaseUrl", slack.Url),
         ("Testing__TimeLimitFactor", "10"), ("Cluster__NodeTimeout", "5s"));
 

@@ -1,4 +1,5 @@
 using Approvals.Domain;
+using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Requests;
 
@@ -74,4 +75,9 @@ public sealed record LeasedDelivery
     public string? DisabledAddress { get; init; }
 
     public CrashEvidence Evidence { get; init; } = CrashEvidence.None;
+
+    /// <summary>True if the recipient's current groups decide whether the message is sent, and what it contains.</summary>
+    public bool DependsOnMembership(DeliveryPlanner planner) => UpdateOnly
+        ? planner.UpdatesAsMember(Approval, Recipient) && !planner.IsForEverybody(Channel, Destination)
+        : IsVoteRequest && planner.AsksAsMember(Channel, Approval, Event, Recipient, Destination);
 }

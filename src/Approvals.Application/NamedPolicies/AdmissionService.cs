@@ -1,5 +1,6 @@
 using Approvals.Application.Cluster;
 using Approvals.Application.People;
+using Approvals.Application.Setup;
 using Approvals.Domain.Creation;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
@@ -8,7 +9,9 @@ using Approvals.Domain.Requests;
 namespace Approvals.Application.NamedPolicies;
 
 /// <summary>Validates a create request and applies the named policies to it.</summary>
-public sealed class AdmissionService(IOlderVersions older, PersonDirectory people, IKnownPeopleStore credentials, RequestDefaults defaults, AdmissionOptions options)
+public sealed class AdmissionService(
+    IOlderVersions older, PersonDirectory people, IKnownPeopleStore credentials, RequestDefaults defaults, AdmissionOptions options,
+    NewInstallationDefaults? installation = null)
 {
     /// <summary>Looks up the users who started the run, so that they are excluded from deciding under all of their names.</summary>
     /// <param name="otherStarters">The users who started the run besides the initiator.</param>
@@ -38,7 +41,10 @@ public sealed class AdmissionService(IOlderVersions older, PersonDirectory peopl
     public async ValueTask<Admission> EvaluateAsync(CreateApprovalRequest draft, Starters starters, PolicySet policies, CancellationToken cancellationToken)
     {
         var caller = await WithKnownGroupsAsync(starters.Requester, policies, cancellationToken).ConfigureAwait(false);
-        return Admission.Of(draft, caller, policies, defaults, options.IsPolicyRequired, starters.Initiator, starters.Others);
+        var effective = installation is null
+            ? defaults
+            : await installation.ApplyToAsync(defaults, cancellationToken).ConfigureAwait(false);
+        return Admission.Of(draft, caller, policies, effective, options.IsPolicyRequired, starters.Initiator, starters.Others);
     }
 
     /// <summary>

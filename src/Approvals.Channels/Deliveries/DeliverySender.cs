@@ -13,6 +13,10 @@ namespace Approvals.Channels.Deliveries;
 /// <summary>Sends one delivery once, together with the deliveries that are joined with it, writes the outcome and stops.</summary>
 internal sealed class DeliverySender : ReceiveActor
 {
+    private const string LinkOnlyReason = "Only a link was sent, because the recipient's group membership or role could not be confirmed.";
+
+    private static readonly TimeSpan MembershipRetry = TimeSpan.FromSeconds(5);
+
     private readonly ILoggingAdapter log = Context.GetLogger();
     private readonly IChannel channel;
     private readonly PoolServices services;
@@ -50,10 +54,16 @@ internal sealed class DeliverySender : ReceiveActor
         // The first delivery was leased before it became part of the digest.
         if (deliveries.Count > 1)
             deliveries = [first with { Digest = first.Digest ?? first.Id }, .. deliveries.Skip(1)];
+        if (await CheckMembersAsync(deliveries) is not { } members)
+            return;
+        if (members.Count > 0)
+            deliveries = await DropFormerMembersAsync(deliveries, members);
+        if (deliveries.Count == 0)
+            return;
         Attempt attempt;
         if (deliveries.All(delivery => services.Crashes.IsolationOf(delivery) == Isolation.None))
         {
-            attempt = await AttemptAsync(deliveries);
+            attempt = await AttemptAsync(deliveries, members);
         }
         else
         {
@@ -67,7 +77,7 @@ internal sealed class DeliverySender : ReceiveActor
             self.Tell(LeaseRenewed.Instance);
             log.Info("Sending delivery {0} for approval {1} via {2} as a suspect because it may have crashed a node", first.Id, first.ApprovalId, channel.Name);
             var prepared = suspect.Deliveries;
-            attempt = await suspect.RunAsync(() => AttemptAsync(prepared), isAlone, LongestAttempt);
+            attempt = await suspect.RunAsync(() => AttemptAsync(prepared, members), isAlone, LongestAttempt);
             deliveries = suspect.Deliveries;
         }
 
@@ -77,15 +87,46 @@ internal sealed class DeliverySender : ReceiveActor
             [.. deliveries.Select(delivery => services.Rules.Of(delivery, attempt.Result, attempt.At, attempt.Duration, attempt.MinimalReason) with { DisabledAddress = address })]);
     }
 
+    /// <returns>Null if the database is unavailable. The deliveries are then postponed, because nothing may be sent unchecked.</returns>
+    private async Task<IReadOnlyDictionary<Guid, MemberAccess>?> CheckMembersAsync(IReadOnlyList<LeasedDelivery> deliveries)
+    {
+        try
+        {
+            return await services.Members.CheckAsync(deliveries, CancellationToken.None);
+        }
+        catch (JournalException)
+        {
+            var postponed = deliveries.Select(delivery => CrashRules.Postponed(delivery) with { After = MembershipRetry });
+            await services.Outcomes.WriteAsync([.. postponed]);
+            return null;
+        }
+    }
+
+    /// <returns>The deliveries that remain to be sent.</returns>
+    private async Task<IReadOnlyList<LeasedDelivery>> DropFormerMembersAsync(
+        IReadOnlyList<LeasedDelivery> deliveries, IReadOnlyDictionary<Guid, MemberAccess> members)
+    {
+        var outcomes = deliveries.Select(delivery => OutcomeRules.OutcomeForMember(delivery, members.GetValueOrDefault(delivery.Id)))
+            .OfType<DeliveryOutcome>().ToList();
+        if (outcomes.Count > 0)
+            await services.Outcomes.WriteAsync(outcomes);
+        return [.. deliveries.ExceptBy(outcomes.Select(outcome => outcome.Delivery.Id), delivery => delivery.Id)];
+    }
+
     /// <summary>Sends the message. A renderer that throws would throw again at every retry, so the minimal message follows immediately.</summary>
-    private async Task<Attempt> AttemptAsync(IReadOnlyList<LeasedDelivery> deliveries)
+    private async Task<Attempt> AttemptAsync(IReadOnlyList<LeasedDelivery> deliveries, IReadOnlyDictionary<Guid, MemberAccess> members)
     {
         var first = deliveries[0];
         var (at, started) = (services.Clock.Now, services.Time.GetTimestamp());
         using var span = DeliveryTraces.Start(first);
         var minimalReason = deliveries.Any(services.Crashes.NeedsMinimalMessage) ? CrashRules.MinimalReason : null;
-        var message = Compose(first, [.. deliveries.Skip(1)]) with { TimeZone = await TimeZoneOfAsync(first), IsMinimal = minimalReason is not null };
-        if (message.IsMinimal)
+        var isLinkOnly = deliveries.Any(delivery => members.GetValueOrDefault(delivery.Id) is { SeesContent: false });
+        var message = Compose(first, [.. deliveries.Skip(1)], members) with
+        {
+            TimeZone = await TimeZoneOfAsync(first),
+            IsMinimal = isLinkOnly || minimalReason is not null,
+        };
+        if (minimalReason is not null)
             log.Warning("Sending delivery {0} for approval {1} via {2} without details because the full message crashed a node", first.Id, first.ApprovalId, channel.Name);
         var result = await TryAsync(async cancellationToken =>
         {
@@ -101,7 +142,10 @@ internal sealed class DeliverySender : ReceiveActor
             }
         });
         span?.SetTag("delivery.result", result.GetType().Name);
-        return new Attempt(result, at, services.Time.GetElapsedTime(started), minimalReason);
+        // Without a reference the message is never updated. A node of version 0.2.0 would fill it with the request's content.
+        if (isLinkOnly && result is SendResult.Delivered delivered)
+            result = delivered with { Reference = null };
+        return new Attempt(result, at, services.Time.GetElapsedTime(started), minimalReason ?? (isLinkOnly ? LinkOnlyReason : null));
     }
 
     /// <summary>Leases the other deliveries for the same message and drops those that became obsolete.</summary>
@@ -147,15 +191,17 @@ internal sealed class DeliverySender : ReceiveActor
         }
     }
 
-    private OutgoingMessage Compose(LeasedDelivery first, IReadOnlyList<LeasedDelivery> others)
+    private OutgoingMessage Compose(
+        LeasedDelivery first, IReadOnlyList<LeasedDelivery> others, IReadOnlyDictionary<Guid, MemberAccess> members)
     {
+        OutgoingMessage Message(LeasedDelivery delivery) => MessageOf(delivery, members.GetValueOrDefault(delivery.Id));
         if (others.Count == 0)
             return Message(first) with { Id = first.Digest ?? first.Id };
         var parts = others.Prepend(first).OrderBy(delivery => delivery.CreatedAt).ThenBy(delivery => delivery.Version).Select(Message).ToList();
         return parts[^1] with { Id = first.Digest ?? first.Id, Resend = first.AttemptsBefore, Template = MessageTemplates.Digest, Reference = null, Digest = parts };
     }
 
-    private OutgoingMessage Message(LeasedDelivery delivery) => new()
+    private OutgoingMessage MessageOf(LeasedDelivery delivery, MemberAccess? access) => new()
     {
         Id = delivery.Id,
         ApprovalId = delivery.ApprovalId,
@@ -170,7 +216,8 @@ internal sealed class DeliverySender : ReceiveActor
         Digest = [],
         Note = delivery.Note,
         UpdateOnly = delivery.UpdateOnly,
-        IsVoteRequest = services.Rules.IsVoteRequest(delivery),
+        IsVoteRequest = access?.CanVote ?? services.Rules.IsVoteRequest(delivery),
+        IsLinkOnly = access is { SeesContent: false },
         Resend = delivery.AttemptsBefore,
         EventAt = delivery.UpdateOnly ? null : delivery.CreatedAt,
     };

@@ -1,3 +1,4 @@
+using Approvals.Application.Deliveries;
 using Approvals.Application.OutOfOffice;
 using Approvals.Domain.Notifications;
 using Microsoft.Extensions.DependencyInjection;
@@ -17,7 +18,9 @@ public static class DeliveryServices
         services.TryAddSingleton(options);
         services.AddSingleton<IChannel, InAppChannel>();
         services.AddSingleton<ChannelDirectory>();
-        services.AddSingleton(provider => new DeliveryPlanner(provider.GetRequiredService<ChannelDirectory>()));
+        services.AddSingleton(provider =>
+            new DeliveryPlanner(provider.GetRequiredService<ChannelDirectory>()) { MaxGroupRecipients = options.MaxGroupRecipients });
+        services.AddSingleton<MemberRecipients>();
         services.AddSingleton<PendingDelegations>().AddSingleton<PendingSupersessions>();
         services.AddSingleton<DeliveryMetrics>();
         services.AddSingleton<OutboxExpander>();

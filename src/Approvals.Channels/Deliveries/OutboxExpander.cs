@@ -12,14 +12,15 @@ namespace Approvals.Channels.Deliveries;
 /// <param name="logger">That of the dispatcher, because operators filter the log by its category.</param>
 internal sealed class OutboxExpander(
     IOutbox outbox, DeliveryPlanner planner, PendingDelegations delegations, PendingSupersessions supersessions, NotificationSubscriptions notifications,
-    ILogger<Dispatcher> logger)
+    MemberRecipients members, ILogger<Dispatcher> logger)
 {
     /// <summary>Plans and writes the deliveries of one batch.</summary>
     /// <param name="supervisor">The <see cref="ChannelSupervisor"/>, which is told after each write, so that no delivery waits for the commands of other approvals.</param>
     /// <returns>The number of approvals, and those that a command has changed since they were read, so that they must be planned again.</returns>
     public async Task<(int Approvals, IReadOnlyCollection<Guid> Changed)> PlanAsync(WorkQuery query, IActorRef supervisor, CancellationToken cancellationToken)
     {
-        var messages = (await outbox.ReadAsync(query, planner.PeopleOf, cancellationToken)).ToLookup(message => message.ApprovalId);
+        var read = await outbox.ReadAsync(query, planner.PeopleOf, cancellationToken);
+        var messages = (await members.AddToAsync(read, cancellationToken)).ToLookup(message => message.ApprovalId);
         var commanding = messages.Where(approval => approval.Any(message => PendingDelegations.IsNeededFor(message) || PendingSupersessions.AreNeededFor(message))).ToList();
         await WriteAsync(messages.Except(commanding).SelectMany(approval => approval), supervisor, cancellationToken);
         var results = await Task.WhenAll(commanding.Select(async approval => (Approval: approval, HasChanged: await CommandAsync(approval, cancellationToken))));

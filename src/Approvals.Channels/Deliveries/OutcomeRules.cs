@@ -57,10 +57,18 @@ internal sealed class OutcomeRules(DeliveryPlanner planner, ChannelsOptions opti
             return Failed(delivery, $"The destination is disabled: {reason}");
         if (delivery is { UpdateOnly: true, Reference: null })
             return Dropped(delivery, "There is no earlier message to update.");
-        if (planner.ObsoleteReason(channel.Name, delivery.Approval, delivery.Event, delivery.Recipient, delivery.Destination, delivery.IsVoteRequest) is { } obsolete)
+        var obsolete = planner.ObsoleteReason(
+            channel.Name, delivery.Approval, delivery.Event, delivery.Recipient, delivery.Destination, delivery.IsVoteRequest);
+        // The sender decides about a member of a group, because that needs a query.
+        if (obsolete is not null && (delivery.UpdateOnly || !delivery.DependsOnMembership(planner)))
             return Dropped(delivery, obsolete);
         return IsOvertaken(delivery) ? Dropped(delivery, "The request was decided before this notification was sent.") : null;
     }
+
+    /// <summary>The outcome of a request for a vote whose recipient cannot vote as a member; null when the delivery must be sent.</summary>
+    /// <param name="access">Null if the delivery does not depend on a group.</param>
+    public static DeliveryOutcome? OutcomeForMember(LeasedDelivery delivery, MemberAccess? access) =>
+        access is { CanVote: false } && !delivery.UpdateOnly ? Dropped(delivery, "The recipient cannot vote on this request.") : null;
 
     /// <summary>
     /// Whoever knows the decision does not need late messages about earlier events, unless an operator asks to send them. Nobody is told after the decision

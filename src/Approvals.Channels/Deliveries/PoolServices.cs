@@ -38,6 +38,8 @@ internal sealed record PoolServices
 
     public required IPreferenceStore Preferences { get; init; }
 
+    public required MemberRecipients Members { get; init; }
+
     /// <summary>The outcome of a delivery that is obsolete, cannot be sent, or has crashed a node too often; null when it must be sent.</summary>
     public DeliveryOutcome? OutcomeWithoutSending(LeasedDelivery delivery, IChannel? channel, ILoggingAdapter log)
     {
@@ -62,6 +64,7 @@ internal sealed record PoolServices
         Time = provider.GetRequiredService<TimeProvider>(),
         Metrics = provider.GetRequiredService<DeliveryMetrics>(),
         Preferences = provider.GetRequiredService<IPreferenceStore>(),
+        Members = provider.GetRequiredService<MemberRecipients>(),
         TimeLimits = TimeLimits.From(provider),
     };
 }

@@ -44,7 +44,14 @@ internal sealed record MinimalMessage(string Headline, IReadOnlyList<MinimalMess
 
     private static MinimalMessage Of(OutgoingMessage message, PublicLinks links)
     {
-        Request RequestOf(OutgoingMessage item) => new(TitleOf(item.Approval), links.Approval(item.ApprovalId));
+        Request RequestOf(OutgoingMessage item) =>
+            new(item.IsLinkOnly ? "Sign in to see this request" : TitleOf(item.Approval), links.Approval(item.ApprovalId));
+        if (message is { Digest.Count: 0, IsLinkOnly: true })
+        {
+            const string notice = "The details are left out because your access to this request could not be confirmed.";
+            return new(message.IsVoteRequest ? "Approval needed" : "Request updated", [RequestOf(message)], notice);
+        }
+
         if (message.Digest.Count == 0)
             return new(HeadlineOf(message), [RequestOf(message)], "The details could not be shown in this message. Open the request to review it.");
         var requests = message.Digest.DistinctBy(item => item.ApprovalId).ToList();

@@ -6,6 +6,7 @@ using Approvals.Application.Commands;
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Domain;
+using Approvals.Domain.Inbox;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
@@ -52,7 +53,9 @@ public sealed class SlackInteractionHandler(
     private async Task ActAsync(SlackInteraction interaction, Principal person, Approval approval, CancellationToken cancellationToken)
     {
         var known = await callers.FindRightsAsync(person, cancellationToken);
-        var caller = NamedCaller.For(approval, person, known.Groups, known.HasLostRole, Channel.Slack, everybodyApproves: options.MembersAreApprovers, identity: known.Person);
+        var caller = NamedCaller.For(
+            approval, person, known.Groups, known.HasLostRole, Channel.Slack,
+            everybodyApproves: options.MembersAreApprovers || known.IsApprover, identity: known.Person);
         // The reader has run the timers that were due, so nothing else was due at the newest event.
         var actions = AvailableActions.Of(approval, caller, approval.UpdatedAt, interaction.Question.Revision);
         var vote = interaction.Verdict == Verdict.Approve ? actions.Approve : actions.Reject;
@@ -144,6 +147,12 @@ public sealed class SlackInteractionHandler(
     {
         if (refusal.Code is not (RefusalCode.NotFound or RefusalCode.Forbidden) && refusal != Refusal.NotAnApprover)
             return refusal.Detail;
+        if (known is { IsApprover: false, HasLostRole: false } && InboxRow.IsOpenFor(approval, InboxRow.Anyone))
+        {
+            return $"{Refusal.NotAnApprover.Detail} Your roles aren't available right now. "
+                + $"If you have the approver role, vote on the request page{PageOf(interaction)}.";
+        }
+
         return known is { Groups.Count: 0, HasLostRole: false, AreComplete: false } && Visibility.Readers(approval).Any(reader => reader.Kind == PrincipalKind.Group)
             ? $"{Refusal.NotAnApprover.Detail} Your group memberships aren't available right now. If one of your groups is an approver, try again after you open the request{PageOf(interaction)}."
             : Refusal.NotAnApprover.Detail;

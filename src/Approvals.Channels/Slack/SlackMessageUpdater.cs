@@ -1,3 +1,4 @@
+using Approvals.Application.Deliveries;
 using Approvals.Application.Reading;
 using Approvals.Application.Timers;
 using Approvals.Domain;
@@ -8,7 +9,8 @@ using Approvals.Domain.Principals;
 namespace Approvals.Channels.Slack;
 
 /// <summary>Updates a message in Slack to the current state of its approval.</summary>
-public sealed class SlackMessageUpdater(SlackMessenger messenger, DeliveryPlanner planner, IApprovalReader reader, DatabaseClock clock)
+public sealed class SlackMessageUpdater(
+    SlackMessenger messenger, DeliveryPlanner planner, MemberRecipients members, IApprovalReader reader, DatabaseClock clock)
 {
     private const int MaxRounds = 3;
 
@@ -21,12 +23,17 @@ public sealed class SlackMessageUpdater(SlackMessenger messenger, DeliveryPlanne
         var shown = 0;
         for (var round = 0; round < MaxRounds && await reader.FindAsync(id, cancellationToken) is { } approval && approval.Version != shown; round++)
         {
-            await messenger.UpdateAsync(message, CardOf(approval, person, IsPrivate(message)), buttons: true, cancellationToken);
+            var access = IsPrivate(message) ? await members.CheckUpdateAsync(approval, person, cancellationToken) : null;
+            // A user who has left the group must not get the current state by clicking an old button.
+            if (access is { SeesContent: false })
+                return;
+            var isAsked = access?.CanVote ?? planner.IsAsked(approval, person.Text);
+            await messenger.UpdateAsync(message, CardOf(approval, person, IsPrivate(message), isAsked), buttons: true, cancellationToken);
             shown = approval.Version;
         }
     }
 
-    private OutgoingMessage CardOf(Approval approval, Principal person, bool isPrivate)
+    private OutgoingMessage CardOf(Approval approval, Principal person, bool isPrivate, bool isAsked)
     {
         var (recipient, destination) = isPrivate ? (person.Text, SlackDestination.Person + person.Name) : ("", "");
         var message = new OutgoingMessage
@@ -43,7 +50,7 @@ public sealed class SlackMessageUpdater(SlackMessenger messenger, DeliveryPlanne
             Reference = null,
             Digest = [],
         };
-        return SlackMessenger.PresentStateOf(message with { IsVoteRequest = planner.IsAsked(approval, person.Text) });
+        return SlackMessenger.PresentStateOf(message with { IsVoteRequest = isAsked });
     }
 
     private static bool IsPrivate(SlackReference message) => message.Channel.StartsWith('D');

@@ -9,7 +9,7 @@ namespace Approvals.Domain.Notifications;
 /// Plans the deliveries of an event: one for each channel and destination, by the request, the recipients' preferences and the configuration. It also
 /// plans what happens to the earlier deliveries.
 /// </summary>
-public sealed class DeliveryPlanner(IRecipientDirectory directory)
+public sealed partial class DeliveryPlanner(IRecipientDirectory directory)
 {
     /// <summary>The people whose preferences the plan needs: these recipients and the configured members of groups.</summary>
     public IEnumerable<string> PeopleOf(IEnumerable<string> recipients) =>
@@ -95,8 +95,20 @@ public sealed class DeliveryPlanner(IRecipientDirectory directory)
 
         var wanted = ChannelsFor(planned.Message, recipient);
         var fallbacks = FallbacksFor(recipient, wanted);
-        var made = wanted.SelectMany(channel => DeliveriesOver(planned, recipient, channel, fallbacks)).ToList();
+        var memberChannels = MemberChannelsOf(recipient);
+        // A group needs no address on a channel that can reach its members.
+        var made = wanted.Where(channel => !memberChannels.Contains(channel) || Reaches(channel, recipient))
+            .SelectMany(channel => DeliveriesOver(planned, recipient, channel, fallbacks)).ToList();
         planned.Add(made);
+        if (AsksMembers(planned.Message, recipient))
+        {
+            var toMembers = DeliveriesToMembers(planned, recipient, memberChannels);
+            planned.Add(toMembers);
+            // Configured members are planned below, and report their own failures.
+            if (directory.MembersOf(recipient).Count == 0)
+                made.AddRange(toMembers);
+        }
+
         foreach (var member in directory.MembersOf(recipient).Where(member => IsConcerned(planned.Message, recipient, member)))
             PlanRecipient(planned, member);
         if (made.Count == 0 || made.Exists(delivery => delivery.Status != DeliveryStatus.Failed) || Notification.IsEndpoint(recipient))
@@ -176,10 +188,13 @@ public sealed class DeliveryPlanner(IRecipientDirectory directory)
         if (channel.Name == ChannelNames.InApp)
             return InApp(message, delivery);
         // The quiet hours of one person do not delay a message to a destination that everybody reads.
-        return channel.IsForPeople && message.Priority < Priority.Critical && !IsForEverybody(channel.Name, destination)
-            ? delivery with { NotBefore = message.Preferences.GetValueOrDefault(recipient)?.QuietHours?.EndOf(message.Now) }
+        return channel.IsForPeople && !IsForEverybody(channel.Name, destination)
+            ? delivery with { NotBefore = EndOfQuietHours(message, recipient) }
             : delivery;
     }
+
+    private static DateTimeOffset? EndOfQuietHours(OutboxMessage message, string recipient) =>
+        message.Priority < Priority.Critical ? message.Preferences.GetValueOrDefault(recipient)?.QuietHours?.EndOf(message.Now) : null;
 
     private static NewDelivery InApp(OutboxMessage message, NewDelivery delivery) =>
         delivery.Recipient.StartsWith("group:", StringComparison.Ordinal) && !message.KnownGroups.Contains(delivery.Recipient)
@@ -260,6 +275,7 @@ public sealed class DeliveryPlanner(IRecipientDirectory directory)
     private sealed class PlannedDeliveries(OutboxMessage message, DeliveryPlanner planner)
     {
         private readonly Dictionary<Guid, NewDelivery> deliveries = [];
+        private Dictionary<string, IReadOnlyList<GroupMember>>? voters;
 
         public OutboxMessage Message => message;
 
@@ -269,6 +285,20 @@ public sealed class DeliveryPlanner(IRecipientDirectory directory)
         public string? Note { get; init; }
 
         public IReadOnlyList<NewDelivery> Deliveries => [.. deliveries.Values];
+
+        /// <summary>The known members who can vote, or could after accepting their invitation. Empty for a group over the limit.</summary>
+        public IReadOnlyList<GroupMember> VotersIn(string group)
+        {
+            voters ??= new(StringComparer.Ordinal);
+            if (!voters.TryGetValue(group, out var found))
+            {
+                var members = message.Members.GetValueOrDefault(group) ?? [];
+                found = [.. members.Where(member => MemberAccess.HasVote(message.Approval, member))];
+                voters[group] = found;
+            }
+
+            return found;
+        }
 
         public void Add(IEnumerable<NewDelivery> made)
         {

@@ -41,6 +41,13 @@ public sealed record OutboxMessage
     /// <summary>Groups of which at least one member is known.</summary>
     public IReadOnlySet<string> KnownGroups { get; init; } = ReadOnlySet<string>.Empty;
 
+    /// <summary>The known members of the <see cref="DeliveryPlanner.GroupsToExpand"/>, except <see cref="LargeGroups"/>.</summary>
+    public IReadOnlyDictionary<string, IReadOnlyList<GroupMember>> Members { get; init; } =
+        ReadOnlyDictionary<string, IReadOnlyList<GroupMember>>.Empty;
+
+    /// <summary>The groups that have more members than <see cref="DeliveryPlanner.MaxGroupRecipients"/>.</summary>
+    public IReadOnlySet<string> LargeGroups { get; init; } = ReadOnlySet<string>.Empty;
+
     /// <summary>
     /// The deliveries that this approval has so far. Only filled for the newest event with <see cref="NotificationRelevance.ChangesEarlierMessages"/>.
     /// </summary>

@@ -5,7 +5,8 @@ namespace Approvals.Domain.Participants;
 /// <summary>
 /// Makes the caller for a channel that proves a name but has no token, such as a Slack user or the holder of a confirm link. The caller gets only the
 /// role approver, and only if the request names the person or one of their groups, or if somebody delegated a vote to them. To vote in a stage that
-/// is open to everybody with the role, a token must show the role, unless the operator gives the role to everybody in this channel.
+/// is open to everybody with the role, the person must be known to have the role, unless the operator gives the role to everybody in this
+/// channel.
 /// </summary>
 public static class NamedCaller
 {
@@ -14,7 +15,7 @@ public static class NamedCaller
     /// <param name="hasLostRole">
     /// True if the newest credential did not show the role approver. Being named in a request does not give the role back to such a person.
     /// </param>
-    /// <param name="everybodyApproves">True if the operator gives the role to everybody in this channel.</param>
+    /// <param name="everybodyApproves">True if the person is known to have the role, or if everybody in this channel has it.</param>
     /// <param name="identity">Who the person is under any name; null if only the name is known.</param>
     public static Caller For(
         Approval approval,

@@ -16,6 +16,7 @@ public static class ChannelsSection
     public static ChannelsOptions Read(SectionReader section, TimeSpan membershipTrust, TimeLimits? timeLimits = null)
     {
         var defaults = new ChannelsOptions();
+        var named = section.Channels(nameof(defaults.Default));
         return new()
         {
             Slack = SlackSection.Read(section.Section(nameof(defaults.Slack))),
@@ -24,7 +25,9 @@ public static class ChannelsSection
             Discord = DiscordSection.Read(section.Section(nameof(defaults.Discord))),
             Webhook = WebhookSection.Read(section.Section(nameof(defaults.Webhook))),
             Groups = ReadGroups(section),
-            Default = section.Channels(nameof(defaults.Default)) is { Count: > 0 } named ? named : defaults.Default,
+            Default = named is { Count: > 0 } ? named : defaults.Default,
+            IsDefaultSet = named is { Count: > 0 },
+            MaxGroupRecipients = section.Integer(nameof(defaults.MaxGroupRecipients), 0, 1_000) ?? defaults.MaxGroupRecipients,
             ApproveWhenTruncated = section.Flag(nameof(defaults.ApproveWhenTruncated)) ?? defaults.ApproveWhenTruncated,
             Retry = RetrySection.Read(section.Section(nameof(defaults.Retry))),
             Delivery = DeliverySections.ReadDelivery(section.Section(nameof(defaults.Delivery)), timeLimits),

@@ -62,7 +62,7 @@ public static class SettingCatalog
             new("Auth:DevSignIn", "Enables a sign-in form that accepts any user name. Allowed only in the Development environment, where it is on by default.", "false"),
             new("Auth:Scim:Token", "The bearer token that your directory uses for [SCIM provisioning](scim.md). Setting it enables `/scim/v2`."),
             new("Auth:Scim:DecidesGroups", "Uses the directory as the source of group membership. Set it to `false` during the initial sync so that the groups in tokens still apply.", "true"),
-            new("Auth:MembershipTrust", "How long a user's last known groups stay valid for votes without a token, such as votes in Slack. Must not exceed `Channels:Retention`.", "4h"),
+            new("Auth:MembershipTrust", "How long a user's last known groups stay valid for votes without a token, such as votes in Slack, and for content in member notifications. Must not exceed `Channels:Retention`.", "4h"),
             new("DataProtection:KeyFile", "The path to a file of at least 32 bytes that encrypts the session and signing keys in the database. Use the same file on every node."),
             new("DataProtection:Certificate", "The path to an RSA certificate (PKCS #12 or PEM) to use instead of `KeyFile`."),
             new("DataProtection:CertificatePassword", "The password for `DataProtection:Certificate`."),
@@ -97,7 +97,12 @@ public static class SettingCatalog
         ],
         ["notifications"] =
         [
-            new("Channels:Default", "The channels for requests that do not set `notifyChannels`: any of `slack`, `email`, `webhook`, `teams`, `discord` and `in-app`.", "in-app"),
+            new("Channels:Default", "The channels for requests that do not set `notifyChannels`: any of `slack`, `email`, `webhook`, `teams`, `discord` and `in-app`."
+                + " Defaults to `in-app`, plus `email` and `slack` if they are configured."
+                + " On a database that a version before 0.3.0 created, it defaults to `in-app` only."),
+            new("Channels:MaxGroupRecipients",
+                "The largest group whose [members are notified](delivery.md#group-members) individually, up to 1000. `0` turns this off.",
+                "50"),
             new("Channels:ApproveWhenTruncated", "Offers Approve in Slack and email even if the message cannot include the whole [artifact](artifacts.md).", "false"),
             new("Channels:Groups:NAME:Emails", "The email addresses that receive the group's notifications."),
             new("Channels:Groups:NAME:SlackChannel", "The Slack channel that receives the group's notifications."),

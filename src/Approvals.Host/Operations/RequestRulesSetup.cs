@@ -1,4 +1,5 @@
 using Approvals.Application.NamedPolicies;
+using Approvals.Application.Setup;
 using Approvals.Domain.Requests;
 using Approvals.Host.Configuration;
 
@@ -16,6 +17,7 @@ public static class RequestRulesSetup
             DefaultTimeoutAction = settings.Approvals.DefaultTimeoutAction,
             DefaultChannels = settings.Channels.Default,
         });
-        return services;
+        return services.AddSingleton(provider =>
+            new NewInstallationDefaults(provider.GetRequiredService<IInstallation>(), settings.Channels.DefaultOfNewInstallation));
     }
 }

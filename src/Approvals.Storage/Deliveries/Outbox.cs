@@ -20,6 +20,7 @@ internal sealed class Outbox(SqlDatabase database, QueueStarts starts, RecentCom
 
     private readonly SqlDialect dialect = database.Dialect;
     private readonly DeliveryStatements statements = new(database.Dialect);
+    private readonly PreferenceStore preferenceStore = new(database);
 
     /// <summary>The condition that selects the outbox messages of <see cref="KeysOf"/>.</summary>
     private readonly string isGiven = $"approval_id {database.Dialect.In("@ids")} AND approval_id || ' ' || version {database.Dialect.In("@messages")}";
@@ -109,18 +110,7 @@ internal sealed class Outbox(SqlDatabase database, QueueStarts starts, RecentCom
         if (messages.Count == 0)
             return messages;
         var recipients = messages.SelectMany(message => message.Recipients).Distinct(StringComparer.Ordinal).ToList();
-        var facts = await connection.QueryAsync(
-            $"""
-            SELECT principal, preferences FROM user_preferences WHERE principal {dialect.In("@people")}
-            UNION ALL
-            SELECT item.value, NULL FROM {dialect.Items("@groups")} WHERE EXISTS (SELECT 1 FROM known_people p WHERE {dialect.Contains("p.groups", "item.value")})
-              OR EXISTS (SELECT 1 FROM local_accounts a WHERE a.password_id IS NOT NULL AND {dialect.Contains("a.groups", "item.value")})
-              OR EXISTS (
-                SELECT 1 FROM directory_groups g JOIN directory_members m ON m.group_id = g.id AND m.removed_at IS NULL
-                WHERE g.name = item.value OR g.external_id = substr(item.value, 7))
-            """,
-            new { people = peopleOf(recipients).ToArray(), groups = recipients.Where(recipient => recipient.StartsWith("group:", StringComparison.Ordinal)).ToArray() },
-            row => (Name: row.GetString(0), Preferences: row.TextOrNull(1)), cancellationToken);
+        var preferences = await preferenceStore.FindAllAsync(connection, peopleOf(recipients), cancellationToken);
         var named = await connection.QueryAsync(
             $"""
             SELECT n.name, n.since, n.until, (
@@ -155,15 +145,11 @@ internal sealed class Outbox(SqlDatabase database, QueueStarts starts, RecentCom
                 IsUpdate = row.GetBoolean("update_only"),
             }),
             cancellationToken);
-        var preferences = facts.Where(fact => fact.Preferences is not null)
-            .ToDictionary(fact => fact.Name, fact => PreferencesText.Read(fact.Preferences!), StringComparer.Ordinal);
-        var groups = facts.Where(fact => fact.Preferences is null).Select(fact => fact.Name).ToHashSet(StringComparer.Ordinal);
         var byApproval = earlier.ToLookup(found => found.Approval, found => found.Delivery);
         return [.. messages.Select(message => message with
         {
             Preferences = preferences,
             Names = names,
-            KnownGroups = groups,
             Earlier = changes.GetValueOrDefault(message.ApprovalId) == message.Version ? [.. byApproval[message.ApprovalId].OfType<EarlierDelivery>()] : [],
         })];
     }

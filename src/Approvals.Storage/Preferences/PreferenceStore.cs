@@ -6,12 +6,26 @@ using Approvals.Domain.Preferences;
 namespace Approvals.Storage.Preferences;
 
 /// <summary>Stores one record for each user, under the keys that <see cref="PersonKeys"/> describes.</summary>
-internal sealed class PreferenceStore(SqlDatabase database) : IPreferenceStore
+internal sealed class PreferenceStore(SqlDatabase database) : IPreferenceStore, IPreferenceReader
 {
     private readonly SqlDialect dialect = database.Dialect;
 
     public Task<PersonalPreferences> FindAsync(UserKey user, CancellationToken cancellationToken) =>
         database.Requests.ReadAsync(connection => FindAsync(connection, user, cancellationToken), cancellationToken);
+
+    public Task<IReadOnlyDictionary<string, PersonalPreferences>> FindAllAsync(
+        IEnumerable<string> users, CancellationToken cancellationToken) =>
+        database.Deliveries.ReadAsync(connection => FindAllAsync(connection, users, cancellationToken), cancellationToken);
+
+    /// <summary>Reads the copies under the given names.</summary>
+    public async Task<IReadOnlyDictionary<string, PersonalPreferences>> FindAllAsync(
+        DbConnection connection, IEnumerable<string> users, CancellationToken cancellationToken)
+    {
+        var rows = await connection.QueryAsync(
+            $"SELECT principal, preferences FROM user_preferences WHERE principal {dialect.In("@users")}", new { users = users.ToArray() },
+            row => KeyValuePair.Create(row.GetString(0), PreferencesText.Read(row.GetString(1))), cancellationToken);
+        return rows.ToDictionary(StringComparer.Ordinal);
+    }
 
     public Task PutAsync(UserKey user, PersonalPreferences preferences, CancellationToken cancellationToken) =>
         database.Requests.WriteAsync(connection => WriteAsync(connection, user, preferences, updatedAt: null, cancellationToken), cancellationToken);

@@ -86,7 +86,8 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
         if (context.GetCaller() is { } signedIn)
             return signedIn with { Channel = Channel.Email };
         var known = await callers.FindRightsAsync(token.Person, context.RequestAborted);
-        return NamedCaller.For(approval, token.Person, known.Groups, known.HasLostRole, Channel.Email, AddressOf(context), identity: known.Person);
+        return NamedCaller.For(
+            approval, token.Person, known.Groups, known.HasLostRole, Channel.Email, AddressOf(context), known.IsApprover, known.Person);
     }
 
     private async Task<ConfirmLinkView> VoteAsync(ConfirmToken token, Approval approval, Caller caller, ConfirmForm form, string digest)

@@ -1,7 +1,15 @@
+using Approvals.Application.People;
 using Approvals.Application.Setup;
 
 namespace Approvals.Web.Setup;
 
 /// <param name="Channels">The configured channels that reach people outside this application.</param>
 /// <param name="Url">The URL at which the CLI reaches the server.</param>
-public sealed record ChecklistModel(SetupProgress Progress, IReadOnlyList<string> Channels, string Url);
+public sealed record ChecklistModel(SetupProgress Progress, IReadOnlyList<string> Channels, string Url)
+{
+    /// <summary>The groups that can receive the test request.</summary>
+    public IReadOnlyList<KnownGroup> Groups { get; init; } = [];
+
+    /// <summary>The channels of a request that names none.</summary>
+    public IReadOnlyList<string> DefaultChannels { get; init; } = [];
+}

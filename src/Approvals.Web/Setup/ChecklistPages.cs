@@ -1,9 +1,11 @@
 using Approvals.Application.Accounts;
 using Approvals.Application.Creation;
 using Approvals.Application.NamedPolicies;
+using Approvals.Application.People;
 using Approvals.Application.Setup;
 using Approvals.Channels;
 using Approvals.Domain;
+using Approvals.Domain.Inbox;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -20,6 +22,7 @@ namespace Approvals.Web.Setup;
 internal static class ChecklistPages
 {
     private const string StarterPolicy = "starter";
+    private const int MaxGroups = 100;
 
     public static void MapChecklistForms(this RouteGroupBuilder pages)
     {
@@ -34,28 +37,49 @@ internal static class ChecklistPages
     /// <summary>Returns null unless the caller is an operator and a step is left.</summary>
     public static async Task<ChecklistModel?> ReadAsync(HttpContext context)
     {
+        if (!context.Person().Is(Roles.Operator))
+            return null;
+        return (await Part.TryAsync(ReadStepsAsync(context))).Value;
+    }
+
+    private static async Task<ChecklistModel?> ReadStepsAsync(HttpContext context)
+    {
         var services = context.RequestServices;
-        return context.Person().Is(Roles.Operator)
-            && await Part.TryAsync(services.GetRequiredService<ISetupChecklist>().ReadAsync(context.RequestAborted)) is { Value: { IsComplete: false } progress }
-            ? new ChecklistModel(progress, ChannelsOf(services.GetRequiredService<ChannelDirectory>()), context.Links().To("", context.Request))
-            : null;
+        var aborted = context.RequestAborted;
+        if (await services.GetRequiredService<ISetupChecklist>().ReadAsync(aborted) is not { IsComplete: false } progress)
+            return null;
+        var channels = ChannelsOf(services.GetRequiredService<ChannelDirectory>());
+        var model = new ChecklistModel(progress, channels, context.Links().To("", context.Request));
+        if (progress.HasSentMessage || channels.Count == 0)
+            return model;
+        var groups = await services.GetRequiredService<IMembershipReader>().ListGroupsAsync("", after: null, MaxGroups, aborted);
+        var configured = services.GetRequiredService<RequestDefaults>();
+        var defaults = await services.GetRequiredService<NewInstallationDefaults>().ApplyToAsync(configured, aborted);
+        return model with { Groups = [.. groups.Where(group => group.MemberCount > 0)], DefaultChannels = defaults.DefaultChannels };
     }
 
     /// <summary>The test is a real request, so it also exercises the buttons, and its page shows the result of each delivery.</summary>
     private static async Task<IResult> SendTestMessage(HttpContext context, CreateApprovalHandler creates, ChannelDirectory channels)
     {
+        var approver = (await BodyReader.ReadFormAsync(context))["approver"].ToString();
         var draft = new CreateApprovalRequest
         {
-            Title = "Test message",
-            Description = "This request only tests your notification channels. Approving it has no effect.",
+            Title = "Test request",
+            Description = "This request only tests your notification channels. Approving it has no effect. "
+                + "Reload the request page to see who was notified.",
             WorkflowId = SetupProgress.TestWorkflow,
-            Approvers = [context.Person().Name.Text],
+            Approvers = approver switch
+            {
+                "" => [context.Person().Name.Text],
+                InboxRow.Anyone => null,
+                _ => [approver],
+            },
             NotifyChannels = [.. ChannelsOf(channels)],
         };
         // Users are not notified of their own actions, so the server is the requester.
         var server = new Caller(Invitations.Server, [], Roles.Requester);
         var result = await creates.HandleAsync(new CreateApprovalCommand(server, draft), context.RequestAborted);
-        return result.Refusal is { } refusal ? Refuse("The test message wasn't sent", refusal) : new SeeOther($"/approvals/{result.Approval!.Id}");
+        return result.Refusal is { } refusal ? Refuse("The test request wasn't sent", refusal) : new SeeOther($"/approvals/{result.Approval!.Id}");
     }
 
     private static async Task<IResult> CreatePolicy(HttpContext context, NamedPolicyService policies)

@@ -54,6 +54,8 @@ public sealed class ChannelPoolTests : TestKit
             Time = time,
             Metrics = metrics,
             Preferences = new NoPreferences(),
+            // No request in these tests names a group.
+            Members = new MemberRecipients(planner, members: null!, preferences: null!),
         };
         supervisor = Sys.ActorOf(Props.CreateBy(new ActorProducer<ChannelSupervisor>(() => new ChannelSupervisor(["email", "slack"], name =>
         {

@@ -162,7 +162,8 @@ public abstract class DispatchTests(string provider) : IAsyncLifetime
 
         var unreachable = await node.CreateAsync(SomeRequests.Of([Principal.Group("legal")], "email"));
         (await node.LogAsync(unreachable, all => all.Any(delivery => delivery.Recipient == "group:legal"))).Select(Text).ShouldContain(
-            "requested email group:legal Failed 0 group:legal has no address for email. Add one under Channels:Groups:legal.");
+            "requested email group:legal Failed 0 group:legal has no address for email, and no known member who can vote. "
+            + "Add a member or an address.");
     }
 
     [Fact]
@@ -354,7 +355,13 @@ public abstract class DispatchTests(string provider) : IAsyncLifetime
     public async Task Request_without_named_approvers_is_an_in_app_notification_for_every_approver()
     {
         var id = await node.CreateAsync(Some.Request(1) with { Stages = [new("review", [new([], 1)])], NotifyChannels = ["email"] });
-        (await node.LogAsync(id, all => all.Count == 1)).Select(Text).ShouldBe(["requested in-app role:approver Sent 1"]);
+        (await node.LogAsync(id, all => all.Count > 0)).Select(Text).ShouldBe(
+            [
+                "requested in-app role:approver Sent 1",
+                "requested email role:approver Failed 0 No known user with the approver role can vote. "
+                    + "Invite an approver, or ask one to sign in.",
+            ],
+            ignoreOrder: true);
         (await node.Notifications.CountUnreadAsync(SomeRequests.Ann, default)).ShouldBe(1);
         (await node.Notifications.CountUnreadAsync(Some.Requester, default)).ShouldBe(0);
     }

@@ -59,6 +59,22 @@ public sealed class SlackTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Link_only_message_and_its_line_in_a_digest_have_no_title()
+    {
+        var about = Messages.About(Messages.Pending(), destination: "dm:ann@example.com");
+        var message = about with { IsMinimal = true, IsLinkOnly = true, IsVoteRequest = true };
+        var other = Messages.About(Messages.Pending(Messages.Request with { Title = "Renew the certificate" }));
+        other = other with { ApprovalId = Guid.CreateVersion7() };
+
+        await SendAsync(message);
+        await SendAsync(message with { Template = MessageTemplates.Digest, Digest = [other, message] });
+
+        var posted = slack.CallsOf("chat.postMessage").Select(call => call.Body.ToString()).ToList();
+        posted.ShouldAllBe(text => text.Contains("/approvals/" + message.ApprovalId) && !text.Contains("payments"));
+        posted.Select(text => text.Contains("Renew the certificate", StringComparison.Ordinal)).ShouldBe([false, true]);
+    }
+
+    [Fact]
     public async Task Minimal_update_replaces_a_card_and_its_buttons_with_the_outcome()
     {
         var sent = (await SendAsync(Messages.About(Messages.Pending(), destination: "dm:ann@example.com"))).ShouldBeOfType<SendResult.Delivered>();

@@ -36,6 +36,10 @@ internal static class Databases
     public static Task ExpireLeasesAsync(DatabaseOptions database) => ExecuteAsync(
         database, now => $"UPDATE approval_notifications SET lease_until = {now}, next_attempt_at = {now} WHERE lease_until > {now}");
 
+    /// <summary>Makes all remembered credentials in an SQLite database a day older, and so too old to confirm their groups.</summary>
+    public static Task AgeCredentialsAsync(DatabaseOptions database) =>
+        ExecuteAsync(database, _ => "UPDATE known_people SET seen_at = seen_at - 24 * 3600 * 1000");
+
     /// <summary>How many deliveries wait for a digest.</summary>
     public static async Task<long> CountHeldAsync(DatabaseOptions database)
     {

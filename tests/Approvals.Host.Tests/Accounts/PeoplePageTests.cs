@@ -118,17 +118,22 @@ public sealed class PeoplePageTests
         await using var receiver = await Channels.Tests.Slack.FakeSlack.StartAsync();
         await using var site = await StartAsync("sqlite", ("Channels:Slack:BotToken", Channels.Tests.Slack.FakeSlack.Token), ("Channels:Slack:BaseUrl", receiver.Url.ToString()));
         using var ann = await site.JoinAsync(Ann, ["operator", "approver", "requester"]);
-        using var bob = await site.JoinAsync(Bob);
+        using var bob = await site.JoinAsync(Bob, groups: ["security"]);
         (await bob.GetAsync("/")).Text.ShouldNotContain("data-checklist");
         (await SubmitAsync(ann, "/setup/policy")).Status.ShouldBe(303);
         var key = (await ann.CallAsync(HttpMethod.Post, "/api/keys", new { name = "ci", roles = (string[])["requester"] })).Json.GetProperty("key").GetString()!;
-        (await ann.GetAsync("/")).Text.ShouldContain("data-checklist");
+        var checklist = (await ann.GetAsync("/")).Text;
+        checklist.ShouldContain("Channels__Email__Host=smtp.example.com");
+        checklist.ShouldNotContain("Channels__Slack__BotToken");
+        checklist.ShouldContain("<option value=\"group:security\"");
 
-        (await SubmitAsync(ann, "/setup/test-message")).Status.ShouldBe(303);
+        (await SubmitAsync(ann, "/setup/test-message", ("approver", "group:"))).Status.ShouldBe(400);
+        (await SubmitAsync(ann, "/setup/test-message", ("approver", "group:security"))).Status.ShouldBe(303);
         await Testing.Eventually.Async(() => receiver.CallsOf("chat.postMessage").Any());
+        receiver.CallsOf("chat.postMessage").Single().Body.GetProperty("channel").GetString().ShouldBe("D0BOB");
         (await site.CallAsync(key, HttpMethod.Post, "/api/approvals", new { title = "My first request" })).Status.ShouldBe(201);
-        foreach (var request in (await ann.GetAsync("/api/approvals/pending")).Json.GetProperty("items").EnumerateArray())
-            (await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{request.GetProperty("id")}/approve")).Status.ShouldBe(200);
+        foreach (var request in (await bob.GetAsync("/api/approvals/pending")).Json.GetProperty("items").EnumerateArray())
+            (await bob.CallAsync(HttpMethod.Post, $"/api/approvals/{request.GetProperty("id")}/approve")).Status.ShouldBe(200);
         await Testing.Eventually.Async(async () => !(await ann.GetAsync("/")).Text.Contains("data-checklist", StringComparison.Ordinal));
     }
 }

@@ -359,7 +359,7 @@ public sealed class ConfirmationTests(ConfirmationTests.Services services) : ICl
 
     private static Service New(params (string, string)[] settings) => new(
         "sqlite", null,
-        [("Channels:Email:Host", "localhost"), ("Channels:Email:Port", $"{Ports.Free()}"), ("Channels:Email:FromEmail", "a@example.com"), ("Channels:Email:ConfirmLinks", "true"), ("PublicUrl", "https://approvals.example.com"), .. settings]);
+        [("Channels:Default", "in-app"), ("Channels:Email:Host", "localhost"), ("Channels:Email:Port", $"{Ports.Free()}"), ("Channels:Email:FromEmail", "a@example.com"), ("Channels:Email:ConfirmLinks", "true"), ("PublicUrl", "https://approvals.example.com"), .. settings]);
 
     private static Task<Approval> AskAsync(Service service, string body = """{"title":"Deploy","approvers":["user:ann@example.com"]}""") => service.CreateAsync(Ci, JsonElement.Parse(body));
 

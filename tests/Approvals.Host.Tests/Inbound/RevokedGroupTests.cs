@@ -208,6 +208,7 @@ public sealed class RevokedGroupTests : IClassFixture<RevokedGroupTests.TwoNodes
             var connectionString = await PreparedDatabase.OnPostgresAsync();
             (string, string)[] settings =
             [
+                ("Channels:Default", "in-app"),
                 ("Channels:Slack:BotToken", FakeSlack.Token), ("Channels:Slack:SigningSecret", FakeSlack.Secret), ("Channels:Slack:BaseUrl", Slack.Url.ToString()),
                 ("Channels:Email:Host", "localhost"), ("Channels:Email:Port", $"{Ports.Free()}"), ("Channels:Email:FromEmail", "a@example.com"), ("Channels:Email:ConfirmLinks", "true"),
                 ("Channels:Email:ConfirmWithoutSignIn", "true"), ("PublicUrl", "https://approvals.example.com"),

@@ -686,6 +686,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
 
         internal static (string, string)[] SettingsFor(FakeSlack slack) =>
         [
+            ("Channels:Default", "in-app"),
             ("Channels:Slack:BotToken", FakeSlack.Token), ("Channels:Slack:SigningSecret", FakeSlack.Secret), ("Channels:Slack:BaseUrl", slack.Url.ToString()),
             ("Channels:Slack:Channel", "#approvals"), ("PublicUrl", "https://approvals.example.com"),
         ];

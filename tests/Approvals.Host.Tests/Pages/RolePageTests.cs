@@ -14,6 +14,7 @@ public sealed class RolePageTests
     public async Task Text_of_users_stays_text_and_every_filter_finds_its_rows()
     {
         await using var site = BrowserTestHost.Start(
+            ("Channels:MaxGroupRecipients", "0"),
             ("Channels:Email:Host", "127.0.0.1"), ("Channels:Email:Port", $"{Ports.Free()}"), ("Channels:Email:FromEmail", "a@example.com"), ("PublicUrl", "http://127.0.0.1"));
         using var root = await site.SignedInAsync("root@company.com", "requester, approver, operator, auditor", "payments");
         var form = new[] { new { name = "choice", label = Hostile, type = "choice", choices = new[] { Hostile } } };

@@ -35,6 +35,7 @@ public sealed class DirectoryLoadTests
 
     private static (string, string)[] SettingsWith(FakeSlack slack) =>
     [
+        ("Channels:Default", "in-app"),
         ("Auth:Scim:Token", ScimClient.Token), ("Channels:Slack:BotToken", FakeSlack.Token), ("Channels:Slack:SigningSecret", FakeSlack.Secret), ("Channels:Slack:BaseUrl", slack.Url.ToString()),
     ];
 

@@ -200,6 +200,7 @@ public sealed class DirectoryRightsTests : IClassFixture<DirectoryRightsTests.Tw
             var connectionString = await PreparedDatabase.OnPostgresAsync();
             (string, string)[] settings =
             [
+                ("Channels:Default", "in-app"),
                 ("Auth:Scim:Token", ScimClient.Token), ("Channels:Slack:BotToken", FakeSlack.Token), ("Channels:Slack:SigningSecret", FakeSlack.Secret),
                 ("Channels:Slack:BaseUrl", Slack.Url.ToString()), ("Channels:Slack:MembersAreApprovers", "true"),
                 ("Channels:Email:Host", "localhost"), ("Channels:Email:Port", $"{Ports.Free()}"), ("Channels:Email:FromEmail", "a@example.com"), ("Channels:Email:ConfirmLinks", "true"),

@@ -30,6 +30,7 @@ public sealed class DirectoryRoleTests
         slack.Add(Name, SlackId);
         await using var service = new Service(
             DatabaseOptions.Sqlite, null, ("Auth:Scim:Token", ScimClient.Token), ("Auth:Roles:approver:0", "group:engineering"),
+            ("Channels:Default", "in-app"),
             ("Channels:Slack:BotToken", FakeSlack.Token), ("Channels:Slack:SigningSecret", FakeSlack.Secret), ("Channels:Slack:BaseUrl", slack.Url.ToString()),
             ("Channels:Email:Host", "localhost"), ("Channels:Email:Port", $"{Ports.Free()}"), ("Channels:Email:FromEmail", "a@example.com"), ("Channels:Email:ConfirmLinks", "true"),
             ("Channels:Email:ConfirmWithoutSignIn", "true"), ("PublicUrl", "https://approvals.example.com"));

@@ -8,6 +8,7 @@ public sealed class RoleTestSite : BrowserTestSite
     protected override async Task<(string Key, string Value)[]> NewDatabaseAsync() =>
     [
         .. await base.NewDatabaseAsync(),
+        ("Channels__Default", "in-app"),
         ("Channels__Email__Host", "127.0.0.1"), ("Channels__Email__Port", $"{Ports.Free()}"), ("Channels__Email__FromEmail", "approvals@example.com"), ("Channels__Email__Security", "none"),
         ("PublicUrl", "http://127.0.0.1"),
     ];

@@ -179,6 +179,7 @@ internal static class DoctorChecks
                     "synchronize both machines with NTP; deadlines use the database clock, and tokens use this machine's clock"),
             .. (await PolicyWarningCheck.RunAsync(services, settings.Auth, cancellationToken))
                 .Select(warning => Finding.Notice("policies", $"{warning.Policy}: {warning.Problem}", warning.Remedy)),
+            .. await DefaultChannelCheck.RunAsync(services, settings.Channels, cancellationToken),
             .. await UnboundRequestersAsync(services, settings.Auth.ApiKeys, databaseTime, cancellationToken),
         ];
     }
