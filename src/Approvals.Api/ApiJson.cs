@@ -11,6 +11,7 @@ using Approvals.Api.Deliveries;
 using Approvals.Api.Embedding;
 using Approvals.Api.GitHub;
 using Approvals.Api.Keys;
+using Approvals.Api.Membership;
 using Approvals.Api.NamedPolicies;
 using Approvals.Api.Notifications;
 using Approvals.Api.PersonalData;
@@ -65,6 +66,8 @@ namespace Approvals.Api;
 [JsonSerializable(typeof(PolicyDocument))]
 [JsonSerializable(typeof(PolicyList))]
 [JsonSerializable(typeof(DeliveryList))]
+[JsonSerializable(typeof(GroupList))]
+[JsonSerializable(typeof(PersonList))]
 [JsonSerializable(typeof(ReplayPage))]
 [JsonSerializable(typeof(CreatePreview))]
 [JsonSerializable(typeof(ApprovalView))]

@@ -13,6 +13,7 @@ using Approvals.Api.Deliveries;
 using Approvals.Api.Evidence;
 using Approvals.Api.GitHub;
 using Approvals.Api.Keys;
+using Approvals.Api.Membership;
 using Approvals.Api.NamedPolicies;
 using Approvals.Api.Notifications;
 using Approvals.Api.OpenApi;
@@ -92,6 +93,7 @@ public static class ApiSetup
         api.MapEvidence();
         api.MapNotifications();
         api.MapPreferences();
+        api.MapMembership();
         api.MapNamedPolicies();
         api.MapAllowances();
         api.MapCluster();

@@ -1,6 +1,7 @@
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
+using Approvals.Domain.Principals;
 
 namespace Approvals.Channels;
 
@@ -71,6 +72,9 @@ public sealed record OutgoingMessage
     /// failed. Null for an update, which shows the present state.
     /// </summary>
     public DateTimeOffset? EventAt { get; init; }
+
+    /// <summary>The full names of the people in the message; null if they could not be read.</summary>
+    public IReadOnlyDictionary<Principal, string>? DisplayNames { get; init; }
 
     /// <summary>The time zone that the recipient has saved; UTC for others, and for places that several people read.</summary>
     public TimeZoneInfo TimeZone { get; init; } = TimeZoneInfo.Utc;

@@ -5,6 +5,7 @@ using Approvals.Application.Audit;
 using Approvals.Application.Changes;
 using Approvals.Application.Cluster;
 using Approvals.Application.Deliveries;
+using Approvals.Application.Groups;
 using Approvals.Application.Journal;
 using Approvals.Application.Keys;
 using Approvals.Application.NamedPolicies;
@@ -23,6 +24,7 @@ using Approvals.Storage.Allowances;
 using Approvals.Storage.Audit;
 using Approvals.Storage.Cluster;
 using Approvals.Storage.Deliveries;
+using Approvals.Storage.Groups;
 using Approvals.Storage.Journal;
 using Approvals.Storage.Keys;
 using Approvals.Storage.Maintenance;
@@ -79,6 +81,7 @@ public static class StorageServices
             .AddSingleton<INotificationEvents, NotificationEvents>()
             .AddSingleton<IWaitingCount, WaitingCount>()
             .AddSingleton<IDisplayNames, DisplayNames>()
+            .AddSingleton<ILocalGroupStore, LocalGroupStore>()
             .AddSingleton<IRetentionStore, RetentionStore>()
             .AddSingleton<IPreferenceStore, PreferenceStore>()
             .AddSingleton<IPreferenceReader, PreferenceStore>()

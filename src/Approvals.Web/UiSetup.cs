@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using Approvals.Application.Groups;
 using Approvals.Http.Requests;
 using Approvals.Web.Accounts;
 using Approvals.Web.Agents;
@@ -6,9 +7,11 @@ using Approvals.Web.Allowances;
 using Approvals.Web.Assets;
 using Approvals.Web.Audit;
 using Approvals.Web.Cluster;
+using Approvals.Web.Components;
 using Approvals.Web.ConfirmLinks;
 using Approvals.Web.Deliveries;
 using Approvals.Web.Desk;
+using Approvals.Web.Groups;
 using Approvals.Web.Guards;
 using Approvals.Web.Guide;
 using Approvals.Web.History;
@@ -24,6 +27,7 @@ using Approvals.Web.Review;
 using Approvals.Web.Setup;
 using Approvals.Web.SignIn;
 using Approvals.Web.Statistics;
+using Approvals.Web.Suggestions;
 using Microsoft.AspNetCore.ResponseCompression;
 
 namespace Approvals.Web;
@@ -42,6 +46,11 @@ public static class UiSetup
         services.AddSingleton<RecentLinks>();
         services.AddSingleton<PolicyChanges>();
         services.AddSingleton<GuideLibrary>();
+        services.AddSingleton<NameSuggestions>();
+        services.AddSingleton<NameCheck>();
+        services.AddSingleton<DraftNames>();
+        services.AddSingleton<GroupReader>();
+        services.AddSingleton<LocalGroupService>();
         // With the default level, which is the fastest, the first load of the inbox exceeds 60 KB.
         services.Configure<BrotliCompressionProviderOptions>(brotli => brotli.Level = CompressionLevel.Optimal);
         services.AddResponseCompression(compression =>
@@ -88,6 +97,9 @@ public static class UiSetup
         pages.MapChangePassword();
         pages.MapChecklistForms();
         pages.MapKeyPages();
+        pages.MapGroupPages();
+        pages.MapSuggestions();
+        pages.MapBrowserAlerts();
         pages.MapAllowancePage();
         return app;
     }

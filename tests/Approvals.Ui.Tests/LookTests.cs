@@ -17,7 +17,7 @@ public sealed class LookTests(SqliteTestSite site)
         var id = await SeedAsync();
         await using var ann = await Person.SignInAsync(site, "ada@example.com", roles: "requester,approver,auditor,operator", path: null);
         var faults = new List<string>();
-        foreach (var path in (string[])["/", "/?tab=all", "/?q=nowhere", $"/approvals/{id}", $"/approvals/{id}/approve", $"/approvals/{id}/reject", $"/approvals/{id}/override", $"/approvals/{id}/delegate", "/history", "/history?q=%20&from=2027-01-02&to=2027-01-01&status=huge&tag=x", "/?sort=none&q=%20", "/statistics", "/policies", "/policies/look", "/policies/look/edit", "/new-policy", "/requests", "/approvals/new", "/agents", "/deliveries", "/audit", "/nowhere", "/docs/guide", "/docs/guide/admin-guide", "/docs/guide?q=vote%20stage"])
+        foreach (var path in (string[])["/", "/?tab=all", "/?q=nowhere", $"/approvals/{id}", $"/approvals/{id}/approve", $"/approvals/{id}/reject", $"/approvals/{id}/override", $"/approvals/{id}/delegate", "/history", "/history?q=%20&from=2027-01-02&to=2027-01-01&status=huge&tag=x", "/?sort=none&q=%20", "/statistics", "/policies", "/policies/look", "/policies/look/edit", "/new-policy", "/requests", "/approvals/new", "/agents", "/deliveries", "/audit", "/groups", "/groups/members?group=security", "/nowhere", "/docs/guide", "/docs/guide/admin-guide", "/docs/guide?q=vote%20stage"])
         {
             await ann.OpenAsync(path);
             foreach (var width in Widths)

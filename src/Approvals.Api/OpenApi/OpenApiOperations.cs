@@ -16,7 +16,10 @@ namespace Approvals.Api.OpenApi;
 internal static class OpenApiOperations
 {
     private static readonly ErrorKind[] CommonErrors =
-        [ErrorKind.Forbidden, ErrorKind.TooLarge, ErrorKind.UnsupportedMediaType, ErrorKind.IdempotencyKeyReused, ErrorKind.RateLimited];
+    [
+        ErrorKind.Forbidden, ErrorKind.NotFound, ErrorKind.TooLarge, ErrorKind.UnsupportedMediaType, ErrorKind.IdempotencyKeyReused,
+        ErrorKind.RateLimited,
+    ];
 
     public static Task Describe(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken cancellationToken)
     {

@@ -126,6 +126,8 @@ internal sealed class DeliverySender : ReceiveActor
             TimeZone = await TimeZoneOfAsync(first),
             IsMinimal = isLinkOnly || minimalReason is not null,
         };
+        if (channel.IsForPeople && !message.IsMinimal)
+            message = await message.WithDisplayNamesAsync(services.DisplayNames, CancellationToken.None);
         if (minimalReason is not null)
             log.Warning("Sending delivery {0} for approval {1} via {2} without details because the full message crashed a node", first.Id, first.ApprovalId, channel.Name);
         var result = await TryAsync(async cancellationToken =>

@@ -2,6 +2,7 @@ using Akka.Event;
 using Approvals.Application;
 using Approvals.Application.Cluster;
 using Approvals.Application.Deliveries;
+using Approvals.Application.People;
 using Approvals.Application.Preferences;
 using Approvals.Application.Timers;
 using Microsoft.Extensions.DependencyInjection;
@@ -17,6 +18,8 @@ internal sealed record PoolServices
     public required ChannelsOptions Options { get; init; }
 
     public required IDeliveryQueue Queue { get; init; }
+
+    public required IDisplayNames DisplayNames { get; init; }
 
     public required OutcomeRules Rules { get; init; }
 
@@ -55,6 +58,7 @@ internal sealed record PoolServices
         Owner = owner,
         Options = provider.GetRequiredService<ChannelsOptions>(),
         Queue = provider.GetRequiredService<IDeliveryQueue>(),
+        DisplayNames = provider.GetRequiredService<IDisplayNames>(),
         Rules = provider.GetRequiredService<OutcomeRules>(),
         Crashes = new CrashRules(provider.GetRequiredService<ChannelDirectory>()),
         Gate = new AttemptGate(provider.GetRequiredService<TimeProvider>(), provider.GetRequiredService<ChannelsOptions>().Delivery.Lease),

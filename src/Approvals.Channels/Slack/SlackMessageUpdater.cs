@@ -1,4 +1,5 @@
 using Approvals.Application.Deliveries;
+using Approvals.Application.People;
 using Approvals.Application.Reading;
 using Approvals.Application.Timers;
 using Approvals.Domain;
@@ -10,7 +11,8 @@ namespace Approvals.Channels.Slack;
 
 /// <summary>Updates a message in Slack to the current state of its approval.</summary>
 public sealed class SlackMessageUpdater(
-    SlackMessenger messenger, DeliveryPlanner planner, MemberRecipients members, IApprovalReader reader, DatabaseClock clock)
+    SlackMessenger messenger, DeliveryPlanner planner, MemberRecipients members, IApprovalReader reader, IDisplayNames displayNames,
+    DatabaseClock clock)
 {
     private const int MaxRounds = 3;
 
@@ -28,7 +30,8 @@ public sealed class SlackMessageUpdater(
             if (access is { SeesContent: false })
                 return;
             var isAsked = access?.CanVote ?? planner.IsAsked(approval, person.Text);
-            await messenger.UpdateAsync(message, CardOf(approval, person, IsPrivate(message), isAsked), buttons: true, cancellationToken);
+            var card = await CardOf(approval, person, IsPrivate(message), isAsked).WithDisplayNamesAsync(displayNames, cancellationToken);
+            await messenger.UpdateAsync(message, card, buttons: true, cancellationToken);
             shown = approval.Version;
         }
     }

@@ -26,7 +26,8 @@ public sealed class ShownNames
         foreach (var principal in together ?? [])
         {
             // Both as it is shown if it is short, and in full.
-            Add(LookOf(principal), principal);
+            foreach (var look in LooksOf(principal))
+                Add(look, principal);
             Add(Confusables.Skeleton(principal.Text), principal);
         }
     }
@@ -41,7 +42,9 @@ public sealed class ShownNames
     public static ShownNames Of(IEnumerable<Principal> together, IReadOnlyDictionary<Principal, string>? displayNames) => new(together, whole: false, displayNames);
 
     /// <summary>For messages: with the whole address, because people read messages far from the approval that they are about.</summary>
-    public static ShownNames WholeOf(IEnumerable<Principal> together) => new(together, whole: true);
+    /// <param name="displayNames">A user who has one is shown as <c>Ann Lee (ann@example.com)</c>.</param>
+    public static ShownNames WholeOf(IEnumerable<Principal> together, IReadOnlyDictionary<Principal, string>? displayNames = null) =>
+        new(together, whole: true, displayNames);
 
     /// <summary>Every principal that an approval names.</summary>
     public static IEnumerable<Principal> In(Approval approval)
@@ -91,17 +94,23 @@ public sealed class ShownNames
     {
         var confusables = IsAlone(Confusables.Skeleton(principal.Text), principal) ? Confusables.In(principal.Name) : Confusables.AllIn(principal.Name);
         var basis = BasisOf(principal);
-        return IsAlone(LookOf(principal), principal) && confusables.Count == 0 && !LooksLikeAnother(Confusables.Skeleton(basis), basis, principal.IsUser)
+        var isUnique = Array.TrueForAll(LooksOf(principal), look => IsAlone(look, principal));
+        return isUnique && confusables.Count == 0 && !LooksLikeAnother(Confusables.Skeleton(basis), basis, principal.IsUser)
             ? new ShownName(Quoted(basis), principal.Kind, IsFull: false, [])
             : new ShownName(Quoted(principal.Text), principal.Kind, IsFull: true, confusables);
     }
 
-    private string BasisOf(Principal principal) => whole ? principal.Name : DisplayNameOf(principal) ?? ShortOf(principal);
+    private string BasisOf(Principal principal) => DisplayNameOf(principal) is { } name
+        ? whole ? $"{name} ({principal.Name})" : name
+        : whole ? principal.Name : ShortOf(principal);
 
     private string? DisplayNameOf(Principal principal) =>
         displayNames?.GetValueOrDefault(principal)?.Trim() is { Length: > 0 } name && FullNames.FindError(name) is null ? name : null;
 
-    private string LookOf(Principal principal) => Confusables.Skeleton(BasisOf(principal));
+    /// <summary>Where a display name and an address are shown together, each of them must be unique too.</summary>
+    private string[] LooksOf(Principal principal) => whole && DisplayNameOf(principal) is { } name
+        ? [Confusables.Skeleton(BasisOf(principal)), Confusables.Skeleton(name), Confusables.Skeleton(principal.Name)]
+        : [Confusables.Skeleton(BasisOf(principal))];
 
     /// <summary>The part of an address before the @, and the first value of a group's distinguished name (LDAP).</summary>
     private static string ShortOf(Principal principal)

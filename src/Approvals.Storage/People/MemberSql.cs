@@ -84,6 +84,8 @@ internal sealed class MemberSql(SqlDialect dialect, MembershipSources sources)
           FROM (
             SELECT id, name FROM directory_groups WHERE {Literal(sources.Directory)} AND {IsListed("name")} ORDER BY name LIMIT @limit) g
           UNION ALL
+          SELECT l.name, {(int)GroupSource.Local}, 0 FROM local_groups l WHERE {Literal(sources.LocalAccounts)} AND {IsListed("l.name")}
+          UNION ALL
           SELECT item.value {byBytes}, {(int)GroupSource.Local}, 1 FROM {Accounts} CROSS JOIN {dialect.Items("a.groups")}
           WHERE {IsListed("item.value")} AND {IsAccount}
           UNION ALL

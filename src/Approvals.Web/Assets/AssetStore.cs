@@ -32,13 +32,16 @@ public sealed partial class AssetStore
         Add("app.css", StyleComment().Replace(styles, ""));
         foreach (var (name, text) in sources.Where(source => !IsStyle(source.Key)))
             AddAfterImports(name, text, sources);
+        var imported = sources.Keys
+            .Where(name => sources.Values.Any(text => text.Contains($"from \"./{name}\"", StringComparison.Ordinal)));
+        Modules = [.. imported.Append("app.js").Order(StringComparer.Ordinal)];
     }
 
     /// <summary>
-    /// The names of the scripts. A page preloads them, because the browser otherwise finds an import only after it has read the script that imports
-    /// it.
+    /// The names of the scripts that every page needs. A page preloads them, because the browser otherwise finds an import only after it
+    /// has read the script that imports it.
     /// </summary>
-    public IEnumerable<string> Modules => pathByName.Keys.Where(name => name.EndsWith(".js", StringComparison.Ordinal)).Order(StringComparer.Ordinal);
+    public IReadOnlyList<string> Modules { get; }
 
     public string Url(string name) => pathByName[name];
 

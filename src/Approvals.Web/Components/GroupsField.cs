@@ -6,8 +6,14 @@ namespace Approvals.Web.Components;
 /// <summary>Group names in one form field, separated by commas. A name that contains commas is quoted: <c>release, "CN=Security Team,DC=example"</c>.</summary>
 internal static class GroupsField
 {
-    public static string Text(IEnumerable<Principal> groups) =>
-        string.Join(", ", groups.Select(group => group.Name.AsSpan().ContainsAny(',', '"') ? $"\"{group.Name.Replace("\"", "\"\"", StringComparison.Ordinal)}\"" : group.Name));
+    private const string Kind = "group:";
+
+    public static string Text(IEnumerable<Principal> groups) => Join(groups.Select(group => group.Name));
+
+    public static string Join(IEnumerable<string> names) => string.Join(", ", names.Select(name =>
+        name.AsSpan().ContainsAny(',', '"') ? $"\"{name.Replace("\"", "\"\"", StringComparison.Ordinal)}\"" : name));
+
+    public static string WithoutKind(string name) => name.StartsWith(Kind, StringComparison.OrdinalIgnoreCase) ? name[Kind.Length..] : name;
 
     public static IReadOnlyList<string> Names(string text)
     {

@@ -13,5 +13,5 @@ internal static class PersonField
 
     public static string Text(Principal principal) => principal.IsUser && !HasKind(principal.Name) ? principal.Name : principal.Text;
 
-    private static bool HasKind(string name) => Kinds.Any(kind => name.StartsWith(kind, StringComparison.OrdinalIgnoreCase));
+    public static bool HasKind(string name) => Kinds.Any(kind => name.StartsWith(kind, StringComparison.OrdinalIgnoreCase));
 }

@@ -53,17 +53,17 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
     /// <summary>Does not name the request, because the person may no longer have the right to see it.</summary>
     public static ConfirmLinkView NotAsked { get; } = new(403, "You can't vote on this request", "No vote was recorded because you aren't currently an approver for this request. If your groups changed recently, sign out and sign in again.");
 
-    public static ConfirmLinkView Ask(Approval approval, Caller caller, DateTimeOffset now, bool leansToReject)
+    public static ConfirmLinkView Ask(Approval approval, Caller caller, ShownNames names, DateTimeOffset now, bool leansToReject)
     {
         var approve = AvailableActions.Of(approval, caller, now).Approve;
         var view = ApprovalView.Of(approval, now);
-        var names = ShownNames.WholeOf(ShownNames.In(approval));
         var deadline = approval.Deadline is { } end ? $" It will be {OutcomePreview.AtDeadline(view, names)} in {DisplayText.Left(end, now)} if no decision is made." : "";
-        return new(200, Credentials.Mask(approval.Request.Title), $"You're voting as {ShownNames.Alone.Text(caller.Name)}. Your vote isn't recorded until you click a button on this page.")
+        return new(200, Credentials.Mask(approval.Request.Title), $"You're voting as {names.Text(caller.Name)}. Your vote isn't recorded until you click a button on this page.")
         {
             Approval = approval,
             Address = AddressOf(approval),
             ShowsForm = true,
+            Names = names,
             Warning = approve.Warning,
             Consequence = approve.IsOpen ? OutcomePreview.Of(approve, view, names) + deadline : null,
             HighlightsReject = leansToReject,
@@ -88,8 +88,8 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
         Address = AddressOf(approval),
     };
 
-    /// <summary>Creates a new instance at every call.</summary>
-    public ShownNames NamesOnPage() => Approval is null ? ShownNames.Alone : ShownNames.WholeOf(ShownNames.In(Approval));
+    /// <summary>The names of the people in <see cref="Approval"/>.</summary>
+    public ShownNames Names { get; init; } = ShownNames.Alone;
 
     /// <summary>The heading on one line. Visible marks replace hidden characters.</summary>
     public string SafeHeading => SafeText.Line(Heading);

@@ -3,6 +3,7 @@ using System.Text;
 using Approvals.Application.Callers;
 using Approvals.Application.Commands;
 using Approvals.Application.Keys;
+using Approvals.Application.People;
 using Approvals.Application.Reading;
 using Approvals.Channels.Email;
 using Approvals.Domain;
@@ -21,7 +22,8 @@ namespace Approvals.Web.ConfirmLinks;
 /// in, unless the operator allows these links without sign-in for requests of this priority. Until then the page says nothing about the request, not
 /// even whether it exists. All other rules are checked as for every vote.
 /// </summary>
-public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, ApprovalCommandService approvals, CallerResolver callers, EmailOptions options, TimeProvider time)
+public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, ApprovalCommandService approvals, CallerResolver callers, EmailOptions options,
+    IDisplayNames displayNames, TimeProvider time)
 {
     private const int MaxToken = 100;
 
@@ -29,7 +31,7 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
     public async Task<ConfirmLinkView?> ShowAsync(HttpContext context, string text, string? verdict)
     {
         var link = await FindAsync(context, text);
-        return link is null ? null : link.View ?? Ask(link, leansToReject: verdict == "reject");
+        return link is null ? null : link.View ?? await AskAsync(link, leansToReject: verdict == "reject", context.RequestAborted);
     }
 
     /// <summary>Votes and returns what the page shows; null when the visitor has to sign in first.</summary>
@@ -40,7 +42,7 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
             return link?.View;
         if (ErrorIn(form, link.Approval!) is not { } error)
             return await VoteAsync(link.Token!, link.Approval!, link.Caller!, form, ConfirmLinkIssuer.DigestOf(text));
-        var again = Ask(link, leansToReject: form.Verdict == "reject");
+        var again = await AskAsync(link, leansToReject: form.Verdict == "reject", context.RequestAborted);
         return again.ShowsForm ? again with { Status = StatusCodes.Status400BadRequest, Fault = error } : again;
     }
 
@@ -71,14 +73,16 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
     }
 
     /// <summary>Asks the question, unless no answer to it would count any more.</summary>
-    private ConfirmLinkView Ask(Link link, bool leansToReject)
+    private async Task<ConfirmLinkView> AskAsync(Link link, bool leansToReject, CancellationToken cancellationToken)
     {
         var (approval, caller, now) = (link.Approval!, link.Caller!, time.GetUtcNow());
         if (approval.Revision != link.Token!.Revision)
             return ConfirmLinkView.Refused(approval, Refusal.OtherRevision(approval));
-        return approval is Approval.Decided decided
-            ? ConfirmLinkView.Refused(approval, Refusal.AlreadyDecided(decided))
-            : ConfirmLinkView.Ask(approval, caller, now, leansToReject);
+        if (approval is Approval.Decided decided)
+            return ConfirmLinkView.Refused(approval, Refusal.AlreadyDecided(decided));
+        var people = ShownNames.In(approval).Append(caller.Name).ToList();
+        var names = ShownNames.WholeOf(people, await displayNames.TryFindAsync(people, approval.CreatedAt, cancellationToken));
+        return ConfirmLinkView.Ask(approval, caller, names, now, leansToReject);
     }
 
     private async Task<Caller> CallerAsync(HttpContext context, ConfirmToken token, Approval approval)

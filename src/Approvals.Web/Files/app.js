@@ -12,6 +12,14 @@ keyboard.wire();
 // This also updates the times, as soon as an answer has told what time it is.
 live.start();
 setInterval(tellTimes, 15000);
+// These scripts are loaded on demand, to keep the inbox small.
+const loadPicker = () => import("./picker.js");
+if (document.querySelector("[data-picker]:not(.more-filters *)")) loadPicker();
+for (const type of ["focusin", "pointerover"]) {
+  document.addEventListener(type, ({ target }) => target.closest?.("[data-picker]") && loadPicker());
+}
+const alertSection = document.querySelector("[data-alerts]");
+if (alertSection) import("./alerts.js").then((alerts) => alerts.wire(alertSection));
 document.addEventListener("click", (event) => {
   if (event.defaultPrevented) return;
   const target = event.target.closest("a, button");

@@ -1,5 +1,5 @@
 // Updates the page while it is open: the stream says which approvals changed, and the server renders them.
-import { announce, at, fetchNow, pause, setTitle } from "./page.js";
+import { alertSetting, announce, at, fetchNow, pause, setTitle } from "./page.js";
 import { renewResult, stepBack } from "./desk.js";
 import { renewList } from "./list.js";
 import { morphChildren } from "./morph.js";
@@ -119,6 +119,7 @@ function hear(message) {
     if (newest.size > 2000) newest.delete(newest.keys().next().value);
     newest.set(message.id, message.version);
     run();
+    if (localStorage.getItem(alertSetting)) import("./alerts.js").then((alerts) => alerts.onChange(message.id, types));
   }
 }
 

@@ -7,6 +7,9 @@ const root = document.documentElement;
 /** The address of a path of this service, which may be served below another path. */
 export const at = (path) => (root.dataset.base ?? "") + path;
 
+/** The storage key that turns browser notifications on. Each user of a browser has their own. */
+export const alertSetting = `approvals.alerts.${root.dataset.person}`;
+
 /** The title and the main element of a page as the server renders it. Throws when there is no answer. */
 async function fetchPart(url, init = {}) {
   // Not cached, because the browser caches the whole page under the same address.

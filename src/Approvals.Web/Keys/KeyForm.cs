@@ -59,7 +59,7 @@ public sealed record KeyForm(string Key)
         };
 
     public KeyBody ToBody(DateTimeOffset now) => new(
-        Name, Roles, Groups.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries),
+        Name, Roles, GroupsField.Names(Groups),
         int.TryParse(Days, NumberStyles.None, CultureInfo.InvariantCulture, out var days) && days <= 3650 ? now.AddDays(days) : null)
     {
         Agent = string.Concat(Owner, Run, Host, Questions, Calls).Length == 0

@@ -8,6 +8,7 @@ using Approvals.Domain.Requests;
 using Approvals.Http.Addresses;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
+using Approvals.Web.Components;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
 using Approvals.Web.NamedPolicies;
@@ -52,7 +53,9 @@ internal static class KeyPages
         if (await keys.CreateAsync(body.ToSpec(), context.Person(), IdempotencyKeyOf(form, context.Person()), context.RequestAborted) is not { } made)
             return Page.Of<ErrorPage>(ErrorModel.Of(Problems.KeyReused, context), Problems.KeyReused.Status);
         context.KeepOutOfCaches();
-        return Page.Of<KeysPage>(await ReadAsync(context, store, time, KeyForm.Empty) with { Made = CreatedKeyView.Of(made.Key, made.Secret) });
+        var model = await ReadAsync(context, store, time, KeyForm.Empty);
+        var warnings = await WarningsAsync(context, form);
+        return Page.Of<KeysPage>(model with { Made = CreatedKeyView.Of(made.Key, made.Secret), Warnings = warnings });
     }
 
     private static async Task<IResult> Revoke(HttpContext context, string id, IApiKeyStore store, ApiKeyService keys, TimeProvider time)
@@ -71,6 +74,20 @@ internal static class KeyPages
     {
         Policies = [.. (await context.RequestServices.GetRequiredService<NamedPolicyService>().CurrentAsync()).InForce],
     };
+
+    private static async Task<IReadOnlyList<string>> WarningsAsync(HttpContext context, KeyForm form)
+    {
+        var check = context.RequestServices.GetRequiredService<NameCheck>();
+        PickerText[] fields = [PickerText.Read(PickerKind.Groups, form.Groups), PickerText.Read(PickerKind.Person, form.Owner)];
+        var messages = new List<string>();
+        foreach (var text in fields)
+        {
+            var warnings = await check.WarningsAsync(context.Person(), text, context.RequestAborted);
+            messages.AddRange(warnings.Select(warning => $"{warning.Problem} {warning.RemedyIn(text)}"));
+        }
+
+        return messages;
+    }
 
     /// <summary>The time of expiry is not part of the digest, because it is counted from the moment at which the form arrives.</summary>
     private static IdempotencyKey? IdempotencyKeyOf(KeyForm form, Caller caller) => form.Key.Length is 0 or > IdempotencyKeyHeader.MaxLength

@@ -10,6 +10,9 @@ public sealed record KeysModel(IReadOnlyList<KeyView> Keys, KeyForm Form, bool M
     /// <summary>The key that was just made, with its secret unless the form was sent twice; null: none was.</summary>
     public CreatedKeyView? Made { get; init; }
 
+    /// <summary>Names in the new key that may be misspelled.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
     /// <summary>The policies that can bind a new key.</summary>
     public IReadOnlyList<NamedPolicy> Policies { get; init; } = [];
 

@@ -16,10 +16,10 @@ internal static class PolicyText
     private static readonly string[] Numbers = ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve"];
 
     /// <summary>Who decides and until when: "two of security (group) and one of legal (group), within 30 min, else rejected".</summary>
-    public static string Decides(ApprovalRequest terms) => $"{Stages(terms)}, {Deadline(terms)}";
+    public static string Decides(ApprovalRequest terms, ShownNames names) => $"{Stages(terms, names)}, {Deadline(terms)}";
 
     /// <summary>Everything else that the policy says.</summary>
-    public static IEnumerable<string> Further(NamedPolicy policy, ApprovalRequest terms)
+    public static IEnumerable<string> Further(NamedPolicy policy, ApprovalRequest terms, ShownNames names)
     {
         foreach (var (index, stage) in terms.Stages.Index().Where(stage => stage.Item.Name is not null))
             yield return $"Stage {index + 1} is named “{stage.Name}”.";
@@ -27,7 +27,7 @@ internal static class PolicyText
             yield return $"Rejected automatically {rule}";
         if (terms.AutoApprove is { } condition)
             yield return $"Approved automatically when {ConditionText.Of(condition)}.";
-        foreach (var level in Levels(terms))
+        foreach (var level in Levels(terms, names))
             yield return $"Escalation {level}.";
         if (terms.RequireMinRejections > 1)
             yield return $"Rejecting a request requires {Number(terms.RequireMinRejections)} rejections.";
@@ -66,8 +66,8 @@ internal static class PolicyText
     /// <param name="field">As in the JSON of the API.</param>
     public static string? Field(string field, ApprovalRequest terms) => field switch
     {
-        "stages" => Stages(terms),
-        "escalation" when terms.Escalation.Count > 0 => string.Join('\n', Levels(terms)),
+        "stages" => Stages(terms, ShownNames.Alone),
+        "escalation" when terms.Escalation.Count > 0 => string.Join('\n', Levels(terms, ShownNames.Alone)),
         "allowance" when terms.Allowance is { } offer => Allowance(offer),
         "autoApprove" when terms.AutoApprove is { } condition => $"when {ConditionText.Of(condition)}",
         "autoReject" when terms.AutoReject is not null => string.Join('\n', Rejections(terms)),
@@ -112,21 +112,21 @@ internal static class PolicyText
     private static string WithDetails(string name, params string?[] details) =>
         string.Join("; ", details.OfType<string>()) is { Length: > 0 } text ? $"{name} ({text})" : name;
 
-    private static string Stages(ApprovalRequest terms) => string.Join(", then ", terms.Stages.Select(stage =>
-        All(stage.Rules.Select(Rule)) + (stage.When is { } when ? $" if {ConditionText.Of(when)}" : "")));
+    private static string Stages(ApprovalRequest terms, ShownNames names) => string.Join(", then ", terms.Stages.Select(stage =>
+        All(stage.Rules.Select(rule => Rule(rule, names))) + (stage.When is { } when ? $" if {ConditionText.Of(when)}" : "")));
 
     private static IEnumerable<string> Rejections(ApprovalRequest terms) => (terms.AutoReject ?? []).Select(rule => $"when {ConditionText.Of(rule.When)}: “{rule.Reason}”");
 
-    private static IEnumerable<string> Levels(ApprovalRequest terms) => terms.Escalation.Select((level, i) =>
-        $"{i + 1}: {Names(level.To, "and")} {(level.AfterMs is { } after ? $"after {Duration(after)}" : "when the deadline passes or too few approvers remain")}");
+    private static IEnumerable<string> Levels(ApprovalRequest terms, ShownNames names) => terms.Escalation.Select((level, i) =>
+        $"{i + 1}: {Names(level.To, "and", names)} {(level.AfterMs is { } after ? $"after {Duration(after)}" : "when the deadline passes or too few approvers remain")}");
 
-    private static string Rule(Rule rule) => rule switch
+    private static string Rule(Rule rule, ShownNames names) => rule switch
     {
         { IsAnyone: true, Min: 1 } => "any approver",
         { IsAnyone: true } => $"any {Number(rule.Min)} approvers",
-        { From: [var only], Min: 1 } when only.Kind != PrincipalKind.Group => ShownNames.Alone.Text(only),
-        { From.Count: > 1, Min: 1 } => $"any one of {Names(rule.From, "or")}",
-        _ => $"{Number(rule.Min)} of {Names(rule.From, "and")}",
+        { From: [var only], Min: 1 } when only.Kind != PrincipalKind.Group => names.Text(only),
+        { From.Count: > 1, Min: 1 } => $"any one of {Names(rule.From, "or", names)}",
+        _ => $"{Number(rule.Min)} of {Names(rule.From, "and", names)}",
     };
 
     private static string Deadline(ApprovalRequest terms) => terms switch
@@ -137,7 +137,7 @@ internal static class PolicyText
         _ => $"within {Duration(terms.TimeoutMs.Value)}, otherwise rejected",
     };
 
-    private static string Names(IEnumerable<Principal> people, string last) => All(people.Select(ShownNames.Alone.Text), last);
+    private static string Names(IEnumerable<Principal> people, string last, ShownNames names) => All(people.Select(names.Text), last);
 
     /// <summary>Every item, because whom a policy names must not be hidden behind a number.</summary>
     private static string All(IEnumerable<string?> items, string last = "and")

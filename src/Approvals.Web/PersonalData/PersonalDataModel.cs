@@ -1,5 +1,4 @@
 using Approvals.Api.PersonalData;
-using Approvals.Domain.Principals;
 using Approvals.Web.Accounts;
 using Approvals.Web.Rendering;
 
@@ -12,9 +11,6 @@ public sealed record PersonalDataModel(string Name)
     public string? Error { get; init; }
 
     public Part<PeopleTableModel> Everyone { get; init; } = new(null, IsThere: false);
-
-    /// <summary>People to suggest.</summary>
-    public IReadOnlyList<Principal> People { get; init; } = [];
 
     /// <summary>What was just erased; null: nothing was.</summary>
     public PersonErasureView? Erasure { get; init; }

@@ -1,7 +1,5 @@
 using Approvals.Api.PersonalData;
-using Approvals.Application.People;
 using Approvals.Application.PersonalData;
-using Approvals.Application.Reading;
 using Approvals.Domain.Principals;
 using Approvals.Http.Addresses;
 using Approvals.Http.Binding;
@@ -19,15 +17,19 @@ internal static class PersonalDataPages
 {
     public static void MapPersonalDataPages(this RouteGroupBuilder pages)
     {
-        pages.MapGet("/people", async (HttpContext context, IApprovalReader reader) => ForOperators(context) ?? await ShowAsync(context, reader, new PersonalDataModel("")));
+        // Without a cast, a handler that takes only the context is a RequestDelegate, whose result is ignored.
+        pages.MapGet("/people", (Delegate)Show);
         pages.MapGet("/people/export", (HttpContext context) => ForOperators(context) ?? Results.Redirect(context.Links().To(ExportOf(context.Request.Query["name"].ToString()))));
         var forms = pages.MapForms();
-        forms.MapPost("/people/export", Export);
+        forms.MapPost("/people/export", (Delegate)Export);
         forms.MapPost("/people/sign-out", SignOut);
         forms.MapPost("/people/erase", Erase);
     }
 
-    private static async Task<IResult> Export(HttpContext context, IApprovalReader reader)
+    private static async Task<IResult> Show(HttpContext context) =>
+        ForOperators(context) ?? await ShowAsync(context, new PersonalDataModel(""));
+
+    private static async Task<IResult> Export(HttpContext context)
     {
         if (ForOperators(context) is { } refusal)
             return refusal;
@@ -39,11 +41,11 @@ internal static class PersonalDataPages
         }
         catch (ProblemException refused)
         {
-            return await RefuseAsync(context, reader, name, refused);
+            return await RefuseAsync(context, name, refused);
         }
     }
 
-    private static async Task<IResult> SignOut(HttpContext context, PersonSignOut signOut, IApprovalReader reader, IKnownPeopleStore known)
+    private static async Task<IResult> SignOut(HttpContext context, PersonSignOut signOut, NameCheck check)
     {
         if (ForOperators(context) is { } refusal)
             return refusal;
@@ -51,21 +53,22 @@ internal static class PersonalDataPages
         try
         {
             var person = PersonRequest.Read(name, cursor: null).Person;
-            var unseen = await UnseenPerson.FindAsync(person, context.Person(), reader, known, context.RequestAborted);
-            return await ShowAsync(context, reader, new PersonalDataModel("")
+            var text = PickerText.Read(PickerKind.Person, person.Text);
+            var warnings = await check.WarningsAsync(context.Person(), text, context.RequestAborted);
+            return await ShowAsync(context, new PersonalDataModel("")
             {
                 SignOut = await signOut.RunAsync(person, context.Person(), key: null, context.RequestAborted),
-                SignOutWarning = unseen is null ? null : $"No one with this name has signed in.{(unseen.Near is { } near ? $" Did you mean {near.Name}?" : " Check the spelling.")}",
+                SignOutWarning = warnings is [var warning] ? $"No one with this name has signed in. {warning.RemedyIn(text)}" : null,
             });
         }
         catch (ProblemException refused)
         {
-            return await RefuseAsync(context, reader, name, refused);
+            return await RefuseAsync(context, name, refused);
         }
     }
 
     /// <summary>First shows a page that says what will be erased. Only the form on that page erases.</summary>
-    private static async Task<IResult> Erase(HttpContext context, PersonalDataService data, IApprovalReader reader)
+    private static async Task<IResult> Erase(HttpContext context, PersonalDataService data)
     {
         if (ForOperators(context) is { } refusal)
             return refusal;
@@ -77,14 +80,14 @@ internal static class PersonalDataPages
             var body = new ErasePersonBody(reason);
             var fault = FaultOf(request, context.Person(), body);
             if (isConfirmed && fault is null)
-                return await ShowAsync(context, reader, new PersonalDataModel(name) { Reason = reason, Erasure = await request.EraseAsync(data, context.Person(), body, context.RequestAborted) });
+                return await ShowAsync(context, new PersonalDataModel(name) { Reason = reason, Erasure = await request.EraseAsync(data, context.Person(), body, context.RequestAborted) });
             // The first form has no field for the reason, so its fault is said only on the page that has one.
             var model = new ErasePersonModel(request.Person, await data.SummarizeAsync(request.Person, context.RequestAborted), reason, isConfirmed ? fault : null);
             return Page.Of<ErasePersonPage>(model, isConfirmed ? StatusCodes.Status422UnprocessableEntity : StatusCodes.Status200OK);
         }
         catch (ProblemException refused)
         {
-            return await RefuseAsync(context, reader, name, refused);
+            return await RefuseAsync(context, name, refused);
         }
     }
 
@@ -107,15 +110,14 @@ internal static class PersonalDataPages
 
     private static string ExportOf(string name) => $"/api/people/{Uri.EscapeDataString(name)}/export";
 
-    private static async Task<IResult> ShowAsync(HttpContext context, IApprovalReader reader, PersonalDataModel model, int status = StatusCodes.Status200OK)
+    private static async Task<IResult> ShowAsync(HttpContext context, PersonalDataModel model, int status = StatusCodes.Status200OK)
     {
-        var people = await Part.TryAsync(People.SuggestAsync(context.Person(), reader, context.RequestAborted));
         var everyone = await Part.TryAsync(context.RequestServices.GetRequiredService<PeopleReader>().ReadAsync(context));
-        return Page.Of<PersonalDataPage>(model with { People = people.Value ?? [], Everyone = everyone }, status);
+        return Page.Of<PersonalDataPage>(model with { Everyone = everyone }, status);
     }
 
-    private static Task<IResult> RefuseAsync(HttpContext context, IApprovalReader reader, string name, ProblemException refused) => ShowAsync(
-        context, reader, new PersonalDataModel(name) { Error = string.Join(' ', refused.Problem.Errors?.Values.SelectMany(messages => messages) ?? [refused.Problem.Detail]) },
+    private static Task<IResult> RefuseAsync(HttpContext context, string name, ProblemException refused) => ShowAsync(
+        context, new PersonalDataModel(name) { Error = string.Join(' ', refused.Problem.Errors?.Values.SelectMany(messages => messages) ?? [refused.Problem.Detail]) },
         StatusCodes.Status422UnprocessableEntity);
 
     private static IResult? ForOperators(HttpContext context) =>

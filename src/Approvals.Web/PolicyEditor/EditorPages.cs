@@ -44,11 +44,13 @@ internal static class EditorPages
         return new EditorModel(name, policy?.Version ?? 0, PolicyJson.Write(document), fields) { Current = policy, Notice = fields is null ? JsonOnly : null };
     }
 
-    private static async Task<IResult> Submit(HttpContext context, NamedPolicyService policies, PolicyChanges changes, PolicyReplay replay)
+    private static async Task<IResult> Submit(
+        HttpContext context, NamedPolicyService policies, PolicyChanges changes, PolicyReplay replay, DraftNames names)
     {
         var (form, caller, aborted, errors) = (await BodyReader.ReadFormAsync(context), context.Person(), context.RequestAborted, new List<string>());
         var model = Read(context, form);
         model = model with { Current = model.Version == 0 ? null : await policies.FindAsync(model.Name, null, caller, aborted) };
+        model = model with { Fields = model.Fields is null ? null : await names.QualifyGroupsAsync(model.Fields, caller, aborted) };
         var document = PolicyJson.Read(context, model.Json, errors);
         document = document is null ? null : model.Fields?.ApplyTo(document, errors) ?? document;
         if (document is null || errors.Count > 0)
@@ -68,7 +70,8 @@ internal static class EditorPages
         if (isSaving)
             return new SeeOther($"/policies/{draft.Name}?saved=true");
 
-        var review = new PolicyReview(draft, digest, await changes.WarningsAsync(draft, aborted), await Part.TryAsync(ReplaySummary.RunAsync(replay, draft, caller, aborted)));
+        var warnings = (await names.WarningsAsync(draft, caller, aborted)).Concat(await changes.WarningsAsync(draft, aborted));
+        var review = new PolicyReview(draft, digest, [.. warnings], await Part.TryAsync(ReplaySummary.RunAsync(replay, draft, caller, aborted)));
         var notice = form["action"] != "save" ? null : form["reviewed"] == digest ? "The policy wasn't saved. Sign in again first." : "The policy wasn't saved because you changed it after the review. Review it again.";
         return Render(context, model with { Review = review, Notice = notice });
     }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Requests;
+using Approvals.Web.Components;
 
 namespace Approvals.Web.PolicyEditor;
 

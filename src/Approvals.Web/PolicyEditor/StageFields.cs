@@ -1,4 +1,5 @@
 using Approvals.Domain.Requests;
+using Approvals.Web.Components;
 
 namespace Approvals.Web.PolicyEditor;
 

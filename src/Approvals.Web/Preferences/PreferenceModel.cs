@@ -1,6 +1,5 @@
 using System.Globalization;
 using Approvals.Domain.Preferences;
-using Approvals.Domain.Principals;
 using Approvals.Http.Authentication.Sessions;
 using Approvals.Web.Components;
 using Approvals.Web.Notifications;
@@ -27,12 +26,6 @@ public sealed record PreferenceModel(PreferenceForm Form, IReadOnlyList<string> 
     public Guid? Session { get; init; }
 
     public required DateTimeOffset Now { get; init; }
-
-    /// <summary>People to suggest as delegate.</summary>
-    public IReadOnlyList<Principal> People { get; init; } = [];
-
-    /// <summary>The delegate when the service has never seen a credential of that person; null otherwise.</summary>
-    public UnseenPerson? UnseenDelegate { get; init; }
 
     /// <summary>The kinds of events in groups, in the order in which they occur for a request.</summary>
     public static IReadOnlyList<(string Group, string[] Kinds)> Groups { get; } =
@@ -72,10 +65,6 @@ public sealed record PreferenceModel(PreferenceForm Form, IReadOnlyList<string> 
                 : AmbiguousTimeNote(Form.OutOfOfficeTo, Form.OutOfOfficeToInstant);
         }
     }
-
-    public string? DelegateNote => UnseenDelegate is { } unseen
-        ? $"{Form.DelegateName} isn't a known user. {(unseen.Near is { } near ? $"Did you mean {near.Name}?" : "Check the spelling.")} If the name is wrong, no one will receive your requests while you are away."
-        : null;
 
     private OutOfOfficePeriod? Away => Form.ToPreferences().OutOfOffice;
 

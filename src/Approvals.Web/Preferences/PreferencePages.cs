@@ -1,14 +1,11 @@
 using Approvals.Application.Keys;
-using Approvals.Application.People;
 using Approvals.Application.Preferences;
-using Approvals.Application.Reading;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Requests;
 using Approvals.Http.Addresses;
 using Approvals.Http.Authentication;
 using Approvals.Http.Authentication.Sessions;
 using Approvals.Http.Binding;
-using Approvals.Web.Components;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
 
@@ -26,14 +23,12 @@ internal static class PreferencePages
     }
 
     private static async Task<IResult> Show(
-        HttpContext context, IPreferenceStore store, RequestDefaults defaults, IApprovalReader reader, IKnownPeopleStore known, SessionTickets sessions, TimeProvider time)
+        HttpContext context, IPreferenceStore store, RequestDefaults defaults, SessionTickets sessions, TimeProvider time)
     {
         var preferences = await store.FindAsync(context.Person(), context.RequestAborted);
         return Page.Of<PreferencePage>(new PreferenceModel(PreferenceForm.Of(preferences, ReaderTimeZone.OfDevice(context)), defaults.KnownChannels)
         {
             Now = time.GetUtcNow(),
-            People = await PeopleAsync(context, reader),
-            UnseenDelegate = await UnseenPerson.FindAsync(preferences.OutOfOffice?.DelegatePrincipal, context.Person(), reader, known, context.RequestAborted),
             Sessions = await Part.TryAsync(sessions.OfCallerAsync(context.Person(), context.RequestAborted)),
             Session = context.GetIdentity()?.SessionId,
             Saved = context.Request.Query.ContainsKey("done") ? PreferenceModel.SavedText(preferences, context.Request.Query["typed"]) : null,
@@ -50,7 +45,7 @@ internal static class PreferencePages
     }
 
     private static async Task<IResult> Save(
-        HttpContext context, IPreferenceStore store, PreferenceService preferenceService, RequestDefaults defaults, IApprovalReader reader, TimeProvider time)
+        HttpContext context, IPreferenceStore store, PreferenceService preferenceService, RequestDefaults defaults, TimeProvider time)
     {
         var form = PreferenceForm.Read(await BodyReader.ReadFormAsync(context));
         var preferences = form.ToPreferences();
@@ -58,7 +53,7 @@ internal static class PreferencePages
         preferences.Check(errors, defaults.KnownChannels, context.Person());
         if (errors.Any)
         {
-            var again = new PreferenceModel(form, defaults.KnownChannels) { Now = time.GetUtcNow(), Errors = errors.ToErrors(), People = await PeopleAsync(context, reader) };
+            var again = new PreferenceModel(form, defaults.KnownChannels) { Now = time.GetUtcNow(), Errors = errors.ToErrors() };
             return Page.Of<PreferencePage>(again, StatusCodes.Status422UnprocessableEntity);
         }
 
@@ -66,7 +61,7 @@ internal static class PreferencePages
         {
             // The page has the new version, so that the person can replace what was stored meanwhile.
             form = form with { Version = PreferenceForm.VersionOf(await store.FindAsync(context.Person(), context.RequestAborted)) };
-            var again = new PreferenceModel(form, defaults.KnownChannels) { Now = time.GetUtcNow(), IsOutdated = true, People = await PeopleAsync(context, reader) };
+            var again = new PreferenceModel(form, defaults.KnownChannels) { Now = time.GetUtcNow(), IsOutdated = true };
             return Page.Of<PreferencePage>(again, StatusCodes.Status409Conflict);
         }
 
@@ -91,8 +86,4 @@ internal static class PreferencePages
         return (version == stored || PreferenceForm.VersionOf(preferences) == stored)
             && await service.TryReplaceAsync(context.Person(), read, preferences, context.RequestAborted);
     }
-
-    /// <summary>People to suggest; empty when they cannot be read, because the page also works without suggestions.</summary>
-    private static async Task<IReadOnlyList<Domain.Principals.Principal>> PeopleAsync(HttpContext context, IApprovalReader reader) =>
-        (await Part.TryAsync(People.SuggestAsync(context.Person(), reader, context.RequestAborted))).Value ?? [];
 }

@@ -10,8 +10,6 @@ public sealed record MyRequestsModel(Caller Caller, ApprovalList Pending, Approv
     /// <summary>The first-run checklist of an operator; otherwise null.</summary>
     public ChecklistModel? Checklist { get; init; }
 
-    public IReadOnlyDictionary<Principal, string>? DisplayNames { get; init; }
-
     public DateTimeOffset Oldest => Pending.Items.Concat(Decided.Items).Select(approval => approval.CreatedAt).DefaultIfEmpty(Now).Min();
 
     public IEnumerable<Principal> People => Pending.Items.Concat(Decided.Items).SelectMany(ShownNames.In).Distinct();

@@ -1,4 +1,3 @@
-using Approvals.Application.People;
 using Approvals.Application.Reading;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
@@ -21,7 +20,6 @@ internal static class MyRequestsPages
         var pending = await reader.PendingAsync(caller, new PendingFilter { IsOwn = true, Sort = PendingSort.Deadline, Limit = MaxPending }, aborted);
         var decided = await reader.HistoryAsync(caller, new HistoryFilter { IsOwn = true, Limit = MaxDecided }, aborted);
         var model = new MyRequestsModel(caller, pending with { Items = [.. pending.Items.ExceptBy(decided.Items.Select(item => item.Id), item => item.Id)] }, decided, time.GetUtcNow());
-        var names = await Part.TryAsync(context.RequestServices.GetRequiredService<IDisplayNames>().FindAsync(model.People, model.Oldest, aborted));
-        return Page.Of<MyRequestsPage>(model with { DisplayNames = names.Value, Checklist = context.Request.Path == "/" ? await ChecklistPages.ReadAsync(context) : null });
+        return Page.Of<MyRequestsPage>(model with { Checklist = context.Request.Path == "/" ? await ChecklistPages.ReadAsync(context) : null });
     }
 }

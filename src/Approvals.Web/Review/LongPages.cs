@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using Approvals.Application.Facts.Secrets;
+using Approvals.Application.People;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Conditions;
@@ -82,13 +83,15 @@ internal static class LongPages
         ? Results.File(Encoding.UTF8.GetBytes(approval.Request.Context.Text), "application/json", $"context-{approval.Id}.json")
         : NotFound;
 
-    private static async Task<IResult> ShowTimeline(HttpContext context, ReviewReader reader, IApprovalReader approvals)
+    private static async Task<IResult> ShowTimeline(
+        HttpContext context, ReviewReader reader, IApprovalReader approvals, IDisplayNames displayNames)
     {
         if (await reader.FindAsync(context) is not { } approval)
             return NotFound;
         var (rows, fault) = await CheckedJournal.ReadAsync(approvals, approval, context.RequestAborted);
         var number = Math.Clamp(Number(context.Request.Query["page"]), 1, TimelineModel.PagesOf(rows.Count));
-        var names = ShownNames.Of(ShownNames.In(approval));
+        var people = ShownNames.In(approval).ToList();
+        var names = ShownNames.Of(people, await displayNames.TryFindAsync(people, approval.CreatedAt, context.RequestAborted));
         var stories = rows.Skip((number - 1) * TimelineModel.PageSize).Take(TimelineModel.PageSize).Select(row => TimelineText.Of(approval, row, names));
         return Page.Of<TimelinePage>(new TimelineModel(approval, [.. stories]) { Count = rows.Count, Number = number, Fault = fault, Now = reader.Now });
     }

@@ -22,8 +22,8 @@ public sealed class ReviewForm(IFormCollection form)
 
     public bool IsConfirmed => form["confirmed"] == "yes";
 
-    /// <summary>The name of the delegate, as typed or as chosen from those that the page suggested; null when there is none.</summary>
-    public string? Delegate => Text("near") ?? Text("to");
+    /// <summary>The name of the delegate, as typed; null when there is none.</summary>
+    public string? Delegate => Text("to");
 
     /// <summary>The name that the person has confirmed although nobody has signed in with it; null when they were not asked.</summary>
     public string? IsSureOf => Text("sure");

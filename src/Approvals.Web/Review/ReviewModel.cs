@@ -53,16 +53,10 @@ public sealed record ReviewModel
     public IEnumerable<Principal> People => ShownNames.In(Approval)
         .Concat((Deliveries.Value ?? []).Select(delivery => Principal.TryParse(delivery.Recipient, out var recipient) ? recipient : null).OfType<Principal>());
 
-    /// <summary>Null if the names could not be read.</summary>
-    public IReadOnlyDictionary<Principal, string>? DisplayNames { get; init; }
-
     public string Address => $"/approvals/{Approval.Id}";
 
     /// <summary>Approvers whose vote is missing, whose name nobody has any more, and whom the caller may replace.</summary>
     public IReadOnlyList<Principal> Replaceable { get; init; } = [];
-
-    /// <summary>People to suggest as delegates; empty where the page does not ask for one.</summary>
-    public IReadOnlyList<Principal> SuggestedPeople { get; init; } = [];
 
     /// <summary>
     /// The form to delegate is also offered when <see cref="AvailableActions"/> refuses its placeholder for the delegate, because the person has not named a
@@ -100,7 +94,7 @@ public sealed record ReviewModel
         /// <summary>True for the result of a vote, which the title of the request completes.</summary>
         public bool IsVote { get; init; }
 
-        /// <summary>The delegate whose name may be misspelt; null when there is none.</summary>
-        public UnseenPerson? Unseen { get; init; }
+        /// <summary>True if the user must confirm a delegate whose name may be misspelled.</summary>
+        public bool AsksAboutName { get; init; }
     }
 }

@@ -14,8 +14,8 @@ namespace Approvals.Web.Review;
 
 /// <summary>Reads everything that the page of one approval shows.</summary>
 internal sealed class ReviewReader(
-    IApprovalReader approvals, IEarlierApprovals earlier, IDeliveryLog deliveries, IKnownPeopleStore known, PersonDirectory directory, AllowanceService allowances,
-    IDisplayNames displayNames, DatabaseClock clock, TimeProvider time)
+    IApprovalReader approvals, IEarlierApprovals earlier, IDeliveryLog deliveries, NameCheck check, PersonDirectory directory, AllowanceService allowances,
+    DatabaseClock clock, TimeProvider time)
 {
     private const int MostReplaceable = 50;
 
@@ -30,8 +30,7 @@ internal sealed class ReviewReader(
         var journal = Part.TryAsync(CheckedJournal.ReadAsync(approvals, approval, context.RequestAborted));
         var before = Part.TryAsync(earlier.ApprovedBeforeAsync(approval, context.Person(), context.RequestAborted));
         var deliveryRecords = Part.TryAsync(deliveries.VisibleAsync(approval, context.Person(), context.RequestAborted));
-        var names = Part.TryAsync(displayNames.FindAsync(ShownNames.In(approval), approval.CreatedAt, context.RequestAborted));
-        var unseen = approval.OwnDelegationFrom(context.Person())?.To is { } to && await People.IsUnseenAsync(to, known, context.RequestAborted) ? to : null;
+        var unseen = approval.OwnDelegationFrom(context.Person())?.To is { } to && await check.IsUnknownUserAsync(to, context.RequestAborted) ? to : null;
         return new ReviewModel
         {
             Approval = approval,
@@ -44,7 +43,6 @@ internal sealed class ReviewReader(
             Deliveries = await deliveryRecords,
             IsAllowanceOver = await Part.TryAsync(allowances.IsInForceAsync(approval, context.RequestAborted)) is { IsThere: true, Value: false },
             AllowanceToEnd = (await Part.TryAsync(AllowanceToEndAsync(approval, context))).Value,
-            DisplayNames = (await names).Value,
             Last = last,
             UnseenDelegate = unseen,
             Replaceable = await ReplaceableAsync(approval, context),
@@ -58,10 +56,7 @@ internal sealed class ReviewReader(
     {
         var model = await ReadAsync(context, approval, last);
         if (action.IsConfirmed && model.ActionOf(action) is { IsOpen: true })
-        {
-            var people = action.Key is "delegate" or "replace" ? await SuggestAsync(context) : [];
-            return model with { Asked = action, Typed = form?.Typed ?? model.Typed, SuggestedPeople = people };
-        }
+            return model with { Asked = action, Typed = form?.Typed ?? model.Typed };
 
         var why = last ?? (model.ActionOf(action)?.Refusal is { } refusal ? new ReviewModel.Outcome(refusal.Detail, IsFault: true) : null);
         return model with { Last = why is null ? null : why with { NotSent = form?.TypedText } };
@@ -72,8 +67,8 @@ internal sealed class ReviewReader(
     {
         if (form.Delegate is not { } name || name == form.IsSureOf || !Principal.TryParse(PersonField.Principal(name), out var person) || !person.IsUser)
             return null;
-        return await UnseenPerson.FindAsync(person, context.Person(), approvals, known, context.RequestAborted) is { } unseen
-            ? new ReviewModel.Outcome($"No one has signed in as {person.Name}. If the name is correct, submit again.", IsFault: true) { Unseen = unseen }
+        return await check.IsUnknownUserAsync(person, context.RequestAborted)
+            ? new ReviewModel.Outcome($"No one has signed in as {person.Name}. If the name is correct, submit again.", IsFault: true) { AsksAboutName = true }
             : null;
     }
 
@@ -102,7 +97,4 @@ internal sealed class ReviewReader(
 
         return replaceable;
     }
-
-    private async Task<IReadOnlyList<Principal>> SuggestAsync(HttpContext context) =>
-        (await Part.TryAsync(People.SuggestAsync(context.Person(), approvals, context.RequestAborted))).Value ?? [];
 }

@@ -11,6 +11,7 @@ using Approvals.Channels.Deliveries;
 using Approvals.Channels.Tests.Support;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
+using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -45,6 +46,7 @@ public sealed class ChannelPoolTests : TestKit
             Owner = "test",
             Options = options,
             Queue = queue,
+            DisplayNames = new NoDisplayNames(),
             Rules = new OutcomeRules(planner, options, new Random(1)),
             Crashes = new CrashRules(new ChannelDirectory([email, slack], options)),
             Gate = new AttemptGate(time, options.Delivery.Lease),
@@ -478,6 +480,13 @@ public sealed class ChannelPoolTests : TestKit
         }
 
         (to ?? supervisor).Tell(new ChannelSupervisor.DeliveriesDue(channel.Name, IsUrgent: priority >= Priority.High));
+    }
+
+    private sealed class NoDisplayNames : IDisplayNames
+    {
+        public Task<IReadOnlyDictionary<Principal, string>> FindAsync(
+            IEnumerable<Principal> principals, DateTimeOffset at, CancellationToken cancellationToken) =>
+            Task.FromResult<IReadOnlyDictionary<Principal, string>>(new Dictionary<Principal, string>());
     }
 
     private sealed class NoPreferences : IPreferenceStore

@@ -263,12 +263,12 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
         using var mia = await site.SignedInAsync("mia-met@company.com", "approver");
         await ci.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Seen", approvers = new[] { "user:mia-met@company.com", "user:colleague-met@company.com", "group:met" } });
         await ci.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Not seen", approvers = new[] { "user:secret-met@company.com" } });
-        var page = (await mia.GetAsync("/settings")).Text;
-        page.ShouldContain("<option value=\"colleague-met@company.com\">");
-        page.ShouldContain("<option value=\"ci-met@company.com\">");
+        var page = (await mia.GetAsync("/suggestions?kind=person&text=&caret=0")).Text;
+        page.ShouldContain("data-value=\"colleague-met@company.com\"");
+        page.ShouldContain("data-value=\"ci-met@company.com\"");
         page.ShouldNotContain("secret-met");
-        page.ShouldNotContain("<option value=\"mia-met@company.com\">", customMessage: "oneself stands in for nobody");
-        page.ShouldNotContain("<option value=\"group:met\">");
+        page.ShouldNotContain("mia-met@company.com", customMessage: "oneself stands in for nobody");
+        page.ShouldNotContain("group:met");
     }
 
     private static async Task<BrowserResponse> SaveAsync(BrowserClient client, params (string Name, string Value)[] changed) => await client.PostFormAsync(

@@ -92,6 +92,8 @@ public sealed class DescriptionTests(SqliteServices services) : IClassFixture<Sq
         await Call(200, Ann, "GET /api/allowances");
         await Call(200, Root, "DELETE /api/approvals/{id}/allowance", id);
         await Call(200, Root, "GET /api/deliveries");
+        await Call(200, Root, "GET /api/people");
+        await Call(200, Root, "GET /api/groups");
         await Call(200, Root, "GET /api/cluster");
         await Call(200, Root, "POST /api/templates/preview", body: new { template = "approval-requested", channel = "email" });
         await Call(200, Root, "POST /api/approvals/{id}/erase", id, new { reason = "Asked to be forgotten." });

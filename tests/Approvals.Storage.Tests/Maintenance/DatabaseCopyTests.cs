@@ -70,6 +70,7 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
               VALUES ('0199aaaa-0001-7000-8000-000000000009', 1, 'Invited', 16, 'user:op', 3, '[]', 'invitedByEmail');
             INSERT INTO sign_in_attempts VALUES ('d', 2, 17);
             INSERT INTO completed_setup VALUES ('first-operator');
+            INSERT INTO local_groups VALUES ('group:a');
             INSERT INTO idempotency_keys VALUES ('s', 'h', 't', 11);
             INSERT INTO collected_decisions VALUES ('0199aaaa-0001-7000-8000-000000000002', 'k', NULL)
             """);

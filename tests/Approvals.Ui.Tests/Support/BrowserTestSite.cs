@@ -111,6 +111,10 @@ public class BrowserTestSite : IAsyncLifetime
 
     public Task<JsonElement> ApproveAsync(string id, string who, params string[] groups) => CallAsync(who, ["approver"], $"{First.Url}/api/approvals/{id}/approve", new { }, groups);
 
+    /// <summary>Creates a local account whose invitation stays open.</summary>
+    public Task InviteAsync(string name, string displayName) =>
+        CallAsync("op@example.com", ["operator"], First.Url + "/api/invitations", new { name, displayName });
+
     /// <summary>Writes a version of a named policy.</summary>
     public Task PutPolicyAsync(string name, object policy) => SendAsync(HttpMethod.Put, $"{First.Url}/api/policies/{name}", "op@example.com", ["operator"], policy);
 

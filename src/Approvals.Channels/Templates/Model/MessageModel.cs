@@ -32,7 +32,7 @@ public static class MessageModel
         OutgoingMessage message, Func<Guid, string?> link, ConfirmLinks? confirm = null, bool buttons = false, int mostItems = DefaultMaxItems,
         ArtifactLimit? limit = null, CancellationToken cancellationToken = default)
     {
-        var names = NamesIn(message);
+        var names = MessageNames.Of(message);
         var facts = RequestFacts.Of(message.Approval.Request, cancellationToken);
         limit ??= ArtifactLimit.For("slack");
         var artifacts = MessageArtifacts.Of(facts, limit);
@@ -73,15 +73,6 @@ public static class MessageModel
     /// <summary>The recipient's name as the message shows it. For a recipient that is not a principal, the part after the colon.</summary>
     private static string NameOf(string recipient, ShownNames names) =>
         Principal.TryParse(recipient, out var principal) ? names.Text(principal) : recipient[(recipient.IndexOf(':', StringComparison.Ordinal) + 1)..];
-
-    /// <summary>
-    /// The names for all people in the message, the recipient included, so that two people never have the same name in one message.
-    /// </summary>
-    private static ShownNames NamesIn(OutgoingMessage message)
-    {
-        var people = message.Digest.Select(item => item.Approval).Append(message.Approval).SelectMany(ShownNames.In);
-        return ShownNames.WholeOf(Principal.TryParse(message.Recipient, out var recipient) ? people.Append(recipient) : people);
-    }
 
     private static Dictionary<string, object?> ItemOf(OutgoingMessage item, Func<Guid, string?> link, ShownNames names, TimeZoneInfo zone) => new(StringComparer.Ordinal)
     {

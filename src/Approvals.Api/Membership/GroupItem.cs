@@ -1,0 +1,7 @@
+using Approvals.Domain.Principals;
+
+namespace Approvals.Api.Membership;
+
+/// <param name="Source">One of <c>local</c>, <c>scim</c> and <c>token</c>.</param>
+/// <param name="MemberCount">The number of active and invited members.</param>
+public sealed record GroupItem(Principal Name, string Source, int MemberCount);

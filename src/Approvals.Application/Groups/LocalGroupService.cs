@@ -1,0 +1,52 @@
+using Approvals.Application.Accounts;
+using Approvals.Application.People;
+using Approvals.Domain.Principals;
+using Microsoft.Extensions.Logging;
+
+namespace Approvals.Application.Groups;
+
+/// <summary>Changes local groups for operators. Each method returns why nothing was changed, or null on success.</summary>
+public sealed class LocalGroupService(
+    ILocalGroupStore store, IMembershipReader membership, LocalAccountService accounts, ILogger<LocalGroupService> log)
+{
+    private const string NotLocal = "This group comes from your identity provider. Change it there.";
+
+    public async Task<string?> CreateAsync(Principal group, Caller caller, CancellationToken cancellationToken)
+    {
+        if (!await IsLocalAsync(group, cancellationToken))
+            return "Your identity provider already has a group with this name.";
+        await store.AddAsync(group, cancellationToken);
+        log.LogInformation("{Operator} created {Group}", caller.Name.Text, group.Text);
+        return null;
+    }
+
+    public async Task<string?> DeleteAsync(Principal group, Caller caller, CancellationToken cancellationToken)
+    {
+        var known = await membership.FindGroupAsync(group, cancellationToken);
+        if (known is { Source: not GroupSource.Local })
+            return NotLocal;
+        if (known is { MemberCount: > 0 })
+            return "Remove all members before you delete the group.";
+        await store.RemoveAsync(group, cancellationToken);
+        log.LogInformation("{Operator} deleted {Group}", caller.Name.Text, group.Text);
+        return null;
+    }
+
+    /// <summary>Adds the account to the group or removes it. The change fails if the account has changed since it was read.</summary>
+    public async Task<string?> SetMemberAsync(
+        Principal group, LocalAccount account, bool isMember, Caller caller, CancellationToken cancellationToken)
+    {
+        if (!await IsLocalAsync(group, cancellationToken))
+            return NotLocal;
+        if (account.Groups.Contains(group) == isMember)
+            return null;
+        // A group that was only typed into accounts would otherwise disappear with its last member.
+        await store.AddAsync(group, cancellationToken);
+        var groups = isMember ? account.Groups.Append(group) : account.Groups.Where(other => other != group);
+        return await accounts.EditAsync(account with { Groups = [.. groups] }, caller, cancellationToken);
+    }
+
+    /// <summary>An unknown name is free for a local group.</summary>
+    private async Task<bool> IsLocalAsync(Principal group, CancellationToken cancellationToken) =>
+        await membership.FindGroupAsync(group, cancellationToken) is null or { Source: GroupSource.Local };
+}

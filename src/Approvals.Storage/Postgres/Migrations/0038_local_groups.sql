@@ -1,0 +1,4 @@
+-- Local groups, so that a group exists even without members. Memberships are in local_accounts.groups.
+CREATE TABLE local_groups (
+  name text COLLATE "C" PRIMARY KEY                    -- group:NAME, folded
+);

@@ -1,0 +1,79 @@
+using Approvals.Application.People;
+using Approvals.Application.Reading;
+using Approvals.Domain.Participants;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Web.Components;
+
+/// <summary>
+/// Finds the names that a <see cref="Picker"/> may offer. Operators and auditors search all users and groups. Other callers get only the
+/// names in requests that they can read, because not everyone may know who works here.
+/// </summary>
+public sealed class NameSuggestions(IMembershipReader membership, IApprovalReader reader, IDisplayNames displayNames)
+{
+    private const int MaxRequests = 50;
+
+    /// <summary>The search cannot filter by source, so it reads more users than a list of local accounts needs.</summary>
+    private const int MaxAccounts = 200;
+
+    /// <summary>Returns at most <paramref name="limit"/> names of each kind.</summary>
+    /// <param name="typed">The start of a name or full name. A prefix such as <c>group:</c> limits the search to that kind.</param>
+    public async Task<IReadOnlyList<Suggestion>> FindAsync(
+        Caller caller, PickerText field, string typed, int limit, CancellationToken cancellationToken)
+    {
+        var kinds = Enum.GetValues<PrincipalKind>().Where(field.Takes).ToList();
+        if (PersonField.HasKind(typed))
+        {
+            var colon = typed.IndexOf(':', StringComparison.Ordinal);
+            kinds.RemoveAll(kind => !typed[..colon].Equals(kind.ToString(), StringComparison.OrdinalIgnoreCase));
+            typed = typed[(colon + 1)..].Trim();
+        }
+
+        if (!Principal.TryParse("user:" + typed, out var folded) && typed.Length > 0)
+            return [];
+        var search = typed.Length == 0 ? "" : folded.Name;
+        var found = new List<Suggestion>();
+        foreach (var kind in kinds)
+        {
+            found.AddRange(kind switch
+            {
+                PrincipalKind.Group when caller.ReadsEverything => await GroupsAsync(search, limit, cancellationToken),
+                PrincipalKind.User when caller.ReadsEverything => await PeopleAsync(field.Kind, search, limit, cancellationToken),
+                _ => await InRequestsAsync(caller, field.Kind, kind, search, limit, cancellationToken),
+            });
+        }
+
+        return [.. found.OrderByDescending(option => option.Name.Name.StartsWith(search, StringComparison.Ordinal))];
+    }
+
+    private async Task<IEnumerable<Suggestion>> GroupsAsync(string search, int limit, CancellationToken cancellationToken) =>
+        (await membership.ListGroupsAsync(search, null, limit, cancellationToken))
+            .Select(group => new Suggestion(group.Name) { MemberCount = group.MemberCount });
+
+    private async Task<IEnumerable<Suggestion>> PeopleAsync(
+        PickerKind field, string search, int limit, CancellationToken cancellationToken)
+    {
+        var listed = await membership.SearchPeopleAsync(search, field == PickerKind.Account ? MaxAccounts : limit, cancellationToken);
+        return listed.Where(person => field != PickerKind.Account || person.Source == PersonSource.Local).Take(limit)
+            .Select(person => new Suggestion(person.Name) { DisplayName = person.DisplayName });
+    }
+
+    /// <summary>The names in the oldest pending and the newest decided requests. The most frequent names come first.</summary>
+    private async Task<IEnumerable<Suggestion>> InRequestsAsync(
+        Caller caller, PickerKind field, PrincipalKind kind, string search, int limit, CancellationToken cancellationToken)
+    {
+        var oldest = new PendingFilter { Sort = PendingSort.Created, Limit = MaxRequests };
+        var pending = await reader.PendingAsync(caller, oldest, cancellationToken);
+        var decided = await reader.HistoryAsync(caller, new HistoryFilter { Limit = MaxRequests }, cancellationToken);
+        var names = pending.Items.Concat(decided.Items)
+            .SelectMany(approval => Visibility.Readers(approval).Append(approval.Request.Requester).Distinct())
+            .Where(name => name.Kind == kind && (field != PickerKind.Person || !caller.Is(name)))
+            .CountBy(name => name).OrderByDescending(count => count.Value).ThenBy(count => count.Key.Text, StringComparer.Ordinal)
+            .Select(count => count.Key).ToList();
+        var fullNames = await displayNames.TryFindAsync(names, HeldName.Always, cancellationToken);
+        return names.Select(name => new Suggestion(name) { DisplayName = fullNames?.GetValueOrDefault(name) })
+            .Where(option => option.Name.Name.Contains(search, StringComparison.Ordinal)
+                || option.DisplayName?.Contains(search, StringComparison.OrdinalIgnoreCase) == true)
+            .Take(limit);
+    }
+}

@@ -1,0 +1,26 @@
+using Approvals.Application.People;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Web.Groups;
+
+internal static class GroupText
+{
+    /// <summary>The name is in the query, because it can contain slashes.</summary>
+    public static string PathOf(Principal group) => "/groups/members" + QueryString.Create("group", group.Name);
+
+    public static string Of(GroupSource source) => source switch
+    {
+        GroupSource.Scim => "SCIM",
+        GroupSource.Local => "Local",
+        _ => "Sign-in or token",
+    };
+
+    /// <summary>Why a member cannot vote or get full notifications; null if nothing is in the way.</summary>
+    public static string? LimitOf(Member member) => member switch
+    {
+        { IsInvited: true } => "Invitation not accepted",
+        { CanApprove: false } => "No approver role",
+        { IsStale: true } => "Must sign in again",
+        _ => null,
+    };
+}

@@ -1,0 +1,28 @@
+using Approvals.Application.NamedPolicies;
+using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Principals;
+using Approvals.Web.Components;
+
+namespace Approvals.Web.PolicyEditor;
+
+/// <summary>Checks the users and groups that a draft names.</summary>
+internal sealed class DraftNames(NameCheck check)
+{
+    /// <inheritdoc cref="NameCheck.QualifyGroupsAsync" path="/summary"/>
+    public async Task<PolicyFields> QualifyGroupsAsync(PolicyFields fields, Caller caller, CancellationToken cancellationToken)
+    {
+        var stages = new List<StageFields>();
+        foreach (var stage in fields.Stages)
+            stages.Add(stage with { Approvers = await check.QualifyGroupsAsync(caller, stage.Approvers, cancellationToken) });
+        return fields with { Stages = stages, Requesters = await check.QualifyGroupsAsync(caller, fields.Requesters, cancellationToken) };
+    }
+
+    /// <summary>The review repeats the warnings of the fields, because the JSON view and the escalation levels have no picker.</summary>
+    public async Task<IEnumerable<PolicyWarning>> WarningsAsync(NamedPolicy draft, Caller caller, CancellationToken cancellationToken)
+    {
+        var names = draft.Terms().Listed().Select(name => name.Text).Concat(draft.Document.Requesters?.OfType<string>() ?? []);
+        var text = new PickerText(PickerKind.Principals, [.. names.Distinct(StringComparer.Ordinal)]);
+        var warnings = await check.WarningsAsync(caller, text, cancellationToken);
+        return warnings.Select(warning => new PolicyWarning(draft.Name, warning.Problem, warning.RemedyIn(text)));
+    }
+}

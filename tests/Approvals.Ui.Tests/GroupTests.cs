@@ -1,0 +1,130 @@
+using Approvals.Ui.Tests.Support;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace Approvals.Ui.Tests;
+
+/// <summary>Groups, pickers and browser notifications.</summary>
+public sealed class GroupTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>
+{
+    private const string AllRoles = "requester,approver,operator";
+
+    /// <summary>Keeps the real notifications in <c>shown</c>, because a test cannot see those of the operating system.</summary>
+    private const string RecordNotifications = """
+        window.shown = [];
+        window.Notification = class extends Notification {
+          constructor(title, options) { super(title, options); shown.push(this); }
+        };
+        """;
+
+    [Fact]
+    public async Task Operator_forms_a_group_and_picks_it_in_a_policy_by_keyboard()
+    {
+        await site.InviteAsync("maya@example.com", "Maya Okafor");
+        await using var owen = await Person.SignInAsync(site, "owen@example.com", roles: AllRoles, path: "/groups");
+        var page = owen.Page;
+        await owen.TypeAsync(page.GetByLabel("Group name"), "security");
+        await owen.GoAsync(owen.Button("Create group"));
+
+        var member = page.GetByRole(AriaRole.Combobox, new() { Name = "Add a member" });
+        await owen.TypeAsync(member, "oka");
+        await Expect(page.GetByRole(AriaRole.Option)).ToContainTextAsync(["Maya Okafor"]);
+        await page.Keyboard.PressAsync("ArrowDown");
+        await Expect(member).ToHaveAttributeAsync("aria-expanded", "true");
+        await Expect(member).ToHaveAttributeAsync("aria-activedescendant", "member-options-0");
+        (await owen.ViolationsAsync("an open picker")).ShouldBeEmpty();
+        await page.Keyboard.PressAsync("Enter");
+        await Expect(member).ToHaveValueAsync("maya@example.com");
+        await Expect(member).ToHaveAttributeAsync("aria-expanded", "false");
+        await owen.GoAsync(owen.Button("Add"));
+        await Expect(page.Locator(".members")).ToContainTextAsync("Maya Okafor (maya@example.com)");
+
+        await owen.OpenAsync("/new-policy");
+        var approvers = page.GetByLabel("Approvers");
+        await owen.TypeAsync(approvers, "securty");
+        await owen.PressOnAsync(owen.Button("Did you mean group:security?"));
+        await Expect(approvers).ToHaveValueAsync("group:security");
+        await page.Keyboard.TypeAsync("\nmay");
+        await Expect(page.Locator("[role=option]")).ToContainTextAsync(["Maya Okafor"]);
+        (await owen.ViolationsAsync("an open picker for several names")).ShouldBeEmpty();
+        await page.Locator("[role=option]").ClickAsync();
+        await Expect(approvers).ToHaveValueAsync("group:security\nuser:maya@example.com");
+        owen.Complaints.ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Picker_in_the_filter_menu_closes_before_the_menu_and_filters_the_list()
+    {
+        string[] approvers = ["user:finn@example.com"];
+        await site.AskAsync(new { title = "From Quentin", approvers }, "quentin@example.com");
+        await site.AskAsync(new { title = "From the pipeline", approvers });
+        await using var finn = await Person.SignInAsync(site, "finn@example.com");
+        var option = finn.Page.Locator("[role=option]");
+        await finn.Page.Locator(".more-filters > summary").ClickAsync();
+        await finn.Page.Locator("#filter-requester").FillAsync("que");
+        await Expect(option).ToContainTextAsync(["quentin@example.com"]);
+        await finn.Page.Keyboard.PressAsync("Escape");
+        await Expect(option).ToHaveCountAsync(0);
+        await finn.Page.Keyboard.PressAsync("ArrowDown");
+        await option.ClickAsync();
+        await finn.Button("Apply").ClickAsync();
+        await Expect(finn.Page.Locator("[data-list] [data-title]")).ToHaveTextAsync(["From Quentin"]);
+        finn.Complaints.ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task New_request_shows_one_notification_across_tabs_and_a_click_opens_it()
+    {
+        // The headless shell denies all notifications.
+        await using var browser = await site.StartKeepingBrowserAsync();
+        var options = new BrowserNewContextOptions { Permissions = ["notifications"] };
+        await using var nora = await Person.SignInAsync(site, "nora@example.com", options, browser: browser, path: null);
+        await nora.Page.Context.AddInitScriptAsync(RecordNotifications);
+        await nora.OpenAsync("/settings");
+        await nora.Page.GetByLabel("Notify me in this browser").ClickAsync();
+        await Expect(nora.Page.GetByText("Notifications are on.")).ToBeVisibleAsync();
+        IPage[] tabs = [nora.Page, await nora.NewTabAsync()];
+        foreach (var tab in tabs)
+        {
+            await tab.GotoAsync(nora.Url + "/history");
+            await Expect(tab.Locator("html[data-live]")).ToHaveCountAsync(1);
+        }
+
+        string[] approvers = ["user:nora@example.com"];
+        await site.AskAsync(new { title = "Her own", approvers = new[] { "user:finn2@example.com" } }, "nora@example.com");
+        var id = await AskAndWaitAsync("First");
+        await AskAndWaitAsync("Second");
+        (await TitlesAsync()).ShouldBe(["First", "Second"], ignoreOrder: true);
+
+        var opened = await nora.Page.Context.RunAndWaitForPageAsync(() => Task.WhenAll(tabs.Select(tab =>
+            tab.EvaluateAsync("shown.find(each => each.title === 'First')?.dispatchEvent(new Event('click'))"))));
+        await Expect(opened).ToHaveURLAsync($"{nora.Url}/approvals/{id}");
+        nora.Complaints.ShouldBeEmpty();
+
+        // Both tabs have asked about the request when this returns.
+        async Task<string> AskAndWaitAsync(string title)
+        {
+            var answers = tabs.Select(tab => tab.WaitForResponseAsync("**/waiting/alerts*")).ToList();
+            var created = await site.AskAsync(new { title, approvers });
+            await Task.WhenAll(answers);
+            await Testing.Eventually.Async(async () => (await TitlesAsync()).Contains(title, StringComparer.Ordinal));
+            return created;
+        }
+
+        async Task<IEnumerable<string>> TitlesAsync() =>
+            (await Task.WhenAll(tabs.Select(tab => tab.EvaluateAsync<string[]>("shown.map(each => each.title)")))).SelectMany(all => all);
+    }
+
+    [Theory]
+    [InlineData("Object.defineProperty(window, 'isSecureContext', { value: false })", "only over HTTPS")]
+    [InlineData("delete window.Notification", "doesn't support notifications")]
+    [InlineData("Object.defineProperty(Notification, 'permission', { value: 'denied' })", "hasn't allowed notifications")]
+    public async Task Settings_say_why_notifications_are_unavailable(string browserState, string message)
+    {
+        await using var ivo = await Person.SignInAsync(site, "ivo@example.com", browser: site.Browser, path: null);
+        await ivo.Page.AddInitScriptAsync(browserState);
+        await ivo.OpenAsync("/settings");
+        await Expect(ivo.Page.GetByText(message)).ToBeVisibleAsync();
+        await Expect(ivo.Page.GetByLabel("Notify me in this browser")).Not.ToBeCheckedAsync();
+    }
+}
