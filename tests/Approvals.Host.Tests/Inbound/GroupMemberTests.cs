@@ -65,6 +65,20 @@ public sealed partial class GroupMemberTests(GroupMemberTests.Site site) : IClas
     }
 
     [Fact]
+    public async Task Erasure_removes_the_messages_to_a_member_who_never_voted()
+    {
+        var hana = await JoinAsync("hana", "finance");
+        var approval = await site.Service.CreateAsync(Rita, new { title = "Pay the invoice", approvers = (string[])["group:finance"] });
+        (await DeliveredAsync(approval)).Count(delivery => delivery.ToString().Contains(hana.Email, StringComparison.Ordinal)).ShouldBe(2);
+        (await approval.Post(Rita, "/cancel")).Expect(200);
+
+        var root = User.Of("root@example.com", ["operator"]);
+        (await site.Service.PostAsync(root, $"/api/people/{hana.Email}/erase", new { reason = "Requested" })).Expect(200);
+
+        (await approval.Get(Auditor, "/notifications")).Text.ShouldNotContain(hana.Email);
+    }
+
+    [Fact]
     public async Task Former_member_gets_nothing_new_from_an_old_link_or_button()
     {
         var gus = site.Slack.Add("gus@example.com", "U0GUS");
