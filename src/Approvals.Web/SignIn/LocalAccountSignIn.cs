@@ -1,5 +1,4 @@
 using Approvals.Api.Accounts;
-using Approvals.Domain.Accounts;
 using Approvals.Http.Addresses;
 using Approvals.Http.Authentication.Passwords;
 
@@ -8,9 +7,8 @@ namespace Approvals.Web.SignIn;
 /// <summary>Signs a local account in with its password.</summary>
 internal static class LocalAccountSignIn
 {
-    private static readonly string Incorrect = "Incorrect name or password. "
-        + $"If you're sure of both, your account may be locked after {SignInThrottle.MaxFailures} failed attempts. "
-        + "Use a browser in which you've signed in before, reset your password, or ask an operator to unlock it.";
+    private const string Incorrect =
+        "Incorrect name or password. If you're sure of both, your account may be locked. Reset your password or ask an operator.";
 
     /// <summary>The response is the same for a wrong password, a locked account and a name that has no account.</summary>
     public static async Task<IResult> SignInAsync(HttpContext context, SignInModel page, string password)
