@@ -1,7 +1,8 @@
-using System.Net;
+using System.Globalization;
 using Approvals.Application.Accounts;
 using Approvals.Domain.Accounts;
 using Approvals.Domain.Principals;
+using MimeKit.Text;
 
 namespace Approvals.Channels.Email;
 
@@ -10,23 +11,6 @@ namespace Approvals.Channels.Email;
 internal sealed record AccountMail(string Subject, string Introduction, string Action, string Url, string Closing)
 {
     public string Text => $"{Introduction}\n\n{Action}:\n{Url}\n\n{Closing}\n";
-
-    public string Html => $"""
-        <!DOCTYPE html>
-        <html lang="en">
-        <head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>{Encode(Subject)}</title></head>
-        <body style="margin:0;padding:24px;background-color:#ffffff;color:#1b1f24;font:16px/1.5 system-ui,sans-serif;">
-        <div style="max-width:520px;margin:0 auto;overflow-wrap:anywhere;">
-        <h1 style="font-size:20px;">{Encode(Subject)}</h1>
-        <p>{Encode(Introduction)}</p>
-        <p><a href="{Encode(Url)}" style="display:inline-block;padding:10px 18px;border-radius:7px;background-color:#1b1f24;color:#ffffff;
-        font-weight:600;text-decoration:none;">{Encode(Action)}</a></p>
-        <p style="color:#3d444d;">{Encode(Closing)}</p>
-        </div>
-        </body>
-        </html>
-
-        """;
 
     public static AccountMail For(Invitation invitation, string url)
     {
@@ -57,5 +41,17 @@ internal sealed record AccountMail(string Subject, string Introduction, string A
         forgotPasswordUrl,
         "You can also ask an operator to unlock it. Browsers in which you've signed in before still work, unless they made the attempts.");
 
-    private static string Encode(string text) => WebUtility.HtmlEncode(text);
+    public string ToHtml()
+    {
+        using var text = new StringWriter(CultureInfo.InvariantCulture);
+        using var html = new HtmlWriter(text);
+        html.WriteMarkupText("""<!DOCTYPE html><html lang="en"><body style="font-family: sans-serif">""");
+        EmailMinimalMessage.WriteElement(html, HtmlTagId.H3, Subject);
+        EmailMinimalMessage.WriteElement(html, HtmlTagId.P, Introduction);
+        EmailMinimalMessage.WriteElement(html, HtmlTagId.A, Action, Url);
+        EmailMinimalMessage.WriteElement(html, HtmlTagId.P, Closing);
+        html.WriteMarkupText("</body></html>\n");
+        html.Flush();
+        return text.ToString();
+    }
 }

@@ -39,7 +39,7 @@ internal sealed class AccountMailer(
         var mail = new Mail($"<{Guid.NewGuid():N}@{links.Domain}>", user.Name, content.Subject)
         {
             Text = content.Text,
-            Html = content.Html,
+            Html = content.ToHtml(),
         };
         using var timeout = new CancellationTokenSource(channels.Delivery.SendTimeout, time);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);

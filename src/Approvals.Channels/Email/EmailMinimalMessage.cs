@@ -33,7 +33,7 @@ internal static class EmailMinimalMessage
         return text.ToString();
     }
 
-    private static void WriteElement(HtmlWriter html, HtmlTagId tag, string content, string? link = null)
+    public static void WriteElement(HtmlWriter html, HtmlTagId tag, string content, string? link = null)
     {
         html.WriteStartTag(tag);
         if (link is not null)

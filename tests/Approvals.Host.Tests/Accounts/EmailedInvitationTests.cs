@@ -27,6 +27,7 @@ public sealed class EmailedInvitationTests
         var mail = await mailbox.NextAsync();
         mail.To.ShouldBe(Bob);
         mail.Text.ShouldContain($"{Ann} invited you");
+        mail.Html.ShouldContain($"href=\"{Mailbox.LinkIn(mail)}\"");
         (await FollowAsync(ann, await SubmitAsync(ann, "/people/reset", ("name", Bob), ("send", "false")))).Text.ShouldContain("/invite/");
 
         foreach (var name in (string[])["carl", "carl@example.org"])
