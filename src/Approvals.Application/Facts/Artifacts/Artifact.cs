@@ -15,6 +15,16 @@ public sealed record Artifact(ArtifactKind Kind, IReadOnlyList<ArtifactBlock> Bl
     /// <summary>Short sentences about dangerous content. An empty list does not mean that the artifact is harmless.</summary>
     public IReadOnlyList<string> Warnings { get; init => field = [.. value.Select(warning => HiddenCharacters.MarkLine(warning))]; } = [];
 
+    /// <summary>Short sentences about content that deserves attention but is not dangerous.</summary>
+    public IReadOnlyList<string> Notes { get; init => field = [.. value.Select(note => HiddenCharacters.MarkLine(note))]; } = [];
+
+    /// <summary>The places that the warnings and notes refer to.</summary>
+    public IReadOnlyList<ArtifactMark> Marks
+    {
+        get;
+        init => field = [.. value.Select(mark => mark with { Label = HiddenCharacters.MarkLine(mark.Label) })];
+    } = [];
+
     /// <summary>Single-line values above the blocks, such as a tool's name or an email's subject.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Fields { get; init; } = [];
 

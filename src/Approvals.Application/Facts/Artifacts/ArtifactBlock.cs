@@ -5,6 +5,9 @@ namespace Approvals.Application.Facts.Artifacts;
 /// <summary>One part of an artifact: a file of a diff, a resource of a plan, or an argument of a tool call.</summary>
 public sealed record ArtifactBlock(IReadOnlyList<ArtifactSpan> Spans)
 {
+    /// <summary>The same content as a table; null if it has no such form.</summary>
+    public ArtifactTable? Table { get; init; }
+
     /// <summary>A single line; null if the block needs no heading.</summary>
     public string? Heading { get; init => field = HiddenCharacters.MarkLine(value); }
 
