@@ -107,10 +107,18 @@ public sealed class ShownNames
     private string? DisplayNameOf(Principal principal) =>
         displayNames?.GetValueOrDefault(principal)?.Trim() is { Length: > 0 } name && FullNames.FindError(name) is null ? name : null;
 
-    /// <summary>Where a display name and an address are shown together, each of them must be unique too.</summary>
-    private string[] LooksOf(Principal principal) => whole && DisplayNameOf(principal) is { } name
-        ? [Confusables.Skeleton(BasisOf(principal)), Confusables.Skeleton(name), Confusables.Skeleton(principal.Name)]
-        : [Confusables.Skeleton(BasisOf(principal))];
+    /// <summary>
+    /// Where a display name and an address are shown together, each of them must be unique too. Letter case alone does not tell two users
+    /// apart.
+    /// </summary>
+    private string[] LooksOf(Principal principal)
+    {
+        var basis = BasisOf(principal);
+        if (DisplayNameOf(principal) is not { } name)
+            return [Confusables.Skeleton(basis)];
+        string[] shown = whole ? [basis, name, principal.Name] : [basis];
+        return [.. shown.Concat(shown.Select(text => text.ToLowerInvariant())).Select(Confusables.Skeleton)];
+    }
 
     /// <summary>The part of an address before the @, and the first value of a group's distinguished name (LDAP).</summary>
     private static string ShortOf(Principal principal)
