@@ -2,6 +2,8 @@
 # Write the secrets into .env once, because every command of docker compose needs them:
 #   [ -e .env ] || (umask 077; for name in AUTH_SIGNING_KEY AUTH_API_KEY DATABASE_PASSWORD; do echo "$name=ak_$(openssl rand -hex 32)"; done >.env)
 #   docker compose up --build
+# To create the first operator, open the setup link. It works only until someone has signed in or used a token:
+#   docker compose logs | grep -o 'http[^ ]*/invite/[[:alnum:]]*' | tail -n 1
 # A token for a person: docker compose exec node1 dotnet Approvals.Host.dll token --name ann@example.com --roles approver
 name: approvals
 
@@ -10,6 +12,7 @@ x-node: &node
   # Also for a node that ends itself because the others took it out of the cluster.
   restart: unless-stopped
   environment: &environment
+    PublicUrl: http://localhost:${PORT:-8080}
     Cluster__Remoting__AllowPlaintext: "true"
     Database__Provider: postgres
     Database__ConnectionString: Host=database;Username=approvals;Password=${DATABASE_PASSWORD:?};Database=approvals

@@ -52,6 +52,7 @@ try
         new ActorOptions(settings.TimeLimits) { ScanInterval = settings.Approvals.TimeoutCheckInterval }, ClusterLifecycle.NodeOf(settings.Cluster, settings.TimeLimits), settings.Nodes);
     builder.Services.AddChannels(settings);
     builder.Services.AddRequestRules(settings);
+    builder.Services.AddStranding(settings);
     builder.Services.AddApi();
     builder.Services.AddScim(settings.Auth.Scim);
     builder.Services.AddMcp();
@@ -60,6 +61,7 @@ try
     builder.Services.AddAuditRoots(settings.Audit);
     builder.Services.AddRetention(settings.Retention);
     builder.Services.AddUi();
+    builder.Services.AddSingleton<ISampleUsers>(provider => ActivatorUtilities.CreateInstance<DemoUsers>(provider, arguments.IsDemo));
 
     var app = builder.Build();
     app.UseProxies(settings);
@@ -91,10 +93,6 @@ try
     app.MapEmbedTokens();
     app.MapEmbedded();
 
-    var node = app.Services.GetRequiredService<Node>();
-    app.Logger.LogInformation("Starting version {Version} as node {Node}", node.Version, node.Id);
-    foreach (var notice in settings.Notices)
-        app.Logger.LogWarning("{Notice}", notice);
     if (demo is not null)
         DemoMode.AddSampleData(app, settings);
     var schema = app.Services.GetRequiredService<SchemaPreparation>();

@@ -97,6 +97,7 @@ public static class StorageServices
             .AddSingleton<ILocalAccountStore, LocalAccountStore>()
             .AddSingleton<IInvitationStore, InvitationStore>()
             .AddSingleton<ISignInAttempts, SignInAttempts>()
+            .AddSingleton<IFirstOperatorSetup, FirstOperatorSetup>()
             .AddSingleton<ISetupChecklist, SetupChecklist>()
             .AddSingleton<IInstallation, Installation>()
             .AddSingleton<IApiKeyStore, ApiKeyStore>()

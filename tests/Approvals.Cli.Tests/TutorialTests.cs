@@ -1,4 +1,5 @@
 using System.Net.Http.Headers;
+using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Approvals.Cli.Tests.Support;
@@ -8,31 +9,42 @@ namespace Approvals.Cli.Tests;
 
 /// <summary>Follows docs/tutorial.md from its beginning to its end: pastes its commands into a shell, and decides where it has a person decide.</summary>
 [Trait("Tier", "System")]
-public sealed partial class TutorialTests(RealService service) : IClassFixture<RealService>
+public sealed partial class TutorialTests : IDisposable
 {
     private static readonly string Page = File.ReadAllText(Path.Combine(Built.Root, "docs/tutorial.md"));
     private static readonly string Ann = Tokens.Create("ann@example.com", ["requester", "approver"], ["security"]);
+    private static readonly string Olivia = Tokens.Create("olivia@example.com", ["approver", "operator"], ["management"]);
+
+    private readonly DirectoryInfo directory = Directory.CreateTempSubdirectory("approvals-tutorial-");
+
+    public void Dispose() => directory.Delete(recursive: true);
 
     [Fact]
     public async Task Reader_of_the_tutorial_decides_asks_and_has_the_answers()
     {
-        // The test starts the server itself and uses the binaries of this build, so it skips the chapter that unpacks a release.
-        var blocks = Blocks("bash", Page[Page.IndexOf("\n## Load the sample data\n", StringComparison.Ordinal)..]).ToList();
-        var preamble = $"set -euo pipefail\napprovals-server() {{ dotnet '{Built.Host}' \"$@\"; }}\n";
-        List<(string, string)> environment = [.. service.Settings.Select(setting => (setting.Key, setting.Value)), ("APPROVALS_URL", service.Url)];
-        var demo = await Shell.RunAsync(preamble + blocks[0], environment);
-        demo.Exit.ShouldBe(0, demo.Error);
+        // The test uses the binaries of this build, so it skips the chapter that unpacks a release.
+        Page.ShouldContain("approvals-server --demo\n");
+        var blocks = Blocks("bash", Page[Page.IndexOf("\n## Review requests in the browser\n", StringComparison.Ordinal)..]);
+        var url = $"http://127.0.0.1:{Ports.Free()}";
+        // With the signing key, tokens can stand in for the reader's browser.
+        using var demo = new Shell(
+            $"exec dotnet '{Built.Host}' --demo --urls {url} >&2", ("Auth__Jwt__SigningKey", Tokens.SigningKey),
+            ("TMPDIR", directory.FullName));
+        await demo.SaysAsync("The demo is ready");
 
         var titles = RequestTitle().Matches(Page).Select(match => match.Groups["text"].Value).ToList();
         titles.Count.ShouldBe(5);
-        using var http = new HttpClient { BaseAddress = new Uri(service.Url), DefaultRequestHeaders = { Authorization = new AuthenticationHeaderValue("Bearer", Ann) } };
-        await VoteAsync(http, titles[0], "approve", "{}", "approved");
-        await VoteAsync(http, titles[1], "reject", """{"reason":"Not before the audit."}""", "rejected");
-        await VoteAsync(http, titles[2], "delegate", """{"to":"user:bob@example.com"}""", "pending");
+        using var ann = ClientOf(url, Ann);
+        await VoteAsync(ann, titles[0], "approve", "{}", "approved");
+        await VoteAsync(ann, titles[1], "reject", """{"reason":"Not before the audit."}""", "rejected");
+        await VoteAsync(ann, titles[2], "delegate", """{"to":"user:bob@example.com"}""", "pending");
 
-        using var shell = new Shell(preamble + string.Concat(blocks.Skip(1)), environment);
-        await VoteAsync(http, titles[3], "approve", "{}", "approved");
-        await VoteAsync(http, titles[4], "approve", "{}", "approved");
+        using var olivia = ClientOf(url, Olivia);
+        using var created = await olivia.PostAsJsonAsync("/api/keys", new { name = "ci", roles = (string[])["requester"] });
+        var key = JsonElement.Parse(await created.Content.ReadAsStringAsync()).GetProperty("key").GetString();
+        using var shell = new Shell($"set -euo pipefail\nexec <<<'{key}'\n{string.Concat(blocks)}", ("APPROVALS_URL", url));
+        await VoteAsync(olivia, titles[3], "approve", "{}", "approved");
+        await VoteAsync(olivia, titles[4], "approve", "{}", "approved");
         var run = await shell.EndAsync();
 
         run.Exit.ShouldBe(0, run.Error + run.Output);
@@ -47,7 +59,10 @@ public sealed partial class TutorialTests(RealService service) : IClassFixture<R
     public void Run_prints_the_address_the_program_and_Ann_first() =>
         File.ReadLines(Path.Combine(Built.Root, "run")).SkipWhile(line => !line.StartsWith("URL=", StringComparison.Ordinal)).Take(3).Select(line => line.Split('=')[0]).ShouldBe(["URL", "CI", "ANN"]);
 
-    /// <summary>Waits until this request waits for Ann's vote, and does something with it in her name.</summary>
+    private static HttpClient ClientOf(string url, string token) =>
+        new() { BaseAddress = new Uri(url), DefaultRequestHeaders = { Authorization = new AuthenticationHeaderValue("Bearer", token) } };
+
+    /// <summary>Waits until the request is in the user's inbox, and acts on it.</summary>
     private static async Task VoteAsync(HttpClient http, string title, string action, string body, string status)
     {
         string? id = null;
@@ -56,7 +71,7 @@ public sealed partial class TutorialTests(RealService service) : IClassFixture<R
             using var list = JsonDocument.Parse(await http.GetStringAsync("/api/approvals/pending?mine=true&limit=200"));
             id = list.RootElement.GetProperty("items").EnumerateArray().Where(item => item.GetProperty("title").GetString() == title).Select(item => item.GetProperty("id").GetString()).FirstOrDefault();
             return id is not null;
-        }, TimeSpan.FromSeconds(60), $"'{title}' does not wait for Ann");
+        }, TimeSpan.FromSeconds(60), $"'{title}' is not in the inbox");
         using var answer = await http.PostAsync($"/api/approvals/{id}/{action}", new StringContent(body, MediaTypeHeaderValue.Parse("application/json")));
         var text = await answer.Content.ReadAsStringAsync();
         answer.IsSuccessStatusCode.ShouldBeTrue(text);

@@ -78,6 +78,8 @@ public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
             await CheckAsync(ann, name);
         }
 
+        await CheckDepartureAsync(server, ann);
+
         await second.ClearCookiesAsync();
         await bob.GotoAsync(server.Url);
         await CheckAsync(bob, "sign-in");
@@ -119,6 +121,32 @@ public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
         await Expect(ann.Locator(".notice.fault")).ToContainTextAsync("The email wasn't sent");
         await CheckAsync(ann, "invite-failed");
         faults.ShouldBeEmpty();
+    }
+
+    /// <summary>The pages on the way from a reset or deactivation to a request that too few people can vote on.</summary>
+    private async Task CheckDepartureAsync(Node server, IPage ann)
+    {
+        await ann.GotoAsync(server.Url + "/people/reset?name=bob@example.com");
+        await CheckAsync(ann, "reset");
+        await ann.GotoAsync(server.Url + "/people/invite");
+        await ann.Locator("#invite-name").FillAsync("carl@example.com");
+        await ClickAsync(ann, "Create invitation link");
+        await Expect(ann.Locator("#new-link")).ToBeVisibleAsync();
+        foreach (var title in (string[])["Deploy 4712", "Deploy 4713"])
+            (await RunAsync("", "request", "--title", title, "--approver", "user:carl@example.com")).ShouldBe(0);
+
+        await ann.GetByRole(AriaRole.Link, new() { Name = "Deactivate" }).ClickAsync();
+        await ann.GetByLabel("Replace on Deploy 4713").UncheckAsync();
+        await CheckAsync(ann, "deactivate");
+        await ann.Locator("#replacement").FillAsync("bob@example.com");
+        await ann.GetByRole(AriaRole.Heading, new() { Name = "Pending requests" }).ClickAsync();
+        await ClickAsync(ann, "Deactivate");
+        await Expect(ann.GetByText("Replaced by")).ToBeVisibleAsync();
+        await CheckAsync(ann, "replaced");
+        await ann.GotoAsync(server.Url + "/?tab=all");
+        await ann.Locator(".card", new() { HasText = "Too few people can vote" }).ClickAsync();
+        await Expect(ann.Locator(".shortage")).ToContainTextAsync("has left or was deactivated");
+        await CheckAsync(ann, "stranded");
     }
 
     private static Task ClickAsync(IPage page, string button) => page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();

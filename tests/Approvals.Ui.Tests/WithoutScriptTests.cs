@@ -59,6 +59,27 @@ public sealed class WithoutScriptTests(BrowserTestSite site)
         await Expect(noa.Page.Locator("#request .pill")).ToHaveTextAsync("Rejected");
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task New_request_keeps_its_fields_after_the_session_has_expired(bool goesBack)
+    {
+        var form = new[] { new { name = "ticket", label = "Ticket", type = "string" } };
+        await site.PutPolicyAsync("expired-session", new { requesters = new[] { "user:nils@example.com" }, form });
+        await using var nils = await Person.SignInAsync(site, "nils@example.com", Bare, path: "/approvals/new");
+        await nils.Page.Locator("#title").FillAsync("A new laptop");
+        await nils.Page.GetByLabel("Ticket").FillAsync("IT-7");
+        await nils.LoseSessionAsync();
+        await nils.Button("Review request").ClickAsync();
+        await Expect(nils.Button("Submit again")).ToBeVisibleAsync();
+        await nils.SignInAgainAsync();
+
+        await (goesBack ? nils.Page.GoBackAsync() : nils.Button("Submit again").ClickAsync());
+
+        await Expect(nils.Page.Locator("#title")).ToHaveValueAsync("A new laptop");
+        await Expect(nils.Page.GetByLabel("Ticket")).ToHaveValueAsync("IT-7");
+    }
+
     [Fact]
     public async Task Invalid_input_shows_an_error_at_its_field()
     {

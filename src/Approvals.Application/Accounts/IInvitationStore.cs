@@ -17,7 +17,7 @@ public interface IInvitationStore
     /// <summary>Revokes a link that could not be emailed.</summary>
     Task RevokeUnsentAsync(string digest, CancellationToken cancellationToken);
 
-    /// <returns>Null if a setup link has been used, or if an older version created the database.</returns>
+    /// <returns>Null if a person has signed in or voted, or if an older version created the database.</returns>
     Task<Invitation?> AddSetupLinkAsync(string digest, Principal issuedBy, TimeSpan lifetime, CancellationToken cancellationToken);
 
     /// <returns>Null unless the link is valid.</returns>

@@ -42,7 +42,7 @@ public sealed class Invitations(IInvitationStore store, IOlderVersions olderVers
         return new IssuedInvitation(PathPrefix + token, invitation);
     }
 
-    /// <returns>Null if the first operator has been set up, or if an older version created the database.</returns>
+    /// <returns>Null if a person has signed in or voted, or if an older version created the database.</returns>
     public async Task<IssuedInvitation?> IssueSetupLinkAsync(CancellationToken cancellationToken)
     {
         var token = NewToken();

@@ -33,26 +33,88 @@ public static class Reachability
         // A group that joined by escalation counts for every rule and cannot run out of people.
         return stageRules.Count == 0
             || approval.Joined.Any(principal => principal.Kind == PrincipalKind.Group)
-            || Fits(Candidates(approval, stageRules), stageRules, approval.Joined);
+            || Fits(Candidates(approval, stageRules, _ => true), stageRules, approval.Joined);
+    }
+
+    /// <summary>
+    /// Applies the same check to the people who are known to exist, and includes the groups whose members are known. It changes no
+    /// decision, because operators can reactivate users and add members.
+    /// </summary>
+    /// <returns>Null if the request is decided, or if enough people may still be able to vote.</returns>
+    public static VoterShortage? ShortageOf(Approval approval, KnownVoters known)
+    {
+        if (approval is not Approval.Pending)
+            return null;
+        approval = approval with { EscalationLevel = LastPossibleLevel(approval) };
+        var stageRules = RulesFrom(approval.Request, approval.Stage, known.CanRunOut);
+        if (stageRules.Count == 0 || approval.Joined.Any(known.IsOpenEnded))
+            return null;
+        var places = stageRules.ConvertAll(stageRule => stageRule.Rule.Min);
+        var people = RulesOfEachVoter(approval, known, stageRules);
+        var filled = Assignment.Fill(people, places).Sum();
+        if (filled == places.Sum())
+            return null;
+        var lacking = stageRules.Where((_, rule) => Assignment.Fill([.. people, [rule]], places).Sum() > filled);
+        return VoterShortage.Of(approval, known, places.Sum() - filled, [.. lacking.Select(stageRule => stageRule.Rule)]);
+    }
+
+    /// <summary>
+    /// A level without a time is taken only at a timeout, or after a vote has made the policy unreachable. An approval in the last stage
+    /// never does that, and neither does a rejection that decides the request.
+    /// </summary>
+    private static int LastPossibleLevel(Approval approval)
+    {
+        var request = approval.Request;
+        var isLastStage = approval.Stage + 1 >= request.Stages.Count;
+        if (approval.TimeoutAction == TimeoutAction.Escalate || request.RequireMinRejections > 1 || !isLastStage)
+            return request.Escalation.Count;
+        return Math.Max(approval.EscalationLevel, request.Escalation.ToList().FindLastIndex(level => level.AfterMs is not null) + 1);
+    }
+
+    private static List<IReadOnlyList<int>> RulesOfEachVoter(Approval approval, KnownVoters known, List<RuleInStage> stageRules)
+    {
+        var matcher = new RuleMatcher(stageRules.ConvertAll(stageRule => stageRule.Rule), approval.Joined);
+        var assumed = Candidates(approval, stageRules, name => name.Kind != PrincipalKind.Group && !known.KnowsHolderOf(approval, name));
+        List<IReadOnlyList<int>> people = [.. assumed.Select(person => RulesOf(person, matcher, stageRules))];
+        // A rule with as many voters as all rules need together cannot run out, so the other members of a group are not checked.
+        var enough = stageRules.Sum(stageRule => stageRule.Rule.Min);
+        var voters = new int[stageRules.Count];
+        foreach (var caller in known.People.TakeWhile(_ => voters.Min() < enough))
+        {
+            var right = VotingRight.Of(approval, caller);
+            var rules = matcher.RulesOf(right.Principals, right.CountsForOpenRules);
+            if (rules.All(rule => voters[rule] >= enough) || !KnownVoters.CanStillVote(approval, caller))
+                continue;
+            people.Add(rules);
+            foreach (var rule in rules)
+                voters[rule]++;
+        }
+
+        return people;
     }
 
     private static List<RuleInStage> RulesFrom(ApprovalRequest request, int stage) =>
+        RulesFrom(request, stage, rule => rule.CanBeExhausted);
+
+    private static List<RuleInStage> RulesFrom(ApprovalRequest request, int stage, Func<Rule, bool> canRunOut) =>
         [.. request.Stages.Skip(stage)
-            .SelectMany((next, i) => next.Rules.Where(rule => rule.CanBeExhausted).Select(rule => new RuleInStage(rule, IsOpen: i == 0)))];
+            .SelectMany((next, i) => next.Rules.Where(canRunOut).Select(rule => new RuleInStage(rule, IsOpen: i == 0)))];
 
     private static bool Fits(IEnumerable<Candidate> people, List<RuleInStage> stageRules, IEnumerable<Principal> joined)
     {
         var places = stageRules.ConvertAll(stageRule => stageRule.Rule.Min);
         var matcher = new RuleMatcher(stageRules.ConvertAll(stageRule => stageRule.Rule), joined);
-        var fits = people.Select(person =>
-        {
-            var rules = matcher.RulesOf(person.Principals);
-            return person.HasApproved ? [.. rules.Where(rule => stageRules[rule].IsOpen)] : rules;
-        });
-        return Assignment.Fill(fits, places).Sum() == places.Sum();
+        return Assignment.Fill(people.Select(person => RulesOf(person, matcher, stageRules)), places).Sum() == places.Sum();
     }
 
-    private static IEnumerable<Candidate> Candidates(Approval approval, List<RuleInStage> stageRules)
+    private static IReadOnlyList<int> RulesOf(Candidate person, RuleMatcher matcher, List<RuleInStage> stageRules)
+    {
+        var rules = matcher.RulesOf(person.Principals);
+        return person.HasApproved ? [.. rules.Where(rule => stageRules[rule].IsOpen)] : rules;
+    }
+
+    /// <param name="isAssumed">True for the names that are assumed to belong to someone who can vote.</param>
+    private static IEnumerable<Candidate> Candidates(Approval approval, List<RuleInStage> stageRules, Func<Principal, bool> isAssumed)
     {
         foreach (var vote in approval.Votes.Where(vote => vote.Verdict == Verdict.Approve && vote.Stage == approval.Stage))
             yield return new Candidate(vote.Principals, HasApproved: true);
@@ -60,7 +122,7 @@ public static class Reachability
         var chain = DelegationChain.Of(approval);
         var voted = approval.VotedNames();
         var named = stageRules.SelectMany(stageRule => stageRule.Rule.From).Concat(approval.Joined);
-        foreach (var person in named.Concat(chain.Active.Select(delegation => delegation.To)).Distinct())
+        foreach (var person in named.Concat(chain.Active.Select(delegation => delegation.To)).Distinct().Where(isAssumed))
         {
             if (voted.Contains(person) || chain.HasDelegated(person) || approval.Request.KeepsFromDeciding(person))
                 continue;

@@ -38,7 +38,7 @@ public static class DemoCommand
 
     /// <summary>One line for each approver in the sample data, with the values for the sign-in form.</summary>
     internal static string DescribeApprovers() => string.Join('\n', DemoScript.Load().People.Where(person => person.Roles.Contains("approver"))
-        .Select(person => $"  {person.Name,-22} roles: {string.Join(", ", person.Roles),-30} groups: {string.Join(", ", person.Groups)}"));
+        .Select(person => $"  {person.Name,-22} roles: {string.Join(", ", person.Roles),-39} groups: {string.Join(", ", person.Groups)}"));
 
     private static async Task<int> FillAsync(string? url, JwtOptions jwt, TimeProvider time, TextWriter output, TextWriter errors)
     {

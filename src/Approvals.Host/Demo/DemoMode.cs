@@ -35,7 +35,7 @@ public sealed class DemoMode : IDisposable
         try
         {
             await DemoCommand.RunAsync([DemoCommand.Verb, "--url", url], settings.Auth.Jwt, TimeProvider.System, Console.Out, Console.Error);
-            await Console.Out.WriteLineAsync($"\nOpen {url}/sign-in on this machine and sign in as one of these users. No password is needed.\n");
+            await Console.Out.WriteLineAsync($"\nOpen {url}/sign-in on this machine and choose a user. No password is needed.\n");
             await Console.Out.WriteLineAsync(DemoCommand.DescribeApprovers());
             await Console.Out.WriteLineAsync("\nPress Ctrl+C to stop the demo and delete its data.");
         }

@@ -25,11 +25,18 @@ public static class OperationsSetup
         builder.Services.AddSingleton<Readiness>();
         builder.Services.AddSingleton<SchemaPreparation>();
         builder.Services.AddHostedService(provider => provider.GetRequiredService<SchemaPreparation>());
+        builder.Services.AddSingleton(provider => ActivatorUtilities.CreateInstance<SetupLink>(provider, settings, Console.Out));
+        builder.Services.AddHostedService(provider => provider.GetRequiredService<SetupLink>());
+        builder.Services.AddHostedService(provider => ActivatorUtilities.CreateInstance<StartupLog>(provider, settings.Notices));
         builder.Services.AddSingleton<PipelineAccessor>();
         builder.Services.AddSingleton<IStartupFilter>(provider => provider.GetRequiredService<PipelineAccessor>());
         builder.Services.AddHostedService<WarmUp>();
-        builder.Services.AddHostedService(provider => ActivatorUtilities.CreateInstance<BootstrapKey>(provider, Console.Out));
-        builder.Services.AddHostedService(provider => ActivatorUtilities.CreateInstance<SetupLink>(provider, settings, Console.Out));
+        builder.Services.AddHostedService(provider =>
+        {
+            var key = ActivatorUtilities.CreateInstance<BootstrapKey>(provider, Console.Out);
+            key.After = provider.GetRequiredService<SetupLink>().WhenDone;
+            return key;
+        });
         builder.Services.AddSingleton<IHostLifetime, DrainingLifetime>();
         builder.Services.AddSingleton<INodeShutdown, HostShutdown>();
         builder.Services.AddHostedService<ClusterLifecycle>();

@@ -2,13 +2,14 @@ using System.Data.Common;
 using Approvals.Application.Accounts;
 using Approvals.Domain.Principals;
 using Approvals.Storage.People;
+using Approvals.Storage.Setup;
 
 namespace Approvals.Storage.Accounts;
 
 /// <summary>Every write takes the lock on names, so it cannot overlap with an SSO sign-in or SCIM change that claims the same name.</summary>
 internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
 {
-    private const string IsSetupOpen = $"NOT EXISTS (SELECT 1 FROM completed_setup WHERE step = '{CompletedSetup.FirstOperator}')";
+    private const string IsSetupOpen = FirstOperatorSetup.IsOpen;
 
     private const Roles AllRoles = Roles.Requester | Roles.Approver | Roles.Auditor | Roles.Operator;
 
@@ -148,7 +149,9 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
         if (await CreateAccountAsync(connection, new InvitationSpec(name, AllRoles, []), cancellationToken) is not { } person)
             return null;
         await connection.ExecuteAsync(
-            $"INSERT INTO completed_setup (step) VALUES ('{CompletedSetup.FirstOperator}'); DELETE FROM invitations WHERE person_id IS NULL", null, cancellationToken);
+            $"INSERT INTO completed_setup (step) VALUES ('{CompletedSetup.FirstOperator}') ON CONFLICT DO NOTHING;"
+                + "DELETE FROM invitations WHERE person_id IS NULL",
+            null, cancellationToken);
         await LocalAccountRows.RecordAsync(connection, person, AccountChangeType.Invited, issuedBy, AllRoles, [], cancellationToken);
         return person;
     }

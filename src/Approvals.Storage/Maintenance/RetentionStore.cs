@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Approvals.Application.Deliveries;
 using Approvals.Domain.Principals;
+using Approvals.Storage.Setup;
 
 namespace Approvals.Storage.Maintenance;
 
@@ -117,6 +118,8 @@ internal sealed class RetentionStore(SqlDatabase database, TimeProvider time) : 
             SELECT person FROM known_people WHERE person {dialect.In("@old")} AND seen_at < now() - @age AND changed_at IS NULL
             ORDER BY person {dialect.Lock("FOR UPDATE SKIP LOCKED")}
             """;
+        if (old.Length > 0)
+            await database.Deliveries.ExecuteAsync(FirstOperatorSetup.Remember, null, cancellationToken);
         var removed = old.Length == 0 ? 0 : await database.Deliveries.ExecuteAsync($"DELETE FROM known_people WHERE person {dialect.InQuery(gone)}", new { old, age }, cancellationToken);
         return (removed, near.Count < batchSize ? null : near[^1].Person);
     }

@@ -11,6 +11,7 @@ using Approvals.Domain;
 using Approvals.Domain.PersonalData;
 using Approvals.Domain.Principals;
 using Approvals.Storage.Preferences;
+using Approvals.Storage.Setup;
 
 namespace Approvals.Storage.PersonalData;
 
@@ -111,6 +112,7 @@ internal sealed partial class PersonalDataStore(SqlDatabase database, IPreferenc
                   idempotency_body_hash = CASE WHEN requester = @requester THEN idempotency_body_hash END
                 WHERE id = @approvalId;
                 {dialect.Either("", "DELETE FROM approval_tags WHERE approval_id = @approvalId; INSERT INTO approval_tags (name, value, approval_id) SELECT key, value, @approvalId FROM json_each(coalesce(@tags, '{}'));")}
+                {FirstOperatorSetup.Remember};
                 DELETE FROM approval_assignees WHERE approval_id = @approvalId AND principal {dialect.In("@names")};
                 DELETE FROM approval_votes WHERE approval_id = @approvalId AND principal {dialect.In("@names")}
                 """,
@@ -151,7 +153,8 @@ internal sealed partial class PersonalDataStore(SqlDatabase database, IPreferenc
                 $"UPDATE api_keys SET run = NULL, host = NULL WHERE owner = @person OR id {Ids}",
                 new { person = person.Text, ids = agents.Where(agent => agent.IsNamed).Select(agent => agent.Id).ToArray() }, cancellationToken);
             return await connection.ExecuteAsync(
-                """
+                $"""
+                {FirstOperatorSetup.Remember};
                 DELETE FROM user_preferences WHERE principal IN (@person, (SELECT person_key FROM name_holders WHERE name = @person));
                 DELETE FROM known_people WHERE person IN (@person, (SELECT person_key FROM name_holders WHERE name = @person));
                 DELETE FROM sessions WHERE person_digest = @digest;

@@ -24,12 +24,13 @@ internal static class AccountPages
         var people = pages.MapGroup("/people").AddEndpointFilter(GuardAsync);
         people.MapGet("/invite", (HttpContext context) => Page.Of<InvitePage>(new InviteModel(AccountForm.Empty, CallerFilters.HasRecentSignIn(context))));
         people.MapGet("/account", Show);
+        people.MapAccessChangePages();
         var forms = people.MapForms();
         forms.MapPost("/invite", Invite).WithListFields(field => field == "roles");
         forms.MapPost("/edit", Edit).WithListFields(field => field == "roles");
-        forms.MapPost("/reset", (Delegate)Reset);
+        forms.MapPost("/reset", (Delegate)Reset).WithReplacement(AccessChange.Reset);
         forms.MapPost("/unlock", Unlock);
-        forms.MapPost("/deactivate", Deactivate);
+        forms.MapPost("/deactivate", Deactivate).WithReplacement(AccessChange.Deactivation);
     }
 
     private static async ValueTask<object?> GuardAsync(EndpointFilterInvocationContext invocation, EndpointFilterDelegate next)
@@ -175,7 +176,7 @@ internal static class AccountPages
         return Page.Of<AccountPage>(complete(model with { IsOwn = context.Person().Is(account.Name) }), status);
     }
 
-    private static async Task<LocalAccount?> FindAsync(HttpContext context, Principal? name) =>
+    internal static async Task<LocalAccount?> FindAsync(HttpContext context, Principal? name) =>
         name is null ? null : await context.RequestServices.GetRequiredService<ILocalAccountStore>().FindAsync(name, context.RequestAborted);
 
     private static AccountForm Validate(AccountForm form)
@@ -185,7 +186,7 @@ internal static class AccountPages
         return form with { Errors = errors.ToErrors() };
     }
 
-    private static IResult NoAccount => Page.Of<ErrorPage>(
+    internal static IResult NoAccount => Page.Of<ErrorPage>(
         new ErrorModel(404, "No local account has this name", "SSO and SCIM users are managed in your identity provider."), StatusCodes.Status404NotFound);
 
     private static IResult ErrorOf(Problem problem) => Page.Of<ErrorPage>(new ErrorModel(problem.Status, problem.Kind.Title, problem.Detail), problem.Status);

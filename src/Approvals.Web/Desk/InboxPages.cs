@@ -44,7 +44,12 @@ internal static class InboxPages
             ? QueueGroup.Of(found.Items, now, await ReaderTimeZone.FindAsync(context) ?? TimeZoneInfo.Utc, await context.RequestServices.GetRequiredService<AgentDirectory>().AllAsync())
             : [new QueueGroup(null, found.Items)];
         // Who goes on to the next request goes down the page.
-        return new InboxModel(query, found with { Items = [.. groups.SelectMany(group => group.Items)] }, next, now) { Groups = groups, Unread = await UnreadAsync(context, found) };
+        return new InboxModel(query, found with { Items = [.. groups.SelectMany(group => group.Items)] }, next, now)
+        {
+            Groups = groups,
+            Unread = await UnreadAsync(context, found),
+            Stranded = await StrandedRows.FindAsync(context, person, found.Items),
+        };
     }
 
     private static async Task<NamedCardsModel> NamedAsync(HttpContext context, IReadOnlyList<Guid> ids, IApprovalReader reader, TimeProvider time)
@@ -56,7 +61,11 @@ internal static class InboxPages
                 ? reader.PendingAsync(person, PendingOf(query, null) with { Only = ids }, aborted)
                 : reader.HistoryAsync(person, DecidedOf(query, person, null) with { Only = ids }, aborted),
             time.GetUtcNow(), aborted);
-        return new NamedCardsModel(rows, query) { Unread = await UnreadAsync(context, rows.Matching) };
+        return new NamedCardsModel(rows, query)
+        {
+            Unread = await UnreadAsync(context, rows.Matching),
+            Stranded = await StrandedRows.FindAsync(context, person, rows.Matching.Items),
+        };
     }
 
     private static async Task<IReadOnlyList<Guid>> UnreadAsync(HttpContext context, ApprovalList list) => list.Items.Count == 0

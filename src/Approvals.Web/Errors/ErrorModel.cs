@@ -14,6 +14,9 @@ public sealed record ErrorModel(int? Status, string Title, string Text, string? 
 
     public IReadOnlyList<string> Errors { get; init; } = [];
 
+    /// <summary>The form that the page offers to submit again; null if there is none.</summary>
+    public UnsentForm? Unsent { get; init; }
+
     public static ErrorModel Unknown { get; } = new(404, "Page not found", "Check the URL for typos. The page may also have moved.");
 
     /// <summary>For a script, which shows it beside what the person typed.</summary>
@@ -22,6 +25,12 @@ public sealed record ErrorModel(int? Status, string Title, string Text, string? 
     /// <summary>For a browser that sent a form by itself, and shows this in place of the form.</summary>
     public static ErrorModel SignedOutOfForm { get; } = new(
         401, "You've been signed out", "Nothing was submitted. Sign in again in another tab, then go back and resubmit the form. Your text won't be lost.");
+
+    public static ErrorModel SignedOutOf(UnsentForm form) => SignedOutOfForm with
+    {
+        Text = "Nothing was submitted, and this page keeps what you entered. Sign in again in another tab, then submit it from here.",
+        Unsent = form,
+    };
 
     public static ErrorModel FormExpired { get; } = new(400, "This form has expired", "Nothing was submitted. The form was open too long, or you signed in again after opening it. Go back, reload the page and try again.");
 

@@ -27,7 +27,7 @@ document.addEventListener("click", (event) => {
     event.preventDefault();
     refresh(undefined, location.href);
   } else if (target?.matches("[data-open]")) document.getElementById(target.dataset.open).showModal();
-  else if (target?.matches("[data-copy]")) navigator.clipboard.writeText(document.getElementById(target.dataset.copy).textContent).then(() => announce("Copied"));
+  else if (target?.matches("[data-copy]")) copy(document.getElementById(target.dataset.copy));
   else if (target?.matches("[data-reveal]")) reveal(target);
   else if (event.target instanceof HTMLDialogElement && isOutside(event)) event.target.close();
 });
@@ -47,6 +47,17 @@ document.addEventListener("keydown", (event) => {
     menu.querySelector("summary").focus();
   }
 });
+
+async function copy(source) {
+  try {
+    await navigator.clipboard.writeText(source.textContent);
+    announce("Copied");
+  } catch {
+    // Browsers have navigator.clipboard only on HTTPS and localhost, and can deny its use.
+    getSelection().selectAllChildren(source);
+    announce(document.execCommand("copy") ? "Copied" : "Couldn't copy. The text is selected, so you can copy it yourself.");
+  }
+}
 
 function reveal(button) {
   const field = document.getElementById(button.dataset.reveal);

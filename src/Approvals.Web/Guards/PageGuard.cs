@@ -1,6 +1,7 @@
 using Approvals.Domain.Principals;
 using Approvals.Http.Addresses;
 using Approvals.Http.Authentication;
+using Approvals.Http.Binding;
 using Approvals.Http.Requests;
 using Approvals.Web.Errors;
 using Approvals.Web.Rendering;
@@ -30,10 +31,26 @@ internal static class PageGuard
         if (Page.IsFragment(context))
             return Page.Of<ErrorPage>(ErrorModel.SignedOut, StatusCodes.Status401Unauthorized);
         if (HttpMethods.IsPost(context.Request.Method))
-            return Page.Of<ErrorPage>(ErrorModel.SignedOutOfForm, StatusCodes.Status401Unauthorized);
+            return Page.Of<ErrorPage>(await SignedOutOfFormAsync(context), StatusCodes.Status401Unauthorized);
         return Results.Redirect(context.Links().To(ReturnUrl.SignInFor(context, context.Request.Path + context.Request.QueryString)));
     }
 
     /// <summary>The person who is signed in. Only for endpoints with the filter <see cref="RequireSignInAsync"/>.</summary>
     public static Caller Person(this HttpContext context) => context.GetCaller()! with { Channel = Channel.Web };
+
+    /// <summary>
+    /// Keeps the fields of a form from one of our own pages, unless it has a password. They include the form's antiforgery token, so only
+    /// the same user can submit them again.
+    /// </summary>
+    private static async Task<ErrorModel> SignedOutOfFormAsync(HttpContext context)
+    {
+        var request = context.Request;
+        if (!request.HasFormContentType || !context.RequestServices.GetRequiredService<Origins>().IsFromOwnPage(request))
+            return ErrorModel.SignedOutOfForm;
+        var form = await BodyReader.ReadFormAsync(context);
+        if (form.ContainsKey("password"))
+            return ErrorModel.SignedOutOfForm;
+        var fields = form.SelectMany(field => field.Value.Select(value => (field.Key, value)));
+        return ErrorModel.SignedOutOf(new UnsentForm(request.Path + request.QueryString, [.. fields]));
+    }
 }

@@ -29,7 +29,9 @@ internal sealed partial class GuideIndex : IDisposable
         {
             command.Parameters.Clear();
             command.Parameters.AddWithValue("id", id);
-            command.Parameters.AddWithValue("title", $"{page.Title} {page.Sections[0].Heading}");
+            // The FAQ has no single topic, so each question is the title of its answer.
+            var topic = page.Name == "faq" ? section : page.Sections[0];
+            command.Parameters.AddWithValue("title", $"{page.Title} {topic.Heading}");
             command.Parameters.AddWithValue("heading", section.Heading);
             command.Parameters.AddWithValue("body", section.Text);
             // "timeout" must also find DefaultTimeout.

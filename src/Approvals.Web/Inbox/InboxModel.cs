@@ -12,6 +12,9 @@ public sealed record InboxModel(InboxQuery Query, ApprovalList Found, string? Ne
     /// <summary>The requests about which the user has an unread notification.</summary>
     public IReadOnlyList<Guid> Unread { get; init; } = [];
 
+    /// <summary>The requests that too few people can vote on.</summary>
+    public IReadOnlyList<Guid> Stranded { get; init; } = [];
+
     public string Heading => Query.Tab switch
     {
         InboxTab.Mine => "Waiting for you",

@@ -6,4 +6,7 @@ public sealed record NamedCardsModel(NamedRows Rows, InboxQuery Query)
 {
     /// <inheritdoc cref="InboxModel.Unread"/>
     public IReadOnlyList<Guid> Unread { get; init; } = [];
+
+    /// <inheritdoc cref="InboxModel.Stranded"/>
+    public IReadOnlyList<Guid> Stranded { get; init; } = [];
 }

@@ -10,6 +10,9 @@ public sealed record MyRequestsModel(Caller Caller, ApprovalList Pending, Approv
     /// <summary>The first-run checklist of an operator; otherwise null.</summary>
     public ChecklistModel? Checklist { get; init; }
 
+    /// <summary>The pending requests that too few people can vote on.</summary>
+    public IReadOnlyList<Guid> Stranded { get; init; } = [];
+
     public DateTimeOffset Oldest => Pending.Items.Concat(Decided.Items).Select(approval => approval.CreatedAt).DefaultIfEmpty(Now).Min();
 
     public IEnumerable<Principal> People => Pending.Items.Concat(Decided.Items).SelectMany(ShownNames.In).Distinct();

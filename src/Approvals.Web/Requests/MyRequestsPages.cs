@@ -20,6 +20,7 @@ internal static class MyRequestsPages
         var pending = await reader.PendingAsync(caller, new PendingFilter { IsOwn = true, Sort = PendingSort.Deadline, Limit = MaxPending }, aborted);
         var decided = await reader.HistoryAsync(caller, new HistoryFilter { IsOwn = true, Limit = MaxDecided }, aborted);
         var model = new MyRequestsModel(caller, pending with { Items = [.. pending.Items.ExceptBy(decided.Items.Select(item => item.Id), item => item.Id)] }, decided, time.GetUtcNow());
+        model = model with { Stranded = await StrandedRows.FindAsync(context, caller, model.Pending.Items) };
         return Page.Of<MyRequestsPage>(model with { Checklist = context.Request.Path == "/" ? await ChecklistPages.ReadAsync(context) : null });
     }
 }

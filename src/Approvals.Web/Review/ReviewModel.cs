@@ -1,6 +1,7 @@
 using Approvals.Application.Deliveries;
 using Approvals.Application.Reading;
 using Approvals.Domain;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Web.Allowances;
 using Approvals.Web.Components;
@@ -55,7 +56,10 @@ public sealed record ReviewModel
 
     public string Address => $"/approvals/{Approval.Id}";
 
-    /// <summary>Approvers whose vote is missing, whose name nobody has any more, and whom the caller may replace.</summary>
+    /// <summary>Why too few people can vote. Set only for the requester, the initiator and operators.</summary>
+    public VoterShortage? Shortage { get; init; }
+
+    /// <summary>Approvers whose vote is missing, who can no longer cast it, and whom the caller may replace.</summary>
     public IReadOnlyList<Principal> Replaceable { get; init; } = [];
 
     /// <summary>

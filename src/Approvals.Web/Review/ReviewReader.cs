@@ -2,6 +2,7 @@ using Approvals.Application.Allowances;
 using Approvals.Application.Deliveries;
 using Approvals.Application.People;
 using Approvals.Application.Reading;
+using Approvals.Application.Stranding;
 using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Participants;
@@ -15,7 +16,7 @@ namespace Approvals.Web.Review;
 /// <summary>Reads everything that the page of one approval shows.</summary>
 internal sealed class ReviewReader(
     IApprovalReader approvals, IEarlierApprovals earlier, IDeliveryLog deliveries, NameCheck check, PersonDirectory directory, AllowanceService allowances,
-    DatabaseClock clock, TimeProvider time)
+    StrandedRequests stranded, DatabaseClock clock, TimeProvider time)
 {
     private const int MostReplaceable = 50;
 
@@ -31,6 +32,8 @@ internal sealed class ReviewReader(
         var before = Part.TryAsync(earlier.ApprovedBeforeAsync(approval, context.Person(), context.RequestAborted));
         var deliveryRecords = Part.TryAsync(deliveries.VisibleAsync(approval, context.Person(), context.RequestAborted));
         var unseen = approval.OwnDelegationFrom(context.Person())?.To is { } to && await check.IsUnknownUserAsync(to, context.RequestAborted) ? to : null;
+        var shortages = await Part.TryAsync(stranded.FindAsync(context.Person(), [approval], context.RequestAborted));
+        var shortage = shortages.Value?.GetValueOrDefault(approval.Id);
         return new ReviewModel
         {
             Approval = approval,
@@ -45,7 +48,8 @@ internal sealed class ReviewReader(
             AllowanceToEnd = (await Part.TryAsync(AllowanceToEndAsync(approval, context))).Value,
             Last = last,
             UnseenDelegate = unseen,
-            Replaceable = await ReplaceableAsync(approval, context),
+            Shortage = shortage,
+            Replaceable = await ReplaceableAsync(approval, shortage, context),
         };
     }
 
@@ -84,7 +88,7 @@ internal sealed class ReviewReader(
     }
 
     /// <summary>The approvers who have left, for whoever may replace them: an operator, and the requester who chose the rules.</summary>
-    private async Task<IReadOnlyList<Principal>> ReplaceableAsync(Approval approval, HttpContext context)
+    private async Task<IReadOnlyList<Principal>> ReplaceableAsync(Approval approval, VoterShortage? shortage, HttpContext context)
     {
         var replaceable = new List<Principal>();
         if (approval is not Approval.Pending || !(context.Person().Is(Roles.Operator) || (approval.Request.Policy is null && approval.IsRequester(context.Person()))))
@@ -95,6 +99,7 @@ internal sealed class ReviewReader(
                 replaceable.Add(name);
         }
 
-        return replaceable;
+        var unavailable = shortage?.Unavailable.Where(voter => voter.Reason == Unavailability.Left || context.Person().Is(Roles.Operator));
+        return [.. replaceable.Union(unavailable?.Select(voter => voter.Name) ?? [])];
     }
 }

@@ -6,7 +6,6 @@ using Approvals.Application.Setup;
 using Approvals.Channels;
 using Approvals.Domain;
 using Approvals.Domain.Inbox;
-using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Http.Addresses;
@@ -21,7 +20,6 @@ namespace Approvals.Web.Setup;
 /// <summary>The first-run checklist on an operator's empty inbox, and its forms.</summary>
 internal static class ChecklistPages
 {
-    private const string StarterPolicy = "starter";
     private const int MaxGroups = 100;
 
     public static void MapChecklistForms(this RouteGroupBuilder pages)
@@ -86,10 +84,15 @@ internal static class ChecklistPages
     {
         if (!CallerFilters.HasRecentSignIn(context))
             return Results.Redirect(context.Links().To(ReturnUrl.SignInFor(context, ReturnUrl.Home)));
-        var document = new PolicyDocument { Description = "Requests from ci need one approval.", Requesters = ["service:ci"], RequireMinApprovers = 1 };
-        // Version 0 leaves an existing policy of this name unchanged.
-        var result = await policies.PutAsync(StarterPolicy, document, context.Person(), versions: [0], isDryRun: false, context.RequestAborted);
-        return result.Errors is { } errors ? Refuse("The policy wasn't created", Refusal.Invalid(errors)) : new SeeOther(ReturnUrl.Home);
+        foreach (var (name, document) in StarterPolicies.All)
+        {
+            // Version 0 leaves an existing policy of this name unchanged.
+            var result = await policies.PutAsync(name, document, context.Person(), versions: [0], isDryRun: false, context.RequestAborted);
+            if (result.Errors is { } errors)
+                return Refuse($"The policy {name} wasn't created", Refusal.Invalid(errors));
+        }
+
+        return new SeeOther(ReturnUrl.Home);
     }
 
     private static async Task<IResult> Dismiss(ISetupChecklist checklist, CancellationToken cancellationToken)

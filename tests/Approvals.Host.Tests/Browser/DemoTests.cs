@@ -12,6 +12,8 @@ public sealed class DemoTests
     public async Task Demo_command_fills_an_empty_service_once_through_its_API()
     {
         await using var site = BrowserTestHost.Start();
+        using var visitor = site.Visitor();
+        (await visitor.GetAsync("/sign-in")).Text.ShouldNotContain("Sample users");
         var (code, said, _) = await RunAsync("--url", site.Url.AbsoluteUri);
         code.ShouldBe(0);
         said.ShouldContain("The demo is ready");
@@ -33,6 +35,7 @@ public sealed class DemoTests
         again.ShouldBe(0);
         answer.ShouldContain("already contains requests");
         (await olivia.GetAsync("/api/approvals/pending?limit=200")).Json.GetProperty("items").GetArrayLength().ShouldBe(pending.Count);
+        await EveryListedUserSignsInAndCreatesARequestAsync(site);
     }
 
     [Fact]
@@ -41,6 +44,22 @@ public sealed class DemoTests
         var (code, _, errors) = await RunAsync();
         code.ShouldBe(1);
         errors.ShouldContain("--url");
+    }
+
+    private static async Task EveryListedUserSignsInAndCreatesARequestAsync(BrowserTestHost site)
+    {
+        const string Address = "/approvals/new";
+        foreach (var user in DemoScript.Load().People.Where(person => person.Roles.Contains("approver", StringComparer.Ordinal)))
+        {
+            using var browser = site.Visitor();
+            var forms = (await browser.GetAsync("/sign-in")).Text.Split("<form");
+            var form = forms.Single(html => html.Contains($"value=\"{user.Name}\"", StringComparison.Ordinal));
+            (await browser.PostFormAsync("/sign-in", [.. FormFields.Of(form, "/sign-in")])).Status.ShouldBe(303);
+            (await browser.GetAsync("/api/me")).Text.ShouldContain("group:" + user.Groups[0]);
+            var empty = await browser.GetAsync(Address);
+            var preview = await browser.SubmitAsync(empty, Address, ("title", "Debug"), ("input.database", "orders"));
+            (await browser.SubmitAsync(preview, Address)).Status.ShouldBe(303, user.Name);
+        }
     }
 
     private static async Task<(int Code, string Said, string Errors)> RunAsync(params string[] args)

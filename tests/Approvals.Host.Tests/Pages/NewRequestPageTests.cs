@@ -46,6 +46,27 @@ public sealed class NewRequestPageTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    public async Task Form_that_is_sent_after_the_session_has_expired_can_be_sent_again_by_the_same_user_only()
+    {
+        using var rita = await RequesterAsync("form-expired");
+        (string, string)[] typed = [("title", "Refund \"<b>\""), ("description", "Line 1\nLine 2"), ("input.amount", "500")];
+        var form = await rita.GetAsync(Address);
+        rita.Cookies.GetAllCookies()["approvals"]!.Expired = true;
+
+        var signedOut = await rita.SubmitAsync(form, Address, typed);
+
+        signedOut.Status.ShouldBe(401);
+        (await rita.PostFormAsync(Address, typed, ("Sec-Fetch-Site", "cross-site"))).Text.ShouldNotContain("Refund");
+        (await rita.SubmitAsync(form, Address, ("password", "walnut"))).Text.ShouldNotContain("walnut");
+        await rita.SignInAsync("somebody-else@company.com");
+        (await rita.SubmitAsync(signedOut, Address)).Status.ShouldBe(400);
+        await rita.SignInAsync("form-expired@company.com", "requester");
+        var preview = await rita.SubmitAsync(signedOut, Address);
+        preview.VisibleText().ShouldContain("Who will be asked");
+        typed.ShouldBeSubsetOf(FormFields.AllOf(preview.Text, Address));
+    }
+
+    [Fact]
     public async Task Requester_cannot_use_another_policy_or_prefill_from_a_request_of_someone_else()
     {
         using var rita = await RequesterAsync("form-mine");

@@ -177,6 +177,7 @@ internal static class DoctorChecks
                 : Finding.Wrong(
                     "clock", $"the database clock differs from this machine's clock by {Text(offset.TotalSeconds)} s",
                     "synchronize both machines with NTP; deadlines use the database clock, and tokens use this machine's clock"),
+            .. await SetupCheck.RunAsync(services, settings.Auth, cancellationToken),
             .. (await PolicyWarningCheck.RunAsync(services, settings.Auth, cancellationToken))
                 .Select(warning => Finding.Notice("policies", $"{warning.Policy}: {warning.Problem}", warning.Remedy)),
             .. await DefaultChannelCheck.RunAsync(services, settings.Channels, cancellationToken),

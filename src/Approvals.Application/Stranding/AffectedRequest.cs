@@ -1,0 +1,11 @@
+using Approvals.Domain;
+using Approvals.Domain.Participants;
+
+namespace Approvals.Application.Stranding;
+
+/// <summary>A pending request on which a user is about to lose the vote.</summary>
+/// <param name="IsReplaceable">
+/// True if the request names the user, as an approver or a delegate. A member of a group cannot be replaced.
+/// </param>
+/// <param name="Shortage">Null if enough other people can vote.</param>
+public sealed record AffectedRequest(Approval Approval, bool IsReplaceable, VoterShortage? Shortage);

@@ -1,0 +1,42 @@
+using Approvals.Application.People;
+using Approvals.Domain;
+using Approvals.Domain.Participants;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Application.Stranding;
+
+/// <summary>The users and groups that were read for several requests. A name or group that is absent can stand for anyone.</summary>
+internal sealed class Roster
+{
+    /// <summary>The holder of each name. Null means that nobody can vote under the name.</summary>
+    public Dictionary<Principal, Caller?> Names { get; } = [];
+
+    public Dictionary<Principal, IReadOnlyList<Member>> Groups { get; } = [];
+
+    /// <summary>Everyone with the approver role, or null if that is not known.</summary>
+    public IReadOnlyList<Member>? Approvers { get; set; }
+
+    /// <summary>The API keys that have the approver role.</summary>
+    public List<Caller> Services { get; } = [];
+
+    /// <summary>The users and groups that the request names, including delegates.</summary>
+    public static IEnumerable<Principal> NamedIn(Approval approval) =>
+        Eligibility.Named(approval)
+            .Union(approval.Delegations.Where(delegation => delegation.IsActive).Select(delegation => delegation.To));
+
+    public static bool AsksAnyApprover(Approval approval) =>
+        approval.Request.Stages.Any(stage => stage.Rules.Any(rule => rule.IsAnyone));
+
+    /// <param name="without">A user who counts as deactivated.</param>
+    public VoterShortage? ShortageOf(Approval approval, Principal? without)
+    {
+        HashSet<Principal> complete = [.. NamedIn(approval).Where(name => Names.ContainsKey(name) || Groups.ContainsKey(name))];
+        var members = complete.SelectMany(name => Groups.GetValueOrDefault(name, []))
+            .Concat(AsksAnyApprover(approval) ? Approvers ?? [] : [])
+            .Select(member => member.ToCaller());
+        var people = complete.Select(name => Names.GetValueOrDefault(name)).OfType<Caller>().Concat(members)
+            .DistinctBy(caller => caller.Person?.Id ?? (object)caller.Self)
+            .Select(caller => without is not null && caller.Is(without) ? caller with { Roles = Roles.None } : caller);
+        return Reachability.ShortageOf(approval, new KnownVoters([.. people, .. Services], complete, Approvers is not null));
+    }
+}

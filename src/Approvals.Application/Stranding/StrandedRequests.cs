@@ -1,0 +1,138 @@
+using Approvals.Application.Keys;
+using Approvals.Application.People;
+using Approvals.Domain;
+using Approvals.Domain.Participants;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Application.Stranding;
+
+/// <summary>
+/// Finds pending requests that too few people can vote on. It reads all named users together and each group once, however many requests
+/// there are. All methods throw <see cref="Journal.JournalUnavailableException"/> if the database is unavailable.
+/// </summary>
+public sealed class StrandedRequests(
+    IMembershipReader members, IMembershipStore store, IApiKeyStore keys, VoterSources sources, TimeProvider time)
+{
+    /// <summary>A larger group is not loaded, and is assumed to have enough members.</summary>
+    private const int MaxMembers = 50;
+
+    /// <summary>Checks the requests that the reader created or initiated, or all of them for an operator.</summary>
+    public async Task<IReadOnlyDictionary<Guid, VoterShortage>> FindAsync(
+        Caller reader, IEnumerable<Approval> approvals, CancellationToken cancellationToken)
+    {
+        List<Approval> pending =
+        [
+            .. approvals.OfType<Approval.Pending>()
+                .Where(approval => reader.Is(Roles.Operator) || approval.IsRequester(reader) || approval.IsInitiator(reader)),
+        ];
+        var roster = await ReadAsync(pending, withGroups: sources.HasDirectory || !sources.HasIdentityProvider, cancellationToken);
+        // Most requests have enough known voters, and need no further reads.
+        var suspects = pending.FindAll(approval => roster.ShortageOf(approval, without: null) is not null);
+        if (suspects.Count == 0)
+            return new Dictionary<Guid, VoterShortage>();
+        List<Principal> named = [.. suspects.SelectMany(Roster.NamedIn).Distinct()];
+        await CheckMissingNamesAsync(roster, named, cancellationToken);
+        await RemoveOpenGroupsAsync(roster, named, cancellationToken);
+        await AddServicesAsync(roster, cancellationToken);
+        return ShortagesOf(suspects, roster, without: null);
+    }
+
+    /// <summary>The shortages that would exist without a user, if nobody joined whom the server does not know yet.</summary>
+    public async Task<IReadOnlyDictionary<Guid, VoterShortage>> FindWithoutAsync(
+        Principal user, IReadOnlyList<Approval> approvals, CancellationToken cancellationToken)
+    {
+        var roster = await ReadAsync(approvals, withGroups: true, cancellationToken);
+        await AddServicesAsync(roster, cancellationToken);
+        return ShortagesOf(approvals, roster, user);
+    }
+
+    private static Dictionary<Guid, VoterShortage> ShortagesOf(
+        IEnumerable<Approval> approvals, Roster roster, Principal? without) => approvals
+        .Select(approval => (approval.Id, Shortage: roster.ShortageOf(approval, without)))
+        .Where(found => found.Shortage is not null)
+        .ToDictionary(found => found.Id, found => found.Shortage!);
+
+    /// <summary>Reads the known users and members, as if there could be no others.</summary>
+    private async Task<Roster> ReadAsync(IReadOnlyList<Approval> approvals, bool withGroups, CancellationToken cancellationToken)
+    {
+        var roster = new Roster();
+        var named = approvals.SelectMany(Roster.NamedIn).Distinct().ToLookup(name => name.Kind);
+        if (named.Contains(PrincipalKind.User))
+        {
+            var found = await members.FindAsync(named[PrincipalKind.User], cancellationToken);
+            foreach (var name in named[PrincipalKind.User])
+                roster.Names[name] = found.TryGetValue(name, out var member) ? CallerOf(member) : null;
+        }
+
+        if (!withGroups)
+            return roster;
+        foreach (var group in named[PrincipalKind.Group])
+        {
+            if (await members.FindAllMembersAsync(group, MaxMembers, cancellationToken) is { } all)
+                roster.Groups[group] = all;
+        }
+
+        if (approvals.Any(Roster.AsksAnyApprover))
+            roster.Approvers = await members.FindAllMembersAsync(group: null, MaxMembers, cancellationToken);
+        return roster;
+    }
+
+    /// <summary>Only the roles of a local account are certain. Any other user can present the approver role at the next sign-in.</summary>
+    private Caller CallerOf(Member member)
+    {
+        var caller = member.ToCaller();
+        var areRolesKnown = member.Source == PersonSource.Local && sources is { HasIdentityProvider: false, MembersAreApprovers: false };
+        return areRolesKnown ? caller : caller with { Roles = caller.Roles | Roles.Approver };
+    }
+
+    /// <summary>Distinguishes users who have left from names that someone can still present.</summary>
+    private async Task CheckMissingNamesAsync(Roster roster, List<Principal> named, CancellationToken cancellationToken)
+    {
+        var missing = named.FindAll(name => name.IsUser && roster.Names[name] is null);
+        if (missing.Count == 0)
+            return;
+        foreach (var stored in await store.LoadAsync(missing, cancellationToken))
+        {
+            if (stored.Access.Person is { IsActive: false } left)
+                roster.Names[stored.Name] = new Caller(stored.Name, [], Roles.None) { Person = left };
+            else if (sources.AcceptsTokens || sources.AcceptsNames)
+                roster.Names.Remove(stored.Name);
+        }
+    }
+
+    /// <summary>Removes the groups that can have members whom the server has not seen.</summary>
+    private async Task RemoveOpenGroupsAsync(Roster roster, List<Principal> named, CancellationToken cancellationToken)
+    {
+        if (sources.MembersAreApprovers || (sources.AcceptsTokens && !(roster.Approvers is [_, ..] approvers && AreLocal(approvers))))
+            roster.Approvers = null;
+        foreach (var group in named.Where(roster.Groups.ContainsKey))
+        {
+            var known = roster.Groups[group];
+            if (sources.MembersAreApprovers || (sources.AcceptsTokens && !await IsManagedAsync(group, known, cancellationToken)))
+                roster.Groups.Remove(group);
+        }
+    }
+
+    /// <summary>True if the directory or the operators of this server decide who is in the group.</summary>
+    private async Task<bool> IsManagedAsync(Principal group, IReadOnlyList<Member> known, CancellationToken cancellationToken) =>
+        (await members.FindGroupAsync(group, cancellationToken))?.Source switch
+        {
+            GroupSource.Scim => sources.HasDirectory,
+            GroupSource.Local => AreLocal(known),
+            _ => false,
+        };
+
+    private bool AreLocal(IReadOnlyList<Member> known) =>
+        !sources.HasIdentityProvider && known.All(member => member.Source == PersonSource.Local);
+
+    private async Task AddServicesAsync(Roster roster, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        var stored = (await keys.AllAsync(cancellationToken))
+            .Where(key => !(key.ExpiresAt <= now) && key.Roles.Contains("approver", StringComparer.Ordinal))
+            .Select(key => new Caller(Principal.Service(key.Name), [.. key.Groups.Select(Principal.Group)], Roles.Approver));
+        // A service has one vote, even if it has several keys.
+        var services = stored.Concat(sources.ConfiguredKeys.Where(key => key.Is(Roles.Approver))).GroupBy(key => key.Self);
+        roster.Services.AddRange(services.Select(same => new Caller(same.Key, [.. same.SelectMany(key => key.Groups)], Roles.Approver)));
+    }
+}

@@ -1,0 +1,25 @@
+using Approvals.Application.Stranding;
+using Approvals.Domain.Principals;
+using Approvals.Host.Configuration;
+
+namespace Approvals.Host.Operations;
+
+public static class StrandingSetup
+{
+    /// <summary>Registers the services that find requests with too few voters.</summary>
+    public static IServiceCollection AddStranding(this IServiceCollection services, ServiceSettings settings)
+    {
+        var auth = settings.Auth;
+        var channels = settings.Channels;
+        var hasProvider = auth.Oidc is not null || auth.Jwt.Authority is not null || auth.Scim is not null || auth.DevSignIn;
+        return services.AddSingleton<StrandedRequests>().AddSingleton<AffectedRequests>().AddSingleton(provider => new VoterSources
+        {
+            HasIdentityProvider = hasProvider,
+            AcceptsTokens = hasProvider || auth.Jwt.SigningKey is not null,
+            HasDirectory = provider.GetRequiredService<Application.Scim.DirectoryOptions>() is { IsUsed: true, DecidesGroups: true },
+            AcceptsNames = channels.Slack.TakesDecisions || channels.Email is { ConfirmLinks: true, ConfirmWithoutSignIn: true },
+            MembersAreApprovers = channels.Slack is { TakesDecisions: true, MembersAreApprovers: true },
+            ConfiguredKeys = [.. auth.ApiKeys.Select(key => new Caller(key.Self, key.Groups, key.Roles))],
+        });
+    }
+}

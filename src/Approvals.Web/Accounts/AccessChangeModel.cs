@@ -1,0 +1,20 @@
+using Approvals.Application.Accounts;
+using Approvals.Application.Stranding;
+
+namespace Approvals.Web.Accounts;
+
+/// <summary>The content of the pages that confirm a reset or a deactivation.</summary>
+/// <param name="MayChange">False if the operator must sign in again before changing the account.</param>
+public sealed record AccessChangeModel(LocalAccount Account, AffectedRequestList Affected, bool MayChange)
+{
+    /// <summary>True if the server can email a link to the user.</summary>
+    public bool CanEmail { get; init; }
+
+    /// <summary>The name of the replacement, as typed.</summary>
+    public string Replacement { get; init; } = "";
+
+    public string? ReplacementError { get; init; }
+
+    /// <summary>The requests that the operator selected; null if the form has not been submitted yet.</summary>
+    public IReadOnlyList<Guid>? Selected { get; init; }
+}

@@ -1,0 +1,3 @@
+namespace Approvals.Web.SignIn;
+
+public sealed record SampleUser(string Name, IReadOnlyList<string> Roles, IReadOnlyList<string> Groups);

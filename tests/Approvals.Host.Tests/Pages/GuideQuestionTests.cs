@@ -1,0 +1,44 @@
+using Approvals.Http.Addresses;
+using Approvals.Web.Guide;
+
+namespace Approvals.Host.Tests.Pages;
+
+/// <summary>Ordinary questions, as people type them into the search of the built-in guide.</summary>
+public sealed class GuideQuestionTests
+{
+    private static readonly GuideLibrary Library = new(new Links(null, () => []));
+
+    /// <param name="answer">Words of the answer, which the first section found must contain.</param>
+    [Theory]
+    [InlineData("forgot password", "Forgot password")]
+    [InlineData("remove a user", "Deactivate")]
+    [InlineData("gmail", "smtp.gmail.com")]
+    [InlineData("add a user", "Invite a person")]
+    [InlineData("account locked", "Unlock")]
+    [InlineData("create a group", "Groups")]
+    [InlineData("not getting emails", "Channels:Default")]
+    [InlineData("make someone an admin", "operator role")]
+    [InlineData("default admin password", "setup link")]
+    [InlineData("invite link expired", "72 hours")]
+    [InlineData("why can't I approve my own request", "allowSelfApproval")]
+    [InlineData("request is stuck", "Too few people can vote")]
+    [InlineData("going on vacation", "delegate")]
+    [InlineData("require two approvers", "requireMinApprovers")]
+    [InlineData("change the port", "--urls")]
+    [InlineData("teammate can't connect", "0.0.0.0")]
+    [InlineData("approved by mistake", "revoke")]
+    [InlineData("no policy is available", "requesters")]
+    [InlineData("where is the data stored", "approvals.db")]
+    [InlineData("two-factor authentication", "single sign-on")]
+    [InlineData("how to log out", "Sign out")]
+    [InlineData("change my email address", "new address")]
+    [InlineData("slack buttons do nothing", "Socket Mode")]
+    [InlineData("delete a request", "erase")]
+    [InlineData("extend the deadline", "timeoutMs")]
+    [InlineData("use https", "certificate")]
+    public void First_result_answers_the_question(string question, string answer)
+    {
+        var first = Library.Search(question).Hits[0];
+        first.Section.Text.ShouldContain(answer, customMessage: $"The first result is {first.Page.Name}#{first.Section.Anchor}.");
+    }
+}
