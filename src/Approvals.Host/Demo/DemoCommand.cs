@@ -11,6 +11,7 @@ using System.Text.Json.Serialization;
 using Approvals.Host.Auth;
 using Approvals.Host.CommandLine;
 using Approvals.Http.Authentication.Tokens;
+using Approvals.Web.SignIn;
 using AgentsLibrary::Approvals.Agents.ToolCalls;
 
 namespace Approvals.Host.Demo;
@@ -37,8 +38,16 @@ public static class DemoCommand
     }
 
     /// <summary>One line for each approver in the sample data, with the values for the sign-in form.</summary>
-    internal static string DescribeApprovers() => string.Join('\n', DemoScript.Load().People.Where(person => person.Roles.Contains("approver"))
+    internal static string DescribeApprovers() => string.Join('\n', ReadApprovers()
         .Select(person => $"  {person.Name,-22} roles: {string.Join(", ", person.Roles),-39} groups: {string.Join(", ", person.Groups)}"));
+
+    internal static IReadOnlyList<SampleUser> ReadApprovers() =>
+    [
+        .. DemoScript.Load().People.Where(person => person.Roles.Contains("approver"))
+            .Select(person => new SampleUser(person.Name, person.Roles, person.Groups)),
+    ];
+
+    internal static IReadOnlyList<string> ReadPolicyNames() => [.. DemoScript.Load().Policies.Select(policy => policy.Name)];
 
     private static async Task<int> FillAsync(string? url, JwtOptions jwt, TimeProvider time, TextWriter output, TextWriter errors)
     {

@@ -1,4 +1,5 @@
 using Approvals.Application.NamedPolicies;
+using Approvals.Domain.NamedPolicies;
 using Approvals.Web.SignIn;
 
 namespace Approvals.Host.Demo;
@@ -8,16 +9,11 @@ namespace Approvals.Host.Demo;
 /// </summary>
 public sealed class DemoUsers(bool isDemoMode, ICurrentPolicies policies) : ISampleUsers
 {
-    private static readonly Lazy<DemoScript> Script = new(DemoScript.Load);
+    private readonly Lazy<IReadOnlyList<SampleUser>> approvers = new(DemoCommand.ReadApprovers);
+    private readonly Lazy<IReadOnlyList<string>> policyNames = new(DemoCommand.ReadPolicyNames);
 
-    public async Task<IReadOnlyList<SampleUser>> ListAsync()
-    {
-        if (!isDemoMode && !HasSampleData(await policies.KnownAsync()))
-            return [];
-        var approvers = Script.Value.People.Where(person => person.Roles.Contains("approver", StringComparer.Ordinal));
-        return [.. approvers.Select(person => new SampleUser(person.Name, person.Roles, person.Groups))];
-    }
+    public async Task<IReadOnlyList<SampleUser>> ListAsync() =>
+        isDemoMode || HasSampleData(await policies.KnownAsync()) ? approvers.Value : [];
 
-    private static bool HasSampleData(Domain.NamedPolicies.PolicySet known) =>
-        Script.Value.Policies.All(policy => known.Find(policy.Name) is not null);
+    private bool HasSampleData(PolicySet known) => policyNames.Value.All(name => known.Find(name) is not null);
 }
