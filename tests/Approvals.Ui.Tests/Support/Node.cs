@@ -9,6 +9,9 @@ namespace Approvals.Ui.Tests.Support;
 /// <summary>A host process on loopback, at which every user can sign in with a name only.</summary>
 internal sealed class Node : IAsyncDisposable
 {
+    /// <summary>As the value of a setting, this stands for the node's own URL.</summary>
+    public const string OwnUrl = "{url}";
+
     /// <summary>The assembly that <c>./test</c> has published, compiled ahead of time, or else the assembly of the normal build.</summary>
     private static readonly string Assembly = Environment.GetEnvironmentVariable("APPROVALS_HOST")
         ?? typeof(Node).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(attribute => attribute.Key == "HostAssembly").Value!;
@@ -27,7 +30,7 @@ internal sealed class Node : IAsyncDisposable
         start.Environment["Cluster__DrainDelay"] = "0";
         start.Environment["RateLimits__PermitsPerMinute"] = "0";
         foreach (var (key, value) in settings)
-            start.Environment[key] = value;
+            start.Environment[key] = value == OwnUrl ? Url : value;
         process = Process.Start(start)!;
         process.OutputDataReceived += (_, line) => Keep(line.Data);
         process.ErrorDataReceived += (_, line) => Keep(line.Data);
