@@ -1,13 +1,11 @@
 extern alias AgentsLibrary;
 
 using System.CommandLine;
-using System.Globalization;
 using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Text.Json.Serialization;
 using Approvals.Host.Auth;
 using Approvals.Host.CommandLine;
 using Approvals.Http.Authentication.Tokens;
@@ -179,47 +177,3 @@ internal sealed class DemoStage(HttpClient http, DemoScript script, JwtOptions j
         }
     }
 }
-
-/// <summary>The people, named policies, agents and requests in <c>demo.json</c>.</summary>
-public sealed record DemoScript(IReadOnlyList<DemoPerson> People, IReadOnlyList<DemoPolicy> Policies, IReadOnlyList<DemoAgent> Agents, IReadOnlyList<DemoRequest> Requests)
-{
-    public static DemoScript Load()
-    {
-        using var stream = typeof(DemoScript).Assembly.GetManifestResourceStream("demo.json")!;
-        return JsonSerializer.Deserialize(stream, DemoJson.Default.DemoScript)!;
-    }
-}
-
-public sealed record DemoPerson(string Name, string[] Roles, string[] Groups);
-
-/// <param name="Versions">The documents of the policy, one after the other.</param>
-public sealed record DemoPolicy(string Name, IReadOnlyList<JsonElement> Versions);
-
-/// <summary>An agent, and the tool calls of one day for which it asks.</summary>
-/// <param name="Profile">The <c>agent</c> of its key.</param>
-public sealed record DemoAgent(string Name, JsonElement Profile, JsonElement Policy, IReadOnlyList<DemoCalls> Calls);
-
-/// <summary>Calls that are alike. In their arguments <c>{n}</c> stands for the number of each.</summary>
-public sealed record DemoCalls(string Tool, string Folder, JsonElement Arguments, int Times)
-{
-    /// <summary>Whether the agent makes them together, and not one after the other.</summary>
-    public bool AtOnce { get; init; }
-
-    /// <summary>How many of them wait in the demonstration.</summary>
-    public int Open { get; init; }
-
-    /// <summary>The arguments of each call.</summary>
-    public IEnumerable<JsonElement> All =>
-        Enumerable.Range(1, Times).Select(number => JsonElement.Parse(Arguments.GetRawText().Replace("{n}", number.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal)));
-}
-
-/// <param name="Body">The body of a create request.</param>
-public sealed record DemoRequest(string By, JsonElement Body, IReadOnlyList<DemoStep>? Steps);
-
-/// <summary>A call on the request, or with <paramref name="Until"/> a state to wait for.</summary>
-/// <param name="Until"><c>escalated</c> or <c>decided</c>.</param>
-public sealed record DemoStep(string? By, string? Post, JsonElement? Body, string? Until);
-
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
-[JsonSerializable(typeof(DemoScript))]
-internal sealed partial class DemoJson : JsonSerializerContext;
