@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs Airflow, Vault, Temporal and Helm from conda-forge for the system tests. The tests look for them in the same cache folder.
+# Installs Airflow, Vault, Temporal, Helm, Terraform and OpenTofu from conda-forge for the system tests. The tests look for them in the same cache folder.
 set -euo pipefail
 cache="${XDG_CACHE_HOME:-$HOME/.cache}/approvals"
 
@@ -16,3 +16,5 @@ provide airflow apache-airflow=3.1.8 python=3.12 "sqlalchemy<2.1"
 provide vault vault=2.0.1
 provide temporal temporalio-cli=1.7.0
 provide helm kubernetes-helm=4.2.0
+provide terraform terraform=1.15.5 terraform-provider-local=2.9.0 terraform-provider-random=3.9.0
+provide tofu opentofu=1.11.5

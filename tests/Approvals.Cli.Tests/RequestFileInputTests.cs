@@ -107,6 +107,7 @@ public sealed class RequestFileInputTests : IDisposable
         var space = (256 * 1024) - """{"title":"Deploy","context":{"diff":""},"timeoutMs":0}""".Length;
         await FailsAsync("262,145 bytes as JSON, and the limit is 262,144 (256 KiB). The largest part is the context key 'diff'", "--context", "diff=@" + Save(new string('x', space + 1)));
         await FailsAsync("The largest part is the description", "--description-file", Save(new string('x', 300_000)), "--context", "sql=@" + Save(Sql));
+        await FailsAsync("Split the change into smaller requests", "--context", "sql=@" + Save(new string('x', 300_000)));
         await SucceedsAsync("--context", "diff=@" + Save(new string('x', space)));
     }
 

@@ -81,13 +81,15 @@ public sealed class RequestTests : IDisposable
     [Fact]
     public async Task File_that_is_too_large_is_refused_before_it_is_read()
     {
+        const string Remedy = "Split the change into smaller requests, or send a summary and use --link for the full content. "
+            + "For a Terraform plan, use --terraform-plan, which sends only the changes.";
         var file = Path.Combine(folder.FullName, "plan.json");
         await using (var sparse = System.IO.File.Create(file))
             sparse.SetLength(150_000_000);
         var service = new FakeService();
         (await Run.Async(service, "request", "--title", "Deploy", "--context", "@" + file))
-            .ShouldBe(new Run(2, "", $"{file} is too large: the limit is 1,048,576 bytes, and the input is 150,000,000 bytes.\n"));
-        (await Run.Async(service, "request", "--title", "Deploy", "--context", "@/dev/zero")).Error.ShouldBe("/dev/zero is too large: the limit is 1,048,576 bytes, and the input is larger.\n");
+            .ShouldBe(new Run(2, "", $"{file} is too large: the limit is 1,048,576 bytes, and the input is 150,000,000 bytes. {Remedy}\n"));
+        (await Run.Async(service, "request", "--title", "Deploy", "--context", "@/dev/zero")).Error.ShouldBe($"/dev/zero is too large: the limit is 1,048,576 bytes, and the input is larger. {Remedy}\n");
         service.Calls.ShouldBeEmpty();
     }
 

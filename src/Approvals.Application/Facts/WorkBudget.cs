@@ -29,6 +29,9 @@ internal sealed class WorkBudget
         }
     }
 
+    /// <summary>Runs a reader on one part of the input with a separate budget, so that a failure affects no other part.</summary>
+    public T RunPart<T>(int partLength, Func<WorkBudget, T> read, Func<T> fallback) => Run(partLength, read, fallback, cancellationToken);
+
     /// <summary>Accounts for work. One step is about one character read or written.</summary>
     public void Spend(long work)
     {

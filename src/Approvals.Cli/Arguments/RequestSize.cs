@@ -11,6 +11,9 @@ internal static class RequestSize
 {
     public const int MaxBytes = 256 * 1024;
 
+    public const string Remedy = "Split the change into smaller requests, or send a summary and use --link for the full content. "
+        + "For a Terraform plan, use --terraform-plan, which sends only the changes.";
+
     /// <summary>The size of the body as the client sends it.</summary>
     public static int Of(CreateApproval request) => Call.Write(request, ClientJson.Default.CreateApproval).Length;
 
@@ -22,7 +25,7 @@ internal static class RequestSize
             return;
         var (name, bytes) = Parts(request).MaxBy(part => part.Bytes);
         var cause = bytes > size / 10 ? string.Create(CultureInfo.InvariantCulture, $" The largest part is {name} ({bytes:N0} bytes).") : "";
-        throw new UsageException(string.Create(CultureInfo.InvariantCulture, $"The request is too large: it is {size:N0} bytes as JSON, and the limit is {MaxBytes:N0} (256 KiB).{cause}"));
+        throw new UsageException(string.Create(CultureInfo.InvariantCulture, $"The request is too large: it is {size:N0} bytes as JSON, and the limit is {MaxBytes:N0} (256 KiB).{cause} {Remedy}"));
     }
 
     private static IEnumerable<(string Name, int Bytes)> Parts(CreateApproval request)

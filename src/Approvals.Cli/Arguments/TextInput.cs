@@ -77,7 +77,8 @@ internal static class TextInput
 
     private static bool IsBinary(char character) => character is < ' ' and not ('\t' or '\n' or '\f' or '\r' or '\e');
 
-    private static UsageException TooLarge(string name, int maxBytes, string size) => new($"{name} is too large: the limit is {Format(maxBytes)} bytes, and the input is {size}.");
+    private static UsageException TooLarge(string name, int maxBytes, string size) =>
+        new($"{name} is too large: the limit is {Format(maxBytes)} bytes, and the input is {size}.") { IsTooLarge = true };
 
     private static string Format(long bytes) => bytes.ToString("N0", CultureInfo.InvariantCulture);
 }

@@ -138,7 +138,16 @@ internal sealed class RequestOptions
             (highlights.Name, parsed.GetValue(highlights) is ['@', .. var highlightsFile] ? highlightsFile : null),
             .. ContextOption.Files(parsed.GetValue(context) ?? []),
         ]);
-        var request = await ReadFieldsAsync(parsed, terminal, cancellationToken);
+        CreateApproval request;
+        try
+        {
+            request = await ReadFieldsAsync(parsed, terminal, cancellationToken);
+        }
+        catch (UsageException fault) when (fault.IsTooLarge)
+        {
+            throw new UsageException($"{fault.Message} {RequestSize.Remedy}");
+        }
+
         // The plan is added last, because it is reduced to the space that the other fields leave.
         if (parsed.GetValue(terraformPlan) is { } plan)
             request = await PlanContext.AddAsync(request, plan, terminal, cancellationToken);

@@ -10,10 +10,12 @@ internal static class PlanFile
     /// <summary>A JSON plan contains the whole state several times, so it is much larger than its changes.</summary>
     public const int MaxBytes = 128 * 1024 * 1024;
 
+    /// <summary>The depth also bounds every recursion over the plan.</summary>
+    public const int MaxDepth = 200;
+
     private const string Remedy = "Run 'terraform plan -out=tfplan' and 'terraform show -json tfplan > plan.json', then pass plan.json.";
 
-    /// <summary>The depth also bounds every recursion over the plan.</summary>
-    private static readonly JsonDocumentOptions Options = new() { AllowDuplicateProperties = false, MaxDepth = 200 };
+    private static readonly JsonDocumentOptions Options = new() { AllowDuplicateProperties = false, MaxDepth = MaxDepth };
 
     private static readonly string[] PlanMembers = ["resource_changes", "resource_drift", "output_changes", "planned_values", "errored"];
 
@@ -57,17 +59,19 @@ internal static class PlanFile
         }
     }
 
-    /// <summary>A change in an unexpected shape is refused, because its sensitive values could not be found.</summary>
-    private static string? FindMalformed(JsonObject plan) => plan.FirstOrDefault(member => member.Value is { } value && !(member.Key switch
+    /// <summary>If no change has the expected form, the file is in another format, whose sensitive values could not be found.</summary>
+    private static string? FindMalformed(JsonObject plan)
     {
-        "resource_changes" or "resource_drift" => value is JsonArray resources && resources.All(IsResource),
-        "deferred_changes" => value is JsonArray deferred && deferred.All(item => IsResource(item.Member("resource_change"))),
-        "output_changes" => value is JsonObject outputs && outputs.All(output => IsChange(output.Value)),
-        "action_invocations" or "checks" => value is JsonArray items && items.All(item => item is JsonObject),
-        _ => true,
-    })).Key;
+        var hasKnownChange = plan.Any(member => ChangesIn(member.Key, member.Value).Any(change => change.IsChange()));
+        return hasKnownChange ? null : plan.FirstOrDefault(member => ChangesIn(member.Key, member.Value).Any()).Key;
+    }
 
-    private static bool IsResource(JsonNode? resource) => IsChange(resource.Member("change"));
-
-    private static bool IsChange(JsonNode? change) => change.Member("actions") is JsonArray;
+    private static IEnumerable<JsonNode?> ChangesIn(string section, JsonNode? value) => (section, value) switch
+    {
+        ("resource_changes" or "resource_drift", JsonArray items) => items.Select(item => item.Member("change")),
+        ("deferred_changes", JsonArray items) => items.Select(item => item.Member("resource_change").Member("change")),
+        ("output_changes", JsonObject) => value.Children(),
+        ("resource_changes" or "resource_drift" or "deferred_changes" or "output_changes", not null) => [null],
+        _ => [],
+    };
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Approvals.Cli.Output;
 
 namespace Approvals.Cli.Terraform;
 
@@ -17,6 +18,12 @@ internal static class PlanJson
     public static IEnumerable<JsonNode?> Children(this JsonNode? node) => node is JsonObject members ? members.Select(member => member.Value) : node.Items();
 
     public static bool IsTrue(this JsonNode? node) => node?.GetValueKind() == JsonValueKind.True;
+
+    public static JsonElement ToElement(this JsonNode? node) =>
+        node is null ? default : JsonElement.Parse(JsonText.Of(node), new JsonDocumentOptions { MaxDepth = PlanFile.MaxDepth });
+
+    /// <summary>False for a change in an unknown form.</summary>
+    public static bool IsChange(this JsonNode? change) => change.Member("actions") is JsonArray;
 
     /// <summary>Whether a tree of marks, such as <c>after_unknown</c>, marks anything.</summary>
     public static bool HasMark(this JsonNode? marks) => marks is JsonValue ? marks.IsTrue() : marks is not null && marks.Children().Any(HasMark);

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
+using Approvals.Application.Facts.Terraform.Shared;
 
 namespace Approvals.Cli.Terraform;
 
@@ -8,7 +8,7 @@ namespace Approvals.Cli.Terraform;
 /// Collects the sensitive strings and numbers of a whole plan, including the parts that are not sent. Terraform loses the mark when a provider copies a value
 /// into another attribute, so the marks of a change are not enough.
 /// </summary>
-internal static partial class PlanSecrets
+internal static class PlanSecrets
 {
     /// <summary>The members that hold a value, each with the member that marks it.</summary>
     private static readonly (string Value, string Marks)[] MarkedMembers =
@@ -21,7 +21,7 @@ internal static partial class PlanSecrets
     {
         var secrets = new HashSet<string>();
         foreach (var (_, member) in plan.Where(member => member.Key is not ("output_changes" or "configuration" or "variables")))
-            AddMarkedAnywhere(secrets, member);
+            AddMarkedAnywhere(secrets, member, isCredential: false);
         foreach (var (name, change) in plan["output_changes"].Members().Where(output => output.Value.Member("before_sensitive").HasMark() || output.Value.Member("after_sensitive").HasMark()))
         {
             AddOutput(secrets, name, change.Member("before"));
@@ -38,27 +38,34 @@ internal static partial class PlanSecrets
         return secrets;
     }
 
-    private static void AddMarkedAnywhere(HashSet<string> secrets, JsonNode? node)
+    /// <param name="isCredential">True if the resource that encloses the node is named like a credential.</param>
+    private static void AddMarkedAnywhere(HashSet<string> secrets, JsonNode? node, bool isCredential)
     {
         if (node is not (JsonObject or JsonArray))
             return;
+        var type = (node.Member("type") as JsonValue)?.ToString();
+        isCredential |= SecretCopies.HoldsCredential(type, (node.Member("name") as JsonValue)?.ToString());
         foreach (var (value, marks) in MarkedMembers)
-            AddMarked(secrets, node.Member(value), node.Member(marks), isOwnMark: value is not ("before" or "after") || marks.StartsWith(value, StringComparison.Ordinal));
+        {
+            var isOwnMark = value is not ("before" or "after") || marks.StartsWith(value, StringComparison.Ordinal);
+            AddMarked(secrets, node.Member(value), node.Member(marks), isOwnMark, isCredential);
+        }
+
         foreach (var child in node.Children())
-            AddMarkedAnywhere(secrets, child);
+            AddMarkedAnywhere(secrets, child, isCredential);
     }
 
     /// <param name="isOwnMark">False for a mark of the other side, which says nothing about a list item, because items can move.</param>
-    private static void AddMarked(HashSet<string> secrets, JsonNode? value, JsonNode? marks, bool isOwnMark)
+    private static void AddMarked(HashSet<string> secrets, JsonNode? value, JsonNode? marks, bool isOwnMark, bool isCredential)
     {
         if (value is null || marks is null)
             return;
         if (marks.IsTrue())
-            AddAll(secrets, value);
+            AddAll(secrets, value, isCredential);
         foreach (var (name, mark) in marks.Members())
-            AddMarked(secrets, value.Member(name), mark, isOwnMark);
+            AddMarked(secrets, value.Member(name), mark, isOwnMark, isCredential || SecretCopies.IsCredentialName(name));
         foreach (var (index, mark) in marks.Items().Index().Where(_ => isOwnMark))
-            AddMarked(secrets, value.Item(index), mark, isOwnMark);
+            AddMarked(secrets, value.Item(index), mark, isOwnMark, isCredential);
     }
 
     /// <summary>
@@ -67,9 +74,10 @@ internal static partial class PlanSecrets
     /// </summary>
     private static void AddOutput(HashSet<string> secrets, string name, JsonNode? value, bool isMember = false)
     {
-        if (CredentialName().IsMatch(name) || (value is JsonValue && !isMember))
+        var isCredential = SecretCopies.IsCredentialName(name);
+        if (isCredential || (value is JsonValue && !isMember))
         {
-            AddAll(secrets, value);
+            AddAll(secrets, value, isCredential);
             return;
         }
 
@@ -84,8 +92,8 @@ internal static partial class PlanSecrets
     {
         foreach (var (name, variable) in module.Member("variables").Members().Where(variable => variable.Value.Member("sensitive").IsTrue()))
         {
-            AddAll(secrets, valueOf(name));
-            AddAll(secrets, variable.Member("default"));
+            AddAll(secrets, valueOf(name), SecretCopies.IsCredentialName(name));
+            AddAll(secrets, variable.Member("default"), SecretCopies.IsCredentialName(name));
         }
 
         foreach (var call in module.Member("module_calls").Children())
@@ -96,14 +104,13 @@ internal static partial class PlanSecrets
             : expression.Member("constant_value");
     }
 
-    private static void AddAll(HashSet<string> secrets, JsonNode? value)
+    private static void AddAll(HashSet<string> secrets, JsonNode? value, bool isCredential)
     {
-        if (value?.GetValueKind() is JsonValueKind.String or JsonValueKind.Number)
+        if (value?.GetValueKind() is JsonValueKind.String or JsonValueKind.Number && SecretCopies.AreMasked(value.ToString(), isCredential))
             secrets.Add(value.ToString());
-        foreach (var child in value.Children())
-            AddAll(secrets, child);
+        foreach (var (name, member) in value.Members())
+            AddAll(secrets, member, isCredential || SecretCopies.IsCredentialName(name));
+        foreach (var item in value.Items())
+            AddAll(secrets, item, isCredential);
     }
-
-    [GeneratedRegex("pass|pwd|secret|token|key|credential|connection_?string", RegexOptions.IgnoreCase | RegexOptions.NonBacktracking, matchTimeoutMilliseconds: -1)]
-    private static partial Regex CredentialName();
 }

@@ -1,9 +1,10 @@
 using System.Text.Json.Nodes;
+using Approvals.Application.Facts.Terraform.Shared;
 using Approvals.Cli.Output;
 
 namespace Approvals.Cli.Terraform;
 
-/// <summary>The changes of a plan without its sensitive values, in the published JSON format. Unrecognized top-level members are kept.</summary>
+/// <summary>The changes of a plan without its sensitive values, in the published JSON format. Unrecognized parts are kept.</summary>
 internal sealed class ReducedPlan
 {
     /// <summary>The API accepts 32 levels of JSON. The request, its context and the responses that contain them need the others.</summary>
@@ -18,24 +19,35 @@ internal sealed class ReducedPlan
     {
         MarkSensitiveOutputs(plan);
         configured = new ConfiguredAttributes(plan);
-        mask = new ChangeMask(new SecretFinder(PlanSecrets.Of(plan)));
+        var secrets = PlanSecrets.Of(plan);
+        mask = new ChangeMask(new SecretFinder(secrets));
         foreach (var (name, value) in plan.Where(member => member.Value is not null))
         {
             Json.SetOrRemove(name, name switch
             {
                 "variables" or "prior_state" or "configuration" or "planned_values" or "relevant_attributes" => null,
                 "format_version" or "terraform_version" or "timestamp" => value!.DeepClone(),
-                "resource_changes" or "resource_drift" => new JsonArray([.. value.Items().Where(HasEffect).Select(Resource)]),
-                "deferred_changes" => new JsonArray([.. value.Items().Select(Deferred)]),
-                "output_changes" => new JsonObject(value.Members().Where(output => !IsNoOp(output.Value)).Select(output => KeyValuePair.Create<string, JsonNode?>(output.Key, Output(output.Value)))),
-                "action_invocations" => new JsonArray([.. value.Items().Select(Invocation)]),
-                "checks" => value.Items().All(Passes) ? null : new JsonArray([.. value.Items().Where(check => !Passes(check)).Select(Check)]),
+                "resource_changes" or "resource_drift" when value is JsonArray items =>
+                    new JsonArray([.. items.Where(HasEffect).Select(Resource)]),
+                "deferred_changes" when value is JsonArray items => new JsonArray([.. items.Select(Deferred)]),
+                "output_changes" when value is JsonObject outputs => new JsonObject(
+                    outputs.Where(output => !IsNoOp(output.Value)).Select(output => KeyValuePair.Create(output.Key, Output(output.Value)))),
+                "action_invocations" when value is JsonArray items => new JsonArray([.. items.Select(Invocation)]),
+                "checks" when value is JsonArray items =>
+                    items.All(Passes) ? null : new JsonArray([.. items.Where(check => !Passes(check)).Select(Check)]),
                 _ => mask.CopyUnrecognized(value),
             });
         }
 
         // Readers recognize a plan by this member, and Terraform leaves it out if the plan has no resources.
         Json["resource_changes"] ??= new JsonArray();
+        // Conditions can rely on an empty list. It would be untrue for a plan that another program has stripped of its configuration.
+        if (plan["configuration"].Member("root_module") is JsonObject)
+        {
+            Json["action_invocations"] ??= new JsonArray();
+            Json[ConfiguredProvisioners.Section] = new JsonArray([.. ListedProvisioners(), .. ReducedProvisioners.Of(plan, mask, secrets)]);
+        }
+
         FlattenDeepValues(Json, 1);
     }
 
@@ -51,7 +63,7 @@ internal sealed class ReducedPlan
     /// <summary>Plans of format 0.1 do not mark the change of a sensitive output, only the output itself.</summary>
     private static void MarkSensitiveOutputs(JsonObject plan)
     {
-        foreach (var (name, change) in plan["output_changes"].Members())
+        foreach (var (name, change) in plan["output_changes"].Members().Where(output => output.Value is JsonObject))
         {
             if (IsSensitive(plan["prior_state"].Member("values"), name))
                 change!["before_sensitive"] = true;
@@ -81,36 +93,54 @@ internal sealed class ReducedPlan
 
     private static bool Passes(JsonNode? check) => check.Member("status")?.ToString() == "pass";
 
-    private JsonNode Resource(JsonNode? original)
+    /// <summary>The value of a top-level member that the original plan already has under the same name.</summary>
+    private IEnumerable<JsonNode?> ListedProvisioners() => Json[ConfiguredProvisioners.Section] switch
     {
+        JsonArray items => items.Select(item => item?.DeepClone()),
+        { } other => [other.DeepClone()],
+        _ => [],
+    };
+
+    private JsonNode? Resource(JsonNode? original)
+    {
+        if (!original.Member("change").IsChange())
+            return mask.CopyUnrecognized(original);
         resources.Add(new ReducedResource(original, mask));
         return resources[^1].Json;
     }
 
-    private JsonNode Deferred(JsonNode? original)
+    private JsonNode? Deferred(JsonNode? original)
     {
+        if (!original.Member("resource_change").Member("change").IsChange())
+            return mask.CopyUnrecognized(original);
         var deferred = original.Only("reason");
         deferred["resource_change"] = Resource(original.Member("resource_change"));
         return deferred;
     }
 
-    private JsonObject Output(JsonNode? original)
+    private JsonNode? Output(JsonNode? original)
     {
+        if (!original.IsChange())
+            return mask.CopyUnrecognized(original);
         var change = original.Only("actions", "before", "after", "after_unknown", "before_sensitive", "after_sensitive");
         mask.Apply(change);
         return change;
     }
 
-    private JsonNode Invocation(JsonNode? original)
+    private JsonNode? Invocation(JsonNode? original)
     {
-        var invocation = original!.DeepClone().AsObject();
+        if (original is not JsonObject)
+            return mask.CopyUnrecognized(original);
+        var invocation = original.DeepClone().AsObject();
         mask.ApplyToAction(invocation);
         return invocation;
     }
 
-    private JsonNode Check(JsonNode? original)
+    private JsonNode? Check(JsonNode? original)
     {
-        var check = original!.DeepClone();
+        if (original is not JsonObject)
+            return mask.CopyUnrecognized(original);
+        var check = original.DeepClone();
         (check["instances"] as JsonArray)?.RemoveAll(Passes);
         foreach (var instance in check["instances"].Items().OfType<JsonObject>())
             instance.SetOrRemove("problems", mask.CopyUnrecognized(instance["problems"]));

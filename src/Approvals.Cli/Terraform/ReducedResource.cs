@@ -1,8 +1,9 @@
 using System.Text.Json.Nodes;
+using Approvals.Application.Facts.Terraform.Shared;
 
 namespace Approvals.Cli.Terraform;
 
-/// <summary>One resource change of a reduced plan, in the published JSON format plus <c>change.omitted_attributes</c>.</summary>
+/// <summary>One resource change of a reduced plan, in the published JSON format plus the members that docs/terraform.md lists.</summary>
 internal sealed class ReducedResource
 {
     private const string OmittedKey = "omitted_attributes";
@@ -10,8 +11,11 @@ internal sealed class ReducedResource
     private static readonly string[] Marks = ["after_unknown", "before_sensitive", "after_sensitive"];
     private static readonly string[] Trees = ["before", "after", .. Marks];
 
-    /// <summary>These identify the resource, or decide whether a firewall or access rule allows or denies.</summary>
-    private static readonly string[] AlwaysKept = ["id", "name", "type", "direction", "access", "action", "rule_action", "egress", "disabled", "allow", "deny", "condition"];
+    /// <summary>Members that repeat the address, or that can hold sensitive values without marks.</summary>
+    private static readonly string[] Dropped =
+    [
+        "module_address", "mode", "name", "index", "index_unknown", "provider_name", "before_identity", "after_identity", "generated_config",
+    ];
 
     /// <summary>Providers copy the second attribute into the first and add their default tags or labels.</summary>
     private static readonly Dictionary<string, string> Copies = new() { ["tags_all"] = "tags", ["effective_labels"] = "labels", ["terraform_labels"] = "labels" };
@@ -26,6 +30,11 @@ internal sealed class ReducedResource
         mask.Apply(change);
         Json = original.Only("address", "previous_address", "deposed", "type", "action_reason");
         Json["change"] = change;
+        CopyUnrecognized(original, Json, mask);
+        CopyUnrecognized(original.Member("change"), change, mask);
+        // The server could not tell after the rule has been masked or omitted.
+        if (PublicAccess.IsGrantedBy(original.ToElement()))
+            change[PublicAccess.Flag] = true;
     }
 
     public JsonObject Json { get; }
@@ -44,7 +53,7 @@ internal sealed class ReducedResource
             _ => false,
         };
         var count = 0;
-        foreach (var name in AttributeNames().Where(name => !AlwaysKept.Contains(name) && !ForcesReplacement(name)))
+        foreach (var name in AttributeNames().Where(name => !IdentifyingAttributes.All.Contains(name) && !ForcesReplacement(name)))
         {
             var isOmitted = step switch
             {
@@ -60,7 +69,8 @@ internal sealed class ReducedResource
             }
             else if (omitsComputed && configured.IsBlock(type, name))
             {
-                count += OmitComputedInBlocks(name, nested => AlwaysKept.Contains(nested) || configured.Contains(type, name, nested));
+                count += OmitComputedInBlocks(
+                    name, nested => IdentifyingAttributes.All.Contains(nested) || configured.Contains(type, name, nested));
             }
         }
 
@@ -69,6 +79,15 @@ internal sealed class ReducedResource
         change[OmittedKey] = OmittedAttributes + count;
         foreach (var marks in Marks)
             change.SetOrRemove(marks, change[marks].PruneMarks());
+    }
+
+    private static void CopyUnrecognized(JsonNode? source, JsonObject target, ChangeMask mask)
+    {
+        foreach (var (name, value) in source.Members().Where(member => member.Value is not null))
+        {
+            if (!target.ContainsKey(name) && !Dropped.Contains(name) && !Marks.Contains(name))
+                target[name] = mask.CopyUnrecognized(value);
+        }
     }
 
     /// <returns>The number of omitted attributes.</returns>

@@ -27,7 +27,7 @@ public sealed class PlanTests
             ~ ami: "1" → "2"
 
             ▸ aws_instance.old will be removed from the state, but not destroyed
-            … 1 unchanged or unset value
+              id: "i-1"
 
             ▸ aws_iam_role.a will be created
             + name: "a"
@@ -103,15 +103,28 @@ public sealed class PlanTests
         Read.Artifact($$$"""{"plan":{"format_version":"1.2","planned_values":{} {{{members}}} }}""").Summary.ShouldBe(summary);
 
     [Theory]
-    [InlineData("""{"resource_changes":[5]}""")]
-    [InlineData("""{"resource_changes":[{"address":"a.b"}]}""")]
-    [InlineData("""{"resource_changes":[{"address":"a.b","change":{"actions":["explode"]}}]}""")]
-    [InlineData("""{"resource_changes":[],"resource_drift":{"a":1}}""")]
-    [InlineData("""{"format_version":"2.0","resource_changes":[]}""")]
-    public void A_plan_in_an_unknown_form_is_shown_as_JSON(string plan)
+    [InlineData("5")]
+    [InlineData("""{"address":"a.b"}""")]
+    [InlineData("""{"address":"a.b","change":{"actions":["explode"]}}""")]
+    public void An_entry_in_an_unknown_form_is_shown_as_JSON(string entry)
     {
+        var plan = Plan(entry);
+        plan.Summary.ShouldBe("1 unrecognized part");
+        plan.Warnings.ShouldBe(["Has 1 unrecognized part, shown verbatim"]);
+        JsonElement.DeepEquals(JsonElement.Parse(plan.Content()), JsonElement.Parse(entry)).ShouldBeTrue();
+    }
+
+    [Fact]
+    public void An_unknown_action_beside_a_deletion_keeps_the_warning() =>
+        Plan(Change("a.b", "archive delete", "{}", "null")).Warnings.ShouldContain("Destroys 1 resource: a.b");
+
+    [Fact]
+    public void A_plan_in_an_unknown_version_is_shown_as_JSON_with_its_warnings()
+    {
+        var plan = $$"""{"format_version":"2.0","resource_changes":[{{Change("a.b", "delete", "{}", "null")}}]}""";
         var artifact = Read.Artifact($$"""{"plan":{{plan}}}""");
         (artifact.Kind, artifact.Summary).ShouldBe((ArtifactKind.Json, null));
+        artifact.Warnings.ShouldBe(["Destroys 1 resource: a.b"]);
         JsonElement.DeepEquals(JsonElement.Parse(artifact.Content()), JsonElement.Parse(plan)).ShouldBeTrue();
     }
 
@@ -141,9 +154,15 @@ public sealed class PlanTests
         JsonSerializer.Serialize(new { policy = $$"""{"Statement":[{"Effect":"Allow","Principal":{{principal}},"Action":"{{action}}"}]}""" });
 
     [Theory]
-    [InlineData("""{"resource_changes":[],"errored":"true"}""")]
-    [InlineData("""{"resource_changes":[],"timestamp":{"run":"rm -rf /"}}""")]
-    public void A_plan_with_metadata_in_an_unknown_form_is_shown_verbatim(string plan) => Read.Artifact(plan).Kind.ShouldBe(ArtifactKind.Json);
+    [InlineData("""{"resource_changes":[],"errored":"true"}""", "\"true\"")]
+    [InlineData("""{"resource_changes":[],"timestamp":{"run":"rm -rf /"}}""", "rm -rf /")]
+    [InlineData("""{"resource_changes":[],"resource_drift":{"a":1}}""", "\"a\": 1")]
+    public void Metadata_in_an_unknown_form_is_shown_verbatim(string plan, string shown)
+    {
+        var artifact = Read.Artifact(plan);
+        artifact.Summary.ShouldBe("1 unrecognized part");
+        artifact.Content().ShouldContain(shown);
+    }
 
     [Fact]
     public void A_null_in_a_JSON_string_is_a_change() => Read.Artifact("""

@@ -8,6 +8,7 @@ namespace Approvals.Application.Facts.Diffs;
 internal sealed class ValueDiff(SpanWriter output, bool treatsNullAsUnset, WorkBudget budget)
 {
     private const int MaxNameLength = 2_000;
+    private const int MaxSiblingLength = 200;
     private const string Indent = "     ";
 
     private readonly List<string> unknown = [];
@@ -16,18 +17,27 @@ internal sealed class ValueDiff(SpanWriter output, bool treatsNullAsUnset, WorkB
     /// <summary>How many strings with JSON enclose the current value. In such a string, a null is never the same as a missing value.</summary>
     private int openStrings;
 
+    /// <summary>
+    /// The names of the members that identify an object. If set, a changed object shows these members even if they are unchanged, and a
+    /// changed list entry shows all of its short members.
+    /// </summary>
+    public IReadOnlySet<string>? Identifiers { get; init; }
+
     /// <param name="before">Null if the value is new.</param>
     /// <param name="after">Null if the value is removed.</param>
     public void Write(ValueNode? before, ValueNode? after)
     {
-        Compare(ContextPlace.Root, before, after);
+        if (Identifiers is not null && before?.Members is { Count: > 0 } old && after?.Members is { Count: > 0 } present)
+            CompareMembers(ContextPlace.Root, old, present, isEntry: false);
+        else
+            Compare(ContextPlace.Root, before, after);
         if (unknown.Count > 0)
             output.WriteLine(SpanKind.Added, $"+ known after apply: {string.Join(", ", unknown)}");
         if (unchanged > 0)
             output.WriteLine(SpanKind.Note, $"… {Quantity.Of(unchanged, treatsNullAsUnset ? "unchanged or unset value" : "unchanged value")}");
     }
 
-    private void Compare(ContextPlace place, ValueNode? before, ValueNode? after)
+    private void Compare(ContextPlace place, ValueNode? before, ValueNode? after, bool isEntry = false)
     {
         budget.Descend(place.Depth);
         // Every line repeats the name, so content with a longer name is better shown verbatim.
@@ -42,7 +52,7 @@ internal sealed class ValueDiff(SpanWriter output, bool treatsNullAsUnset, WorkB
         else if (before is { Text: not null } or null && after is { Text: not null } or null)
             CompareLeaves(place, before, after);
         else if (before is { Members: not null } or null && after is { Members: not null } or null)
-            CompareMembers(place, before?.Members ?? [], after?.Members ?? []);
+            CompareMembers(place, before?.Members ?? [], after?.Members ?? [], isEntry);
         else if (before is { Items: not null } or null && after is { Items: not null } or null)
             CompareItems(place, before?.Items ?? [], after?.Items ?? []);
         else
@@ -55,10 +65,22 @@ internal sealed class ValueDiff(SpanWriter output, bool treatsNullAsUnset, WorkB
         Compare(place, null, after);
     }
 
-    private void CompareMembers(ContextPlace place, OrderedDictionary<string, ValueNode> before, OrderedDictionary<string, ValueNode> after)
+    private void CompareMembers(
+        ContextPlace place, OrderedDictionary<string, ValueNode> before, OrderedDictionary<string, ValueNode> after, bool isEntry)
     {
         foreach (var name in before.Keys.Union(after.Keys, StringComparer.Ordinal))
-            Compare(place.Member(name), before.GetValueOrDefault(name), after.GetValueOrDefault(name));
+        {
+            var member = place.Member(name);
+            var old = before.GetValueOrDefault(name);
+            var present = after.GetValueOrDefault(name);
+            // An IAM policy with one statement can omit the list around it.
+            var isStatement = name == "Statement";
+            var isContext = Identifiers is not null && (isEntry || Identifiers.Contains(name)) && old?.Identity == present?.Identity;
+            if (isContext && present is { IsEmpty: false } && present.InOneLine(MaxSiblingLength) is { } text)
+                output.WriteLine(SpanKind.Plain, $"  {member.Name}: {text}");
+            else
+                Compare(member, old, present, isEntry: isStatement);
+        }
     }
 
     /// <summary>Aligns equal entries first, so that one inserted entry does not make all later ones look changed.</summary>
@@ -73,7 +95,7 @@ internal sealed class ValueDiff(SpanWriter output, bool treatsNullAsUnset, WorkB
             {
                 var old = offset < range.DeleteCountA ? before[next++] : null;
                 var present = offset < range.InsertCountB ? after[range.InsertStartB + offset] : null;
-                Compare(place.Item((present is null ? range.DeleteStartA : range.InsertStartB) + offset), old, present);
+                Compare(place.Item((present is null ? range.DeleteStartA : range.InsertStartB) + offset), old, present, isEntry: true);
             }
         }
 

@@ -37,6 +37,8 @@ internal sealed class ValueNode
 
     public bool IsNull => Text == "null";
 
+    public bool IsEmpty => Text is "null" or "\"\"" or "[]" or "{}";
+
     /// <summary>The number of values without parts in this value.</summary>
     public int Leaves { get; private init; } = 1;
 
@@ -63,6 +65,20 @@ internal sealed class ValueNode
     }
 
     public static ValueNode? Of(JsonElement value, int depth, WorkBudget budget) => Of(value, default, default, depth, budget);
+
+    /// <returns>The whole value in one line; null if it is longer than <paramref name="maxLength"/> or has a sensitive part.</returns>
+    public string? InOneLine(int maxLength)
+    {
+        if (IsSensitive || Leaves > maxLength)
+            return null;
+        if (Text is not null)
+            return Text.Length <= maxLength ? Text : null;
+        var parts = Members?.Select(pair => (Label: $"{EmbeddedJson.Literal(pair.Key)}: ", Text: pair.Value.InOneLine(maxLength))).ToList()
+            ?? [.. Items!.Select(item => ("", item.InOneLine(maxLength)))];
+        var inner = string.Join(", ", parts.Select(part => part.Label + part.Text));
+        var text = Members is null ? $"[{inner}]" : $"{{{inner}}}";
+        return text.Length <= maxLength && parts.TrueForAll(part => part.Text is not null) ? text : null;
+    }
 
     private static bool HasMark(JsonElement marks, int depth, WorkBudget budget)
     {

@@ -1,6 +1,8 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Approvals.Application.Facts.Diffs;
+using Approvals.Application.Facts.Terraform.Shared;
 
 namespace Approvals.Application.Facts.Secrets;
 
@@ -33,14 +35,30 @@ internal sealed partial class PlanSecrets
             new PlanSecrets(markers, budget).Mask(plan);
     }
 
+    /// <summary>Warnings are about the unmasked plan, so a public rule that masking hides is recorded in its change.</summary>
     private void Mask(JsonObject plan)
+    {
+        var opened = plan["resource_changes"].Parts().Where(AllowsPublicAccess).ToList();
+        MaskValues(plan);
+        foreach (var resource in opened.Where(resource => !AllowsPublicAccess(resource)))
+            resource["change"]![PublicAccess.Flag] = true;
+    }
+
+    private bool AllowsPublicAccess(JsonNode resource)
+    {
+        var element = JsonSerializer.SerializeToElement(resource);
+        budget.Spend(element.Size());
+        return PublicAccess.IsGrantedBy(element);
+    }
+
+    private void MaskValues(JsonObject plan)
     {
         var module = plan["configuration"].Member("root_module");
         foreach (var (name, variable) in plan["variables"] as JsonObject ?? [])
         {
             // Only the configuration says which variables are sensitive.
             if (module is null || module.Member("variables").Member(name).Member("sensitive").IsTrue())
-                MaskMember(variable, "value", JsonValue.Create(true), 0);
+                MaskMember(variable, "value", JsonValue.Create(true), 0, SecretCopies.IsCredentialName(name));
         }
 
         // Without a configuration, most of these are ordinary values, such as 0.0.0.0/0, which approvers must see in the resources.
@@ -56,37 +74,39 @@ internal sealed partial class PlanSecrets
         }
 
         var sections = Sections.Select(name => plan[name]).OfType<JsonNode>().ToList();
-        sections.ForEach(section => MaskMarked(section, 1));
+        sections.ForEach(section => MaskMarked(section, 1, isCredential: false));
         if (secrets.Count > 0)
-            sections.ForEach(section => MaskCopies(section, 1));
+            sections.ForEach(section => MaskCopies(section, 1, Place.Structure));
     }
 
-    private void MaskMarked(JsonNode node, int depth)
+    /// <param name="isCredential">True if the resource, output or variable that encloses the node is named like a credential.</param>
+    private void MaskMarked(JsonNode node, int depth, bool isCredential)
     {
         budget.Descend(depth);
         if (node is JsonObject members)
         {
+            isCredential |= SecretCopies.HoldsCredential(members["type"].AsString(), members["name"].AsString());
             if (members["before_sensitive"] is not null || members["after_sensitive"] is not null)
-                MaskChange(members, depth);
-            MaskMember(members, "values", members["sensitive_values"], depth);
-            MaskMember(members, "config_values", members["config_sensitive"], depth);
-            MaskMember(members, "value", members["sensitive"] as JsonValue, depth);
-            MaskMember(members, "default", members["sensitive"] as JsonValue, depth);
+                MaskChange(members, depth, isCredential);
+            MaskMember(members, "values", members["sensitive_values"], depth, isCredential);
+            MaskMember(members, "config_values", members["config_sensitive"], depth, isCredential);
+            MaskMember(members, "value", members["sensitive"] as JsonValue, depth, isCredential);
+            MaskMember(members, "default", members["sensitive"] as JsonValue, depth, isCredential);
         }
 
         // The attributes of a resource are the user's data, and any marks among them mean nothing.
         var attributes = node.Member("actions") is null ? [] : new[] { node.Member("before"), node.Member("after") };
-        foreach (var part in node.Parts().Where(part => part is not JsonValue && !attributes.Contains(part)))
-            MaskMarked(part, depth + 1);
+        foreach (var (name, part) in NamedParts(node).Where(named => named.Part is not JsonValue && !attributes.Contains(named.Part)))
+            MaskMarked(part, depth + 1, isCredential || SecretCopies.IsCredentialName(name));
     }
 
     /// <summary>A value that is sensitive on either side is masked and marked on both, because the two are often equal or similar.</summary>
-    private void MaskChange(JsonObject change, int depth)
+    private void MaskChange(JsonObject change, int depth, bool isCredential)
     {
         var marks = Union(change["before_sensitive"], change["after_sensitive"], depth);
         var uses = markers.Uses;
-        MaskMember(change, "before", marks, depth);
-        MaskMember(change, "after", marks, depth);
+        MaskMember(change, "before", marks, depth, isCredential);
+        MaskMember(change, "after", marks, depth, isCredential);
         if (markers.Uses != uses)
             (change["before_sensitive"], change["after_sensitive"]) = (marks, marks?.DeepClone());
     }
@@ -107,31 +127,31 @@ internal sealed partial class PlanSecrets
         };
     }
 
-    private void MaskMember(JsonNode? parent, string name, JsonNode? marks, int depth)
+    private void MaskMember(JsonNode? parent, string name, JsonNode? marks, int depth, bool isCredential)
     {
-        if (MaskValue(parent.Member(name), marks, depth) is { } marker)
+        if (MaskValue(parent.Member(name), marks, depth, isCredential) is { } marker)
             parent![name] = marker;
     }
 
     /// <returns>The marker that replaces the whole value; null if the value stays.</returns>
-    private string? MaskValue(JsonNode? value, JsonNode? marks, int depth)
+    private string? MaskValue(JsonNode? value, JsonNode? marks, int depth, bool isCredential)
     {
         budget.Descend(depth);
         if (value is null || ValueNode.Redacted.Contains(value.AsString()))
             return null;
         if (marks.IsTrue())
         {
-            Remember(value, depth);
+            Remember(value, depth, isCredential);
             return markers.For(value);
         }
 
         foreach (var (name, mark) in marks as JsonObject ?? [])
-            MaskMember(value, name, mark, depth + 1);
+            MaskMember(value, name, mark, depth + 1, isCredential || SecretCopies.IsCredentialName(name));
         if (marks is JsonArray entries && value is JsonArray items)
         {
             for (var index = 0; index < Math.Min(entries.Count, items.Count); index++)
             {
-                if (MaskValue(items[index], entries[index], depth + 1) is { } marker)
+                if (MaskValue(items[index], entries[index], depth + 1, isCredential) is { } marker)
                     items[index] = marker;
             }
         }
@@ -139,24 +159,29 @@ internal sealed partial class PlanSecrets
         return null;
     }
 
-    private void Remember(JsonNode value, int depth)
+    private void Remember(JsonNode value, int depth, bool isCredential)
     {
         budget.Descend(depth);
-        if (value.AsString() is { Length: >= MinCopyLength } text)
+        if (value.AsString() is { Length: >= MinCopyLength } text && SecretCopies.AreMasked(text, isCredential))
             secrets.Add(text);
-        foreach (var part in value.Parts())
-            Remember(part, depth + 1);
+        foreach (var (name, part) in NamedParts(value))
+            Remember(part, depth + 1, isCredential || SecretCopies.IsCredentialName(name));
     }
 
+    /// <summary>The entries of a list have no name.</summary>
+    private static List<(string? Name, JsonNode Part)> NamedParts(JsonNode node) => node is JsonObject members
+        ? [.. members.Where(member => member.Value is not null).Select(member => ((string?)member.Key, member.Value!))]
+        : [.. node.Parts().Select(part => ((string?)null, part))];
+
     /// <returns>The string that replaces the node; null if the node stays.</returns>
-    private string? MaskCopies(JsonNode? node, int depth)
+    private string? MaskCopies(JsonNode? node, int depth, Place place)
     {
         budget.Descend(depth);
         if (node is JsonObject members)
         {
-            foreach (var (name, value) in members.Where(member => !Structure.Contains(member.Key)).ToList())
+            foreach (var (name, value) in members.Where(member => place != Place.Structure || !Structure.Contains(member.Key)).ToList())
             {
-                if (MaskCopies(value, depth + 1) is { } marker)
+                if (MaskCopies(value, depth + 1, PlaceOf(name, place)) is { } marker)
                     members[name] = marker;
             }
         }
@@ -164,7 +189,7 @@ internal sealed partial class PlanSecrets
         {
             for (var index = 0; index < items.Count; index++)
             {
-                if (MaskCopies(items[index], depth + 1) is { } marker)
+                if (MaskCopies(items[index], depth + 1, place) is { } marker)
                     items[index] = marker;
             }
         }
@@ -172,11 +197,44 @@ internal sealed partial class PlanSecrets
         if (node.AsString() is not { } text)
             return null;
         budget.Spend(text.Length);
-        var masked = secrets.Contains(text) ? markers.For(text) : Word().Replace(text, word => secrets.Contains(word.Value) ? markers.For(word.Value) : word.Value);
+        var masked = place == Place.Command ? Argument().Replace(text, MaskArgument) : MaskSecret(text);
         return masked == text ? null : masked;
     }
+
+    private string MaskSecret(string text) => secrets.Contains(text)
+        ? markers.For(text)
+        : Word().Replace(text, word => secrets.Contains(word.Value) ? markers.For(word.Value) : word.Value);
+
+    /// <summary>Masks an argument, or the value in an argument such as <c>--password=VALUE</c>.</summary>
+    private string MaskArgument(Match argument)
+    {
+        var text = argument.Value;
+        var start = text.IndexOf('=', StringComparison.Ordinal) + 1;
+        return !secrets.Contains(text) && secrets.Contains(text[start..]) ? text[..start] + markers.For(text[start..]) : MaskSecret(text);
+    }
+
+    private static Place PlaceOf(string member, Place parent) => parent switch
+    {
+        Place.Structure when member is "before" or "after" or "values" or "config_values" or "constant_value" => Place.Value,
+        Place.Structure when member == "provisioners" => Place.Provisioner,
+        Place.Provisioner when member == "constant_value" => Place.Value,
+        Place.Provisioner when ConfiguredProvisioners.IsCommand(member) => Place.Command,
+        _ => parent,
+    };
+
+    /// <summary>A sensitive value with a space could be a command line, so a provisioner's command is masked one argument at a time.</summary>
+    [GeneratedRegex("[^\\s'\"]{8,}", RegexOptions.None, Timeout.Infinite)]
+    private static partial Regex Argument();
 
     /// <summary>Inside a longer string, such as a URL or a script, only a whole word is masked, so that masking cannot hide code.</summary>
     [GeneratedRegex("[A-Za-z0-9+._-]{8,}", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Word();
+
+    private enum Place
+    {
+        Structure,
+        Value,
+        Provisioner,
+        Command,
+    }
 }

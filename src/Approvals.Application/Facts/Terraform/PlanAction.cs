@@ -12,6 +12,10 @@ internal enum PlanAction
     Update,
     Create,
     Read,
+
+    /// <summary>An ephemeral resource, which exists only while the plan is applied.</summary>
+    Open,
+
     None,
     Unknown,
 }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Approvals.Application.Facts.Artifacts;
 using Approvals.Application.Facts.Diffs;
+using Approvals.Application.Facts.Terraform.Shared;
 
 namespace Approvals.Application.Facts.Terraform;
 
@@ -11,37 +12,51 @@ internal sealed class PlannedChange
         ["address", "previous_address", "module_address", "mode", "type", "name", "index", "index_unknown", "provider_name", "deposed", "action_reason", "change"];
 
     private static readonly string[] ChangeMembers =
-        ["actions", "before", "after", "after_unknown", "before_sensitive", "after_sensitive", "replace_paths", "importing", "before_identity", "after_identity", "omitted_attributes"];
+    [
+        "actions", "before", "after", "after_unknown", "before_sensitive", "after_sensitive", "replace_paths", "importing",
+        "before_identity", "after_identity", "omitted_attributes", PublicAccess.Flag,
+    ];
 
     private readonly JsonElement resource;
     private readonly JsonElement change;
     private readonly string?[] actions;
-    private readonly WorkBudget budget;
 
-    private PlannedChange(string? address, JsonElement resource, JsonElement change, WorkBudget budget)
+    private PlannedChange(string? address, JsonElement entry, JsonElement resource, JsonElement change)
     {
-        (Address, this.resource, this.change, this.budget) = (address ?? "", resource, change, budget);
+        Address = address ?? "";
+        Entry = entry;
+        this.resource = resource;
+        this.change = change;
         actions = [.. change.Member("actions").Items().Select(action => action.AsString())];
         Action = address is null ? PlanAction.Unknown : actions switch
         {
             ["no-op"] => PlanAction.None,
             ["create"] or ["create", "forget"] or ["forget", "create"] => PlanAction.Create,
             ["read"] => PlanAction.Read,
+            ["open"] => PlanAction.Open,
             ["update"] => PlanAction.Update,
             ["forget"] => PlanAction.Forget,
             ["delete"] => PlanAction.Destroy,
             ["delete", "create"] or ["create", "delete"] => PlanAction.Replace,
             _ => PlanAction.Unknown,
         };
-        AllowsPublicAccess = Action is PlanAction.Create or PlanAction.Update or PlanAction.Replace
-            && PublicAccess.HasNewRule(resource.Member("type").AsString() ?? Address, change.Member("before"), change.Member("after"), budget);
+        AllowsPublicAccess = PublicAccess.IsGrantedBy(resource);
     }
 
+    /// <summary>Empty if the entry has no address.</summary>
     public string Address { get; }
+
+    /// <summary>The whole entry of the plan's section.</summary>
+    public JsonElement Entry { get; }
 
     public PlanAction Action { get; }
 
     public bool AllowsPublicAccess { get; }
+
+    /// <summary>Also true for an unknown combination of actions that includes a deletion.</summary>
+    public bool Deletes => actions.Contains("delete");
+
+    public bool CanRunProvisioners => actions.DefaultIfEmpty().Any(ConfiguredProvisioners.CanRunOn);
 
     public bool IsImported => change.Member("importing").HasValue();
 
@@ -67,6 +82,7 @@ internal sealed class PlannedChange
                     PlanAction.Update => "updated",
                     PlanAction.Create => actions.Length == 1 ? "created" : "created, and the old one removed from the state",
                     PlanAction.Read => "read",
+                    PlanAction.Open => "opened",
                     _ => null,
                 },
             ];
@@ -82,22 +98,34 @@ internal sealed class PlannedChange
 
     private string? PreviousAddress => resource.Member("previous_address").AsString() is { } previous && previous != Address ? previous : null;
 
-    public static PlannedChange OfResource(JsonElement resource, WorkBudget budget) => new(resource.Member("address").AsString(), resource, resource.Member("change"), budget);
+    /// <param name="resource">The part of the entry that has the address and the change.</param>
+    public static PlannedChange OfResource(JsonElement entry, JsonElement resource) =>
+        new(resource.Member("address").AsString(), entry, resource, resource.Member("change"));
 
-    public static PlannedChange OfOutput(string name, JsonElement output, WorkBudget budget) =>
-        new($"output.{name}", default, output.Member("actions").HasValue() ? output : output.Member("change"), budget);
+    public static PlannedChange OfOutput(JsonProperty output)
+    {
+        var outputChange = output.Value.Member("actions").HasValue() ? output.Value : output.Value.Member("change");
+        return new PlannedChange($"output.{output.Name}", output.Value, default, outputChange);
+    }
 
-    public ArtifactBlock ToBlock(string heading)
+    /// <summary>A change that is too complex to compare is shown verbatim.</summary>
+    public ArtifactBlock ToBlock(string heading, WorkBudget budget) =>
+        budget.RunPart(Entry.Size(), Compare, () => ArtifactBlock.Verbatim(EmbeddedJson.LayOut(Entry))) with { Heading = heading };
+
+    private ArtifactBlock Compare(WorkBudget budget)
     {
         var output = new SpanWriter(budget);
         WriteReasons(output);
         var before = ValueNode.Of(change.Member("before"), default, change.Member("before_sensitive"), 0, budget);
         // A forgotten resource keeps its attributes, so they must not look removed.
         var after = Action == PlanAction.Forget ? before : ValueNode.Of(change.Member("after"), change.Member("after_unknown"), change.Member("after_sensitive"), 0, budget);
-        new ValueDiff(output, treatsNullAsUnset: true, budget).Write(before, after);
+        if (Action == PlanAction.Open && !change.Member("before").HasValue() && !change.Member("after").HasValue())
+            output.WriteLine(SpanKind.Note, "# The values of an ephemeral resource are not in the plan.");
+        else
+            new ValueDiff(output, treatsNullAsUnset: true, budget) { Identifiers = IdentifyingAttributes.All }.Write(before, after);
         if (change.Member("omitted_attributes") is { ValueKind: JsonValueKind.Number } omitted && omitted.TryGetInt32(out var count) && count > 0)
             output.WriteLine(SpanKind.Note, $"… {Quantity.Of(count, "attribute")} omitted by the requester");
-        return output.ToBlock() with { Heading = heading };
+        return output.ToBlock();
     }
 
     private void WriteReasons(SpanWriter output)

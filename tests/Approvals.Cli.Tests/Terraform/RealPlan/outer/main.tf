@@ -1,0 +1,8 @@
+variable "generation" {
+  type = number
+}
+
+module "inner" {
+  source     = "../inner"
+  generation = var.generation
+}
