@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using Approvals.Domain.Text;
 using Markdig;
+using Markdig.Extensions.AutoLinks;
 using Markdig.Extensions.Tables;
 using Markdig.Extensions.TaskLists;
 using Markdig.Helpers;
@@ -38,8 +39,15 @@ public static class Markdown
     /// <summary>What a text run counts beside its text, because the JSON around it counts for the size of a message too.</summary>
     private const int RunOverhead = 10;
 
-    private static readonly MarkdownPipeline WithoutTables = new MarkdownPipelineBuilder().DisableHtml().UseAutoLinks().UseTaskLists().UseEmphasisExtras().Build();
-    private static readonly MarkdownPipeline WithTables = new MarkdownPipelineBuilder().DisableHtml().UsePipeTables().UseAutoLinks().UseTaskLists().UseEmphasisExtras().Build();
+    /// <summary>A link to a line of a request can have a host such as <c>localhost</c>.</summary>
+    private static readonly AutoLinkOptions AnyHost = new() { AllowDomainWithoutPeriod = true };
+
+    private static readonly MarkdownPipeline WithoutTables =
+        new MarkdownPipelineBuilder().DisableHtml().UseAutoLinks(AnyHost).UseTaskLists().UseEmphasisExtras().Build();
+
+    private static readonly MarkdownPipeline WithTables =
+        new MarkdownPipelineBuilder().DisableHtml().UsePipeTables().UseAutoLinks(AnyHost).UseTaskLists().UseEmphasisExtras().Build();
+
     private static readonly MarkdownPipeline OnlyBlocks = WithoutInlines();
 
     /// <summary>

@@ -7,7 +7,7 @@ using Approvals.Web.Setup;
 namespace Approvals.Web.Desk;
 
 /// <summary>The content of the desk: the queue of the person, and beside it one request, or several that are decided together.</summary>
-/// <param name="Queue">Null when a script asks only for what stands beside the queue.</param>
+/// <param name="Queue">Null in the review view, and when a script asks only for what stands beside the queue.</param>
 public sealed record DeskModel(Part<InboxModel>? Queue)
 {
     public ReviewModel? Request { get; init; }

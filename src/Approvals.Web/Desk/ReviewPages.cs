@@ -1,4 +1,5 @@
 using Approvals.Application.Notifications;
+using Approvals.Web.ArtifactReview;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
@@ -12,6 +13,7 @@ internal static class ReviewPages
     public static void MapReview(this RouteGroupBuilder pages)
     {
         pages.MapGet("/approvals/{id}", Show);
+        pages.MapGet("/approvals/{id}/review", ShowReviewView);
         pages.MapGet("/approvals/{id}/{action}", ShowQuestion);
         var forms = pages.MapForms();
         forms.MapPost("/approvals/{id}/read", MarkRead);
@@ -24,6 +26,16 @@ internal static class ReviewPages
         return approval is null
             ? Page.Of<ErrorPage>(ErrorModel.NoApproval, StatusCodes.Status404NotFound)
             : await desk.ShowAsync(context, reader.ReadAsync(context, approval, ActionText.MessageAfter(context.Request.Query["done"], approval, context.Person())));
+    }
+
+    /// <summary>The same page without the queue, and with its artifacts at full width.</summary>
+    private static async Task<IResult> ShowReviewView(HttpContext context, ReviewReader reader)
+    {
+        if (await reader.FindAsync(context) is not { } approval)
+            return Page.Of<ErrorPage>(ErrorModel.NoApproval, StatusCodes.Status404NotFound);
+        var request = await reader.ReadAsync(context, approval, last: null);
+        var query = ReviewQuery.Of(context.Request.Query);
+        return Page.Of<DeskPage>(new DeskModel(Queue: null) { Request = request with { IsReviewView = true, ReviewQuery = query } });
     }
 
     /// <summary>Shows what an action would lead to. This request changes nothing; the form on the page does.</summary>

@@ -72,6 +72,11 @@ public sealed record FactsModel
     /// <summary>The artifacts that no highlight displays.</summary>
     public IReadOnlyList<ArtifactFact> Artifacts { get; }
 
+    /// <summary>The artifacts of the highlights, followed by <see cref="Artifacts"/>. Links to lines rely on this order.</summary>
+    public IEnumerable<(string Name, Artifact Artifact)> NamedArtifacts => Brief.Where(item => item.Value is BriefValue.Known)
+        .Select(item => (item.Label, ((BriefValue.Known)item.Value).Artifact))
+        .Concat(Artifacts.Select(found => (found.Name, found.Artifact)));
+
     /// <summary>The values of <see cref="Context"/> that are not part of an artifact.</summary>
     public IReadOnlyList<Fact> Details { get; }
 

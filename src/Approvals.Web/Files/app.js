@@ -18,6 +18,7 @@ if (document.querySelector("[data-picker]:not(.more-filters *)")) loadPicker();
 for (const type of ["focusin", "pointerover"]) {
   document.addEventListener(type, ({ target }) => target.closest?.("[data-picker]") && loadPicker());
 }
+if (document.getElementById("review-view")) import("./review-view.js");
 const alertSection = document.querySelector("[data-alerts]");
 if (alertSection) import("./alerts.js").then((alerts) => alerts.wire(alertSection));
 document.addEventListener("click", (event) => {

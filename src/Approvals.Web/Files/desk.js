@@ -1,5 +1,5 @@
 // The desk: one request beside the queue. Shows requests, asks before a vote, sends the forms, and goes on to the next request after a decision.
-import { announce, at, fetchLong, fetchNow, setTitle } from "./page.js";
+import { announce, at, fetchLong, fetchNow, isReviewView, setTitle } from "./page.js";
 import { morphChildren, texts } from "./morph.js";
 import { clearSelection, current, hasSelection, more, next, remaining, renew, select } from "./list.js";
 
@@ -57,6 +57,8 @@ async function load(url, init) {
 }
 
 function show({ main: fresh, title }) {
+  // Fragments for the review view do not repeat its content.
+  if (isReviewView) return morphChildren(slot(), slotOf(fresh));
   keepDrafts(slot());
   slot().replaceChildren(...slotOf(fresh).childNodes);
   returnDrafts(slot());
@@ -246,7 +248,8 @@ async function settle(form, part, hasLeft) {
   // The sent form is reset, because the page keeps changed text as an unsent draft. So is one that cannot be sent any more, because the server returns its text.
   if (status < 400 || (form.matches("[data-vote]") && !page.querySelector("form.decide"))) forgetDrafts(form);
   const id = page.querySelector("[data-review]")?.dataset.review;
-  if (form.matches("[data-vote]") && status < 400) return goOn(id, part, hasLeft);
+  // The review view has no queue, so the request page shows the result of a vote and links to the next request.
+  if (form.matches("[data-vote]") && status < 400) return isReviewView ? location.assign(part.url) : goOn(id, part, hasLeft);
   if (page.querySelector("form[data-batch]")) return showBatch(part);
   if (form.closest("[data-after]")) {
     // The vote was taken back, so the request waits again.
@@ -355,7 +358,7 @@ export function wire() {
         history.replaceState(null, "", document.querySelector("[data-address]")?.dataset.address ?? at("/"));
         showQueue();
       }
-    } else if (target.matches("a") && !target.target && isRequest(target)) {
+    } else if (target.matches("a") && !target.target && isRequest(target) && !isReviewView) {
       event.preventDefault();
       open(target.href);
     }

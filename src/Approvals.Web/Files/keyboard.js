@@ -56,7 +56,8 @@ function press(key) {
     case "?":
       return document.getElementById("help").showModal(), true;
     default:
-      return false;
+      // A script that only some pages load can handle the key.
+      return !document.dispatchEvent(new CustomEvent("shortcut", { detail: key, cancelable: true }));
   }
 }
 

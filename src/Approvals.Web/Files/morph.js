@@ -13,6 +13,7 @@ export function morphChildren(from, to) {
 }
 
 export function morph(from, to) {
+  if (from.dataset.fixed && from.dataset.fixed === to.dataset.fixed) return;
   for (const { name } of [...from.attributes]) if (!to.hasAttribute(name) && !isOurs(from, name)) from.removeAttribute(name);
   for (const { name, value } of to.attributes) if (from.getAttribute(name) !== value && !isOurs(from, name)) from.setAttribute(name, value);
   if (isField(from)) {
@@ -47,6 +48,12 @@ function mergeChildren(from, to) {
   for (const want of [...to.childNodes]) {
     while (at?.dataset && "kept" in at.dataset) at = at.nextSibling;
     const match = (want.id && named.get(want.id)) || (at && !at.id && isAlike(at, want) ? at : null);
+    // Moving an element resets its scroll positions, so the outdated nodes before a fixed element are removed instead.
+    while (match?.dataset?.fixed && at && at !== match) {
+      const outdated = at;
+      at = at.nextSibling;
+      take(outdated, null);
+    }
     if (!match) from.insertBefore(document.importNode(want, true), at);
     else {
       if (match === at) at = at.nextSibling;

@@ -10,10 +10,13 @@ export const at = (path) => (root.dataset.base ?? "") + path;
 /** The storage key that turns browser notifications on. Each user of a browser has their own. */
 export const alertSetting = `approvals.alerts.${root.dataset.person}`;
 
+export const isReviewView = Boolean(document.getElementById("review-view"));
+const fragment = isReviewView ? "review" : "1";
+
 /** The title and the main element of a page as the server renders it. Throws when there is no answer. */
 async function fetchPart(url, init = {}) {
   // Not cached, because the browser caches the whole page under the same address.
-  const response = await fetch(url, { ...init, headers: { "X-Fragment": "1", Accept: "text/html", ...init.headers }, credentials: "same-origin", cache: "no-store" });
+  const response = await fetch(url, { ...init, headers: { "X-Fragment": fragment, Accept: "text/html", ...init.headers }, credentials: "same-origin", cache: "no-store" });
   const html = await response.text();
   const page = parser.parseFromString(html, "text/html");
   const main = page.querySelector("main");

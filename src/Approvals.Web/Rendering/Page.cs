@@ -11,6 +11,9 @@ internal static class Page
 
     public static bool IsFragment(HttpContext context) => context.Request.Headers.ContainsKey(FragmentHeader);
 
+    /// <summary>True if the fragment is for an open review view, whichever URL of the request it comes from.</summary>
+    public static bool IsFragmentOfReviewView(HttpContext context) => context.Request.Headers[FragmentHeader] == "review";
+
     /// <typeparam name="TComponent">A component with one parameter, <c>Model</c>.</typeparam>
     public static IResult Of<TComponent>(object model, int status = StatusCodes.Status200OK)
         where TComponent : IComponent =>

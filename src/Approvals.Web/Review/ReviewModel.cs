@@ -4,6 +4,7 @@ using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Web.Allowances;
+using Approvals.Web.ArtifactReview;
 using Approvals.Web.Components;
 using Approvals.Web.Rendering;
 
@@ -35,6 +36,12 @@ public sealed record ReviewModel
 
     /// <summary>The approval whose allowance covered this revoked request, if the allowance is active and the caller can end it.</summary>
     public Guid? AllowanceToEnd { get; init; }
+
+    /// <summary>True if the page shows its artifacts at full width.</summary>
+    public bool IsReviewView { get; init; }
+
+    /// <summary>Selects the content of the review view; null for an update of an open view, which already has its content.</summary>
+    public ReviewQuery? ReviewQuery { get; init; }
 
     /// <summary>The result of the form that was just sent; null when there was none.</summary>
     public Outcome? Last { get; init; }

@@ -46,6 +46,7 @@ internal sealed class ReviewReader(
             Deliveries = await deliveryRecords,
             IsAllowanceOver = await Part.TryAsync(allowances.IsInForceAsync(approval, context.RequestAborted)) is { IsThere: true, Value: false },
             AllowanceToEnd = (await Part.TryAsync(AllowanceToEndAsync(approval, context))).Value,
+            IsReviewView = Page.IsFragmentOfReviewView(context),
             Last = last,
             UnseenDelegate = unseen,
             Shortage = shortage,

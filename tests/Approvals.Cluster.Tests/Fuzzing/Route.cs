@@ -30,6 +30,7 @@ internal sealed record Route(string Method, string Path, IReadOnlyList<string> Q
             ("/", [.. filters, "tab", "ids"]), ("/history", [.. filters, "approver", "from", "to"]), ("/history.csv", [.. filters, "approver", "from", "to"]),
             ("/approvals/{id}", ["done"]), ("/approvals/{id}/approve", []), ("/approvals/{id}/context", ["page", "q"]), ("/approvals/{id}/context.json", []),
             ("/approvals/{id}/timeline", ["page"]), ("/notifications", ["unread", "cursor"]), ("/settings", ["done", "typed"]), ("/statistics", ["days"]),
+            ("/approvals/{id}/review", ["page", "at", "q"]),
             ("/cluster", ["leaving"]), ("/audit", []), ("/people", []), ("/people/export", ["name"]), ("/sign-in", ["returnUrl"]),
         })
             yield return new Route("GET", path, query, [], null);

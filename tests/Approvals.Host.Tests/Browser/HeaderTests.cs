@@ -1,4 +1,6 @@
+using System.Net.Http.Json;
 using Approvals.Host.Tests.Browser.Support;
+using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Browser;
 
@@ -18,7 +20,13 @@ public sealed class HeaderTests(SharedBrowserTestHost shared)
     public async Task Every_response_forbids_content_sniffing_framing_and_inline_scripts()
     {
         using var ann = await site.SignedInAsync("ann@company.com", "requester, approver, auditor, operator");
-        foreach (var path in Everything)
+        using var ci = site.Visitor();
+        var body = JsonContent.Create(new { title = "Headers", approvers = new[] { "user:nobody@company.com" } });
+        var bearer = "Bearer " + Tokens.Create("ci@company.com", ["requester"], []);
+        var created = await ci.SendAsync(HttpMethod.Post, "/api/approvals", body, ("Authorization", bearer));
+        var reviewView = $"/approvals/{created.Json.GetProperty("id").GetString()}/review";
+        (await ann.GetAsync(reviewView)).Status.ShouldBe(200);
+        foreach (var path in Everything.Append(reviewView))
         {
             var answer = await ann.GetAsync(path);
             answer.Header("X-Content-Type-Options").ShouldBe("nosniff", path);

@@ -153,6 +153,7 @@ public sealed partial class TextTests(TextTests.SharedService shared) : IClassFi
         ("panel", await ReadAsync(Operator, "/approvals/" + id, ("X-Fragment", "1"))),
         ("card", await ReadAsync(Operator, $"/?tab=all&ids={id}", ("X-Fragment", "1"))),
         ("context", await ReadAsync(Operator, $"/approvals/{id}/context")),
+        ("review view", await ReadAsync(Operator, $"/approvals/{id}/review")),
         ("timeline", await ReadAsync(Operator, $"/approvals/{id}/timeline")),
         ("confirmation", await ReadAsync(Operator, $"/approvals/{id}/override")),
         ("inbox", await ReadAsync(Operator, "/?tab=all&requester=user:" + ci.Name)),

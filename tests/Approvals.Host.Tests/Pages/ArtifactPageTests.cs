@@ -63,7 +63,7 @@ public sealed class ArtifactPageTests(ContextTests.SharedService service) : ICla
         var id = await AskWithAsync("Tr0ub4dor-new");
         await service.PostAsync(Ann, $"/api/approvals/{id}/comments", """{"text":"postgres://app:Tr0ub4dor-new@db works"}""");
 
-        string[] parts = ["", "/approve", "/context", "/context?at=%2Fsecret", "/context?q=Tr0ub", "/timeline"];
+        string[] parts = ["", "/approve", "/context", "/context?at=%2Fsecret", "/context?q=Tr0ub", "/timeline", "/review"];
         foreach (var path in parts.Select(part => $"/approvals/{id}{part}").Concat(["/", "/history", "/notifications", "/statistics", "/embed/inbox", $"/embed/cards/{id}", $"/approvals/{earlier}"]))
         {
             var page = await service.GetAsync(Ann, path);
