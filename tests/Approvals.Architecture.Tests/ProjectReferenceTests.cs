@@ -46,7 +46,7 @@ public sealed class ProjectReferenceTests
     [Fact]
     public void Application_refers_only_to_the_domain_to_abstractions_to_the_retry_library_and_to_the_parsers_of_artifacts() =>
         Source.References("Approvals.Application").ShouldAllBe(name =>
-            Regex.IsMatch(name, @"^System\.|^Approvals\.Domain$|^Microsoft\.(Extensions\..+|AspNetCore\.DataProtection)\.Abstractions$|^Polly\.Core$|^DiffPlex$|^YamlDotNet$", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(60)));
+            Regex.IsMatch(name, @"^System\.|^Approvals\.Domain$|^Microsoft\.(Extensions\..+|AspNetCore\.DataProtection)\.Abstractions$|^Polly\.Core$|^CsvHelper$|^DiffPlex$|^YamlDotNet$", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(60)));
 
     [Fact]
     public void Actors_do_not_refer_to_a_database_or_web_server() =>

@@ -1,11 +1,14 @@
 using System.Text.Json;
 using Approvals.Application.Facts.Artifacts;
+using Approvals.Application.Facts.Lists;
 using Approvals.Application.Facts.Readers;
 using Approvals.Domain.Context;
 
 namespace Approvals.Application.Facts;
 
-/// <summary>Finds the artifacts in a context: every value in a recognized format, and every other value that does not fit on one line.</summary>
+/// <summary>
+/// Finds the artifacts in a context: values in a recognized format, lists of objects, and values that do not fit on one line.
+/// </summary>
 internal sealed class ArtifactFinder
 {
     private readonly JsonElement context;
@@ -18,29 +21,32 @@ internal sealed class ArtifactFinder
     public static IReadOnlyList<ArtifactFact> In(JsonElement context, CancellationToken cancellationToken)
     {
         var finder = new ArtifactFinder(context, cancellationToken);
-        finder.Search(ContextPlace.Root, "", context);
+        finder.Search(ContextPlace.Root, new ValueOrigin(""), context);
         return finder.found;
     }
 
     /// <summary>Splits the context where <see cref="ContextFacts"/> does, which also limits the depth.</summary>
-    /// <param name="name">The name of the nearest enclosing member.</param>
-    private void Search(ContextPlace place, string name, JsonElement value)
+    private void Search(ContextPlace place, ValueOrigin origin, JsonElement value)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        if (MemberNames.IsToolCall(name) && ToolCallReader.IsToolCall(value))
+        if (MemberNames.IsToolCall(origin.Name) && ToolCallReader.IsToolCall(value))
         {
             Add(place, ToolCallReader.Read(value, cancellationToken));
         }
         else if (!place.MayOpen || value.ValueKind != JsonValueKind.Object && !value.Items().Any(item => item.IsContainer()))
         {
-            Add(place, ValueReader.Read(name, value, cancellationToken));
+            Add(place, ValueReader.Read(origin, value, cancellationToken));
+        }
+        else if (value.ValueKind == JsonValueKind.Array)
+        {
+            foreach (var part in ListReader.ReadAt(place, origin, value, cancellationToken))
+                Add(part.Place, part.Artifact);
         }
         else if (!Add(place, ValueReader.ReadObject(value, cancellationToken)))
         {
+            var path = ValueOrigin.PathIn(value);
             foreach (var member in value.Members())
-                Search(place.Member(member.Name), member.Name, member.Value);
-            foreach (var (index, item) in value.Items().Index())
-                Search(place.Item(index), name, item);
+                Search(place.Member(member.Name), origin.Member(member.Name, path), member.Value);
         }
     }
 

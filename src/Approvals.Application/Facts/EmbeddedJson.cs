@@ -17,6 +17,7 @@ public static class EmbeddedJson
     /// <summary>The object or list that a text contains; null if it contains none.</summary>
     public static JsonElement? Parse(string text)
     {
+        text = text.TrimStart('\uFEFF');
         if (text.AsSpan().TrimStart() is not ['{' or '[', ..])
             return null;
         try

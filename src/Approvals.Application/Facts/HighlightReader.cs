@@ -37,7 +37,8 @@ public static class HighlightReader
                 return new BriefValue.Known(CommandReader.Read(command));
             if (highlight.Kind == HighlightKind.Link && value.AsString() is { } url && WebAddress.IsValid(url) && !Credentials.Markers().IsMatch(url))
                 return new BriefValue.Link(url);
-            var artifact = found.FirstOrDefault(fact => fact.Pointer == path)?.Artifact ?? ValueReader.Read(NameOf(path), value, cancellationToken);
+            var artifact = found.FirstOrDefault(fact => fact.Pointer == path)?.Artifact
+                ?? ValueReader.Read(new ValueOrigin(NameOf(path)), value, cancellationToken);
             if (highlight.Kind == HighlightKind.Message && artifact is null or { Kind: ArtifactKind.Text } && value.AsString() is { } body)
                 artifact = MessageReader.OfBody(body);
             return artifact is not null ? new BriefValue.Known(artifact) : OfKind(highlight, value) ?? new BriefValue.Json(EmbeddedJson.LayOut(value));

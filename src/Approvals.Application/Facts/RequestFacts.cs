@@ -44,5 +44,6 @@ public sealed class RequestFacts
 
     /// <summary>A pair displays only what changes. If its new value will be executed or applied, that value is also shown in full.</summary>
     private static bool Displays(BriefItem highlight, ArtifactFact fact) => highlight.Value is BriefValue.Known && (highlight.Pointer == fact.Pointer
+        || fact.Artifact.Kind is ArtifactKind.Objects or ArtifactKind.Csv && highlight.Pair.Before == fact.Pointer
         || fact.Artifact.Kind is ArtifactKind.Text or ArtifactKind.List or ArtifactKind.Json && (highlight.Pair.Before == fact.Pointer || highlight.Pair.After == fact.Pointer));
 }

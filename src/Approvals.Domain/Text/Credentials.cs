@@ -14,9 +14,10 @@ public static partial class Credentials
     /// <summary>No credential, together with the text that identifies it, is shorter.</summary>
     private const int MinLength = 10;
 
-    /// <summary>A token starts a word. The letter of an escape such as <c>\n</c> is not part of that word.</summary>
+    /// <summary>A token starts a word. The letter of an escape such as <c>\n</c> or of a color code is not part of that word.</summary>
     private const string Tokens =
-        @"(?<![A-Za-z0-9_](?<!\\[nrt]))(gh[pousr]_(?<secret>[A-Za-z0-9]{30,255})|github_pat_(?<secret>[A-Za-z0-9_]{22,255})|glpat-(?<secret>[A-Za-z0-9_-]{20,255})"
+        @"(?<![A-Za-z0-9_](?<!\\[nrt]|\e\[[0-9;]{0,20}m))"
+        + @"(gh[pousr]_(?<secret>[A-Za-z0-9]{30,255})|github_pat_(?<secret>[A-Za-z0-9_]{22,255})|glpat-(?<secret>[A-Za-z0-9_-]{20,255})"
         + @"|(AKIA|ASIA)(?<secret>[A-Z0-9]{16})|AIza(?<secret>[A-Za-z0-9_-]{35})|(xox[abeprs]|xapp)-(?<secret>[A-Za-z0-9-]{10,255})"
         + @"|([sr]k_(live|test)|npm|hf|dop_v1)_(?<secret>[A-Za-z0-9]{24,255})|whsec_(?<random>[A-Za-z0-9+/]{24,255}={0,2})"
         + @"|(sk-|ak_|pypi-|hv[sbr]\.)(?<random>[A-Za-z0-9_-]{20,255})|SG\.(?<secret>[A-Za-z0-9_-]{22}\.[A-Za-z0-9_-]{43}))";
@@ -26,8 +27,7 @@ public static partial class Credentials
     private const string Labeled =
         @"(?i:Authorization""?: ?""?(Bearer|Basic|token) )(?<random>[A-Za-z0-9][A-Za-z0-9+/._-]{11,}={0,2})"
         + @"|(?i:secret_?access_?key)[""']?[ ]{0,20}[=:][ ]{0,3}[""']?(?<random>[A-Za-z0-9+/]{40})"
-        + @"|hooks\.slack\.com/services/T[A-Z0-9]{6,20}/B[A-Z0-9]{6,20}/(?<secret>[A-Za-z0-9]{20,40})"
-        + @"|(?<=[A-Za-z])://[A-Za-z0-9._%+-]{0,100}:(?<secret>[A-Za-z0-9+=._-]{1,255})@(?!sha256:)";
+        + @"|hooks\.slack\.com/services/T[A-Z0-9]{6,20}/B[A-Z0-9]{6,20}/(?<secret>[A-Za-z0-9]{20,40})";
 
     /// <summary>The lines can be indented, have the sign of a diff, or be separated by escaped line breaks.</summary>
     private const string PrivateKey = @"-----BEGIN [A-Z ]{0,20}PRIVATE KEY( BLOCK)?-----(?>((\s|\\[nr]){1,80}[-+]?[ ]{0,80}(?<line>[A-Za-z0-9+/]{16,}={0,2}))+)";
@@ -39,10 +39,12 @@ public static partial class Credentials
     /// <param name="markerOf">Returns the marker for a credential; null for markers without numbers.</param>
     [return: NotNullIfNotNull(nameof(text))]
     public static string? Mask(string? text, Func<string, string>? markerOf = null) =>
-        text is null || text.Length < MinLength ? text : Credential().Replace(text, match => Mask(match, markerOf));
+        text is null || text.Length < MinLength
+            ? text
+            : Credential().Replace(UrlPasswords.MaskInCode(text, markerOf ?? (_ => Marker())), match => Mask(match, markerOf));
 
     /// <summary>False if <see cref="Mask(string?, Func{string, string}?)"/> would leave the text unchanged.</summary>
-    public static bool AreIn(string text) => Credential().IsMatch(text);
+    public static bool AreIn(string text) => Credential().IsMatch(text) || UrlPasswords.MayBeIn(text);
 
     /// <summary>Matches the markers in masked text.</summary>
     [GeneratedRegex(@"\[masked secret( [0-9]{1,6})?\]", RegexOptions.ExplicitCapture, Timeout.Infinite)]

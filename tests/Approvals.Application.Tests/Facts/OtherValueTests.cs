@@ -46,6 +46,9 @@ public sealed class OtherValueTests
     public void A_change_of_line_endings_is_named() => Compare("a\nb\n", "a\r\nb\r\n").ShouldContain("line endings change to CRLF");
 
     [Fact]
+    public void One_changed_line_ending_is_marked() => Compare("a\r\nb\nc\n", "a\r\nb\r\nc\n").ShouldContain("- b\n+ b␍\n");
+
+    [Fact]
     public void A_pair_that_exceeds_the_work_budget_is_shown_verbatim()
     {
         var name = new string('k', 50_000);

@@ -75,4 +75,51 @@ public sealed class PatchTests
         var artifact = Read.Text(text);
         (artifact.Kind, artifact.Summary, artifact.Content()).ShouldBe((ArtifactKind.Text, null, text));
     }
+
+    [Fact]
+    public void An_unknown_line_does_not_remove_the_warnings()
+    {
+        var artifact = Read.Text("Only in a: b\n" + Patch + "exit status 1\n");
+        artifact.Warnings.ShouldBe(["Deletes 1 file", "Changes 1 binary file"]);
+        artifact.Marks.ShouldBe([new("Deletes test.py", 0, 13, true)]);
+    }
+
+    [Fact]
+    public void A_byte_order_mark_can_precede_a_diff() => Read.Text("\uFEFF" + Patch).Kind.ShouldBe(ArtifactKind.Diff);
+
+    [Theory]
+    [InlineData("1970-01-01 00:00:00.000000000 +0000")]
+    [InlineData("2026-12-28 07:20:19.614283122 +0000")]
+    public void An_object_that_kubectl_prunes_is_deleted(string time)
+    {
+        const string Name = "v1.PersistentVolumeClaim.shop.data";
+        var diff = Read.Text($"diff -u -N /tmp/LIVE-1/{Name} /tmp/MERGED-2/{Name}\n--- /tmp/LIVE-1/{Name}\t2026-12-28 07:20:19 +0000\n"
+            + $"+++ /tmp/MERGED-2/{Name}\t{time}\n@@ -1,2 +0,0 @@\n-apiVersion: v1\n-kind: PersistentVolumeClaim\n");
+        diff.Blocks.ShouldHaveSingleItem().Heading.ShouldBe($"{Name} (deleted, +0 −2)");
+        diff.Warnings.ShouldBe([$"Deletes 1 object: {Name}"]);
+        diff.Marks.ShouldHaveSingleItem().IsDangerous.ShouldBeTrue();
+    }
+
+    [Theory]
+    [InlineData("1969-12-31 19:00:00.000000000 -0500", "x (deleted, +0 −1)")]
+    [InlineData("2026-12-28 07:20:19.614283122 +0000", "x (+0 −1)")]
+    public void A_missing_file_differs_from_an_emptied_file(string time, string heading) =>
+        Read.Text($"--- a/x\t2026-01-01\n+++ b/x\t{time}\n@@ -1 +0,0 @@\n-a\n").Blocks[0].Heading.ShouldBe(heading);
+
+    [Theory]
+    [InlineData("-a\n+a\r\n", "-a\n+a␍\n", "CRLF")]
+    [InlineData("-a\r\n+b\n", "-a␍\n+b\n", "LF")]
+    public void Changed_line_endings_are_marked(string lines, string shown, string ending)
+    {
+        var diff = Read.Text("--- a/x\n+++ b/x\n@@ -1 +1 @@\n" + lines);
+        diff.Blocks[0].Heading.ShouldBe($"x (line endings change to {ending}, +1 −1)");
+        diff.Content().ShouldEndWith(shown);
+        diff.Notes.ShouldBe(["Changes line endings in 1 file"]);
+    }
+
+    [Theory]
+    [InlineData("-a\r\n+b\r\n")]
+    [InlineData("-a\n\\ No newline at end of file\n+a\r\n")]
+    public void A_file_that_keeps_its_line_endings_has_no_note(string lines) =>
+        Read.Text("--- a/x\n+++ b/x\n@@ -1 +1 @@\n" + lines).Notes.ShouldBeEmpty();
 }

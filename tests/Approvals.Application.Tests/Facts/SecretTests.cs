@@ -144,6 +144,77 @@ public sealed class SecretTests
         shown.ShouldContain("visible");
     }
 
+    [Theory]
+    [InlineData("MadeUp%402026x")]
+    [InlineData("P@ss#MadeUp!")]
+    [InlineData("a/b?c:MadeUp")]
+    [InlineData("pä$$&;'MadeUp\"(x)")]
+    [InlineData("Made Up")]
+    public void A_URL_password_can_have_any_characters(string password) =>
+        Read.Facts(JsonSerializer.Serialize(new { dsn = $"postgres://app:{password}@db/app?user=a@b" })).Values[0].Value.GetString()
+            .ShouldBe("postgres://app:[masked secret 1]@db/app?user=a@b");
+
+    [Theory]
+    [InlineData("value", "A=1\nURL=amqp://me@example.com:Made$Up!@mq", "A=1\nURL=amqp://me@example.com:[masked secret 1]@mq")]
+    [InlineData("command", "psql postgres://app:Made%40Up@db", "psql postgres://app:[masked secret 1]%[masked secret 1]@db")]
+    [InlineData("command", "psql postgres://app:x;reboot;@db", "psql postgres://app:[masked secret 1];reboot;@db")]
+    [InlineData("value", "psql postgres://app:x;reboot;@db\nexit", "psql postgres://app:[masked secret 1];reboot;@db\nexit")]
+    [InlineData("command", "curl https://a:x@evil.example#@b.example", "curl https://a:[masked secret 1]@evil.example#@b.example")]
+    public void A_URL_password_in_a_longer_text_is_masked_as_far_as_it_cannot_be_code(string name, string text, string shown) =>
+        Read.Text(text, name).Content().ShouldBe(shown);
+
+    [Theory]
+    [InlineData("https://example.com:8443/@scope/package")]
+    [InlineData("https://evil.example:#@good.example")]
+    [InlineData("mongodb://a:27017,b:27017/shop?user=a@b")]
+    [InlineData("git+ssh://git@example.com:shop/app.git@v1")]
+    [InlineData("https://example.com: ask ops@example.com")]
+    [InlineData("db://a:b; rm -rf / #@c")]
+    [InlineData("postgres://app:${PASSWORD}@db")]
+    [InlineData("postgres://app:$(reboot)@db")]
+    [InlineData("SELECT 1 /*x://a:*/DROP/**/TABLE/**/b--@c")]
+    public void Text_that_only_resembles_a_URL_password_stays_visible(string text)
+    {
+        var request = Read.Request(JsonSerializer.Serialize(new { value = text }));
+        new SecretMasker(CancellationToken.None).Mask(request).Context.ShouldBe(request.Context);
+    }
+
+    [Theory]
+    [InlineData("\uFEFFapiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData:\n  k: Tr0ub4dor & more\n")]
+    [InlineData("\uFEFFkind: Secret\r\napiVersion: v1\r\nstringData: {k: Tr0ub4dor}\r\n")]
+    [InlineData("a: 1\n---\n\uFEFFkind: Secret\napiVersion: v1\nstringData: {k: Tr0ub4dor}\n")]
+    [InlineData("\uFEFF{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\n\"data\":{\"k\":\"Tr0ub4dor\"}}")]
+    [InlineData("--- /dev/null\n+++ b/a\n@@ -0,0 +1,3 @@\n+\uFEFFkind: Secret\n+data:\n+  k: Tr0ub4dor\n")]
+    public void A_Secret_after_a_byte_order_mark_is_masked(string text) =>
+        Read.Text(text).Content().ShouldSatisfyAllConditions(
+            shown => shown.ShouldNotContain("Tr0ub4dor"), shown => shown.ShouldContain("[masked secret 1]"));
+
+    [Theory]
+    [InlineData("db.yaml", " metadata:\n type: Opaque\n data:\n+  password: ", "Tr0ub4dor")]
+    [InlineData("db.yaml", " data:\n+  password: ", "bmV3LW1hZGUtdXAtcGFzcw==")]
+    [InlineData("db.yaml", "\n data:\n+  password: ", "bmV3LW1hZGUtdXAtcGFzcw==")]
+    [InlineData("db.yaml", " stringData:\n+  password: ", "\"Tr0ub4dor & more!\"")]
+    [InlineData("db.yaml", "\n stringData:\n   key: |\n+    ", "two words")]
+    [InlineData("secrets/db.yaml", "\n   name: checkout\n+  password: ", "bmV3LW1hZGUtdXAtcGFzcw==")]
+    [InlineData("db.yaml", "\n-kind: ConfigMap\n@@ -9 +9 @@ data:\n+  password: ", "bmV3LW1hZGUtdXAtcGFzcw==")]
+    public void A_Secret_in_a_diff_is_masked_without_its_kind(string file, string before, string secret)
+    {
+        var start = $"--- a/{file}\n+++ b/{file}\n@@ -5 +5 @@{before}";
+        Read.Text($"{start}{secret}\n").Content().ShouldBe($"{start}[masked secret 1]\n");
+    }
+
+    [Theory]
+    [InlineData("config.yaml", " data:\n+  level: critical\n+  host: database1234\n")]
+    [InlineData("secret.yaml", "\n kind: ConfigMap\n data:\n+  level: critical\n")]
+    [InlineData("external-secret.yaml", " spec:\n   data:\n+    - key: prod/database\n")]
+    [InlineData("run.sh", "\n stringData:\n+  key: x; reboot\n")]
+    [InlineData("ci.yaml", "\n   run: |\n     stringData:\n+      key: x; reboot\n")]
+    public void Other_values_in_a_diff_stay_visible(string file, string hunk)
+    {
+        var diff = $"--- a/{file}\n+++ b/{file}\n@@ -5 +5 @@{hunk}";
+        Read.Text(diff).Content().ShouldBe(diff);
+    }
+
     [Fact]
     public void Secret_data_is_masked_in_an_edit_of_a_data_file() => Read.Artifact("""
         {"toolCall":{"name":"Edit","arguments":{"file_path":"db.yaml","old_string":"kind: Secret\ndata:\n  k: one\n","new_string":"kind: Secret\ndata:\n  k: two\n"}}}

@@ -51,7 +51,7 @@ public sealed class ToolCallTests
             .Warnings.ShouldHaveSingleItem().ShouldContain("only their first characters");
 
     [Fact]
-    public void A_query_keeps_its_warning() => Call("""{"query":"TRUNCATE orders"}""").Warnings.ShouldBe(["Contains TRUNCATE"]);
+    public void A_query_keeps_its_warning() => Call("""{"query":"TRUNCATE orders"}""").Warnings.ShouldBe(["Contains 1 TRUNCATE statement"]);
 
     [Theory]
     [InlineData("""{"callWithAnswers":{"name":"pay","arguments":{"amount":5},"inputResponses":{"sure":true}}}""")]

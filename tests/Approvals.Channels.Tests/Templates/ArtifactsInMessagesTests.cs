@@ -47,7 +47,7 @@ public sealed class ArtifactsInMessagesTests
     public async Task An_artifact_that_does_not_fit_is_counted_and_replaces_Approve_with_Review(string channel)
     {
         var text = await ReadAsync(channel, About(JsonSerializer.Serialize(new { sql = LongSql, command = "reboot" })));
-        text.ShouldContain("Contains DROP");
+        text.ShouldContain("Contains 1 DROP statement");
         text.ShouldContain("reboot", customMessage: "a long artifact does not push out a short one");
         var missing = int.Parse(Regex.Match(text, "Too long for this message: (?<count>[0-9,]+) characters", RegexOptions.None, Timeout.InfiniteTimeSpan).Groups["count"].Value,
             System.Globalization.NumberStyles.AllowThousands, System.Globalization.CultureInfo.InvariantCulture);

@@ -127,7 +127,7 @@ public sealed class ContextInMessagesTests
     [Fact]
     public void Artifacts_and_multi_line_values_are_quoted_in_full() =>
         Render("email text", """{"sql":"DROP TABLE invoices;","rows":18400,"note":"first\nsecond"}""").ShouldSatisfyAllConditions(
-            text => text.ShouldContain("SQL\nWarning: Contains DROP\n| DROP TABLE invoices;\n"),
+            text => text.ShouldContain("SQL\nWarning: Contains 1 DROP statement\n| DROP TABLE invoices;\n"),
             text => text.ShouldContain("rows: 18,400"),
             text => text.ShouldContain("Text · note\n| first\n| second\n"),
             text => text.ShouldNotContain(" more"));

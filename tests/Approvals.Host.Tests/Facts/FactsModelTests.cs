@@ -118,7 +118,7 @@ public sealed class FactsModelTests
     public void Line_of_a_list_without_highlights_takes_a_document_or_the_first_values()
     {
         BriefLine.Of(Request("""{"a":1,"b":{"c":"x"},"d":2}""", [])).ShouldBe("a: 1 · b.c: x · 1 more value");
-        BriefLine.Of(Request("""{"a":1,"sql":"DROP TABLE orders"}""", [])).ShouldBe("SQL: Contains DROP · a: 1");
+        BriefLine.Of(Request("""{"a":1,"sql":"DROP TABLE orders"}""", [])).ShouldBe("SQL: Contains 1 DROP statement · a: 1");
     }
 
     private static Highlight Mark(string path, HighlightKind kind, string? currency = null) => new() { Path = path, Kind = kind, Currency = currency };

@@ -11,6 +11,7 @@ public static class ArtifactExcerpts
         foreach (var artifact in artifacts)
         {
             var head = cost.OfArtifact + cost.Of(artifact.Summary) + artifact.Warnings.Sum(cost.Of) + artifact.Fields.Sum(field => cost.Of($"{field.Key}: {field.Value}\n"));
+            head += artifact.Notes.Sum(cost.Of);
             if (head > space)
                 break;
             space -= head;
@@ -66,7 +67,7 @@ public static class ArtifactExcerpts
             remaining -= span.Text.Length;
         }
 
-        return block with { Spans = spans, OmittedCharacters = block.OmittedCharacters + block.Length - end };
+        return block with { Spans = spans, Table = null, OmittedCharacters = block.OmittedCharacters + block.Length - end };
     }
 
     /// <summary>Prefers the end of a line, because part of a line can look like a different command.</summary>

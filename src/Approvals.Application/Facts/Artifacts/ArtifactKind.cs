@@ -11,6 +11,11 @@ public enum ArtifactKind
     Manifest,
     Message,
 
+    /// <summary>A list of objects or of lists, or a value that contains one.</summary>
+    Objects,
+
+    Csv,
+
     /// <summary>The difference between the two values of a before/after highlight.</summary>
     Change,
 

@@ -1,25 +1,35 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Approvals.Application.Facts.Artifacts;
+using Approvals.Application.Facts.Readers;
+using Approvals.Application.Facts.Sql;
 
 namespace Approvals.Application.Facts.Diffs;
 
 /// <summary>
 /// Reads a unified diff, as <c>diff -u</c>, <c>git diff</c>, <c>git show</c> and <c>git format-patch</c> write it. The blocks contain every line of
-/// the input, unchanged and in order.
+/// the input, in order. The only change is a visible carriage return where line endings change.
 /// </summary>
 internal sealed partial class PatchReader
 {
     private const string GitHeader = "diff --git ";
+    private const int MaxNamedObjects = 3;
 
     private readonly string[] lines;
     private readonly WorkBudget budget;
-    private readonly List<ArtifactBlock> blocks = [];
+    private readonly List<Artifact> parts = [];
     private readonly List<PatchedFile> files = [];
-    private SpanWriter output;
+
+    /// <summary>The kinds of the lines that have been read since the last block ended.</summary>
+    private readonly List<SpanKind> kinds = [];
+
     private int next;
 
-    private PatchReader(string text, WorkBudget budget) => (lines, this.budget, output) = (text.Split('\n'), budget, new SpanWriter(budget));
+    private PatchReader(string text, WorkBudget budget)
+    {
+        lines = text.Split('\n');
+        this.budget = budget;
+    }
 
     private bool HasLine => next < lines.Length - (lines[^1].Length == 0 ? 1 : 0);
 
@@ -27,31 +37,73 @@ internal sealed partial class PatchReader
 
     private bool IsAtNames => StartsWith("--- ") && LineAt(next + 1).StartsWith("+++ ", StringComparison.Ordinal);
 
-    /// <returns>Null if the text has a line that is not part of a diff or of a commit's header.</returns>
-    public static Artifact? Read(string text, WorkBudget budget) => Start().IsMatch(text) ? new PatchReader(text, budget).Read() : null;
+    /// <returns>
+    /// Null if the text has no diff. If it also has other lines, plain text with the warnings of the diff.
+    /// </returns>
+    public static Artifact? Read(string text, WorkBudget budget) =>
+        text.Contains(GitHeader, StringComparison.Ordinal) || text.Contains("\n+++ ", StringComparison.Ordinal)
+            ? new PatchReader(text, budget).Read(text)
+            : null;
 
-    private Artifact? Read()
+    private Artifact? Read(string text)
     {
+        var isWhole = true;
         while (HasLine)
         {
             if (CommitStart().IsMatch(Line))
                 ReadCommitHeader();
-            else if (!ReadFile())
-                return null;
+            else
+                isWhole &= ReadFile();
         }
 
         if (files.Count == 0)
             return null;
-        var (deleted, binary) = (files.Count(file => file.IsDeleted), files.Count(file => file.IsBinary && !file.IsDeleted));
-        (int Count, string Text)[] kinds = [(deleted, "deleted"), (files.Count(file => file.IsRenamed), "renamed"), (files.Count(file => file.ChangesMode), "with mode changes"), (files.Count(file => file.IsBinary), "binary")];
-        var notes = string.Join(", ", kinds.Where(kind => kind.Count > 0).Select(kind => string.Create(CultureInfo.InvariantCulture, $"{kind.Count:N0} {kind.Text}")));
-        string?[] warnings = [deleted > 0 ? $"Deletes {Quantity.Of(deleted, "file")}" : null, binary > 0 ? $"Changes {Quantity.Of(binary, "binary file")}" : null];
-        return new Artifact(ArtifactKind.Diff, blocks)
+        var diff = ArtifactParts.Join(ArtifactKind.Diff, parts);
+        var endings = files.Count(file => file.NewLineEnding is not null);
+        diff = diff with
         {
-            Summary = $"{Quantity.Of(files.Count, "file")} changed{(notes.Length > 0 ? $" ({notes})" : "")}, "
-                + $"{Quantity.Of(files.Sum(file => file.Added), "insertion")}, {Quantity.Of(files.Sum(file => file.Removed), "deletion")}",
-            Warnings = [.. warnings.OfType<string>()],
+            Warnings = [.. FileWarnings(), .. diff.Warnings],
+            Notes = endings > 0 ? [$"Changes line endings in {Quantity.Of(endings, "file")}", .. diff.Notes] : diff.Notes,
         };
+        return isWhole
+            ? diff with { Summary = Summary() }
+            : diff with
+            {
+                Kind = ArtifactKind.Text,
+                Blocks = [ArtifactBlock.Verbatim(text)],
+                Marks = [.. ArtifactParts.MarksInOneBlock(diff)],
+            };
+    }
+
+    private string Summary()
+    {
+        (int Count, string Text)[] changes =
+        [
+            (files.Count(file => file.IsDeleted), "deleted"),
+            (files.Count(file => file.IsRenamed), "renamed"),
+            (files.Count(file => file.ChangesMode), "with mode changes"),
+            (files.Count(file => file.IsBinary), "binary"),
+        ];
+        var notes = string.Join(", ", changes.Where(change => change.Count > 0)
+            .Select(change => string.Create(CultureInfo.InvariantCulture, $"{change.Count:N0} {change.Text}")));
+        var noun = files.TrueForAll(file => file.IsObject) ? "object" : "file";
+        return $"{Quantity.Of(files.Count, noun)} changed{(notes.Length > 0 ? $" ({notes})" : "")}, "
+            + $"{Quantity.Of(files.Sum(file => file.Added), "insertion")}, {Quantity.Of(files.Sum(file => file.Removed), "deletion")}";
+    }
+
+    private IEnumerable<string> FileWarnings()
+    {
+        if (files.FindAll(file => file.IsDeleted && file.IsObject) is { Count: > 0 } objects)
+        {
+            var names = objects.Take(MaxNamedObjects).Select(file => file.Name is { Length: > 120 } name ? name[..120] + "…" : file.Name);
+            var more = objects.Count > MaxNamedObjects ? $" and {objects.Count - MaxNamedObjects} more" : "";
+            yield return $"Deletes {Quantity.Of(objects.Count, "object")}: {string.Join(", ", names)}{more}";
+        }
+
+        if (files.Count(file => file.IsDeleted && !file.IsObject) is > 0 and var deleted)
+            yield return $"Deletes {Quantity.Of(deleted, "file")}";
+        if (files.Count(file => file.IsBinary && !file.IsDeleted) is > 0 and var binary)
+            yield return $"Changes {Quantity.Of(binary, "binary file")}";
     }
 
     private void ReadCommitHeader()
@@ -60,9 +112,10 @@ internal sealed partial class PatchReader
         do
             Take(SpanKind.Plain);
         while (HasLine && !StartsWith("diff -") && !IsAtNames);
-        EndBlock("Commit", isDangerous: false);
+        parts.Add(new Artifact(ArtifactKind.Diff, [EndBlock(marksEndings: false) with { Heading = "Commit" }]));
     }
 
+    /// <returns>False if the lines are not a complete diff of a file. At least one line is read in any case.</returns>
     private bool ReadFile()
     {
         var file = new PatchedFile();
@@ -83,12 +136,33 @@ internal sealed partial class PatchReader
         var isRead = IsAtNames ? ReadHunks(file) : isGit;
         if (isRead && isGit)
             ReadBinary(file);
-        if (!isRead || !file.HasName)
+        if (!file.HasName)
+        {
+            while (HasLine && (kinds.Count == 0 || !StartsWith("diff ") && !IsAtNames))
+                Take(SpanKind.Plain);
+            parts.Add(new Artifact(ArtifactKind.Text, [EndBlock(marksEndings: false)]));
             return false;
+        }
+
         ReadTrailer();
         files.Add(file);
-        EndBlock(file.Heading, file.IsDeleted);
-        return true;
+        parts.Add(EndFile(file));
+        return isRead;
+    }
+
+    private Artifact EndFile(PatchedFile file)
+    {
+        var start = next - kinds.Count;
+        var firstHunk = Array.FindIndex(lines, start, kinds.Count, line => line is ['@', '@', ..]);
+        var ended = Enumerable.Range(start, kinds.Count)
+            .Where(at => kinds[at - start] != SpanKind.Note && at + 1 < lines.Length && lines[at + 1] is not ['\\', ..]);
+        file.NewLineEnding = LineEndings.ChangeIn([.. ended.Select(at => lines[at])]);
+        var block = EndBlock(marksEndings: file.NewLineEnding is not null) with { Heading = file.Heading, IsDangerous = file.IsDeleted };
+        var part = new Artifact(ArtifactKind.Diff, [block])
+        {
+            Marks = file.IsDeleted ? [new ArtifactMark($"Deletes {file.Name}", 0, 1, IsDangerous: true)] : [],
+        };
+        return firstHunk >= 0 && new ValueOrigin(file.Name ?? "").IsSql ? SqlFindings.AddToDiff(part, firstHunk - start) : part;
     }
 
     private bool ReadHunks(PatchedFile file)
@@ -99,6 +173,7 @@ internal sealed partial class PatchReader
         var hunks = 0;
         for (; Hunk().Match(Line) is { Success: true } hunk; hunks++)
         {
+            file.ReadHunk(hunk.Value);
             Take(SpanKind.Note);
             // Only the counts distinguish the lines of a hunk from the next file's header.
             var (before, after) = (CountOf(hunk.Groups["before"]), CountOf(hunk.Groups["after"]));
@@ -142,24 +217,33 @@ internal sealed partial class PatchReader
 
     private void Take(SpanKind kind)
     {
-        output.Write(kind, lines[next]);
-        output.Write(kind, ++next < lines.Length ? "\n" : "");
+        kinds.Add(kind);
+        next++;
     }
 
-    private void EndBlock(string heading, bool isDangerous)
+    private ArtifactBlock EndBlock(bool marksEndings)
     {
-        blocks.Add(output.ToBlock() with { Heading = heading, IsDangerous = isDangerous });
-        output = new SpanWriter(budget);
+        var output = new SpanWriter(budget);
+        var at = next - kinds.Count;
+        foreach (var kind in kinds)
+        {
+            if (marksEndings)
+                LineEndings.WriteMarked(output, kind, lines[at]);
+            else
+                output.Write(kind, lines[at]);
+            output.Write(kind, ++at < lines.Length ? "\n" : "");
+        }
+
+        kinds.Clear();
+        return output.ToBlock();
     }
 
-    private string LineAt(int index) => index < lines.Length ? lines[index].TrimEnd('\r') : "";
+    private string LineAt(int index) =>
+        index >= lines.Length ? "" : (index == 0 ? lines[0].TrimStart('\uFEFF') : lines[index]).TrimEnd('\r');
 
     private bool StartsWith(string prefix) => Line.StartsWith(prefix, StringComparison.Ordinal);
 
     private static int CountOf(Group count) => count.Success ? int.Parse(count.Value, CultureInfo.InvariantCulture) : 1;
-
-    [GeneratedRegex(@"\A(diff |--- |Index: |commit |From[ :])", RegexOptions.ExplicitCapture, Timeout.Infinite)]
-    private static partial Regex Start();
 
     [GeneratedRegex(@"\A((commit|From) [0-9a-f]{7,64}\b|From: )", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex CommitStart();

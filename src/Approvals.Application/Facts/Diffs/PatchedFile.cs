@@ -1,10 +1,11 @@
 using System.Globalization;
 using System.Text;
+using System.Text.RegularExpressions;
 
 namespace Approvals.Application.Facts.Diffs;
 
 /// <summary>What the header and the hunks of a unified diff say about one file.</summary>
-internal sealed class PatchedFile
+internal sealed partial class PatchedFile
 {
     private const string NoFile = "/dev/null";
 
@@ -14,6 +15,16 @@ internal sealed class PatchedFile
     private string? newMode;
     private bool isCreated;
     private bool isCopy;
+    private bool mayBeCreated;
+    private bool mayBeDeleted;
+
+    public string? Name => IsDeleted ? oldName : newName;
+
+    /// <summary>True if the file is a Kubernetes object in the output of <c>kubectl diff</c>.</summary>
+    public bool IsObject { get; private set; }
+
+    /// <summary>The line ending to which lines change; null if none does.</summary>
+    public string? NewLineEnding { get; set; }
 
     public bool IsDeleted { get; private set; }
 
@@ -36,16 +47,23 @@ internal sealed class PatchedFile
         {
             string?[] notes =
             [
-                IsDeleted ? "deleted" : isCreated ? $"new {(newMode == "120000" ? "symbolic link" : newMode == "100755" ? "executable file" : "file")}" : null,
+                IsDeleted ? "deleted" : isCreated ? $"new {Noun}" : null,
                 IsDeleted || isCreated || oldName == newName ? null : $"{(IsRenamed ? "renamed from" : isCopy ? "copied from" : "from")} {oldName}",
                 ChangesMode ? $"mode {oldMode} → {newMode}" : null,
                 IsBinary ? "binary" : null,
+                NewLineEnding is null ? null : $"line endings change to {NewLineEnding}",
                 Added + Removed > 0 ? string.Create(CultureInfo.InvariantCulture, $"+{Added:N0} −{Removed:N0}") : null,
             ];
-            var name = IsDeleted ? oldName : newName;
-            return string.Join(", ", notes.OfType<string>()) is { Length: > 0 } text ? $"{name} ({text})" : $"{name}";
+            return string.Join(", ", notes.OfType<string>()) is { Length: > 0 } text ? $"{Name} ({text})" : $"{Name}";
         }
     }
+
+    private string Noun => newMode switch
+    {
+        "120000" => "symbolic link",
+        "100755" => "executable file",
+        _ => IsObject ? "object" : "file",
+    };
 
     /// <summary>Reads the names after <c>diff --git</c>. They are equal unless later headers name a rename or copy.</summary>
     public void ReadGitNames(string names)
@@ -58,10 +76,28 @@ internal sealed class PatchedFile
     /// <summary>Reads the names after <c>---</c> and <c>+++</c>.</summary>
     public void ReadNames(string before, string after)
     {
+        mayBeCreated = Epoch().IsMatch(before);
+        mayBeDeleted = Epoch().IsMatch(after);
         (before, after) = (before.Split('\t')[0], after.Split('\t')[0]);
         (isCreated, IsDeleted) = (isCreated || before == NoFile, IsDeleted || after == NoFile);
         if (!IsRenamed && !isCopy)
             (oldName, newName) = (NameOf(before), NameOf(after));
+        if (KubectlPath().Match(oldName ?? "") is { Success: true } live
+            && KubectlPath().Match(newName ?? "") is { Success: true } merged)
+        {
+            IsObject = true;
+            oldName = live.Groups["name"].Value;
+            newName = merged.Groups["name"].Value;
+        }
+    }
+
+    /// <summary>
+    /// Reads a hunk's header. <c>diff -N</c> and <c>kubectl diff</c> compare with an empty file instead of <c>/dev/null</c>.
+    /// </summary>
+    public void ReadHunk(string header)
+    {
+        isCreated |= (mayBeCreated || IsObject) && header.StartsWith("@@ -0,0 ", StringComparison.Ordinal);
+        IsDeleted |= (mayBeDeleted || IsObject) && header.EndsWith(" +0,0 @@", StringComparison.Ordinal);
     }
 
     /// <returns>False if the line is not one of Git's extended headers.</returns>
@@ -113,4 +149,14 @@ internal sealed class PatchedFile
 
         return Encoding.UTF8.GetString([.. bytes]);
     }
+
+    /// <summary>The time that <c>diff -N</c> gives a missing file, in any time zone.</summary>
+    [GeneratedRegex(
+        @"\t(1970-01-01|1969-12-31|Thu Jan  1 [0-9:]{8} 1970|Wed Dec 31 [0-9:]{8} 1969)",
+        RegexOptions.ExplicitCapture,
+        Timeout.Infinite)]
+    private static partial Regex Epoch();
+
+    [GeneratedRegex(@"[/\\](LIVE|MERGED)-[0-9]+[/\\](?<name>[^/\\]+)\z", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex KubectlPath();
 }

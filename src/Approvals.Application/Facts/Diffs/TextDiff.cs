@@ -14,6 +14,7 @@ internal static class TextDiff
     public static void Write(SpanWriter output, string? before, string? after, string indent, bool foldsUnchanged, WorkBudget budget)
     {
         var (old, present) = (LinesOf(before), LinesOf(after));
+        var hasMixedEndings = old.SkipLast(1).Concat(present.SkipLast(1)).DistinctBy(line => line.EndsWith('\r')).Skip(1).Any();
         // A final line break on both sides is not an empty last line.
         if (old is [] or [_, .., ""] && present is [] or [_, .., ""])
             (old, present) = (old is [] ? old : old[..^1], present is [] ? present : present[..^1]);
@@ -48,7 +49,13 @@ internal static class TextDiff
         void WriteLines(SpanKind kind, char sign, ReadOnlySpan<string> lines)
         {
             foreach (var line in lines)
-                output.WriteLine(kind, sign + indent + line);
+            {
+                if (hasMixedEndings)
+                    LineEndings.WriteMarked(output, kind, sign + indent + line);
+                else
+                    output.Write(kind, sign + indent + line);
+                output.Write(kind, "\n");
+            }
         }
     }
 

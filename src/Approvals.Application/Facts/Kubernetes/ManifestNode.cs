@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 
@@ -7,7 +8,7 @@ namespace Approvals.Application.Facts.Kubernetes;
 /// A YAML node with its position in the text. It is built from YamlDotNet's events, because the library's own tree has no work limit and rejects
 /// the duplicate keys that Kubernetes tools accept.
 /// </summary>
-internal sealed class ManifestNode
+internal sealed partial class ManifestNode
 {
     /// <summary>Null for a mapping or sequence.</summary>
     public string? Scalar { get; private init; }
@@ -30,7 +31,8 @@ internal sealed class ManifestNode
     public static IEnumerable<(int Start, ManifestNode Root)> Parse(string text, WorkBudget budget)
     {
         budget.Spend(text.Length);
-        using var reader = new StringReader(text);
+        // The parser would read a byte order mark as part of the first key. A line break in its place keeps all positions.
+        using var reader = new StringReader(ByteOrderMark().Replace(text, "\n"));
         var parser = new Parser(reader);
         parser.Consume<StreamStart>();
         while (parser.TryConsume<DocumentStart>(out var document))
@@ -65,4 +67,11 @@ internal sealed class ManifestNode
             anchors[start.Anchor] = node;
         return node;
     }
+
+    /// <summary>Concatenated files have a byte order mark at the start of each document.</summary>
+    [GeneratedRegex(
+        @"\uFEFF((?<=(\A|^---\r?\n).)|(?<=^.)(?=---))",
+        RegexOptions.ExplicitCapture | RegexOptions.Multiline,
+        Timeout.Infinite)]
+    private static partial Regex ByteOrderMark();
 }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Approvals.Application.Facts.Artifacts;
 using Approvals.Application.Facts.Commands;
+using Approvals.Application.Facts.Sql;
 
 namespace Approvals.Application.Facts.Readers;
 
@@ -10,8 +11,11 @@ internal static class CommandReader
     private const int MaxNames = 3;
     private const int MaxNameLength = 40;
 
-    public static Artifact Read(string command) =>
-        Artifact.Verbatim(ArtifactKind.Command, command) with { Warnings = WarningsAbout(InteractivePrograms.In(command)) };
+    public static Artifact Read(string command)
+    {
+        var artifact = Artifact.Verbatim(ArtifactKind.Command, command) with { Warnings = WarningsAbout(InteractivePrograms.In(command)) };
+        return SqlReader.LooksLikeSql(command) ? SqlFindings.AddTo(artifact, command, SqlScript.Of(command).Statements) : artifact;
+    }
 
     /// <param name="words">A program and its arguments. If the first word has a space, each word is a command.</param>
     public static IReadOnlyList<string> WarningsOf(IEnumerable<JsonElement> words)

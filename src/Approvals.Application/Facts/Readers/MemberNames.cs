@@ -17,6 +17,14 @@ internal static class MemberNames
     /// <summary>True if a list under this name can be one program with its arguments.</summary>
     public static bool IsSingleCommand(string name) => IsCommand(name) && name.ToLowerInvariant() is not ("commands" or "script");
 
+    /// <summary>
+    /// True for other names under which tools pass code. Their values are not displayed as commands, because the names have other uses.
+    /// </summary>
+    public static bool IsScript(string name) =>
+        name.ToLowerInvariant() is "run" or "args" or "argv" or "entrypoint" or "shell" or "code" or "user_data" or "userdata"
+        || name.EndsWith("_script", StringComparison.Ordinal) || name.EndsWith("Script", StringComparison.Ordinal)
+        || name.EndsWith("_command", StringComparison.Ordinal) || name.EndsWith("Command", StringComparison.Ordinal);
+
     public static bool IsSql(string name) => name.ToLowerInvariant() is "sql" or "ddl";
 
     public static bool IsFileContent(string name) => name is "content" or "contents" or "file_text" or "new_source";

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Approvals.Application.Facts.Artifacts;
 using Approvals.Application.Facts.Diffs;
+using Approvals.Application.Facts.Sql;
 using Approvals.Domain.Context;
 
 namespace Approvals.Application.Facts.Readers;
@@ -13,10 +14,9 @@ internal sealed class ToolCallReader
     private readonly WorkBudget budget;
     private readonly CancellationToken cancellationToken;
     private readonly SpanWriter shortValues;
-    private readonly List<ArtifactBlock> commands = [];
-    private readonly List<ArtifactBlock> contents = [];
+    private readonly List<Artifact> commands = [];
+    private readonly List<Artifact> contents = [];
     private readonly List<ArtifactBlock> remarks = [];
-    private readonly List<Artifact> parts = [];
 
     private ToolCallReader(WorkBudget budget, CancellationToken cancellationToken) =>
         (this.budget, this.cancellationToken, shortValues) = (budget, cancellationToken, new SpanWriter(budget));
@@ -34,19 +34,21 @@ internal sealed class ToolCallReader
         var arguments = call.Member("arguments");
         var opened = EmbeddedJson.Open(arguments) is { ValueKind: JsonValueKind.Object } members ? members : (JsonElement?)null;
         if (opened is { } known)
-            AddArguments(ContextPlace.Root, known);
+            AddArguments(ContextPlace.Root, known, null);
         foreach (var member in call.Members().Where(member => member.Name != "name" && (member.Name != "arguments" || opened is null)))
-            AddValue($"({ContextPlace.Root.Member(member.Name).Name})", "", member.Value);
+            AddValue($"({ContextPlace.Root.Member(member.Name).Name})", ValueOrigin.ToolCall, member.Value);
         List<ArtifactBlock> values = shortValues.IsEmpty ? [] : [shortValues.ToBlock() with { Heading = commands.Count > 0 ? "Other arguments" : "Arguments" }];
-        return new Artifact(ArtifactKind.ToolCall, [.. commands, .. values, .. contents, .. remarks])
+        Artifact[] parts = [.. commands, new(ArtifactKind.Text, values), .. contents, new(ArtifactKind.Text, remarks)];
+        return ArtifactParts.Join(ArtifactKind.ToolCall, parts) with
         {
             Fields = [KeyValuePair.Create("Tool", FactText.Of(call.Member("name"), isOneLine: true).InOneLine)],
-            Warnings = ValueReader.WarningsOf(parts),
         };
     }
 
-    private void AddArguments(ContextPlace place, JsonElement arguments)
+    /// <param name="path">The file that the enclosing arguments name.</param>
+    private void AddArguments(ContextPlace place, JsonElement arguments, string? path)
     {
+        path = ValueOrigin.PathIn(arguments) ?? path;
         budget.Descend(place.Depth);
         var edit = EditIn(arguments);
         // For any other tool, such as one that creates a ticket, a description is an ordinary argument.
@@ -55,37 +57,39 @@ internal sealed class ToolCallReader
         foreach (var member in arguments.Members().Where(member => member.Name != edit.New))
         {
             var part = place.Member(member.Name);
+            var origin = ValueOrigin.ToolCall.Member(member.Name, path);
             budget.Spend(part.Name.Length);
             if (member.Name == edit.Old)
-                AddEdit(place, member.Value.GetString()!, arguments.Member(edit.New!).GetString()!);
+                AddEdit(place, origin, member.Value.GetString()!, arguments.Member(edit.New!).GetString()!);
             else if (isAction && MemberNames.IsAgentDescription(member.Name) && member.Value.AsString() is { } description)
                 remarks.Add(ArtifactBlock.Verbatim(description) with { Heading = AgentDescription, Style = BlockStyle.Remark });
             else if (member.Value.Items().Any() && member.Value.Items().All(item => EditIn(item).Old is not null))
-                member.Value.Items().Index().ToList().ForEach(item => AddArguments(part.Item(item.Index), item.Item));
+                member.Value.Items().Index().ToList().ForEach(item => AddArguments(part.Item(item.Index), item.Item, path));
             else if (MemberNames.IsSingleCommand(member.Name) && programArguments.Count > 0 && member.Value.AsString() is [_, ..] program)
                 AddArtifact(part.Name, CommandReader.Read(program) with
                 {
                     Warnings = CommandReader.WarningsOf([member.Value, .. programArguments]),
                 });
             else
-                AddValue(part.Name, member.Name, member.Value);
+                AddValue(part.Name, origin, member.Value);
         }
     }
 
     private static (string? Old, string? New) EditIn(JsonElement arguments) =>
         MemberNames.Edits.FirstOrDefault(names => arguments.Member(names.Old).AsString() is not null && arguments.Member(names.New).AsString() is not null);
 
-    private void AddEdit(ContextPlace place, string before, string after)
+    private void AddEdit(ContextPlace place, ValueOrigin origin, string before, string after)
     {
         var output = new SpanWriter(budget);
         TextDiff.Write(output, before, after, " ", foldsUnchanged: false, budget);
-        contents.Add((output.IsEmpty ? ArtifactBlock.Verbatim("") : output.ToBlock()) with { Heading = place.Depth == 0 ? "Edit" : $"Edit {place.Name}" });
+        var edit = new Artifact(ArtifactKind.Diff, [output.IsEmpty ? ArtifactBlock.Verbatim("") : output.ToBlock()]);
+        AddArtifact(place.Depth == 0 ? "Edit" : $"Edit {place.Name}", origin.IsSql ? SqlFindings.AddToDiff(edit, 0) : edit);
     }
 
-    private void AddValue(string label, string name, JsonElement value)
+    private void AddValue(string label, ValueOrigin origin, JsonElement value)
     {
-        var artifact = ValueReader.ReadVerbatim(name, value, cancellationToken)
-            ?? (MemberNames.IsFileContent(name) && value.AsString() is not null ? Artifact.Verbatim(value) : null);
+        var artifact = ValueReader.ReadVerbatim(origin, value, cancellationToken)
+            ?? (MemberNames.IsFileContent(origin.Name) && value.AsString() is not null ? Artifact.Verbatim(value) : null);
         if (artifact is null)
             shortValues.WriteLine(SpanKind.Plain, $"{label}: {EmbeddedJson.Literal(value)}");
         else
@@ -95,7 +99,6 @@ internal sealed class ToolCallReader
     private void AddArtifact(string label, Artifact artifact)
     {
         budget.Spend((long)label.Length * artifact.Blocks.Count);
-        parts.Add(artifact);
-        (artifact.Kind == ArtifactKind.Command ? commands : contents).AddRange(artifact.BlocksNamed(label));
+        (artifact.Kind == ArtifactKind.Command ? commands : contents).Add(ArtifactParts.Named(artifact, label));
     }
 }

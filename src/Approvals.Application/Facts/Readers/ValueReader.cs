@@ -2,6 +2,8 @@ using System.Text.Json;
 using Approvals.Application.Facts.Artifacts;
 using Approvals.Application.Facts.Diffs;
 using Approvals.Application.Facts.Kubernetes;
+using Approvals.Application.Facts.Lists;
+using Approvals.Application.Facts.Sql;
 using Approvals.Application.Facts.Terraform;
 
 namespace Approvals.Application.Facts.Readers;
@@ -29,21 +31,38 @@ internal static class ValueReader
     }
 
     /// <summary>Reads a value that is displayed as a whole.</summary>
-    /// <param name="name">The name of the member that holds the value.</param>
     /// <returns>Null if the value is short and in no recognized format.</returns>
-    public static Artifact? Read(string name, JsonElement value, CancellationToken cancellationToken) =>
-        !MemberNames.IsCommand(name) && EmbeddedJson.Open(value) is { } json && (value.IsContainer() || PlanReader.IsPlan(json)) && ReadObject(json, cancellationToken) is { } known
+    public static Artifact? Read(ValueOrigin origin, JsonElement value, CancellationToken cancellationToken)
+    {
+        var artifact = ReadPart(origin, value, cancellationToken);
+        if (artifact is not (null or { Kind: ArtifactKind.Text }) || origin.IsCode || value.AsString() is not { } text
+            || EmbeddedJson.Parse(TerminalOutput.WithoutCodes(origin, text)) is not { } json || !ListReader.HasList(json))
+        {
+            return artifact;
+        }
+
+        var list = ListReader.Read(origin, json, cancellationToken);
+        return list with { Notes = [.. list.Notes, "Sent as a string of JSON"] };
+    }
+
+    /// <summary>Reads a value, but does not look for lists inside a string.</summary>
+    /// <inheritdoc cref="Read"/>
+    public static Artifact? ReadPart(ValueOrigin origin, JsonElement value, CancellationToken cancellationToken) =>
+        !MemberNames.IsCommand(origin.Name) && EmbeddedJson.Open(value) is { } json && (value.IsContainer() || PlanReader.IsPlan(json))
+        && ReadObject(json, cancellationToken) is { } known
             ? known
-            : ReadVerbatim(name, value, cancellationToken);
+            : ReadVerbatim(origin, value, cancellationToken);
 
     /// <summary>Reads a value in the formats that show all of its text.</summary>
     /// <inheritdoc cref="Read"/>
-    public static Artifact? ReadVerbatim(string name, JsonElement value, CancellationToken cancellationToken)
+    public static Artifact? ReadVerbatim(ValueOrigin origin, JsonElement value, CancellationToken cancellationToken)
     {
         if (value.AsString() is { } text)
-            return ReadString(name, text, cancellationToken);
-        if (value.ValueKind == JsonValueKind.Array && !value.Items().Any(item => item.IsContainer()))
-            return ReadList(name, value, cancellationToken);
+            return ReadString(origin, text, cancellationToken);
+        if (ListReader.HasList(value))
+            return ListReader.Read(origin, value, cancellationToken);
+        if (value.ValueKind == JsonValueKind.Array)
+            return ReadList(origin, value, cancellationToken);
         return IsShort(value) ? null : Artifact.Verbatim(value);
     }
 
@@ -51,47 +70,56 @@ internal static class ValueReader
     public static Artifact Guarded(JsonElement value, Func<WorkBudget, Artifact?> read, CancellationToken cancellationToken) =>
         WorkBudget.Run(value.Size(), read, () => null, cancellationToken) ?? Artifact.Verbatim(value);
 
-    private static Artifact? ReadString(string name, string text, CancellationToken cancellationToken)
+    private static Artifact? ReadString(ValueOrigin origin, string text, CancellationToken cancellationToken)
+    {
+        var plain = TerminalOutput.WithoutCodes(origin, text);
+        var artifact = ReadPlainString(origin, plain, cancellationToken);
+        if (plain.Length == text.Length)
+            return artifact;
+        artifact ??= Artifact.Verbatim(ArtifactKind.Text, plain);
+        return artifact with { Notes = [.. artifact.Notes, TerminalOutput.Note] };
+    }
+
+    private static Artifact? ReadPlainString(ValueOrigin origin, string text, CancellationToken cancellationToken)
     {
         if (text.Length == 0)
             return null;
-        if (MemberNames.IsCommand(name))
+        if (MemberNames.IsCommand(origin.Name))
             return CommandReader.Read(text);
-        var isSql = MemberNames.IsSql(name) || SqlReader.LooksLikeSql(text);
+        var isSql = origin.IsSql || SqlReader.LooksLikeSql(text);
         if (!isSql && IsShort(text))
             return null;
         // The line that starts a YAML document is also a SQL comment, and a manifest can contain statements.
-        var mayBeManifest = !isSql || !MemberNames.IsSql(name) && text.AsSpan().TrimStart().StartsWith("---");
-        return Try(budget => PatchReader.Read(text, budget))
+        var mayBeManifest = !isSql || !origin.IsSql && text.AsSpan().TrimStart('\uFEFF').TrimStart() is ['-', '-', '-', ..] or ['#', ..];
+        var mayBeCsv = origin.IsCsv || !TerminalOutput.IsCode(origin, text);
+        var patch = Try(budget => PatchReader.Read(text, budget));
+        return (patch is { Kind: ArtifactKind.Diff } ? patch : null)
             ?? Try(budget => mayBeManifest ? ManifestReader.Read(text, budget) : null)
-            ?? Try(budget => isSql ? SqlReader.Read(text, budget) : null)
+            ?? Try(budget => mayBeCsv ? CsvReader.Read(text, origin.IsCsv, budget) : null)
+            ?? Try(budget => isSql && (origin.IsSql || patch is not { Warnings.Count: > 0 }) ? SqlReader.Read(text, budget) : null)
+            ?? patch
             ?? Artifact.Verbatim(ArtifactKind.Text, text);
 
         Artifact? Try(Func<WorkBudget, Artifact?> read) => WorkBudget.Run(text.Length, read, () => null, cancellationToken);
     }
 
     /// <summary>A list of commands, statements or long strings gets a block for each entry. Any other long list gets a line for each entry.</summary>
-    private static Artifact? ReadList(string name, JsonElement list, CancellationToken cancellationToken)
+    private static Artifact? ReadList(ValueOrigin origin, JsonElement list, CancellationToken cancellationToken)
     {
-        var entries = list.Items().Select(item => (Value: item, Artifact: item.AsString() is { } text ? ReadString(name, text, cancellationToken) : null)).ToList();
+        var entries = list.Items()
+            .Select(item => (Value: item, Artifact: item.AsString() is { } text ? ReadString(origin, text, cancellationToken) : null))
+            .ToList();
         if (entries.TrueForAll(entry => entry.Artifact is null))
         {
             return IsShort(list) ? null
                 : Artifact.Verbatim(ArtifactKind.List, string.Join('\n', entries.Select(entry => EmbeddedJson.Literal(entry.Value)))) with { Summary = Quantity.Of(entries.Count, "item") };
         }
 
-        var blocks = entries.SelectMany((entry, index) => (entry.Artifact ?? Artifact.Verbatim(ArtifactKind.Json, EmbeddedJson.Literal(entry.Value))).BlocksNamed($"Item {index + 1}"));
-        var warnings = MemberNames.IsSingleCommand(name)
-            ? CommandReader.WarningsOf(list.Items())
-            : WarningsOf(entries.Select(entry => entry.Artifact));
-        return new Artifact(MemberNames.IsCommand(name) ? ArtifactKind.Command : ArtifactKind.List, [.. blocks]) { Warnings = warnings };
-    }
-
-    /// <summary>The distinct warnings of the parts of a larger artifact.</summary>
-    public static IReadOnlyList<string> WarningsOf(IEnumerable<Artifact?> parts)
-    {
-        const int MaxWarnings = 6;
-        var warnings = parts.SelectMany(part => part?.Warnings ?? []).Distinct(StringComparer.Ordinal).ToList();
-        return warnings.Count <= MaxWarnings ? warnings : [.. warnings.Take(MaxWarnings), Quantity.Of(warnings.Count - MaxWarnings, "more warning")];
+        var parts = entries.Select((entry, index) => ArtifactParts.Named(
+            entry.Artifact ?? Artifact.Verbatim(ArtifactKind.Json, EmbeddedJson.Literal(entry.Value)), $"Item {index + 1}"));
+        var artifact = ArtifactParts.Join(MemberNames.IsCommand(origin.Name) ? ArtifactKind.Command : ArtifactKind.List, [.. parts]);
+        return MemberNames.IsSingleCommand(origin.Name)
+            ? artifact with { Warnings = [.. SqlFindings.WarningsAbout(artifact.Statements), .. CommandReader.WarningsOf(list.Items())] }
+            : artifact;
     }
 }

@@ -29,7 +29,7 @@ internal static class ManifestSecrets
 
     /// <summary>Masks the Secrets in a text. All other text stays unchanged.</summary>
     public static string Mask(string text, SecretMarkers markers, CancellationToken cancellationToken) =>
-        text.Contains("Secret", StringComparison.Ordinal) ? SecretLines.Mask(MaskYaml(text, markers, cancellationToken), markers) : text;
+        SecretLines.Mask(text.Contains("Secret", StringComparison.Ordinal) ? MaskYaml(text, markers, cancellationToken) : text, markers);
 
     /// <summary>Masks whole values, up to the first syntax error or the first document that can be code.</summary>
     private static string MaskYaml(string yaml, SecretMarkers markers, CancellationToken cancellationToken)

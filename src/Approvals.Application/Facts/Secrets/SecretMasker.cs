@@ -17,7 +17,8 @@ namespace Approvals.Application.Facts.Secrets;
 public sealed class SecretMasker(CancellationToken cancellationToken)
 {
     /// <summary>A string without any of these words contains neither a Kubernetes Secret nor a plan.</summary>
-    private static readonly string[] Clues = ["Secret", "format_version", "resource_changes"];
+    private static readonly string[] Clues =
+        ["Secret", "stringData", "Opaque", "kubernetes.io/", "@@ -", "format_version", "resource_changes"];
 
     private readonly SecretMarkers markers = new();
 
@@ -56,35 +57,37 @@ public sealed class SecretMasker(CancellationToken cancellationToken)
         public string? MaskJson(string json, ContextPlace place)
         {
             var uses = markers.Uses;
-            var root = JsonNode.Parse(json)!;
-            Visit(root, place, isCode: false);
+            var root = JsonNode.Parse(json.TrimStart('\uFEFF'))!;
+            Visit(root, place, new ValueOrigin(""), isCode: false);
             return markers.Uses == uses ? null : EmbeddedJson.Write(root, isIndented: json.Contains('\n', StringComparison.Ordinal));
         }
 
         /// <returns>The string that replaces the node; null if the node stays.</returns>
-        private string? Visit(JsonNode? node, ContextPlace place, bool isCode)
+        private string? Visit(JsonNode? node, ContextPlace place, ValueOrigin origin, bool isCode)
         {
             budget.Descend(place.Depth);
             isCode |= commands.Contains(place.Pointer);
             switch (node)
             {
                 case JsonObject members:
-                    VisitMembers(members, place, isCode);
+                    VisitMembers(members, place, origin, isCode);
                     return null;
                 case JsonArray items:
                     for (var index = 0; index < items.Count; index++)
                     {
-                        if (Visit(items[index], IsTracked(place) ? place.Item(index) : Deeper(place), isCode) is { } masked)
+                        if (Visit(items[index], IsTracked(place) ? place.Item(index) : Deeper(place), origin, isCode) is { } masked)
                             items[index] = masked;
                     }
 
                     return null;
                 default:
-                    return node.AsString() is { } text && MaskString(text, place, isCode) is var result && result != text ? result : null;
+                    return node.AsString() is { } text && MaskString(text, place, origin, isCode) is var result && result != text
+                        ? result
+                        : null;
             }
         }
 
-        private void VisitMembers(JsonObject members, ContextPlace place, bool isCode)
+        private void VisitMembers(JsonObject members, ContextPlace place, ValueOrigin origin, bool isCode)
         {
             if (!isCode)
             {
@@ -94,26 +97,37 @@ public sealed class SecretMasker(CancellationToken cancellationToken)
 
             var isDataFile = MemberNames.FilePaths.Select(name => members[name].AsString()).OfType<string>().ToList() is { Count: > 0 } paths
                 && paths.TrueForAll(path => Path.GetExtension(path) is ".yaml" or ".yml" or ".json");
+            var file = ValueOrigin.PathIn(name => members[name].AsString());
             foreach (var (name, value) in members.ToList())
             {
                 // Any argument of a tool call can be code, except for a manifest and the content of a data file.
                 var holdsCode = MemberNames.IsCommand(name) || MemberNames.IsSql(name) || MemberNames.IsToolCall(name)
                     || isCode && !(name is "manifest" or "yaml" || isDataFile && (MemberNames.IsFileContent(name) || MemberNames.IsEditText(name)));
-                if (Visit(value, IsTracked(place) ? place.Member(name) : Deeper(place), holdsCode) is { } masked)
+                if (Visit(value, IsTracked(place) ? place.Member(name) : Deeper(place), origin.Member(name, file), holdsCode) is { } masked)
                     members[name] = masked;
             }
         }
 
-        private string MaskString(string text, ContextPlace place, bool isCode)
+        private string MaskString(string text, ContextPlace place, ValueOrigin origin, bool isCode)
+        {
+            // Color codes can split a secret that is displayed in one piece. A text without secrets keeps its codes.
+            var plain = isCode ? text : TerminalOutput.WithoutCodes(origin, text);
+            var masked = MaskPlainString(plain, place, origin, isCode);
+            return masked == plain ? text : masked;
+        }
+
+        private string MaskPlainString(string text, ContextPlace place, ValueOrigin origin, bool isCode)
         {
             budget.Spend(text.Length);
-            if (!isCode && !text.StartsWith("#!", StringComparison.Ordinal) && HasClue(text))
+            if (!isCode && !TerminalOutput.IsScript(text) && HasClue(text))
             {
                 text = EmbeddedJson.Parse(text) is not null
                     ? WorkBudget.Run(text.Length, _ => MaskJson(text, Deeper(place)) ?? text, () => text, cancellationToken)
                     : ManifestSecrets.Mask(text, markers, cancellationToken);
             }
 
+            if (!isCode && UrlPasswords.MayBeIn(text) && !TerminalOutput.IsCode(origin, text))
+                text = UrlPasswords.MaskInData(text, markers.For);
             return Credentials.Mask(text, markers.For);
         }
 
