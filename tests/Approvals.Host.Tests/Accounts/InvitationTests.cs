@@ -182,10 +182,10 @@ public sealed class InvitationTests
     public async Task Disabled_local_accounts_accept_no_invitation_link_or_password()
     {
         await using var site = await StartAsync("sqlite", ("Auth:Local:Enabled", "false"));
-        (await site.CallAsync(Operator, HttpMethod.Post, "/api/invitations", new { name = Bob })).Text.ShouldContain("Auth:Local:Enabled");
         using var browser = site.Host.Visitor();
         (await browser.GetAsync((await site.Invitations.IssueSetupLinkAsync(default))!.Path)).Status.ShouldBe(404);
         (await browser.GetAsync("/sign-in")).Text.ShouldNotContain("name=\"password\"");
+        (await site.CallAsync(Operator, HttpMethod.Post, "/api/invitations", new { name = Bob })).Text.ShouldContain("Auth:Local:Enabled");
     }
 
     [Theory]
