@@ -103,6 +103,30 @@ public sealed class ReviewViewTests(ContextTests.SharedService service) : IClass
     }
 
     [Fact]
+    public async Task A_destructive_statement_is_one_click_from_the_request_page()
+    {
+        var page = await AskAsync(new { sql = "SELECT 1;\nALTER TABLE a ADD b int;\nDROP TABLE customers;" });
+        var request = await ReadAsync(page);
+        request.ShouldContain($"href=\"{page}/review?at=L1-1-3#L1-1-3\">DROP TABLE customers</a>");
+        request.ShouldContain("<p class=\"artifact-note\">Contains 1 ALTER statement</p>");
+        var view = await ReadAsync(page + "/review");
+        view.ShouldContain("<p id=\"L1-1-3\" class=\"dangerous\">");
+        IndexOf(view).ShouldContain("<a href=\"#L1-1-3\"><small>line 3</small>DROP TABLE customers</a>");
+    }
+
+    [Fact]
+    public async Task A_flat_list_is_a_table_on_both_pages()
+    {
+        var changes = new[] { new { action = "Add", id = "Queue" }, new { action = "Remove", id = "<Database>" } };
+        var page = await AskAsync(new { changes });
+        foreach (var html in new[] { await ReadAsync(page), await ReadAsync(page + "/review") })
+        {
+            html.ShouldContain("<th scope=\"col\">action</th><th scope=\"col\">id</th>");
+            html.ShouldContain("<td>Remove</td><td>&lt;Database&gt;</td></tr>");
+        }
+    }
+
+    [Fact]
     public async Task Many_lines_are_divided_into_pages_and_a_link_finds_its_page()
     {
         var page = await AskAsync(new { log = string.Concat(Enumerable.Repeat("x\n", 25_000)) });
