@@ -90,4 +90,14 @@ public sealed record OutgoingMessage
     /// too, and also for a digest that contains this message.
     /// </summary>
     public bool IsLinkOnly { get; init; }
+
+    /// <summary>
+    /// True for the notice that an approver has left or was reset. No event causes it, so its version is below those of all events.
+    /// </summary>
+    public bool IsAboutLostVote => Event == NotificationKind.Undelivered && Version < 1;
+
+    /// <summary>The headline of a message about <see cref="NotificationKind.Undelivered"/>; null for other events.</summary>
+    public string? Problem => Event != NotificationKind.Undelivered ? null
+        : IsAboutLostVote ? "An approver can no longer vote"
+        : "A notification could not be delivered";
 }

@@ -1,5 +1,6 @@
 using Approvals.Api.Accounts;
 using Approvals.Application.Accounts;
+using Approvals.Application.People;
 using Approvals.Application.PersonalData;
 using Approvals.Domain.Json;
 using Approvals.Domain.Principals;
@@ -27,13 +28,16 @@ internal static class PeopleEndpoints
         people.MapPersonSignOut();
     }
 
-    private static async Task<JsonAnswer<PersonExportView>> Export(string name, HttpContext context, PersonalDataService data, ILocalAccountStore accounts)
+    private static async Task<JsonAnswer<PersonExportView>> Export(
+        string name, HttpContext context, PersonalDataService data, ILocalAccountStore accounts, IDisplayNames displayNames)
     {
         var request = PersonRequest.Read(name, context.Request);
         var export = await data.ExportAsync(request.Person, request.After, context.RequestAborted);
+        var fullNames = await displayNames.FindAsync([request.Person], context.DatabaseClock().Now, context.RequestAborted);
         return JsonAnswer.Of(new PersonExportView
         {
             Person = request.Person,
+            DisplayName = fullNames.GetValueOrDefault(request.Person),
             Preferences = export.Profile.Preferences,
             Groups = [.. export.Profile.Known?.Rights.Groups.OrderBy(group => group.Text, StringComparer.Ordinal) ?? Enumerable.Empty<Principal>()],
             Approvals = [.. export.Approvals.Select(approval => PersonApprovalView.Of(approval, request.Person, context.DatabaseClock()))],

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Approvals.Api.Accounts;
 using Approvals.Domain.Json;
 using Approvals.Domain.Preferences;
@@ -8,6 +9,10 @@ namespace Approvals.Api.PersonalData;
 public sealed record PersonExportView
 {
     public required Principal Person { get; init; }
+
+    /// <summary>The full name from a local account, the identity provider or the directory. Omitted if none is stored.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? DisplayName { get; init; }
 
     public required PersonalPreferences Preferences { get; init; }
 

@@ -3,13 +3,14 @@ using Approvals.Application.Preferences;
 using Approvals.Domain;
 using Approvals.Domain.Inbox;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 
 namespace Approvals.Application.Deliveries;
 
 /// <summary>
-/// Reads group membership for notifications, once to plan them and again to send them. All methods throw
+/// Reads group membership and account resets for notifications, once to plan them and again to send them. All methods throw
 /// <see cref="Journal.JournalUnavailableException"/> if the database is unavailable.
 /// </summary>
 public sealed class MemberRecipients(DeliveryPlanner planner, IMembershipReader members, IPreferenceReader preferences)
@@ -17,6 +18,7 @@ public sealed class MemberRecipients(DeliveryPlanner planner, IMembershipReader 
     /// <summary>Adds the members of the groups that the messages address, with their preferences. Each group is read once.</summary>
     public async Task<IReadOnlyList<OutboxMessage>> AddToAsync(IReadOnlyList<OutboxMessage> messages, CancellationToken cancellationToken)
     {
+        messages = await AddResetsAsync(messages, cancellationToken);
         var asked = messages.SelectMany(planner.GroupsToExpand).ToHashSet(StringComparer.Ordinal);
         var groups = messages.Where(message => message.Channels.Contains(ChannelNames.InApp)).SelectMany(message => message.Recipients)
             .Where(recipient => recipient.StartsWith("group:", StringComparison.Ordinal)).Union(asked, StringComparer.Ordinal).ToList();
@@ -56,25 +58,67 @@ public sealed class MemberRecipients(DeliveryPlanner planner, IMembershipReader 
         ];
     }
 
-    /// <summary>The current access of each recipient who depends on a group, by delivery id. Other deliveries cost no query.</summary>
+    /// <summary>
+    /// The current access of each recipient who depends on a group or is excluded by a reset, by delivery id. Deliveries to which neither
+    /// can apply cost no query.
+    /// </summary>
     public async Task<IReadOnlyDictionary<Guid, MemberAccess>> CheckAsync(
         IEnumerable<LeasedDelivery> deliveries, CancellationToken cancellationToken)
     {
-        var dependent = deliveries.Where(delivery => delivery.DependsOnMembership(planner)).ToList();
-        var users = dependent.Select(delivery => Principal.Parse(delivery.Recipient));
-        var found = dependent.Count == 0 ? null : await members.FindAsync(users, cancellationToken);
-        return dependent.ToDictionary(
-            delivery => delivery.Id, delivery => AccessOf(delivery.Approval, Principal.Parse(delivery.Recipient), found!));
+        var result = new Dictionary<Guid, MemberAccess>();
+        var dependent = deliveries.Where(delivery => delivery.DependsOnMembership(planner) || DependsOnReset(delivery)).ToList();
+        if (dependent.Count == 0)
+            return result;
+
+        var found = await members.FindAsync(dependent.Select(delivery => Principal.Parse(delivery.Recipient)), cancellationToken);
+        foreach (var delivery in dependent)
+        {
+            var recipient = Principal.Parse(delivery.Recipient);
+            if (AccessOf(delivery.Approval, recipient, delivery.DependsOnMembership(planner), found) is { } access)
+                result[delivery.Id] = access;
+        }
+
+        return result;
     }
 
-    /// <summary>The current access for an update of a private message. Returns null if the update does not depend on a group.</summary>
-    public async Task<MemberAccess?> CheckUpdateAsync(Approval approval, Principal recipient, CancellationToken cancellationToken) =>
-        planner.UpdatesAsMember(approval, recipient.Text)
-            ? AccessOf(approval, recipient, await members.FindAsync([recipient], cancellationToken))
+    /// <summary>The current access for an update of a private message. Returns null if neither a group nor a reset affects it.</summary>
+    public async Task<MemberAccess?> CheckUpdateAsync(Approval approval, Principal recipient, CancellationToken cancellationToken)
+    {
+        var isMember = planner.UpdatesAsMember(approval, recipient.Text);
+        return isMember || CanExclude(approval)
+            ? AccessOf(approval, recipient, isMember, await members.FindAsync([recipient], cancellationToken))
             : null;
+    }
 
-    private MemberAccess AccessOf(Approval approval, Principal recipient, IReadOnlyDictionary<Principal, Member> found) =>
-        planner.AccessOf(approval, recipient.Text, found.GetValueOrDefault(recipient) is { } member ? ToGroupMember(member) : null);
+    private static bool CanExclude(Approval approval) => approval is Approval.Pending { Request.ExcludesResetAccounts: true };
+
+    private bool DependsOnReset(LeasedDelivery delivery) =>
+        CanExclude(delivery.Approval) && (delivery.IsVoteRequest || delivery.UpdateOnly)
+        && Principal.TryParse(delivery.Recipient, out var recipient) && recipient.IsUser
+        && !planner.IsForEverybody(delivery.Channel, delivery.Destination);
+
+    private async Task<IReadOnlyList<OutboxMessage>> AddResetsAsync(
+        IReadOnlyList<OutboxMessage> messages, CancellationToken cancellationToken)
+    {
+        var recipients = messages.Where(message => CanExclude(message.Approval) && NotificationRelevance.CanAskForVote(message.Event))
+            .SelectMany(message => message.Recipients);
+        var users = planner.PeopleOf(recipients).Select(name => Principal.TryParse(name, out var user) ? user : null).OfType<Principal>();
+        var reset = (await members.FindAsync(users, cancellationToken)).Values
+            .Where(member => member.Person?.Account?.ResetAt is not null).ToList();
+        return reset.Count == 0 ? messages : [.. messages.Select(message => message with { ExcludedByReset = ExcludedFrom(message) })];
+
+        HashSet<string> ExcludedFrom(OutboxMessage message) =>
+            [.. reset.Where(member => message.Approval.IsExcludedByReset(member.Person)).Select(member => member.Name.Text)];
+    }
+
+    /// <param name="isMember">False for a recipient whom the request asks by name, and who can therefore always read it.</param>
+    private MemberAccess? AccessOf(Approval approval, Principal recipient, bool isMember, IReadOnlyDictionary<Principal, Member> found)
+    {
+        var member = found.GetValueOrDefault(recipient);
+        if (isMember)
+            return planner.AccessOf(approval, recipient.Text, member is null ? null : ToGroupMember(member));
+        return approval.IsExcludedByReset(member?.Person) ? new MemberAccess(CanVote: false, SeesContent: true) : null;
+    }
 
     /// <summary>Slack and vote links identify a user by email address, so messages go to such a name if the user has one.</summary>
     private static Principal AddressOf(Member member) =>

@@ -1,6 +1,5 @@
 using Approvals.Channels.Formatting;
 using Approvals.Domain;
-using Approvals.Domain.Preferences;
 using Approvals.Domain.Text;
 
 namespace Approvals.Channels.Minimal;
@@ -66,7 +65,7 @@ internal sealed record MinimalMessage(string Headline, IReadOnlyList<MinimalMess
 
     private static string HeadlineOf(OutgoingMessage message) => message switch
     {
-        { Event: NotificationKind.Undelivered } => "A notification could not be delivered",
+        { Problem: { } problem } => problem,
         { Approval: Approval.Decided { Revocation: not null } } => "Approval revoked",
         { Approval: Approval.Decided decided } => $"Request {decided.Decision.Outcome.ToString().ToLowerInvariant()}",
         { IsVoteRequest: true } => "Approval needed",

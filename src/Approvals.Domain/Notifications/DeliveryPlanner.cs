@@ -93,6 +93,10 @@ public sealed partial class DeliveryPlanner(IRecipientDirectory directory)
             return;
         }
 
+        // The requester was notified when the account was reset.
+        if (planned.Message.ExcludedByReset.Contains(recipient) && AsksForVote(planned.Message.Approval, planned.Message.Event, recipient))
+            return;
+
         var wanted = ChannelsFor(planned.Message, recipient);
         var fallbacks = FallbacksFor(recipient, wanted);
         var memberChannels = MemberChannelsOf(recipient);

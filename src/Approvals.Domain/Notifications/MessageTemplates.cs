@@ -20,7 +20,7 @@ public static class MessageTemplates
     /// <summary>Informs about a vote, a comment, a stage or a delegation.</summary>
     public const string Progress = "approval-progress";
 
-    /// <summary>Informs the requester that somebody could not be reached.</summary>
+    /// <summary>Informs the requester that somebody could not be reached, or can no longer vote.</summary>
     public const string Undelivered = "approval-undelivered";
 
     /// <summary>Joins several messages.</summary>

@@ -48,6 +48,9 @@ public sealed record OutboxMessage
     /// <summary>The groups that have more members than <see cref="DeliveryPlanner.MaxGroupRecipients"/>.</summary>
     public IReadOnlySet<string> LargeGroups { get; init; } = ReadOnlySet<string>.Empty;
 
+    /// <summary>The users among the recipients who cannot vote because an operator has reset their account.</summary>
+    public IReadOnlySet<string> ExcludedByReset { get; init; } = ReadOnlySet<string>.Empty;
+
     /// <summary>
     /// The deliveries that this approval has so far. Only filled for the newest event with <see cref="NotificationRelevance.ChangesEarlierMessages"/>.
     /// </summary>

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Principals;
 
 namespace Approvals.Web.NamedPolicies;
 
@@ -13,14 +14,31 @@ public sealed record PolicyDifference(string Field, string Now, string? Before)
     private const string NoValue = "not set";
 
     /// <summary>The differences between two versions, in the order of the fields.</summary>
-    public static IReadOnlyList<PolicyDifference> Between(NamedPolicy before, NamedPolicy after)
+    public static IReadOnlyList<PolicyDifference> Between(NamedPolicy before, NamedPolicy after, ShownNames names)
     {
         var (old, terms, oldTerms) = (JsonOf(before), after.Terms(), before.Terms());
         var now = JsonOf(after);
         return [.. now.EnumerateObject().Concat(old.EnumerateObject()).Select(field => field.Name).Distinct(StringComparer.Ordinal)
             .Where(field => !JsonElement.DeepEquals(ValueOf(now, field), ValueOf(old, field)))
-            .Select(field => Between(field, ValueOf(old, field), ValueOf(now, field), PolicyText.Field(field, oldTerms), PolicyText.Field(field, terms)))];
+            .Select(field => Between(
+                field, WithFullNames(old, field, names), WithFullNames(now, field, names),
+                PolicyText.Field(field, oldTerms, names), PolicyText.Field(field, terms, names)))];
     }
+
+    /// <summary>The approvers and requesters that a version names.</summary>
+    public static IEnumerable<Principal> PeopleIn(NamedPolicy policy) => policy.Terms().Listed()
+        .Concat((policy.Document.Requesters ?? []).Select(UserOf).OfType<Principal>());
+
+    private static Principal? UserOf(string? text) => Principal.TryParse(text, out var name) && name.IsUser ? name : null;
+
+    private static JsonElement WithFullNames(JsonElement policy, string field, ShownNames names) =>
+        field is "approvers" or "requesters" && ItemsOf(ValueOf(policy, field)) is { } items
+            ? JsonSerializer.SerializeToElement(items.ConvertAll(item => WithFullName(item, names)))
+            : ValueOf(policy, field);
+
+    /// <summary>Other items stay as they were written, so that two spellings of one name never look the same.</summary>
+    private static string WithFullName(string item, ShownNames names) =>
+        UserOf(item) is { } user && user.Text == item && names.Text(user) != user.Name ? names.Text(user) : item;
 
     private static JsonElement ValueOf(JsonElement policy, string field) => policy.TryGetProperty(field, out var value) ? value : JsonElement.Parse("null");
 

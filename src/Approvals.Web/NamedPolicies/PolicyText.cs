@@ -64,10 +64,10 @@ internal static class PolicyText
 
     /// <summary>What a policy says in a field whose JSON is hard to read; null for every other field.</summary>
     /// <param name="field">As in the JSON of the API.</param>
-    public static string? Field(string field, ApprovalRequest terms) => field switch
+    public static string? Field(string field, ApprovalRequest terms, ShownNames names) => field switch
     {
-        "stages" => Stages(terms, ShownNames.Alone),
-        "escalation" when terms.Escalation.Count > 0 => string.Join('\n', Levels(terms, ShownNames.Alone)),
+        "stages" => Stages(terms, names),
+        "escalation" when terms.Escalation.Count > 0 => string.Join('\n', Levels(terms, names)),
         "allowance" when terms.Allowance is { } offer => Allowance(offer),
         "autoApprove" when terms.AutoApprove is { } condition => $"when {ConditionText.Of(condition)}",
         "autoReject" when terms.AutoReject is not null => string.Join('\n', Rejections(terms)),

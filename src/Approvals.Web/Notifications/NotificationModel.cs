@@ -55,7 +55,7 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
         "escalated" => "Escalated",
         "decided" => "Decided",
         "revoked" => "Approval revoked",
-        "undelivered" => "Delivery failed",
+        "undelivered" => "Recipient unavailable",
         _ => kind,
     };
 

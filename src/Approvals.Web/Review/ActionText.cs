@@ -11,7 +11,8 @@ public sealed record ActionText(string Key, string Button, string After)
 {
     public string Question { get; init; } = "";
 
-    public string Kind { get; init; } = "plain";
+    /// <summary>The CSS class of the button that confirms the action.</summary>
+    public string Kind { get; init; } = "primary";
 
     /// <summary>True when the decision bar asks before the action. The question has an address of its own, which works without a script.</summary>
     public bool IsConfirmed { get; init; }

@@ -1,10 +1,11 @@
+using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 using System.Threading.Channels;
 using Approvals.Channels.Email;
 
 namespace Approvals.Host.Tests.Accounts;
 
-/// <summary>Takes the place of the mail server, and keeps the emails about accounts.</summary>
+/// <summary>Takes the place of the mail server, and keeps the emails about accounts apart from those about requests.</summary>
 internal sealed partial class Mailbox : IMailTransport
 {
     private readonly Channel<Mail> mails = Channel.CreateUnbounded<Mail>();
@@ -12,13 +13,20 @@ internal sealed partial class Mailbox : IMailTransport
     /// <summary>The mail server's reply to an email. It can wait or fail.</summary>
     public Func<Mail, Task> Reply { get; set; } = _ => Task.CompletedTask;
 
+    /// <summary>The emails about requests.</summary>
+    public ConcurrentQueue<Mail> Notifications { get; } = new();
+
     public static Uri LinkIn(Mail mail) => new(Link().Match(mail.Text).Value);
 
     public async Task SendAsync(Mail mail, CancellationToken cancellationToken)
     {
         // Only notifications about requests have a link to the preferences.
         if (mail.Preferences is not null)
+        {
+            Notifications.Enqueue(mail);
             return;
+        }
+
         var reply = Reply;
         await mails.Writer.WriteAsync(mail, cancellationToken);
         await reply(mail).WaitAsync(cancellationToken);

@@ -52,6 +52,35 @@ public sealed class VotesAfterResetTests
     }
 
     [Fact]
+    public async Task Named_approver_who_lost_the_vote_is_not_asked_again_and_the_requester_learns_why()
+    {
+        await using var site = await StartAsync("sqlite", mailbox);
+        (await site.JoinAsync(Bob)).Dispose();
+        var approval = await AskUnderPolicyAsync(site, "named", $"user:{Bob}", "user:carl@example.com");
+        await Eventually.Async(async () => await CountAsync($"recipient = 'user:{Bob}' AND channel = 'email' AND status = 'sent'") == 1);
+
+        (await site.JoinAsync(Bob)).Dispose();
+        await Eventually.Async(() => mailbox.Notifications.Any(mail => mail.Text.Contains("reset their password")));
+        var notice = mailbox.Notifications.Single(mail => mail.Text.Contains("reset their password"));
+        notice.Subject.ShouldBe("An approver can no longer vote: Deploy");
+        (notice.Text + notice.Html).ShouldNotContain("could not be delivered");
+        (notice.Text + notice.Html).ShouldNotContain("notification failed");
+
+        (await site.CallAsync(Operator, HttpMethod.Post, approval + "/remind")).Status.ShouldBe(202);
+        await Eventually.Async(async () => await CountAsync("recipient = 'user:carl@example.com' AND event = 'reminder'") == 2);
+        (await CountAsync($"recipient = 'user:{Bob}' AND event = 'reminder'")).ShouldBe(0);
+
+        // A message that was planned before the reset is checked again when it is sent.
+        var earlier = await site.SqlAsync($"SELECT id FROM approval_notifications WHERE recipient = 'user:{Bob}' AND channel = 'email'");
+        (await site.CallAsync(Operator, HttpMethod.Post, $"/api/deliveries/{earlier}/retry")).Status.ShouldBe(200);
+        await Eventually.Async(async () => await CountAsync($"recipient = 'user:{Bob}' AND status = 'dropped'") == 1);
+        mailbox.Notifications.Count(mail => mail.To == Bob).ShouldBe(1);
+
+        async Task<long> CountAsync(string condition) =>
+            (long)(await site.SqlAsync($"SELECT count(*) FROM approval_notifications WHERE {condition}"))!;
+    }
+
+    [Fact]
     public async Task Marked_vote_waits_for_older_nodes_to_stop()
     {
         await using var site = await StartAsync("postgres");
@@ -67,9 +96,9 @@ public sealed class VotesAfterResetTests
         await Eventually.Async(async () => (await bob.CallAsync(HttpMethod.Post, older + "/approve")).Status == 200);
     }
 
-    private static async Task<string> AskUnderPolicyAsync(LocalSite site, string policy, string approver)
+    private static async Task<string> AskUnderPolicyAsync(LocalSite site, string policy, params string[] approvers)
     {
-        var document = new { approvers = new[] { approver }, redeemCauses = (string[])["votes"] };
+        var document = new { approvers, redeemCauses = (string[])["votes"] };
         (await site.CallAsync(Operator, HttpMethod.Put, $"/api/policies/{policy}", document)).Status.ShouldBe(201);
         var created = await site.CallAsync(Operator, HttpMethod.Post, "/api/approvals", new { title = "Deploy", policy });
         return $"/api/approvals/{created.Json.GetProperty("id")}";

@@ -87,6 +87,11 @@ class Vote(JsonObject):
     stage: int
     channel: str
     at: datetime.datetime
+    reset_by: Optional[str]
+    """The operator who saw the link that reset the voter's password.
+
+    None unless the reset happened after the request was created.
+    """
 
 
 class Delegation(JsonObject):

@@ -42,6 +42,8 @@ public static class MessageModel
             ["event"] = Word(message.Event),
             ["happening"] = EventSentence.Of(message, names),
             ["note"] = string.IsNullOrWhiteSpace(message.Note) ? null : message.Note,
+            ["problem"] = message.Problem,
+            ["lostVote"] = message.IsAboutLostVote,
             ["asks"] = IsVoteRequest(message),
             ["buttons"] = buttons && message.Approval is Approval.Pending,
             ["needsReview"] = needsReview,
@@ -120,7 +122,7 @@ internal static class EventSentence
             NotificationKind.Escalated => "The request was escalated",
             NotificationKind.Decided or NotificationKind.Revoked when approval is Approval.Decided { Revocation: { } revocation } => $"Revoked by {names.Text(revocation.By)}",
             NotificationKind.Decided => approval is Approval.Decided decided ? $"{decided.Decision.Outcome} {DecisionModel.How(decided.Decision, names)}" : "A decision was made",
-            NotificationKind.Undelivered => Unreached(approval, names),
+            NotificationKind.Undelivered => message.Problem + WaitingOn(approval, names),
             _ => "The request was updated",
         };
     }
@@ -132,9 +134,9 @@ internal static class EventSentence
         return $"\u201c{(line.EndsWith('.') && !line.EndsWith("..", StringComparison.Ordinal) ? line[..^1] : line)}\u201d";
     }
 
-    private static string Unreached(Approval approval, ShownNames names) => QuorumProgress.Of(approval).WaitingOn is { Count: > 0 } waiting
-        ? $"A notification could not be delivered. The request is waiting on {string.Join(", ", waiting.Take(5).Select(names.Text))}"
-        : "A notification could not be delivered";
+    private static string WaitingOn(Approval approval, ShownNames names) => QuorumProgress.Of(approval).WaitingOn is { Count: > 0 } waiting
+        ? $". The request is waiting on {string.Join(", ", waiting.Take(5).Select(names.Text))}"
+        : "";
 }
 
 /// <summary>The variables about an approval, as docs/templates.md describes them.</summary>
