@@ -48,7 +48,7 @@ public sealed class ChannelsOptions
     /// <summary>The largest group whose members are notified individually. Zero turns member notifications off.</summary>
     public int MaxGroupRecipients { get; init; } = 50;
 
-    /// <summary>True to offer Approve even in a message that cannot include the request's artifacts in full.</summary>
+    /// <summary>True to offer Approve even in a message that cannot show everything about the request.</summary>
     public bool ApproveWhenTruncated { get; init; }
 
     public RetryOptions Retry { get; init; } = new();

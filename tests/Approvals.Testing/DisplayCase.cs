@@ -5,6 +5,11 @@ namespace Approvals.Testing;
 /// <summary>A context from display.json, with the text that approvers must see and the text that they must never see.</summary>
 public sealed record DisplayCase(string Name, JsonElement Context, JsonElement? Highlights, IReadOnlyList<string> Shows, IReadOnlyList<string> Never)
 {
+    public string? Description { get; init; }
+
+    /// <summary>Text that must be wherever Approve is offered, but can be one click away on the request page.</summary>
+    public IReadOnlyList<string>? MessageShows { get; init; }
+
     public static IReadOnlyList<DisplayCase> All { get; } = Read();
 
     public static DisplayCase Named(string name) => All.Single(item => item.Name == name);

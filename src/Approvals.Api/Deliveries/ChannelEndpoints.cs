@@ -1,6 +1,8 @@
 using System.Diagnostics;
 using Approvals.Application.Reading;
 using Approvals.Channels;
+using Approvals.Channels.Email;
+using Approvals.Channels.Slack;
 using Approvals.Channels.Templates;
 using Approvals.Channels.Templates.Model;
 using Approvals.Channels.Webhook;
@@ -32,10 +34,20 @@ internal static class ChannelEndpoints
             message = About(message, await reader.FindAsync(id, context.RequestAborted) ?? throw new ProblemException(Problems.NotFound));
         var model = MessageModel.Of(
             message, one => links.Approval(one) ?? $"https://approvals.example.com/approvals/{one}", buttons: true,
-            limit: ArtifactLimit.For(body.Channel!, options.ApproveWhenTruncated), cancellationToken: context.RequestAborted);
+            limit: ArtifactLimit.For(body.Channel!, options.ApproveWhenTruncated),
+            render: draft => [.. parts.Select(part => VisibleTextOf(part, TextOf(templates, part, body, draft))).OfType<string>()],
+            cancellationToken: context.RequestAborted);
         var texts = parts.ToDictionary(part => part.Name, part => TextOf(templates, part, body, model), StringComparer.Ordinal);
         return JsonAnswer.Of(new PreviewView(body.Template!, body.Channel!, texts));
     }
+
+    /// <returns>Null if the part never offers Approve.</returns>
+    private static string? VisibleTextOf(TemplatePart part, string rendered) => part switch
+    {
+        _ when part == TemplatePart.Slack => SlackContent.TextOf(rendered),
+        _ when part == TemplatePart.EmailHtml => EmailContent.TextOf(rendered),
+        _ => part == TemplatePart.EmailText ? rendered : null,
+    };
 
     private static List<TemplatePart> PartsOf(PreviewBody body)
     {

@@ -1,7 +1,6 @@
 using System.Buffers;
 using Approvals.Channels.Minimal;
 using Approvals.Channels.Templates;
-using Approvals.Channels.Templates.Model;
 
 namespace Approvals.Channels.Email;
 
@@ -9,6 +8,8 @@ namespace Approvals.Channels.Email;
 public sealed class EmailChannel(
     IMailTransport transport, TemplateStore templates, PublicLinks links, ConfirmLinkIssuer confirming, EmailOptions options, ChannelsOptions channels) : IChannel
 {
+    private readonly EmailContent content = new(templates, links, channels);
+
     public string Name => "email";
 
     /// <summary>
@@ -41,7 +42,8 @@ public sealed class EmailChannel(
     private async Task<Mail> MailOfAsync(OutgoingMessage message, CancellationToken cancellationToken)
     {
         var confirm = message.IsMinimal ? null : await confirming.IssueAsync(message, cancellationToken);
-        var (subject, text, html) = MinimalMessage.Render(message, links, EmailMinimalMessage.Write, () => WriteFull(message, confirm, cancellationToken));
+        var (subject, text, html) = MinimalMessage.Render(
+            message, links, EmailMinimalMessage.Write, () => content.Write(message, confirm, cancellationToken));
         // Because many mail servers drop a mail whose Message-Id they have seen, only automatic repeats keep it.
         var resend = message.Resend > 0 ? $".{message.Resend}" : "";
         return new Mail($"<{message.Id:N}{resend}@{links.Domain}>", message.Destination, subject)
@@ -51,13 +53,6 @@ public sealed class EmailChannel(
             References = ThreadOf(message),
             Preferences = links.Preferences,
         };
-    }
-
-    private (string Subject, string Text, string Html) WriteFull(OutgoingMessage message, ConfirmLinks? confirm, CancellationToken cancellationToken)
-    {
-        var model = MessageModel.Of(message, links.Approval, confirm, limit: ArtifactLimit.For(Name, channels.ApproveWhenTruncated), cancellationToken: cancellationToken);
-        string Render(TemplatePart part) => templates.Render(part, message.Template, model);
-        return (Render(TemplatePart.EmailSubject), Render(TemplatePart.EmailText), Render(TemplatePart.EmailHtml));
     }
 
     /// <summary>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Approvals.Application.Facts.Offers;
 using Approvals.Domain.Text;
 using Markdig;
 using Markdig.Extensions.AutoLinks;
@@ -79,6 +80,10 @@ public static class Markdown
             task.ReplaceBy(new LiteralInline(task.Checked ? "\u2611" : "\u2610"));
         return HiddenCharacters.Mark(Render(document, pipeline));
     }
+
+    /// <summary>Separates the text that the conversions display from the text that they hide.</summary>
+    public static DescriptionParts Split(string text) =>
+        DescriptionReader.Read(Read(text, MayHaveTables(text) ? WithTables : WithoutTables));
 
     /// <summary>Converts the first <paramref name="max"/> characters to plain text.</summary>
     public static string ToText(string text, int max)

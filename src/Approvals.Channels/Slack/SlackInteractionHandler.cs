@@ -69,6 +69,11 @@ public sealed class SlackInteractionHandler(
             case SlackInteraction.BlockAction { Verdict: Verdict.Approve } when !SlackInputs.Fit(approval.Request.Inputs):
                 await ReplyAsync(interaction, $"This request needs information that can't be entered here. Vote on the request page{PageOf(interaction)}.", cancellationToken);
                 break;
+            case { Verdict: Verdict.Approve } when vote.IsOpen && !updater.OffersApprove(approval, person, cancellationToken):
+                var review =
+                    $"This request can't be shown in full here. Your vote wasn't recorded. Vote on the request page{PageOf(interaction)}.";
+                await ReplyAndRefreshAsync(interaction, review, person, cancellationToken);
+                break;
             case { Verdict: Verdict.Approve } when vote.Warning is { } warning:
                 await ReplyAsync(interaction, $"{warning} Your vote wasn't recorded. You can still vote on the request page{PageOf(interaction)}.", cancellationToken);
                 break;

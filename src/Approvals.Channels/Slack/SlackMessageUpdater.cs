@@ -36,6 +36,10 @@ public sealed class SlackMessageUpdater(
         }
     }
 
+    /// <inheritdoc cref="SlackMessenger.OffersApprove"/>
+    public bool OffersApprove(Approval approval, Principal person, CancellationToken cancellationToken) =>
+        messenger.OffersApprove(CardOf(approval, person, isPrivate: true, isAsked: true), cancellationToken);
+
     private OutgoingMessage CardOf(Approval approval, Principal person, bool isPrivate, bool isAsked)
     {
         var (recipient, destination) = isPrivate ? (person.Text, SlackDestination.Person + person.Name) : ("", "");

@@ -21,6 +21,8 @@ public sealed class SlackMessenger(SlackOptions options, ChannelsOptions channel
     /// <summary>The most characters of JSON that stay below the same limit.</summary>
     private const int MaxLength = 13_000;
 
+    private static readonly string[] VoteRequests = [MessageTemplates.Requested, MessageTemplates.Reminder, MessageTemplates.Escalated];
+
     /// <summary>
     /// The content that an earlier message should have now: the outcome, the request, or the progress for a person who cannot vote any more.
     /// </summary>
@@ -43,19 +45,32 @@ public sealed class SlackMessenger(SlackOptions options, ChannelsOptions channel
     /// <param name="buttons">True when the message may have buttons; they appear only when somebody who reads it can vote.</param>
     /// <param name="isBuiltIn">Whether to use the built-in template also where the operator has another.</param>
     public string Write(OutgoingMessage message, bool buttons, bool isBuiltIn = false, CancellationToken cancellationToken = default) =>
-        MinimalMessage.Render(message, links, SlackMinimalMessage.Write, () => WriteFull(message, buttons, isBuiltIn, cancellationToken));
+        MinimalMessage.Render(message, links, SlackMinimalMessage.Write, () =>
+            WriteFull(message, buttons && options.TakesDecisions && MayDecide(message), isBuiltIn, cancellationToken).Json);
 
-    private string WriteFull(OutgoingMessage message, bool buttons, bool isBuiltIn, CancellationToken cancellationToken)
+    /// <summary>
+    /// Whether any message that asks for a vote can offer Approve. An older message can still have the button.
+    /// </summary>
+    public bool OffersApprove(OutgoingMessage message, CancellationToken cancellationToken) => channels.ApproveWhenTruncated
+        || VoteRequests.Any(template =>
+            !WriteFull(message with { Template = template }, buttons: true, isBuiltIn: false, cancellationToken).NeedsReview);
+
+    private (string Json, bool NeedsReview) WriteFull(
+        OutgoingMessage message, bool buttons, bool isBuiltIn, CancellationToken cancellationToken)
     {
-        buttons = buttons && options.TakesDecisions && MayDecide(message);
         return ArtifactLimit.For("slack", channels.ApproveWhenTruncated).Fit(
             limit =>
             {
-                var model = MessageModel.Of(message, links.Approval, buttons: buttons, mostItems: MaxItems, limit: limit, cancellationToken: cancellationToken);
-                var json = isBuiltIn ? TemplateStore.RenderBuiltIn(TemplatePart.Slack, message.Template, model) : templates.Render(TemplatePart.Slack, message.Template, model);
-                return buttons && !limit.ApproveWhenTruncated ? SlackArtifacts.RequireForApprove(json, model) : json;
+                var model = MessageModel.Of(
+                    message, links.Approval, buttons: buttons, mostItems: MaxItems, limit: limit,
+                    render: draft => [SlackContent.TextOf(Render(draft))], cancellationToken: cancellationToken);
+                return (Json: SlackContent.WithReview(Render(model), model), NeedsReview: model["needsReview"] is true);
             },
-            json => json.Length <= MaxLength);
+            written => written.Json.Length <= MaxLength);
+
+        string Render(IReadOnlyDictionary<string, object?> model) => isBuiltIn
+            ? TemplateStore.RenderBuiltIn(TemplatePart.Slack, message.Template, model)
+            : templates.Render(TemplatePart.Slack, message.Template, model);
     }
 
     public Task ToWebhookAsync(OutgoingMessage message, CancellationToken cancellationToken) =>

@@ -102,7 +102,11 @@ public sealed partial class TemplateSet
         }
 
         if (Part == TemplatePart.Teams)
+        {
+            handlebars.RegisterHelper("code", (output, _, arguments) =>
+                output.WriteSafeString(ValueEncoder.Json(TeamsRichText.KeepSpaces(SafeText.Lines(TextOf(arguments[0]))))));
             handlebars.RegisterHelper("formatted", (output, _, arguments) => output.WriteSafeString(TeamsRichText.Of(TextOf(arguments[0]), NumberOf(arguments[1]))));
+        }
     }
 
     private string? PartialIn(string file)

@@ -32,6 +32,7 @@ public static class CreateRequestValidator
         CheckTexts(errors, draft);
         var request = Read(errors, draft, requester, defaults) with { Policy = policy, Initiator = InitiatorOf(errors, draft, requester, starters) };
         request = request with { OtherStarters = starters?.OtherNamesIn(request), InitiatorPerson = request.Initiator is null ? null : starters?.Initiator?.Id };
+        request = request with { HasPolicyHighlights = !hasOwnHighlights && request.Highlights is not null };
         if (hasOwnHighlights && request.ContextHash.Length > 0)
             HighlightSpecReader.CheckValues(errors, request.Highlights ?? [], request.Context);
         if (!errors.Any)

@@ -73,6 +73,10 @@ public sealed record ApprovalRequest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<Highlight>? Highlights { get; init; }
 
+    /// <summary>True if the named policy chose the highlights. A requester's own highlights never stand in for the other values.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasPolicyHighlights { get; init; }
+
     /// <summary>The address of the run that asks, with http or https. Null: none was given.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Link { get; init; }

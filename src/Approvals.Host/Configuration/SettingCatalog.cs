@@ -103,7 +103,7 @@ public static class SettingCatalog
             new("Channels:MaxGroupRecipients",
                 "The largest group whose [members are notified](delivery.md#group-members) individually, up to 1000. `0` turns this off.",
                 "50"),
-            new("Channels:ApproveWhenTruncated", "Offers Approve in Slack and email even if the message cannot include the whole [artifact](artifacts.md).", "false"),
+            new("Channels:ApproveWhenTruncated", "Offers Approve in Slack and email even if the message cannot [show everything](artifacts.md#approve-or-review).", "false"),
             new("Channels:Groups:NAME:Emails", "The email addresses that receive the group's notifications."),
             new("Channels:Groups:NAME:SlackChannel", "The Slack channel that receives the group's notifications."),
             new("Channels:Groups:NAME:TeamsWebhookUrl", "The Microsoft Teams workflow that receives the group's notifications."),

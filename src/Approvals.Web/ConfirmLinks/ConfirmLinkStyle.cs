@@ -30,7 +30,7 @@ public static class ConfirmLinkStyle
         .text :is(td,th){padding:2px 12px 2px 0;text-align:start;vertical-align:top}
         .fold{margin:0 0 16px}
         summary{margin:0 0 8px;color:var(--soft);font-size:14px;cursor:pointer}
-        .brief{margin:0 0 16px}
+        .brief,main>.value-list,main>.plain-artifact{margin:0 0 16px}
         .hidden-character{padding:0 .3em;border:1px dashed currentcolor;border-radius:4px;font-family:ui-monospace,monospace;font-size:.85em;direction:ltr;unicode-bidi:isolate}
         label{display:block;margin:0 0 4px;font-size:14px;color:var(--soft)}
         .yes-or-no{display:flex;gap:0 24px;min-width:0;margin:0 0 12px;padding:0;border:0}

@@ -4,6 +4,7 @@ using Approvals.Domain.Principals;
 using Approvals.Domain.Text;
 using Approvals.Http.Errors;
 using Approvals.Web.Components;
+using Approvals.Web.Offers;
 using Approvals.Web.Review;
 
 namespace Approvals.Web.ConfirmLinks;
@@ -19,6 +20,11 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
 
     /// <summary>The address of the request that took the place of this one; null where none did, or the reader may not know the approval.</summary>
     public string? NewerAddress { get; init; }
+
+    /// <summary>The content of <see cref="Approval"/>.</summary>
+    public ShownRequest? Shown { get; init; }
+
+    public bool OffersApprove => Shown is { Offer.IsOffered: true };
 
     /// <summary>Whether the page shows the form to decide.</summary>
     public bool ShowsForm { get; init; }

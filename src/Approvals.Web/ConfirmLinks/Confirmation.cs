@@ -14,6 +14,9 @@ using Approvals.Domain.Requests;
 using Approvals.Http.Addresses;
 using Approvals.Http.Authentication;
 using Approvals.Http.Binding;
+using Approvals.Web.Facts;
+using Approvals.Web.Offers;
+using Approvals.Web.Rendering;
 
 namespace Approvals.Web.ConfirmLinks;
 
@@ -31,7 +34,7 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
     public async Task<ConfirmLinkView?> ShowAsync(HttpContext context, string text, string? verdict)
     {
         var link = await FindAsync(context, text);
-        return link is null ? null : link.View ?? await AskAsync(link, leansToReject: verdict == "reject", context.RequestAborted);
+        return link is null ? null : link.View ?? await AskAsync(context, link, leansToReject: verdict == "reject");
     }
 
     /// <summary>Votes and returns what the page shows; null when the visitor has to sign in first.</summary>
@@ -40,9 +43,12 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
         var link = await FindAsync(context, text);
         if (link is null or { View: not null })
             return link?.View;
-        if (ErrorIn(form, link.Approval!) is not { } error)
+        var error = form.Verdict == "approve" && !(await RenderAsync(context, link.Approval!)).Offer.IsOffered
+            ? "Your vote wasn't recorded, because this page can't show the whole request."
+            : ErrorIn(form, link.Approval!);
+        if (error is null)
             return await VoteAsync(link.Token!, link.Approval!, link.Caller!, form, ConfirmLinkIssuer.DigestOf(text));
-        var again = await AskAsync(link, leansToReject: form.Verdict == "reject", context.RequestAborted);
+        var again = await AskAsync(context, link, leansToReject: form.Verdict == "reject");
         return again.ShowsForm ? again with { Status = StatusCodes.Status400BadRequest, Fault = error } : again;
     }
 
@@ -73,7 +79,7 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
     }
 
     /// <summary>Asks the question, unless no answer to it would count any more.</summary>
-    private async Task<ConfirmLinkView> AskAsync(Link link, bool leansToReject, CancellationToken cancellationToken)
+    private async Task<ConfirmLinkView> AskAsync(HttpContext context, Link link, bool leansToReject)
     {
         var (approval, caller, now) = (link.Approval!, link.Caller!, time.GetUtcNow());
         if (approval.Revision != link.Token!.Revision)
@@ -81,9 +87,13 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
         if (approval is Approval.Decided decided)
             return ConfirmLinkView.Refused(approval, Refusal.AlreadyDecided(decided));
         var people = ShownNames.In(approval).Append(caller.Name).ToList();
-        var names = ShownNames.WholeOf(people, await displayNames.TryFindAsync(people, approval.CreatedAt, cancellationToken));
-        return ConfirmLinkView.Ask(approval, caller, names, now, leansToReject);
+        var names = ShownNames.WholeOf(people, await displayNames.TryFindAsync(people, approval.CreatedAt, context.RequestAborted));
+        return ConfirmLinkView.Ask(approval, caller, names, now, leansToReject) with { Shown = await RenderAsync(context, approval) };
     }
+
+    /// <summary>Compares nothing, because the recipient of the link may not be allowed to see earlier requests.</summary>
+    private static Task<ShownRequest> RenderAsync(HttpContext context, Approval approval) => ShownRequest.InFullAsync(
+        context, FactsModel.Of(approval, new Part<Approval?>(null, IsThere: true), approval.CreatedAt, context.RequestAborted));
 
     private async Task<Caller> CallerAsync(HttpContext context, ConfirmToken token, Approval approval)
     {

@@ -3,6 +3,7 @@ using Approvals.Application.Commands;
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Domain;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Requests;
 using Approvals.Http.Answers;
 using Approvals.Http.Binding;
@@ -11,16 +12,19 @@ using Approvals.Web.Errors;
 using Approvals.Web.Facts;
 using Approvals.Web.Guards;
 using Approvals.Web.Inbox;
+using Approvals.Web.Offers;
 using Approvals.Web.Rendering;
 
 namespace Approvals.Web.Desk;
 
 /// <summary>
-/// One verdict on several requests. A confirmation page first lists their titles and facts. After the confirmation each approval gets a vote of its own, which
+/// One verdict on several requests. A confirmation page first shows their content. After the confirmation each approval gets a vote of its own, which
 /// its actor accepts or refuses.
 /// </summary>
 internal static class BatchForms
 {
+    private const string TooLong = "Too long to approve in bulk.";
+
     public static void MapBatch(this RouteGroupBuilder pages) => pages.MapForms().MapPost("/approvals/batch", Submit).WithListFields(field => field == "ids");
 
     private static async Task<IResult> Submit(HttpContext context, IApprovalReader reader, DeskReader desk, ApprovalCommandService approvals, TimeProvider time)
@@ -39,9 +43,28 @@ internal static class BatchForms
             return await desk.ShowAsync(context, again, StatusCodes.Status422UnprocessableEntity);
         }
 
-        var votes = await approvals.SendAllAsync(body.VotesOf(context.Person(), key: null), context.RequestAborted);
+        var asked = body.VotesOf(context.Person(), key: null).ToList();
+        var setAside = await SetAsideAsync(context, reader, asked.Where(one => one.Vote.Verdict == Verdict.Approve).Select(one => one.Id));
+        var votes = await approvals.SendAllAsync(asked.Where(one => !setAside.ContainsKey(one.Id)), context.RequestAborted);
         var results = await Task.WhenAll(votes.Select(vote => ResultOfAsync(vote, context, reader)));
-        return await desk.ShowAsync(context, results, ViewOf(form));
+        return await desk.ShowAsync(context, results.Concat(setAside.Values).ToArray(), ViewOf(form));
+    }
+
+    /// <summary>Refuses the requests that the confirmation doesn't show in full, because a form can name any request.</summary>
+    private static async Task<Dictionary<Guid, BatchEntryResult>> SetAsideAsync(
+        HttpContext context, IApprovalReader reader, IEnumerable<Guid> ids)
+    {
+        var refused = new Dictionary<Guid, BatchEntryResult>();
+        foreach (var id in ids)
+        {
+            var approval = await Part.TryAsync(reader.FindAsync(id, context.Person(), context.RequestAborted));
+            if (!approval.IsThere)
+                refused[id] = new BatchEntryResult(id.ToString(), null, "The request couldn't be loaded. Please try again.");
+            else if (approval.Value is Approval.Pending pending && !(await ShownRequest.InBulkAsync(context, pending)).Offer.IsOffered)
+                refused[id] = new BatchEntryResult(id.ToString(), pending, TooLong + " Open it to review.");
+        }
+
+        return refused;
     }
 
     private static List<BatchEntry> Entries(IFormCollection form) =>
@@ -67,7 +90,14 @@ internal static class BatchForms
             {
                 var warning = isRejection ? null : AvailableActions.Of(approval, context.Person(), time.GetUtcNow()).Approve.Warning;
                 var view = context.DatabaseClock().ViewOf(approval);
-                found.Add(new BatchItem(view, $"{entry.Id}:{entry.Revision}", warning) { Facts = BriefLine.Of(approval.Request), Obstacle = isRejection ? null : BatchItem.ObstacleOf(view) });
+                var shown = isRejection ? null : await ShownRequest.InBulkAsync(context, approval);
+                var tooLong = approval is Approval.Pending && shown?.Offer.Notice is { } notice ? $"{TooLong} {notice}" : null;
+                found.Add(new BatchItem(view, $"{entry.Id}:{entry.Revision}", warning)
+                {
+                    Shown = shown,
+                    Facts = shown is { Offer.IsOffered: true } ? null : BriefLine.Of(approval.Request, context.RequestAborted),
+                    Obstacle = isRejection ? null : tooLong ?? BatchItem.ObstacleOf(view),
+                });
             }
         }
 

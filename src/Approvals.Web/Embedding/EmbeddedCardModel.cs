@@ -1,8 +1,7 @@
-using Approvals.Application.Reading;
 using Approvals.Domain;
-using Approvals.Web.Rendering;
+using Approvals.Web.Offers;
 
 namespace Approvals.Web.Embedding;
 
-/// <param name="Before">The result of <see cref="IEarlierApprovals.ApprovedBeforeAsync"/> for the viewer.</param>
-public sealed record EmbeddedCardModel(Approval Approval, Part<Approval?> Before, AvailableActions Actions, DateTimeOffset Now);
+/// <summary>A request as an embedded card shows it to one viewer.</summary>
+public sealed record EmbeddedCardModel(Approval Approval, ShownRequest Shown, AvailableActions Actions);

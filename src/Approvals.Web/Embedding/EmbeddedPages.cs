@@ -6,6 +6,7 @@ using Approvals.Http.Authentication.Embedding;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
 using Approvals.Web.Facts;
+using Approvals.Web.Offers;
 using Approvals.Web.Rendering;
 
 namespace Approvals.Web.Embedding;
@@ -40,7 +41,10 @@ public static class EmbeddedPages
         var before = request.Context.Features.Get<EmbedScope>() is { ApprovalId: not null }
             ? new Part<Approval?>(null, IsThere: true)
             : await Part.TryAsync(earlier.ApprovedBeforeAsync(approval, request.Caller, request.Context.RequestAborted));
-        return Page.Of<EmbeddedCard>(new EmbeddedCardModel(approval, before, AvailableActions.Of(approval, request.Caller, time.GetUtcNow()), time.GetUtcNow()));
+        var facts = FactsModel.Of(approval, before, time.GetUtcNow(), request.Context.RequestAborted) with { HasPages = false };
+        var shown = await ShownRequest.InFullAsync(request.Context, facts);
+        return Page.Of<EmbeddedCard>(
+            new EmbeddedCardModel(approval, shown, AvailableActions.Of(approval, request.Caller, time.GetUtcNow())));
     }
 
     private static async Task<IResult> Inbox(HttpContext context, IApprovalReader reader)

@@ -1,5 +1,6 @@
 using Approvals.Application.Facts;
 using Approvals.Application.Facts.Artifacts;
+using Approvals.Application.Facts.Offers;
 using Approvals.Application.Facts.Secrets;
 using Approvals.Domain.Requests;
 
@@ -11,7 +12,7 @@ public static class BriefLine
     private const int MostParts = 2;
     private const int LongestPart = 60;
 
-    /// <summary>A list of 50 requests reads only the highlights of longer contexts.</summary>
+    /// <summary>A list of 50 requests reads only the highlights and the cached warnings of longer contexts.</summary>
     private const int LongestContext = 32 * 1024;
 
     /// <returns>Null if the context is empty.</returns>
@@ -20,11 +21,13 @@ public static class BriefLine
         if (request.Context.Text.Length > LongestContext)
         {
             var highlights = request.Highlights is { Count: > 0 } chosen ? HighlightReader.Read(chosen, new SecretMasker(cancellationToken).Mask(request).Context, cancellationToken) : [];
-            return string.Join(" · ", PartsOf(highlights.Select(Text)).Append($"{request.Context.Size / 1024} KB of details"));
+            var parts = PartsOf(RequestWarnings.Of(request, cancellationToken), highlights.Select(Text));
+            return string.Join(" · ", parts.Append($"{request.Context.Size / 1024} KB of details"));
         }
 
         var facts = RequestFacts.Of(request, cancellationToken);
-        var shown = PartsOf(facts.Highlights.Select(Text).Concat(facts.Artifacts.Select(found => Text(found.Artifact)))
+        var shown = PartsOf(RequestWarnings.Of(facts),
+            facts.Highlights.Select(Text).Concat(facts.Artifacts.Select(found => Text(found.Artifact)))
             .Concat(facts.Highlights.Count > 0 ? [] : facts.Values.Select(BriefItem.Of).Select(Text)));
         var more = facts.Highlights.Count(item => item.Value is not BriefValue.Missing) + facts.Artifacts.Count + facts.Values.Count - shown.Count;
         if (more > 0)
@@ -32,15 +35,16 @@ public static class BriefLine
         return shown.Count == 0 ? null : string.Join(" · ", shown);
     }
 
-    private static List<string> PartsOf(IEnumerable<string?> parts) =>
-        [.. parts.OfType<string>().Where(part => part.Length <= LongestPart && !part.Contains('\n', StringComparison.Ordinal)).Take(MostParts)];
+    /// <summary>The warning comes first, because a row cuts off the end of its line.</summary>
+    private static List<string> PartsOf(string? warning, IEnumerable<string?> parts) =>
+    [
+        .. parts.Where(part => part?.Length <= LongestPart && !part.Contains('\n', StringComparison.Ordinal))
+            .Prepend(warning).OfType<string>().Take(MostParts),
+    ];
 
-    /// <summary>A list cannot show an artifact, so it only names the format and repeats a warning.</summary>
-    private static string Text(Artifact artifact)
-    {
-        var warning = artifact.Warnings is [var first, ..] ? $"{artifact.Format}: {first.Split(": ")[0]}" : null;
-        return warning is { Length: <= LongestPart } ? warning : $"{artifact.Format}, {Quantity.Of(artifact.Blocks.Sum(block => block.Lines), "line")}";
-    }
+    /// <summary>A list cannot show an artifact, so it only names the format. Null if a warning stands for the artifact.</summary>
+    private static string? Text(Artifact artifact) =>
+        artifact.Warnings.Count > 0 ? null : $"{artifact.Format}, {Quantity.Of(artifact.Blocks.Sum(block => block.Lines), "line")}";
 
     private static string? Text(BriefItem item) => item.Value switch
     {

@@ -104,7 +104,7 @@ public sealed record FactsModel
     public bool HasPages { get; init; } = true;
 
     /// <summary>Says how many values <see cref="Brief"/> leaves out; null if it shows all of them.</summary>
-    public string? More { get; }
+    public string? More { get; init; }
 
     /// <summary>The address of the approval's page.</summary>
     public string Address => $"/approvals/{Approval.Id}";

@@ -15,7 +15,7 @@ public static class FactsStyle
         """;
 
     private static readonly string Tokens = Read("10-tokens.css");
-    private static readonly string Facts = Read("55-facts.css") + Read("56-artifacts.css");
+    private static readonly string Facts = Read("58-offers.css") + Read("55-facts.css") + Read("56-artifacts.css");
 
     /// <param name="root">The selector of the element that has the colours and sizes: <c>:root</c>, or <c>:host</c> in a shadow tree.</param>
     public static string For(string root) => Tokens.Replace(":root", root, StringComparison.Ordinal) + Base + Facts;

@@ -1,4 +1,5 @@
 using Approvals.Domain;
+using Approvals.Web.Offers;
 
 namespace Approvals.Web.Inbox;
 
@@ -7,8 +8,11 @@ namespace Approvals.Web.Inbox;
 /// <param name="Warning">Said when an approval would end the request as rejected; otherwise null.</param>
 public sealed record BatchItem(ApprovalView View, string Ticket, string? Warning)
 {
-    /// <summary>The most important facts of the request in one line; null if there are none.</summary>
+    /// <summary>The most important facts in one line, for a request whose content is not shown; otherwise null.</summary>
     public string? Facts { get; init; }
+
+    /// <summary>The content of the request; null in a bulk rejection.</summary>
+    public ShownRequest? Shown { get; init; }
 
     /// <summary>Why the request has to be decided by itself; null when it can be decided with the others.</summary>
     public string? Obstacle { get; init; }

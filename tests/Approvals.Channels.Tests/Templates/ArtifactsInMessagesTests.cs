@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Approvals.Channels.Discord;
+using Approvals.Channels.Email;
 using Approvals.Channels.Slack;
 using Approvals.Channels.Teams;
 using Approvals.Channels.Templates;
@@ -35,7 +36,7 @@ public sealed class ArtifactsInMessagesTests
     {
         var item = DisplayCase.Named(name);
         var highlights = item.Highlights?.EnumerateArray().Select(pair => new Highlight { Before = pair.GetProperty("before").GetString(), After = pair.GetProperty("after").GetString() });
-        var text = await ReadAsync(channel, About(item.Context.GetRawText(), [.. highlights ?? []]));
+        var text = (await ReadAsync(channel, About(item.Context.GetRawText(), [.. highlights ?? []]))).Replace('\u00a0', ' ');
         item.Shows.ShouldAllBe(shown => text.Contains(shown, StringComparison.Ordinal), text);
         item.Never.ShouldAllBe(hidden => !text.Contains(hidden, StringComparison.Ordinal), text);
         text.ShouldNotContain("Too long");
@@ -97,8 +98,10 @@ public sealed class ArtifactsInMessagesTests
     [Theory]
     [InlineData("""{"build":4711}""", true)]
     [InlineData("""{"command":"reboot"}""", true)]
-    [InlineData("""{"command":"npm test\ngit push --force"}""", false)]
-    public void A_custom_Slack_template_keeps_Approve_only_if_it_shows_the_artifacts(string context, bool keepsApprove)
+    [InlineData("""{"command":"npm test\ngit push --force"}""", true)]
+    [InlineData("""{"sql":"DROP TABLE orders"}""", false)]
+    [InlineData("""{"a":1,"b":2,"c":3,"d":4,"e":5,"f":6,"g":7,"h":8,"skipBackups":true}""", false)]
+    public void A_custom_Slack_template_keeps_Approve_only_if_it_shows_everything(string context, bool keepsApprove)
     {
         using var directory = new TemporaryDirectory();
         directory.Write("slack/approval-requested.json.hbs", """
@@ -106,9 +109,57 @@ public sealed class ArtifactsInMessagesTests
               {{#each approval.facts}}{ "type": "section", "text": { "type": "plain_text", "text": "{{name}}: {{value}}" } },{{/each}}
               { "type": "actions", "elements": [ { "type": "button", "action_id": "approve", "value": "a", "text": { "type": "plain_text", "text": "Approve" } } ] } ] }
             """);
-        var text = ReadSlack(About(context), approveWhenTruncated: false, directory.Path);
+        var request = Messages.Request with { Context = new RawJson(context), Description = null };
+        var text = ReadSlack(Messages.About(Messages.Pending(request)), approveWhenTruncated: false, directory.Path);
         (OffersApprove(text), text.Contains("Review", StringComparison.Ordinal)).ShouldBe((keepsApprove, !keepsApprove));
+
+        var described = ReadSlack(About(context), approveWhenTruncated: false, directory.Path);
+        OffersApprove(described).ShouldBeFalse("the template omits the description");
+        described.ShouldContain("Not shown here: 55 characters of the description");
     }
+
+    [Theory]
+    [InlineData("{{approval.description}} VALUES", true)]
+    [InlineData("{{approval.description}}", false)]
+    [InlineData("{{cut approval.description 30}} VALUES", false)]
+    [InlineData("{{approval.description}} <!-- VALUES -->", false)]
+    [InlineData("{{approval.description}} <div style=\"display: none\"><div></div>VALUES</div>", false)]
+    [InlineData("{{approval.description}} <a title=\"VALUES\">Details</a>", false)]
+    public void A_custom_email_template_keeps_the_approval_link_only_if_it_shows_everything(string body, bool keepsApprove)
+    {
+        using var directory = new TemporaryDirectory();
+        directory.Write(
+            "email/approval-requested.html.hbs",
+            body.Replace("VALUES", "{{#each approval.values}}{{name}}: {{value}} {{/each}}", StringComparison.Ordinal)
+            + "<hr>{{#if confirm}}<a href=\"{{confirm.approve}}\">Go</a>{{/if}}");
+        var (_, text, html) = WriteEmail(About("""{"region":"eu-west"}"""), approveWhenTruncated: false, directory.Path);
+        html.Contains("/r/a", StringComparison.Ordinal).ShouldBe(keepsApprove);
+        text.Contains("/r/a", StringComparison.Ordinal).ShouldBe(keepsApprove);
+        html.Contains("Not shown here: ", StringComparison.Ordinal).ShouldBe(!keepsApprove);
+    }
+
+    [Fact]
+    public async Task Teams_keeps_indentation() =>
+        (await ReadAsync("teams", About("""{"note":"spec:\n  replicas: 1\n\tend"}""")))
+            .ShouldContain("spec:\n\u00a0\u00a0replicas: 1\n\u00a0\u00a0\u00a0\u00a0end");
+
+    [Theory]
+    [MemberData(nameof(EveryChannel))]
+    public async Task A_digest_has_the_warnings_of_its_requests(string channel)
+    {
+        var item = About("""{"sql":"DROP TABLE orders"}""");
+        var digest = item with { Template = MessageTemplates.Digest, Digest = [item, About("{}")] };
+        var part = TemplatePart.All.Single(one => one.ToString() == channel || one.ToString() == channel + " json");
+        var text = channel is "teams" or "discord"
+            ? await ReadAsync(channel, digest)
+            : Store().Render(part, digest.Template, Messages.ModelOf(digest));
+        text.ShouldMatch("SQL: Contains [0-9 ]*DROP");
+    }
+
+    private static (string Subject, string Text, string Html) WriteEmail(
+        OutgoingMessage message, bool approveWhenTruncated, string? templates = null) =>
+        new EmailContent(Store(templates), Messages.Links, new ChannelsOptions { ApproveWhenTruncated = approveWhenTruncated })
+            .Write(message, new ConfirmLinks(Messages.Page + "/r/a", Messages.Page + "/r/b"), CancellationToken.None);
 
     private static TheoryData<string, string> Combine(IEnumerable<string> values)
     {
@@ -132,8 +183,8 @@ public sealed class ArtifactsInMessagesTests
             return ReadSlack(message, approveWhenTruncated);
         if (channel is "email text" or "email html")
         {
-            var model = MessageModel.Of(message, Messages.Links.Approval, new ConfirmLinks(Messages.Page + "/r/a", Messages.Page + "/r/b"), limit: ArtifactLimit.For("email", approveWhenTruncated));
-            var mail = Store().Render(channel == "email text" ? TemplatePart.EmailText : TemplatePart.EmailHtml, MessageTemplates.Requested, model);
+            var written = WriteEmail(message, approveWhenTruncated);
+            var mail = channel == "email text" ? written.Text : written.Html;
             return channel == "email text" ? mail : WebUtility.HtmlDecode(Regex.Replace(mail, "<[^>]*>", "\n", RegexOptions.None, Timeout.InfiniteTimeSpan));
         }
 

@@ -12,7 +12,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Approvals.Channels.Tests.Templates;
 
-/// <summary>How messages show the context of a request: a few values without ambiguity, and the number of the values that are left out.</summary>
+/// <summary>How messages show the context of a request: the values without ambiguity, and the number of the values that are left out.</summary>
 public sealed class ContextInMessagesTests
 {
     private static readonly TemplateStore Store = new(null, TimeProvider.System, NullLogger<TemplateStore>.Instance);
@@ -55,7 +55,7 @@ public sealed class ContextInMessagesTests
     public void Number_of_omitted_context_values_is_shown_only_if_there_are_any(string part)
     {
         Render(part, ContextPairs.Keys(8)).ShouldNotContain(" more");
-        Render(part, ContextPairs.Keys(9)).ShouldContain("and 1 more");
+        Render(part, ContextPairs.Keys(9)).ShouldNotContain(" more");
         Render(part, ContextPairs.Keys(300)).ShouldContain("and 292 more");
         Render(part, ContextPairs.Keys(8_000)).ShouldContain("and 7,992 more");
         Render(part, "{}").ShouldNotContain(" more");
@@ -121,7 +121,7 @@ public sealed class ContextInMessagesTests
         text.ShouldContain("\"Until\": 5 Jan 2027");
         text.ShouldContain("Message · The mail");
         text.Replace("\n|", "\n", StringComparison.Ordinal).Replace("\n ", "\n", StringComparison.Ordinal).ShouldContain("To: nora@example.com\nSubject: Hello\n\nDear Nora,\n\nUntil: 2099");
-        text.ShouldContain("and 2 more");
+        text.ShouldContain("another: 2");
     }
 
     [Fact]

@@ -46,7 +46,9 @@ public sealed partial class HostileValueTests
         foreach (var value in Cases(corpus))
         {
             var html = Render(TemplatePart.EmailHtml, template, value);
-            Tags(html).ShouldBe(plain, value);
+            // A link in the description adds a row for its target, but no other kind of tag.
+            Tags(html).Except(plain, StringComparer.Ordinal).ShouldBeEmpty(value);
+            Tags(Render(TemplatePart.EmailHtml, template, value, Harmless)).ShouldBe(plain, value);
             WebUtility.HtmlDecode(html).ShouldContain(SafeText.Lines(value), Case.Sensitive, value);
             Render(TemplatePart.EmailText, template, value).ShouldContain(SafeText.Lines(value).Split('\n')[0].TrimEnd(), Case.Sensitive, value);
         }

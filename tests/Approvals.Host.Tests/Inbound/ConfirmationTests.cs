@@ -76,18 +76,16 @@ public sealed class ConfirmationTests(ConfirmationTests.Services services) : ICl
     }
 
     [Fact]
-    public async Task Page_of_a_confirm_link_shows_the_beginning_of_a_long_description_and_has_all_of_it()
+    public async Task Page_of_a_confirm_link_shows_a_long_description_without_folding_it()
     {
         var description = string.Concat(Enumerable.Range(1, 40).Select(step => $"- step {step}\n"));
         var approval = await AskAsync(strict, JsonSerializer.Serialize(new { title = "Deploy", description, approvers = new[] { "user:ann@example.com" } }));
 
         var page = (await GetAsync(strict, await IssueAsync(strict, approval), Ann)).Text;
 
-        var folded = page.IndexOf("<details", StringComparison.Ordinal);
-        page[..folded].ShouldContain("<li>step 1</li>");
-        page[..folded].ShouldNotContain("step 40");
-        page[folded..].ShouldContain($"Show full description ({description.Length} characters)");
-        page[folded..].ShouldContain("<li>step 40</li>");
+        page.ShouldNotContain("<details");
+        page.ShouldContain("<li>step 1</li>");
+        page.ShouldContain("<li>step 40</li>");
     }
 
     [Fact]

@@ -58,6 +58,17 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
     }
 
     [Fact]
+    public async Task Approve_button_of_an_older_message_is_refused_if_Slack_cannot_show_the_request()
+    {
+        var approval = await service.CreateAsync(
+            Ci, new { title = "Deploy", description = new string('x', 20_000), approvers = new[] { "user:" + ann.Email } });
+        await PressAsync("approve", approval, await PostAsync(approval), ann);
+        await Eventually.Async(() => AnswersTo(ann).Any());
+        AnswersTo(ann).ShouldContain(text => text.Contains("can't be shown in full", StringComparison.Ordinal));
+        await ShouldBeUndecidedAsync(approval);
+    }
+
+    [Fact]
     public async Task Slack_button_lets_nobody_vote_on_the_run_that_they_started()
     {
         var made = await service.PostAsync(User.Of("root@example.com", ["operator"]), "/api/keys", new { name = "ci", roles = new[] { "requester" } });

@@ -227,11 +227,12 @@ public sealed partial class ContextTests(ContextTests.SharedService service) : I
     [InlineData("```\\n", "step", "\\n", 40)]
     [InlineData("", "- step", "\\n", 30)]
     [InlineData("", "step", " ", 400)]
-    public async Task Description_of_one_long_block_shows_its_beginning_wherever_somebody_can_approve(string before, string part, string end, int count)
+    public async Task Description_of_one_long_block_is_folded_on_the_page_and_whole_in_the_card(string before, string part, string end, int count)
     {
         var description = JsonElement.Parse($"\"{before}{string.Concat(Enumerable.Range(1, count).Select(number => $"{part} {number}{end}"))}\"").GetString();
         var id = await AskAsync(Guid.NewGuid().ToString(), "{}", "user:ann@company.com", description);
-        foreach (var path in new[] { $"/approvals/{id}", $"/approvals/{id}/approve", $"/embed/cards/{id}" })
+        PlainText(WithoutDetails((await service.GetAsync(Ann, $"/embed/cards/{id}")).Text)).ShouldContain($"step {count}");
+        foreach (var path in new[] { $"/approvals/{id}", $"/approvals/{id}/approve" })
         {
             var page = (await service.GetAsync(Ann, path)).Text;
             var shown = PlainText(WithoutDetails(page));

@@ -9,6 +9,9 @@ namespace Approvals.Channels.Templates.Markup;
 /// </summary>
 public static class SlackRichText
 {
+    /// <summary>Slack accepts at most 3,000 characters in one text element.</summary>
+    private const int MaxRun = 2_900;
+
     public static string Of(IReadOnlyList<FormattedBlock> blocks)
     {
         var elements = new JsonArray();
@@ -16,7 +19,7 @@ public static class SlackRichText
         foreach (var block in blocks)
         {
             if (previous is not null && IsSameText(previous, block))
-                Add(elements, block.Runs.Prepend(new("\n\n", FormattedStyle.None, null)).Select(RunOf));
+                Add(elements, block.Runs.Prepend(new("\n\n", FormattedStyle.None, null)).SelectMany(Split).Select(RunOf));
             else if (previous is not null && IsSameList(previous, block))
                 Add(elements, [Element("rich_text_section", block.Runs)]);
             else
@@ -57,7 +60,20 @@ public static class SlackRichText
     }
 
     private static JsonObject Element(string type, IEnumerable<FormattedRun> runs) =>
-        new() { ["type"] = type, ["elements"] = new JsonArray([.. runs.Select(RunOf)]) };
+        new() { ["type"] = type, ["elements"] = new JsonArray([.. runs.SelectMany(Split).Select(RunOf)]) };
+
+    private static IEnumerable<FormattedRun> Split(FormattedRun run)
+    {
+        var text = run.Text;
+        for (var start = 0; start < text.Length;)
+        {
+            var end = Math.Min(text.Length, start + MaxRun);
+            if (end < text.Length && char.IsLowSurrogate(text[end]))
+                end++;
+            yield return run with { Text = text[start..end] };
+            start = end;
+        }
+    }
 
     private static JsonObject RunOf(FormattedRun run)
     {

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Approvals.Channels.Formatting;
 
 namespace Approvals.Channels.Templates.Markup;
@@ -6,7 +7,7 @@ namespace Approvals.Channels.Templates.Markup;
 /// <summary>
 /// Writes formatted text as elements of an Adaptive Card. We use a TextRun, because Teams reads Markdown in a TextBlock and no markup in a TextRun.
 /// </summary>
-public static class TeamsRichText
+public static partial class TeamsRichText
 {
     /// <summary>How much of a card the elements of one text may take, so that the facts beside it have room.</summary>
     private const int MaxBytes = 10_000;
@@ -22,12 +23,20 @@ public static class TeamsRichText
         }
     }
 
+    /// <summary>Teams collapses white space, so indentation and alignment are written as no-break spaces.</summary>
+    public static string KeepSpaces(string code) =>
+        Indentation().Replace(code.Replace("\t", "    ", StringComparison.Ordinal), spaces => new string('\u00a0', spaces.Length));
+
+    [GeneratedRegex("^ +| {2,}", RegexOptions.Multiline, Timeout.Infinite)]
+    private static partial Regex Indentation();
+
     /// <summary>The elements, with commas between them.</summary>
     private static string Of(IReadOnlyList<FormattedBlock> blocks) => string.Join(',', blocks.Select((block, at) => Element(block, isFirst: at == 0).ToJsonString()));
 
     private static JsonObject Element(FormattedBlock block, bool isFirst)
     {
-        var runs = block.Runs.Select(run => RunOf(block.Kind == FormattedKind.Code ? run with { Style = FormattedStyle.Code } : run));
+        var runs = block.Runs.Select(run =>
+            RunOf(block.Kind == FormattedKind.Code ? run with { Text = KeepSpaces(run.Text), Style = FormattedStyle.Code } : run));
         // A RichTextBlock has neither lists nor quotes, so we write their marks as text.
         if ((block.Kind == FormattedKind.Quote ? "> " : block.Mark) is { } mark)
             runs = runs.Prepend(RunOf(new(mark, FormattedStyle.None, null)));

@@ -1,10 +1,13 @@
 namespace Approvals.Channels.Templates.Model;
 
-/// <summary>How much of a request's artifacts a message can include.</summary>
-/// <param name="Characters">The space for all artifacts together.</param>
-/// <param name="ApproveWhenTruncated">True to offer Approve even if the artifacts do not fit.</param>
+/// <summary>How much of a request a message can include.</summary>
+/// <param name="Characters">The space for all artifacts together. The values and the description each get as much.</param>
+/// <param name="ApproveWhenTruncated">True to offer Approve even if the request does not fit.</param>
 public sealed record ArtifactLimit(int Characters, bool ApproveWhenTruncated = false)
 {
+    /// <summary>The most values, if the receiver limits their number.</summary>
+    public int Values { get; init; } = int.MaxValue;
+
     /// <summary>The limit for a channel, leaving room for the rest of a typical message.</summary>
     public static ArtifactLimit For(string channel, bool approveWhenTruncated = false) => new(
         channel switch
@@ -14,9 +17,13 @@ public sealed record ArtifactLimit(int Characters, bool ApproveWhenTruncated = f
             "discord" => 3_600,
             _ => 9_000,
         },
-        approveWhenTruncated);
+        approveWhenTruncated)
+    {
+        // An embed has at most 25 fields, and the card needs ten of them.
+        Values = channel == "discord" ? 15 : int.MaxValue,
+    };
 
-    /// <summary>Writes a message, and rewrites it with less space for artifacts until the receiver can accept it or no space is left.</summary>
+    /// <summary>Writes a message, and rewrites it with less space until the receiver can accept it or no space is left.</summary>
     public T Fit<T>(Func<ArtifactLimit, T> write, Func<T, bool> fits)
     {
         const int MinCharacters = 500;

@@ -1,5 +1,6 @@
 using Approvals.Application.Facts;
 using Approvals.Application.Facts.Artifacts;
+using Approvals.Application.Facts.Offers;
 using Approvals.Channels.Formatting;
 using Approvals.Domain.Text;
 
@@ -16,14 +17,14 @@ public sealed record MessageArtifacts(List<object?> Items, string? NotShown)
     private static readonly DisplayCost Cost = new(
         character => character switch { '\n' => 2, >= ' ' and <= '~' or '\t' or '\r' => 1, _ => char.IsLetter(character) ? 1 : 8 }, OfArtifact: 400, OfBlock: 40, OfSpan: 0);
 
-    public static MessageArtifacts Of(RequestFacts facts, ArtifactLimit limit)
+    public static MessageArtifacts Of(RequestContent content, ArtifactLimit limit)
     {
-        var all = facts.AllArtifacts.ToList();
+        var all = content.Artifacts;
         var excerpts = ArtifactExcerpts.Fit(all.Select(fact => fact.Artifact), limit.Characters, Cost);
         var items = excerpts.Zip(all, object? (excerpt, fact) => new Dictionary<string, object?>(StringComparer.Ordinal)
         {
             ["label"] = LabelOf(fact),
-            ["summary"] = excerpt.Summary is null ? null : SafeText.Line(excerpt.Summary),
+            ["summary"] = SummaryOf(excerpt),
             ["warnings"] = excerpt.Warnings.Select(SafeText.Line).ToList<object?>(),
             ["text"] = ArtifactText.Of(excerpt) is { Length: > 0 } text ? text : null,
         }).ToList();
@@ -34,6 +35,9 @@ public sealed record MessageArtifacts(List<object?> Items, string? NotShown)
         var others = all.Count > excerpts.Count ? $", including {Quantity.Of(all.Count - excerpts.Count, "entire value")}" : "";
         return new MessageArtifacts(items, $"Too long for this message: {Quantity.Of(total - excerpts.Sum(LengthOf), "character")} not shown{others}.");
     }
+
+    private static string? SummaryOf(Artifact artifact) =>
+        SafeText.Line(string.Join(" · ", artifact.Notes.Prepend(artifact.Summary).OfType<string>())) is { Length: > 0 } line ? line : null;
 
     private static int LengthOf(Artifact artifact) => artifact.Blocks.Sum(block => block.Length + (block.Heading?.Length ?? 0)) + artifact.Fields.Sum(field => field.Value.Length);
 

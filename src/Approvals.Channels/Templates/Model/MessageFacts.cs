@@ -1,21 +1,25 @@
 using System.Globalization;
-using System.Text.Json;
 using Approvals.Application.Facts;
 using Approvals.Application.Facts.Artifacts;
+using Approvals.Application.Facts.Offers;
 using Approvals.Channels.Formatting;
-using Approvals.Domain.Context;
-using Approvals.Domain.Preferences;
 using Approvals.Domain.Text;
 
 namespace Approvals.Channels.Templates.Model;
 
-/// <summary>What people see first of a request, as the page shows it, in short lines. The page of the approval has all of it.</summary>
+/// <summary>The values of a request as the short lines of a message.</summary>
 internal static class MessageFacts
 {
     private const int MaxFacts = 8;
     private const int MaxName = 60;
     private const int EndOfName = 24;
-    private const int MaxValue = 200;
+    private const int MaxValue = 480;
+
+    /// <summary>The most fields of a Slack section.</summary>
+    private const int GroupSize = 10;
+
+    /// <summary>The space that a value takes in addition to its name and text.</summary>
+    private const int CostOfLine = 60;
 
     /// <summary>The start of an artifact that is shown on one line.</summary>
     private const int MaxText = 280;
@@ -23,35 +27,37 @@ internal static class MessageFacts
     /// <summary>Under these names the messages show what the service knows of the request, in the same list.</summary>
     private static readonly string[] NamesOfRequest = ["asked by", "requested by", "deadline", "started by", "policy", "workflow", "priority", "stage", "waiting on", "until", "context"];
 
-    /// <param name="zone">The time zone of the recipient.</param>
-    /// <param name="withArtifacts">True to add a line for each artifact, for custom templates that do not use <c>approval.artifacts</c>.</param>
-    /// <returns>The lines, and how many values they leave out; null if these are all.</returns>
-    public static (List<object?> Shown, string? More) Of(RequestFacts facts, TimeZoneInfo zone, bool withArtifacts)
+    /// <summary>All values if they fit, and otherwise the first few.</summary>
+    /// <returns>The lines in groups, and how many values they leave out; null if these are all.</returns>
+    public static (List<object?> Groups, string? More) All(RequestContent content, ArtifactLimit limit)
     {
-        var highlights = facts.Highlights.Where(item => withArtifacts || item.Value is not BriefValue.Known);
-        var artifacts = withArtifacts ? facts.Artifacts : [];
-        var items = highlights
-            .Concat(artifacts.Select(fact => new BriefItem(fact.Name.Length > 0 ? fact.Name : fact.Artifact.Format, new BriefValue.Known(fact.Artifact), fact.Pointer)))
-            .Concat(facts.Highlights.Count > 0 ? [] : facts.Values.Select(BriefItem.Of))
-            .Take(MaxFacts).ToList();
-        var left = highlights.Count() + artifacts.Count + facts.Values.Count - items.Count;
-        return (
-            [.. items.Select(item => new Dictionary<string, object?>(StringComparer.Ordinal) { ["name"] = ShortName(item.Label), ["value"] = TextOf(item.Value, zone) })],
-            left == 0 ? null : string.Create(CultureInfo.InvariantCulture, $"and {left:N0} more"));
+        var values = content.KeyValues.Concat(content.OtherValues).ToList();
+        var fits = values.Count <= limit.Values
+            && values.Sum(value => CostOfLine + Math.Min(value.Name.Length, MaxName) + value.Text.Length) <= limit.Characters;
+        var (lines, more) = fits ? (values.ConvertAll(LineOf), null) : First(content, withArtifacts: false);
+        return ([.. lines.Chunk(GroupSize).Select(group => group.ToList())], more);
     }
 
-    private static string TextOf(BriefValue value, TimeZoneInfo zone) => value is BriefValue.Known known ? StartOf(ArtifactText.Of(known.Artifact)) : Short(
-        value switch
-        {
-            BriefValue.Plain plain => OneLine(new FactText(plain.Text, plain.Label)),
-            BriefValue.Moment moment => LocalTime.Text(moment.At, zone),
-            BriefValue.Link link => link.Url,
-            BriefValue.Json json => SafeText.Line(json.Text),
-            BriefValue.Replaced pair => $"{(pair.Before is { } before ? OneLine(before) : "missing")} → {(pair.Now is { } now ? OneLine(now) : "missing")}",
-            BriefValue.Unchanged same => "unchanged at " + OneLine(same.Value),
-            _ => "missing",
-        },
-        MaxValue);
+    /// <summary>At most eight lines, which a custom template can put into one Slack section.</summary>
+    /// <param name="withArtifacts">True to add a line for each artifact, for custom templates that do not use <c>approval.artifacts</c>.</param>
+    /// <returns>The lines, and how many values they leave out; null if these are all.</returns>
+    public static (List<object?> Shown, string? More) First(RequestContent content, bool withArtifacts)
+    {
+        var artifacts = withArtifacts ? content.Artifacts : [];
+        var total = content.KeyValues.Count + artifacts.Count + content.OtherValues.Count;
+        var others = total > MaxFacts && content.CountedValues > 0 ? [] : content.OtherValues;
+        var lines = content.KeyValues.Select(LineOf).Concat(artifacts.Select(LineOf)).Concat(others.Select(LineOf)).Take(MaxFacts).ToList();
+        var left = total - lines.Count;
+        return (lines, left == 0 ? null : string.Create(CultureInfo.InvariantCulture, $"and {left:N0} more"));
+    }
+
+    private static object? LineOf(NamedValue value) => Line(value.Name, Short(value.Text, MaxValue));
+
+    private static object? LineOf(ArtifactFact fact) =>
+        Line(fact.Name.Length > 0 ? fact.Name : fact.Artifact.Format, StartOf(ArtifactText.Of(fact.Artifact)));
+
+    private static Dictionary<string, object?> Line(string name, string value) =>
+        new(StringComparer.Ordinal) { ["name"] = ShortName(name), ["value"] = value };
 
     private static string StartOf(string artifact)
     {
@@ -59,10 +65,6 @@ internal static class MessageFacts
         var start = Short(line, MaxText);
         return start.EndsWith('…') && line.Length >= start.Length ? $"{start} ({Quantity.Of(artifact.Length, "character")} in total)" : start;
     }
-
-    /// <summary>Line breaks are escaped, so that no value can look like a line of the message.</summary>
-    private static string OneLine(FactText value) =>
-        value.Text.Any(char.IsControl) ? FactText.Of(JsonSerializer.SerializeToElement(value.Text), isOneLine: true).InOneLine : value.InOneLine;
 
     /// <summary>
     /// Shortens a long name in its middle, because the names of neighbours often differ only at their ends. A name that the message uses itself stands in

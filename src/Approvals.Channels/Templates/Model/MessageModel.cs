@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using Approvals.Application.Facts;
+using Approvals.Application.Facts.Offers;
 using Approvals.Channels.Formatting;
 using Approvals.Domain;
 using Approvals.Domain.Inputs;
@@ -27,17 +27,21 @@ public static class MessageModel
     /// <param name="confirm">Links with which the recipient confirms a vote; null when there are none.</param>
     /// <param name="buttons">True when the message can have buttons to vote.</param>
     /// <param name="mostItems">The most items of a digest that fit into the message; the newest ones are shown.</param>
-    /// <param name="limit">The space for artifacts; null for the limit of a Slack message.</param>
+    /// <param name="limit">The space for the request; null for the limit of a Slack message.</param>
+    /// <param name="render">
+    /// Renders the message and returns the visible text of each of its alternatives. A channel that can offer Approve must pass it.
+    /// </param>
     public static IReadOnlyDictionary<string, object?> Of(
         OutgoingMessage message, Func<Guid, string?> link, ConfirmLinks? confirm = null, bool buttons = false, int mostItems = DefaultMaxItems,
-        ArtifactLimit? limit = null, CancellationToken cancellationToken = default)
+        ArtifactLimit? limit = null, Func<IReadOnlyDictionary<string, object?>, IReadOnlyList<string>>? render = null,
+        CancellationToken cancellationToken = default)
     {
         var names = MessageNames.Of(message);
-        var facts = RequestFacts.Of(message.Approval.Request, cancellationToken);
+        var content = new RequestContent(
+            message.Approval.Request, Markdown.Split, at => LocalTime.Text(at, message.TimeZone), cancellationToken);
         limit ??= ArtifactLimit.For("slack");
-        var artifacts = MessageArtifacts.Of(facts, limit);
-        var needsReview = artifacts.NotShown is not null && !limit.ApproveWhenTruncated;
-        return new Dictionary<string, object?>(StringComparer.Ordinal)
+        var approval = ApprovalModel.Of(message.Approval, content, limit, names);
+        var model = new Dictionary<string, object?>(StringComparer.Ordinal)
         {
             ["event"] = Word(message.Event),
             ["happening"] = EventSentence.Of(message, names),
@@ -46,21 +50,34 @@ public static class MessageModel
             ["lostVote"] = message.IsAboutLostVote,
             ["asks"] = IsVoteRequest(message),
             ["buttons"] = buttons && message.Approval is Approval.Pending,
-            ["needsReview"] = needsReview,
-            ["approval"] = ApprovalModel.Of(message.Approval, facts, artifacts, names, message.TimeZone),
+            ["needsReview"] = false,
+            ["approval"] = approval,
             ["recipient"] = new Dictionary<string, object?>(StringComparer.Ordinal) { ["name"] = NameOf(message.Recipient, names), ["principal"] = message.Recipient },
             ["link"] = link(message.ApprovalId),
             ["newer"] = (message.Approval as Approval.Decided)?.Decision.SupersededBy is { } newer ? link(newer) : null,
-            ["confirm"] = confirm is null
-                ? null
-                : new Dictionary<string, object?>(StringComparer.Ordinal) { ["approve"] = needsReview ? link(message.ApprovalId) : confirm.Approve, ["reject"] = confirm.Reject },
+            ["confirm"] = confirm is null ? null : ConfirmOf(confirm.Approve, confirm.Reject),
             ["deadline"] = (message.Approval as Approval.Pending)?.Deadline is { } deadline ? DisplayTime.Of(deadline, message.TimeZone) : null,
             ["decision"] = message.Approval is Approval.Decided decided ? DecisionModel.Of(decided, names, message.TimeZone) : null,
             ["count"] = message.Digest.Count,
-            ["items"] = message.Digest.TakeLast(mostItems).Select(item => ItemOf(item, link, names, message.TimeZone)).ToList<object?>(),
+            ["items"] = message.Digest.TakeLast(mostItems)
+                .Select(item => ItemOf(item, link, names, message.TimeZone, cancellationToken)).ToList<object?>(),
             ["moreItems"] = message.Digest.Count > mostItems ? $"and {message.Digest.Count - mostItems} more" : null,
         };
+        if (render is null || !(model["buttons"] is true || confirm is not null))
+            return model;
+        if (render(model).Select(text => ApproveOffer.Of(content, text)).FirstOrDefault(offer => !offer.IsOffered) is not { } refused)
+            return model;
+        approval["notShown"] ??= refused.Notice;
+        if (limit.ApproveWhenTruncated)
+            return model;
+        model["needsReview"] = true;
+        model["confirm"] = confirm is null ? null : ConfirmOf(link(message.ApprovalId), confirm.Reject);
+        return model;
     }
+
+    /// <summary>The sentence that says what a message leaves out, if it must offer Review instead of Approve; otherwise null.</summary>
+    public static string? ReviewNoticeOf(IReadOnlyDictionary<string, object?> model) =>
+        model["needsReview"] is true ? (string?)((IReadOnlyDictionary<string, object?>)model["approval"]!)["notShown"] : null;
 
     /// <summary>
     /// Whether the message asks its recipient for a vote. This is false for the requester and for others who are only informed.
@@ -76,15 +93,21 @@ public static class MessageModel
     private static string NameOf(string recipient, ShownNames names) =>
         Principal.TryParse(recipient, out var principal) ? names.Text(principal) : recipient[(recipient.IndexOf(':', StringComparison.Ordinal) + 1)..];
 
-    private static Dictionary<string, object?> ItemOf(OutgoingMessage item, Func<Guid, string?> link, ShownNames names, TimeZoneInfo zone) => new(StringComparer.Ordinal)
-    {
-        ["event"] = Word(item.Event),
-        ["happening"] = EventSentence.Of(item, names),
-        ["asks"] = IsVoteRequest(item),
-        ["title"] = Credentials.Mask(item.Approval.Request.Title),
-        ["link"] = link(item.ApprovalId),
-        ["deadline"] = (item.Approval as Approval.Pending)?.Deadline is { } deadline ? DisplayTime.Of(deadline, zone) : null,
-    };
+    private static Dictionary<string, object?> ConfirmOf(string? approve, string reject) =>
+        new(StringComparer.Ordinal) { ["approve"] = approve, ["reject"] = reject };
+
+    private static Dictionary<string, object?> ItemOf(
+        OutgoingMessage item, Func<Guid, string?> link, ShownNames names, TimeZoneInfo zone, CancellationToken cancellationToken) =>
+        new(StringComparer.Ordinal)
+        {
+            ["event"] = Word(item.Event),
+            ["happening"] = EventSentence.Of(item, names),
+            ["asks"] = IsVoteRequest(item),
+            ["title"] = Credentials.Mask(item.Approval.Request.Title),
+            ["warning"] = IsVoteRequest(item) ? RequestWarnings.Of(item.Approval.Request, cancellationToken) : null,
+            ["link"] = link(item.ApprovalId),
+            ["deadline"] = (item.Approval as Approval.Pending)?.Deadline is { } deadline ? DisplayTime.Of(deadline, zone) : null,
+        };
 
     private static string Word(Approvals.Domain.Preferences.NotificationKind kind) => JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString());
 }
@@ -144,12 +167,17 @@ internal static class ApprovalModel
 {
     private const int MaxWaiting = 5;
 
-    public static Dictionary<string, object?> Of(Approval approval, RequestFacts context, MessageArtifacts artifacts, ShownNames names, TimeZoneInfo zone)
+    /// <summary>The characters of a description that doesn't fit.</summary>
+    private const int StartOfDescription = 1_200;
+
+    public static Dictionary<string, object?> Of(Approval approval, RequestContent content, ArtifactLimit limit, ShownNames names)
     {
         var request = approval.Request;
         var progress = QuorumProgress.Of(approval);
-        var (facts, moreFacts) = MessageFacts.Of(context, zone, withArtifacts: true);
-        var (values, moreValues) = MessageFacts.Of(context, zone, withArtifacts: false);
+        var artifacts = MessageArtifacts.Of(content, limit);
+        var (facts, moreFacts) = MessageFacts.First(content, withArtifacts: true);
+        var (values, moreValues) = MessageFacts.First(content, withArtifacts: false);
+        var (valueGroups, omittedValues) = MessageFacts.All(content, limit);
         return new(StringComparer.Ordinal)
         {
             ["id"] = approval.Id.ToString(),
@@ -157,6 +185,7 @@ internal static class ApprovalModel
             ["status"] = ApprovalView.StatusOf(approval).ToString().ToLowerInvariant(),
             ["title"] = Credentials.Mask(request.Title),
             ["description"] = string.IsNullOrWhiteSpace(request.Description) ? null : Credentials.Mask(request.Description).TrimEnd().TrimStart('\r', '\n'),
+            ["descriptionLimit"] = Math.Max(StartOfDescription, content.Description.Length <= limit.Characters ? limit.Characters : 0),
             ["requester"] = names.Text(request.Requester),
             ["startedBy"] = OriginText.Of(request.Initiator, request.Requester, names),
             ["policy"] = OriginText.Of(request.Policy),
@@ -175,6 +204,8 @@ internal static class ApprovalModel
             ["moreFacts"] = moreFacts,
             ["values"] = values,
             ["moreValues"] = moreValues,
+            ["valueGroups"] = valueGroups,
+            ["omittedValues"] = omittedValues,
             ["artifacts"] = artifacts.Items,
             ["notShown"] = artifacts.NotShown,
         };

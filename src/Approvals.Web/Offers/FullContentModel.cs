@@ -1,0 +1,7 @@
+using Approvals.Application.Facts.Offers;
+using Approvals.Web.Facts;
+
+namespace Approvals.Web.Offers;
+
+/// <summary>The content of an embedded card or a confirmation page.</summary>
+public sealed record FullContentModel(FactsModel Facts, RequestContent Content);

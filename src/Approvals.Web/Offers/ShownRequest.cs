@@ -1,0 +1,64 @@
+using Approvals.Application.Facts.Artifacts;
+using Approvals.Application.Facts.Offers;
+using Approvals.Channels.Formatting;
+using Approvals.Domain;
+using Approvals.Web.Facts;
+using Approvals.Web.Rendering;
+using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Web;
+
+namespace Approvals.Web.Offers;
+
+/// <summary>The rendered content of a request, and whether it allows an Approve button next to it.</summary>
+public sealed record ShownRequest(MarkupString Html, ApproveOffer Offer)
+{
+    /// <summary>The most characters of a request in a bulk confirmation. Nobody reads longer requests one after another.</summary>
+    private const int LongestInBulk = 2_000;
+
+    /// <summary>A value also takes space for its line.</summary>
+    private const int CharactersOfLine = 40;
+
+    /// <summary>Renders the content of an embedded card or a confirmation page.</summary>
+    public static Task<ShownRequest> InFullAsync(HttpContext context, FactsModel facts)
+    {
+        var content = ContentOf(context, facts.Approval);
+        return RenderAsync<FullContent>(context, content, new FullContentModel(facts, content));
+    }
+
+    /// <summary>Renders a short request for a bulk confirmation, and nothing of a long one.</summary>
+    public static async Task<ShownRequest> InBulkAsync(HttpContext context, Approval approval)
+    {
+        var content = ContentOf(context, approval);
+        var description = approval.Request.Description;
+        var space = LongestInBulk - (description?.Length ?? 0) - LengthOf(content.KeyValues) - content.Artifacts.Sum(fact =>
+            CharactersOfLine + ArtifactText.Of(fact.Artifact).Length);
+        var showsAll = LengthOf(content.OtherValues) <= space;
+        if (!showsAll && (space < 0 || content.CountedValues == 0))
+            return new ShownRequest(new MarkupString(""), ApproveOffer.Of(content, ""));
+        return await RenderAsync<ShortContent>(context, content, new ShortContentModel(content, description, showsAll));
+    }
+
+    private static int LengthOf(IEnumerable<NamedValue> values) =>
+        values.Sum(value => CharactersOfLine + value.Name.Length + value.Text.Length);
+
+    private static RequestContent ContentOf(HttpContext context, Approval approval) =>
+        new(approval.Request, Markdown.Split, context.Moment, context.RequestAborted);
+
+    /// <summary>The content is rendered before the rest of its page, because the buttons depend on the result.</summary>
+    private static async Task<ShownRequest> RenderAsync<TComponent>(HttpContext context, RequestContent content, object model)
+        where TComponent : IComponent
+    {
+        RenderFragment component = builder =>
+        {
+            builder.OpenComponent<TComponent>(0);
+            builder.AddMultipleAttributes(1, [new KeyValuePair<string, object>("Model", model)]);
+            builder.CloseComponent();
+        };
+        var parameters = ParameterView.FromDictionary(
+            new Dictionary<string, object?>(StringComparer.Ordinal) { ["Value"] = context, ["ChildContent"] = component });
+        await using var renderer = new HtmlRenderer(context.RequestServices, context.RequestServices.GetRequiredService<ILoggerFactory>());
+        var html = await renderer.Dispatcher.InvokeAsync(async () =>
+            (await renderer.RenderComponentAsync<CascadingValue<HttpContext>>(parameters)).ToHtmlString());
+        return new ShownRequest(new MarkupString(html), ApproveOffer.Of(content, HtmlText.Of(html)));
+    }
+}
