@@ -25,7 +25,9 @@ public sealed partial record ReviewBlock(ArtifactPlace Place, ArtifactBlock Sour
     /// <param name="marks">The marks in this block.</param>
     public static ReviewBlock Of(ArtifactPlace place, ArtifactBlock block, IEnumerable<ArtifactMark> marks)
     {
-        var marked = marks.ToLookup(mark => mark.Line, mark => mark.IsDangerous);
+        // In a dangerous block, a mark on the first line refers to the whole block, whose heading is already red.
+        var onLines = marks.Where(mark => mark.Line > 1 || block is not { IsDangerous: true, Heading: not null });
+        var marked = onLines.ToLookup(mark => mark.Line, mark => mark.IsDangerous);
         if (block is { Table: { Rows.Count: > 0 } table, Heading: not { Length: > LongestHeading } } && HasShortRows(table))
         {
             var rows = table.Rows.Select((cells, index) => new ReviewLine(index + 2, SpanKind.Plain, [])
