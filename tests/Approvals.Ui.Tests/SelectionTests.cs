@@ -82,18 +82,18 @@ public sealed class SelectionTests(BrowserTestSite site)
     [Fact]
     public async Task Bulk_confirmation_shows_a_short_command_and_sets_a_long_request_aside()
     {
-        string[] approvers = ["user:gil@example.com"];
+        string[] approvers = ["user:gwyn@example.com"];
         await site.AskAsync(new { title = "Clean up", approvers, context = new { command = "rm -rf /srv/data" } });
         await site.AskAsync(new { title = "Migrate", approvers, description = new string('x', 3_000) });
-        await using var gil = await Person.SignInAsync(site, "gil@example.com");
-        await gil.WaitForStreamAsync();
-        await gil.Page.GetByLabel("Select all").CheckAsync();
-        await gil.Button("Approve selected").ClickAsync();
-        await Expect(gil.Page.Locator(".confirm-list pre")).ToHaveTextAsync("rm -rf /srv/data");
-        await Expect(gil.Button("Approve 1")).ToBeVisibleAsync();
-        (await gil.ViolationsAsync("the bulk confirmation with a long request")).ShouldBeEmpty();
-        await gil.Page.GetByRole(AriaRole.Link, new() { Name = "Open to review" }).ClickAsync();
-        await Expect(gil.Title).ToHaveTextAsync("Migrate");
+        await using var gwyn = await Person.SignInAsync(site, "gwyn@example.com");
+        await gwyn.WaitForStreamAsync();
+        await gwyn.Page.GetByLabel("Select all").CheckAsync();
+        await gwyn.Button("Approve selected").ClickAsync();
+        await Expect(gwyn.Page.Locator(".confirm-list pre")).ToHaveTextAsync("rm -rf /srv/data");
+        await Expect(gwyn.Button("Approve 1")).ToBeVisibleAsync();
+        (await gwyn.ViolationsAsync("the bulk confirmation with a long request")).ShouldBeEmpty();
+        await gwyn.Page.GetByRole(AriaRole.Link, new() { Name = "Open to review" }).ClickAsync();
+        await Expect(gwyn.Title).ToHaveTextAsync("Migrate");
     }
 
     /// <summary>On a narrow screen the page also contains the first request, hidden behind the list.</summary>
