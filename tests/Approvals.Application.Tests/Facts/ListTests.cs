@@ -62,6 +62,10 @@ public sealed class ListTests
         }
     }
 
+    [Fact]
+    public void Columns_that_look_alike_are_distinguished() =>
+        Read.Artifact("""{"x":[{"name":1,"n\u0430me":2}]}""").Blocks[0].Table!.Columns.ShouldBe(["name", "n\u0430me [U+0430]"]);
+
     [Theory]
     [InlineData(1)]
     [InlineData(8)]

@@ -17,6 +17,16 @@ public sealed class ContextInMessagesTests
 {
     private static readonly TemplateStore Store = new(null, TimeProvider.System, NullLogger<TemplateStore>.Instance);
 
+    /// <summary>A nested list is an artifact, so a message has its label and its lines instead of a row for each value.</summary>
+    private static readonly Dictionary<string, (string Label, string Lines)> ListsOfPairs = new(StringComparer.Ordinal)
+    {
+        ["""{"v":[[1,2]]}"""] = ("List · v", "- - 1 - 2"),
+        ["""{"v":[{"n":"y"}]}"""] = ("List · v", "n y"),
+        ["""{"v[0].n":"x","v":[{"n":"x"}]}"""] = ("List · v", "n x"),
+        ["""{"a":{"y":[{"q":2,"p":1}],"x":1}}"""] = ("List · a.y", "q p 2 1"),
+        ["""{"v":[{"n":2},{"n":1}]}"""] = ("List · v", "n 2 1"),
+    };
+
     public static TheoryData<int, string> AllCases
     {
         get
@@ -40,10 +50,21 @@ public sealed class ContextInMessagesTests
     {
         var pair = ContextPairs.All[number];
         var text = Render(part, pair.After);
-        foreach (var row in pair.Rows.Where(row => row.Now is not null && !row.Name.StartsWith("k0", StringComparison.Ordinal)))
+        var inLists = pair.Rows.Where(row => row.Name.Split(' ')[0].Contains('[', StringComparison.Ordinal) && row.Name[0] != '"').ToList();
+        if (inLists.Count > 0)
+            ShouldShowList(text, ListsOfPairs[JsonSerializer.Serialize(JsonElement.Parse(pair.After))]);
+        foreach (var row in pair.Rows.Except(inLists)
+            .Where(row => row.Now is not null && !row.Name.StartsWith("k0", StringComparison.Ordinal)))
             text.ShouldContain($"{row.Name}: {(row.Now!.All(char.IsAsciiDigit) ? ValueText.Number(row.Now!, row.Name) : row.Now)}");
         foreach (var row in pair.Rows.Where(row => row.Now is null))
             text.Split('\n').ShouldAllBe(line => !line.StartsWith($"{row.Name}: ", StringComparison.Ordinal));
+
+        static void ShouldShowList(string text, (string Label, string Lines) list)
+        {
+            text.ShouldContain(list.Label);
+            var words = text.Split([' ', '\u00a0', '\r', '\n', '|', '`'], StringSplitOptions.RemoveEmptyEntries);
+            string.Join(' ', words).ShouldContain(list.Lines, Case.Sensitive, text);
+        }
     }
 
     [Theory]

@@ -1,8 +1,10 @@
+using System.Text;
 using System.Text.Json;
 using Approvals.Application.Facts.Artifacts;
 using Approvals.Application.Facts.Readers;
 using Approvals.Application.Facts.Terraform;
 using Approvals.Domain.Context;
+using Approvals.Domain.Text;
 
 namespace Approvals.Application.Facts.Lists;
 
@@ -22,6 +24,7 @@ internal sealed class ListReader
     private readonly List<Artifact> findings = [];
 
     private readonly List<(ContextPlace Place, Artifact Artifact)> separate = [];
+    private HashSet<string> lookalikes = [];
     private int lines;
 
     private ListReader(WorkBudget budget, CancellationToken cancellationToken)
@@ -58,6 +61,7 @@ internal sealed class ListReader
     /// <param name="place">Null if no part can be shown separately.</param>
     private Artifact Read(ContextPlace? place, ValueOrigin origin, JsonElement value)
     {
+        lookalikes = LookalikesIn(value);
         var table = MemberNames.IsToolCall(origin.Name) ? null : TableOf(origin, value);
         if (table is null)
             WriteParts(place, origin, value, "", 0);
@@ -197,6 +201,29 @@ internal sealed class ListReader
         return looksNested || TableWriter.NeedsQuotes(text) ? EmbeddedJson.Literal(text) : text;
     }
 
-    private static string NameOf(string name) =>
-        name is ['-', ..] || TableWriter.NeedsQuotes(name) ? EmbeddedJson.Literal(name) : ContextPlace.Root.Member(name).Name;
+    private string NameOf(string name)
+    {
+        var shown = name is ['-', ..] || TableWriter.NeedsQuotes(name) ? EmbeddedJson.Literal(name) : ContextPlace.Root.Member(name).Name;
+        return lookalikes.Contains(name) ? shown + string.Concat(Confusables.AllIn(name).Select(point => $" [{point}]")) : shown;
+    }
+
+    /// <summary>The member names that look like another one, such as a name with a Cyrillic letter in place of a Latin one.</summary>
+    private static HashSet<string> LookalikesIn(JsonElement value)
+    {
+        var names = new HashSet<string>(StringComparer.Ordinal);
+        AddNames(value);
+        if (names.All(name => Ascii.IsValid(name)))
+            return [];
+        return names.GroupBy(name => Confusables.Skeleton(name.ToLowerInvariant()), StringComparer.Ordinal)
+            .Where(group => group.Skip(1).Any())
+            .SelectMany(group => group.Where(name => !Ascii.IsValid(name)))
+            .ToHashSet(StringComparer.Ordinal);
+
+        void AddNames(JsonElement part)
+        {
+            names.UnionWith(part.Members().Select(member => member.Name));
+            foreach (var child in part.Members().Select(member => member.Value).Concat(part.Items()).Where(child => child.IsContainer()))
+                AddNames(child);
+        }
+    }
 }

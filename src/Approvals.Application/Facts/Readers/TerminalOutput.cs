@@ -13,7 +13,7 @@ internal static partial class TerminalOutput
 
     /// <returns>The text itself if it has no such codes, or if they are part of what will be run or applied.</returns>
     public static string WithoutCodes(ValueOrigin origin, string text) =>
-        !text.Contains('\e', StringComparison.Ordinal) || IsCode(origin, text) || PlainHunk().IsMatch(text)
+        !IsOutput(text) || IsCode(origin, text) || PlainHunk().IsMatch(text)
             ? text
             : Code().Replace(text, "");
 
@@ -21,6 +21,13 @@ internal static partial class TerminalOutput
     public static bool IsCode(ValueOrigin origin, string text) => origin.IsCode || IsScript(text) || SqlReader.LooksLikeSql(text);
 
     public static bool IsScript(string text) => text.AsSpan().TrimStart('\uFEFF').StartsWith("#!", StringComparison.Ordinal);
+
+    /// <summary>A single line without colors is an ordinary value, in which an escape is a hidden character.</summary>
+    private static bool IsOutput(string text) =>
+        text.Contains('\e', StringComparison.Ordinal) && (text.Contains('\n', StringComparison.Ordinal) || Color().IsMatch(text));
+
+    [GeneratedRegex(@"\e\[[0-9;:]{0,60}m", RegexOptions.None, Timeout.Infinite)]
+    private static partial Regex Color();
 
     [GeneratedRegex(
         @"\e(\[([0-9;:]{0,60}m|[0-2]?[JK]|[0-9;]{0,9}[A-H]|\?[0-9]{1,4}[hl])|\(B)",
