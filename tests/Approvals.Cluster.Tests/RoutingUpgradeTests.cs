@@ -77,7 +77,10 @@ public sealed class RoutingUpgradeTests
         await node.StartAsync();
 
         (await Ci.GetAsync(node.Client, $"/api/approvals/{id}/gate")).Status.ShouldBe(410);
-        (await Ci.GetAsync(node.Client, $"/api/approvals/{id}/receipt")).Status.ShouldBe(200, "the state matches the audit log again");
+        using var receipt = new HttpRequestMessage(HttpMethod.Get, $"/api/approvals/{id}/receipt");
+        receipt.Headers.Authorization = new("Bearer", Ci.Token);
+        using var signed = await node.Client.SendAsync(receipt);
+        ((int)signed.StatusCode).ShouldBe(200, "the state matches the audit log again");
     }
 
     [Fact]
