@@ -22,9 +22,7 @@ public sealed class ArtifactPageTests(ContextTests.SharedService service) : ICla
         foreach (var path in new[] { $"/approvals/{id}", $"/embed/cards/{id}" })
         {
             var html = (await service.GetAsync(Ann, path)).Text;
-            var visible = TextOf(BriefOf(html));
-            // The folded JSON to copy keeps color codes, written as JSON escapes.
-            var all = Replace(TextOf(html), @"\\u001[bB]\[[0-9;]*m");
+            var (visible, all) = (TextOf(BriefOf(html)), TextOf(html));
             item.Shows.ShouldAllBe(shown => visible.Contains(shown, StringComparison.Ordinal), visible);
             item.Never.ShouldAllBe(hidden => !all.Contains(hidden, StringComparison.Ordinal), path);
         }
