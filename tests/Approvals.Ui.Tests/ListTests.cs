@@ -188,7 +188,7 @@ public sealed class ListTests(BrowserTestSite site)
         var page = await site.Windows.TakeAsync(options);
         await page.GotoAsync(site.First.Url + "/history?status=rejected");
         page.Url.ShouldContain("/sign-in?returnUrl=%2Fhistory%3Fstatus%3Drejected");
-        await page.GetByLabel("Name", new() { Exact = true }).FillAsync("jo@example.com");
+        await page.GetByLabel("Email or user name").FillAsync("jo@example.com");
         await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
         await Expect(page).ToHaveURLAsync(site.First.Url + "/history?status=rejected");
         await site.Windows.ReturnAsync(page, options);
