@@ -62,7 +62,11 @@ internal static class PolicySpecReader
         TextRules.OneLine(errors, field + ".name", stage?.Name, TextRules.MaxId);
         var rules = stage?.Rules ?? [];
         errors.Add(field + ".rules", $"Must have between 1 and {MaxRules} rules.", when: rules.Count is 0 or > MaxRules);
-        return new Stage(stage?.Name, [.. rules.Take(MaxRules).Select((rule, i) => RuleOf(errors, $"{field}.rules[{i}]", rule))]) { When = stage?.When };
+        return new Stage(stage?.Name, [.. rules.Take(MaxRules).Select((rule, i) => RuleOf(errors, $"{field}.rules[{i}]", rule))])
+        {
+            When = stage?.When,
+            IsMandatory = stage?.Mandatory == true,
+        };
     }
 
     private static Rule RuleOf(ValidationErrors errors, string field, RuleSpec? rule)

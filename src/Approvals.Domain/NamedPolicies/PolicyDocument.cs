@@ -37,7 +37,11 @@ public sealed record PolicyDocument : RequestTerms
     /// <summary>True if a request must say who started it.</summary>
     public bool? RequireInitiator { get; init; }
 
-    /// <summary>The fields of the page for new requests. Their values become the context. The API does not check a context against them.</summary>
+    /// <summary>The fields of the page for new requests. Their values become the context.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<InputSpec?>? Form { get; init; }
+
+    /// <summary>If true, the context of every request must be valid for <see cref="Form"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? EnforceForm { get; init; }
 }

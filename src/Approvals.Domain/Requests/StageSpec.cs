@@ -9,4 +9,8 @@ public sealed record StageSpec(string? Name, [property: Required] IReadOnlyList<
 {
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Condition? When { get; init; }
+
+    /// <summary>If true, only votes under the stage's own rules can satisfy it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? Mandatory { get; init; }
 }

@@ -1,4 +1,3 @@
-using Approvals.Application.NamedPolicies;
 using Approvals.Domain.NamedPolicies;
 
 namespace Approvals.Web.NamedPolicies;

@@ -1,4 +1,3 @@
-using Approvals.Application.NamedPolicies;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Web.Rendering;
 
