@@ -63,6 +63,9 @@ public abstract record Approval
     /// <summary>How many escalation levels were taken.</summary>
     public int EscalationLevel { get; init; }
 
+    /// <summary>The last level whose principals joined a stage, once a level was taken with only mandatory stages left.</summary>
+    public int? LastJoinedLevel { get; init; }
+
     /// <summary>
     /// For each closed stage, how many escalation levels had been taken when it closed. The principals of later levels do not count for it. Empty after the
     /// decision, because no delegation ends then.
@@ -89,8 +92,13 @@ public abstract record Approval
     /// <summary>When whoever asked waits no more; null: as long as people have time.</summary>
     public DateTimeOffset? WaitEnd => Request.WaitsForMs is { } time ? CreatedAt.AddMilliseconds(time) : null;
 
-    /// <summary>What happens at the deadline. Where nobody waits any more, no other decision than a rejection would be true.</summary>
-    public TimeoutAction TimeoutAction => WaitEnd <= Deadline ? TimeoutAction.Reject : Request.TimeoutAction;
+    /// <summary>
+    /// What happens at the deadline. A timeout rejects if the requester has stopped waiting, or if it would skip a mandatory stage.
+    /// </summary>
+    public TimeoutAction TimeoutAction =>
+        WaitEnd <= Deadline || (Request.TimeoutAction == TimeoutAction.Approve && RemainingStages.Any(stage => stage.IsMandatory))
+            ? TimeoutAction.Reject
+            : Request.TimeoutAction;
 
     /// <summary>By the database's clock, in whole milliseconds.</summary>
     public required DateTimeOffset CreatedAt { get; init; }
@@ -104,8 +112,16 @@ public abstract record Approval
     /// <summary>The stage that is open; after the decision, the stage that was open last. It has no rules if no stage applies.</summary>
     public Stage OpenStage => Request.Stages.Count == 0 ? new(null, []) : Request.Stages[Stage];
 
-    /// <summary>The principals of the escalation levels that were taken.</summary>
-    public IEnumerable<Principal> Joined => EscalationLevel == 0 ? [] : Request.Escalation.Take(EscalationLevel).SelectMany(level => level.To);
+    /// <summary>The open stage and the stages after it.</summary>
+    public IEnumerable<Stage> RemainingStages => Request.Stages.Skip(Stage);
+
+    /// <summary>The principals that escalations have added. To find out who can vote in a stage, use <see cref="JoinedIn"/>.</summary>
+    public IEnumerable<Principal> Joined => EscalationLevel == 0
+        ? []
+        : Request.Escalation.Take(Math.Min(EscalationLevel, LastJoinedLevel ?? EscalationLevel)).SelectMany(level => level.To);
+
+    /// <summary>The principals that escalations have added to a stage. Nobody joins a mandatory stage.</summary>
+    public IEnumerable<Principal> JoinedIn(Stage stage) => stage.IsMandatory ? [] : Joined;
 
     /// <summary>The standing vote of the person whom the approval calls so; null if there is none.</summary>
     public Vote? VoteOf(Principal person) => Votes.FirstOrDefault(vote => vote.By == person)

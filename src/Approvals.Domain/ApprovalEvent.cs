@@ -112,10 +112,17 @@ public abstract record ApprovalEvent
     /// <param name="Stage">Zero-based index of the new stage.</param>
     public sealed record StageOpened(int Stage) : ApprovalEvent;
 
-    /// <summary>An escalation level was taken: its principals joined the open and later stages.</summary>
+    /// <summary>An escalation level was taken: its principals joined the open and later stages that are not mandatory.</summary>
     /// <param name="Level">How many levels are taken now.</param>
+    /// <param name="To">The principals that joined. Empty if only mandatory stages remain.</param>
     /// <param name="Deadline">The deadline from now on. Only an escalation by timeout changes it.</param>
-    public sealed record Escalated(int Level, IReadOnlyList<Principal> To, EscalationTrigger Trigger, DateTimeOffset? Deadline) : ApprovalEvent;
+    public sealed record Escalated(int Level, IReadOnlyList<Principal> To, EscalationTrigger Trigger, DateTimeOffset? Deadline)
+        : ApprovalEvent
+    {
+        /// <summary>True if the open stage is mandatory, so that its approvers are reminded and nobody else is asked.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool RemindsOnly { get; init; }
+    }
 
     /// <summary>The approval ended.</summary>
     /// <param name="By">The people who decided; empty if nobody did, as at a timeout.</param>

@@ -47,6 +47,9 @@ public sealed record ApprovalSnapshot
 
     public int EscalationLevel { get; init; }
 
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? LastJoinedLevel { get; init; }
+
     /// <summary>Null if no level was taken after a stage had closed, and in the state of an earlier version. Then all closed stages have the present level.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<int>? ClosedStageLevels { get; init; }
@@ -99,6 +102,7 @@ public sealed record ApprovalSnapshot
         Retractions = approval.Retractions,
         Nudges = approval.Nudges,
         EscalationLevel = approval.EscalationLevel,
+        LastJoinedLevel = approval.LastJoinedLevel,
         ClosedStageLevels = approval.ClosedStageLevels is [var lowest, ..] && lowest < approval.EscalationLevel ? approval.ClosedStageLevels : null,
         RemindersSent = approval.RemindersSent,
         NudgedAt = approval.NudgedAt,
@@ -170,6 +174,7 @@ public sealed record ApprovalSnapshot
             Nudges = Nudges,
             Deadline = Deadline,
             EscalationLevel = EscalationLevel,
+            LastJoinedLevel = LastJoinedLevel,
             RemindersSent = RemindersSent,
             NudgedAt = NudgedAt,
             Keys = Keys,

@@ -93,6 +93,10 @@ public sealed record ApprovalView
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<StageRoutingView>? Routing { get; init; }
 
+    /// <summary>The stages that applied but were skipped, and why. Omitted if there are none, and in lists.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<SkippedStageView>? SkippedStages { get; init; }
+
     /// <summary>Zero-based index of the open stage; after the decision, of the stage that was open last.</summary>
     public required int Stage { get; init; }
 
@@ -199,7 +203,8 @@ public sealed record ApprovalView
             Link = request.Link,
             Approvers = [.. request.NamedInRules().Distinct()],
             Stages = request.Stages,
-            Routing = StageRoutingView.Of(request),
+            Routing = StageRoutingView.Of(approval),
+            SkippedStages = SkippedStageView.Of(approval),
             Stage = approval.Stage,
             Progress = new ProgressView(progress.Approved, progress.Required, progress.WaitingOn),
             RequireMinRejections = request.RequireMinRejections,
@@ -235,6 +240,7 @@ public sealed record ApprovalView
         var omitsRemarks = approval.AreRemarksLeftOut || Remarks.AreLarge(approval);
         return view with
         {
+            SkippedStages = null,
             Comments = null,
             Context = omitsContext ? null : view.Context,
             ContextOmitted = omitsContext,

@@ -115,6 +115,7 @@ public static class Evolver
         Approval.Pending pending => pending with
         {
             EscalationLevel = escalated.Level,
+            LastJoinedLevel = pending.LastJoinedLevel ?? (escalated is { RemindsOnly: true, To.Count: 0 } ? pending.EscalationLevel : null),
             // Reminders are counted back from the deadline, so for a new deadline all of them are still to be sent.
             RemindersSent = pending.Deadline == escalated.Deadline ? pending.RemindersSent : 0,
             Deadline = escalated.Deadline,
@@ -148,6 +149,7 @@ public static class Evolver
         Nudges = approval.Nudges,
         Deadline = approval.Deadline,
         EscalationLevel = approval.EscalationLevel,
+        LastJoinedLevel = approval.LastJoinedLevel,
         RemindersSent = approval.RemindersSent,
         NudgedAt = approval.NudgedAt,
         Keys = approval.Keys,

@@ -24,6 +24,8 @@ export interface Stage {
   rules: Rule[];
   /** The stage is skipped if this condition is false. */
   when?: Json | undefined;
+  /** If true, no auto-approval, allowance, timeout or escalation can take the place of the stage's approvers. */
+  mandatory?: boolean | undefined;
 }
 
 /** A value that people fill in when they approve. */
@@ -163,6 +165,7 @@ export interface Approval {
   highlights: Highlight[];
   /** Omitted if there are no conditional stages, and in lists. */
   routing?: StageRouting[];
+  skippedStages?: SkippedStage[];
   requireMinRejections: number;
   allowSelfApproval: boolean;
   requireComment: boolean;
@@ -189,6 +192,14 @@ export interface StageRouting {
   explanation: string;
 }
 
+/** A stage that applied, but that its own approvers did not complete because something else took their place. */
+export interface SkippedStage {
+  index: number;
+  name: string | null;
+  cause: "auto-approve" | "auto-reject" | "allowance" | "timeout" | "override" | "escalation";
+  explanation: string;
+}
+
 /** What would happen if a request were created now. */
 export interface Preview {
   status: ApprovalStatus;
@@ -197,6 +208,7 @@ export interface Preview {
   stages: Stage[];
   policy: Approval["policy"];
   routing?: StageRouting[];
+  skippedStages?: SkippedStage[];
 }
 
 /** What a policy lets people allow when they approve, and after the decision what they allowed for later requests like this one. */

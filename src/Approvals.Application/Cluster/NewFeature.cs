@@ -23,4 +23,7 @@ public enum NewFeature
 
     /// <summary>Votes after a password reset by an operator, whose mark older versions would drop.</summary>
     VotesAfterReset,
+
+    /// <summary>Mandatory stages and enforced forms, without which older versions would approve or accept a request.</summary>
+    StrictPolicies,
 }

@@ -15,10 +15,18 @@ public sealed record CreatePreview(ApprovalStatus Status, Cause? Cause, string? 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<StageRoutingView>? Routing { get; init; }
 
+    /// <summary>The stages that apply but would be skipped, and why. Omitted if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<SkippedStageView>? SkippedStages { get; init; }
+
     /// <summary>The preview of a new approval.</summary>
     public static CreatePreview Of(Approval created)
     {
         var decision = (created as Approval.Decided)?.Decision;
-        return new(ApprovalView.StatusOf(created), decision?.Cause, decision?.Reason, created.Request.Stages, created.Request.Policy) { Routing = StageRoutingView.Of(created.Request) };
+        return new(ApprovalView.StatusOf(created), decision?.Cause, decision?.Reason, created.Request.Stages, created.Request.Policy)
+        {
+            Routing = StageRoutingView.Of(created),
+            SkippedStages = SkippedStageView.Of(created),
+        };
     }
 }

@@ -17,11 +17,12 @@ public sealed class CreatePreviewService(ICurrentPolicies policies, AdmissionSer
         var admission = await admissions.EvaluateAsync(draft, starters, await policies.CurrentAsync(), cancellationToken);
         if (admission.Request is not { } request)
             return (null, admission.Refusal ?? Refusal.Invalid(admission.Errors));
-        var result = Decider.Decide(Guid.Empty, null, new ApprovalCommand.Create(caller, minimum.Restrict(request), minimum), time.GetUtcNow());
+        var create = new ApprovalCommand.Create(caller, minimum.Restrict(request), minimum);
+        var result = Decider.Decide(Guid.Empty, null, create, time.GetUtcNow());
         if (result.Refusal is { } refusal)
             return (null, refusal);
-        var preview = CreatePreview.Of(result.After!);
-        var isCovered = result.After is Approval.Pending && await allowances.CoversAsync(request, caller, cancellationToken);
-        return (isCovered ? preview with { Status = ApprovalStatus.Approved, Cause = Cause.Allowance } : preview, null);
+        if (result.After is Approval.Pending && await allowances.CoversAsync(request, caller, cancellationToken))
+            result = Decider.Decide(Guid.Empty, null, create with { Allowance = new(Guid.Empty, []) }, time.GetUtcNow());
+        return (CreatePreview.Of(result.After!), null);
     }
 }

@@ -30,7 +30,9 @@ public sealed class AdmissionService(
     public async ValueTask<Admission> AdmitAsync(CreateApprovalRequest draft, Starters starters, PolicySet policies, CancellationToken cancellationToken)
     {
         var admission = await EvaluateAsync(draft, starters, policies, cancellationToken).ConfigureAwait(false);
-        if (admission.Request is { UsesRouting: true })
+        if (admission.Request is { } admitted && (admitted.HasMandatoryStage || draft.UsesMandatoryStages()))
+            await older.ShutOutAsync(NewFeature.StrictPolicies, cancellationToken).ConfigureAwait(false);
+        else if (admission.Request is { UsesRouting: true })
             await older.ShutOutAsync(NewFeature.Routing, cancellationToken).ConfigureAwait(false);
         else if (admission.Request is { IsMisreadByOlderVersions: true } request)
             await older.ShutOutAsync(request.Allowance is null ? NewFeature.NamedPolicies : NewFeature.Allowances, cancellationToken).ConfigureAwait(false);

@@ -6,9 +6,11 @@ namespace Approvals.Application.NamedPolicies;
 /// <summary>Determines which older versions must be excluded before a policy is saved.</summary>
 public static class PolicyFeatures
 {
-    /// <summary>An older version would ignore conditions, redeem approvals of any cause, or let requesters choose their rules.</summary>
+    /// <summary>An older version would ignore restrictions, redeem approvals of any cause, or let requesters choose their rules.</summary>
     public static NewFeature NewestIn(PolicyDocument policy)
     {
+        if (policy.UsesMandatoryStages() || policy.EnforceForm == true)
+            return NewFeature.StrictPolicies;
         if (policy.UsesRouting())
             return NewFeature.Routing;
         return policy.RedeemCauses is null ? NewFeature.NamedPolicies : NewFeature.RedeemCauses;

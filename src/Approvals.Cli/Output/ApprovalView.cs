@@ -26,7 +26,7 @@ internal static class ApprovalView
         ("Concurrency", Format.Text(approval.Concurrency)),
         ("Link", Format.Text(approval.Link)),
         ("Tags", Format.Text(string.Join(", ", approval.Tags.Select(tag => $"{tag.Key}={tag.Value}")))),
-        ("Routing", Lines((approval.Routing ?? []).Select(stage => stage.Explanation))),
+        ("Routing", Lines(RoutingOf(approval.Routing, approval.SkippedStages))),
         ("Progress", Format.Text(ProgressOf(approval))),
         ("Waiting on", Format.Text(WaitingOn(approval))),
         ("Deadline", approval.Deadline is null || approval.Decision is not null ? null : Format.Text($"{Format.Time(approval.Deadline)} ({Format.Distance(approval.Deadline)}), then {ActionOf(approval.TimeoutAction)}")),
@@ -51,7 +51,7 @@ internal static class ApprovalView
         ("Reason", Format.Text(preview.Reason)),
         ("Policy", Format.Text(PolicyOf(preview.Policy))),
         ("Would ask", Lines(preview.Status == ApprovalStatus.Pending ? preview.Stages.Select(StageLine) : [])),
-        ("Routing", Lines(preview.Status == ApprovalStatus.Pending ? (preview.Routing ?? []).Select(stage => stage.Explanation) : [])));
+        ("Routing", Lines(RoutingOf(preview))));
 
     public static IRenderable Pending(IReadOnlyList<Approval> approvals)
     {
@@ -111,7 +111,19 @@ internal static class ApprovalView
         : approval.Progress?.WaitingOn is { Count: > 0 } names ? string.Join(", ", names)
         : "any approver";
 
+    /// <summary>An older server reports no skipped stages, and says of a decided preview that its stages are required.</summary>
+    private static IEnumerable<string> RoutingOf(RequestPreview preview) =>
+        preview is { Status: not ApprovalStatus.Pending, SkippedStages: null } ? [] : RoutingOf(preview.Routing, preview.SkippedStages);
+
+    /// <summary>The explanation of a conditional stage already says if the stage was skipped.</summary>
+    private static IEnumerable<string> RoutingOf(IReadOnlyList<StageRouting>? routing, IReadOnlyList<SkippedStage>? skipped) =>
+        (routing ?? []).Select(stage => (stage.Index, stage.Explanation))
+            .UnionBy((skipped ?? []).Select(stage => (stage.Index, stage.Explanation)), stage => stage.Index)
+            .OrderBy(stage => stage.Index)
+            .Select(stage => stage.Explanation);
+
     private static string StageLine(Stage stage) => (stage.Name is null ? "" : stage.Name + ": ")
+        + (stage.Mandatory == true ? "(mandatory) " : "")
         + string.Join(" and ", stage.Rules.Select(rule => $"{rule.Min} of {(rule.From.Count == 0 ? "all approvers" : string.Join(", ", rule.From))}"));
 
     public static string ResetMark(string? resetBy) => resetBy is null ? "" : $" (after a password reset by {resetBy})";

@@ -3,4 +3,7 @@ using Approvals.Client.Contracts;
 namespace Approvals.Cli.Service;
 
 /// <summary>What a create request would lead to.</summary>
-internal sealed record RequestPreview(ApprovalStatus Status, string? Cause, string? Reason, IReadOnlyList<Stage> Stages, PolicyReference? Policy, IReadOnlyList<StageRouting>? Routing);
+internal sealed record RequestPreview(ApprovalStatus Status, string? Cause, string? Reason, IReadOnlyList<Stage> Stages, PolicyReference? Policy, IReadOnlyList<StageRouting>? Routing)
+{
+    public IReadOnlyList<SkippedStage>? SkippedStages { get; init; }
+}

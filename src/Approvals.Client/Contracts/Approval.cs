@@ -84,6 +84,9 @@ public sealed record Approval
     /// <summary>Why each conditional stage applies or was skipped; null without conditional stages, and for an item of a list.</summary>
     public IReadOnlyList<StageRouting>? Routing { get; set; }
 
+    /// <summary>The stages that applied but were skipped, and why; null if there are none, and for an item of a list.</summary>
+    public IReadOnlyList<SkippedStage>? SkippedStages { get; set; }
+
     /// <summary>The audiences for which the approval was exchanged for a token; see <see cref="ApprovalsClient.RedeemAsync"/>.</summary>
     public IReadOnlyList<string> Redeemed { get; set; } = [];
 

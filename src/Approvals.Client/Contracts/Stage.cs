@@ -9,4 +9,7 @@ public sealed record Stage(string? Name, IReadOnlyList<Rule> Rules)
 {
     /// <summary>The stage is skipped if this condition is false; null if it always applies. The format is that of <see cref="CreateApproval.AutoApprove"/>.</summary>
     public JsonElement? When { get; init; }
+
+    /// <summary>If true, no auto-approval, allowance, timeout or escalation can take the place of the stage's approvers.</summary>
+    public bool? Mandatory { get; init; }
 }

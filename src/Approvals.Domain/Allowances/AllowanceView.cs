@@ -18,10 +18,11 @@ public sealed record AllowanceView
     /// <summary>When it ends or has ended; null while nothing is granted.</summary>
     public required DateTimeOffset? Until { get; init; }
 
-    /// <returns>Null if the policy offers none.</returns>
+    /// <returns>Null if the policy offers none, or if a mandatory stage applies.</returns>
     public static AllowanceView? Of(Approval approval) => (approval.Request.Allowance, (approval as Approval.Decided)?.Allowance) switch
     {
         (null, _) => null,
+        _ when approval.Request.HasMandatoryStage => null,
         ({ } offer, null) => new AllowanceView { SameAs = offer.SameAs, Uses = offer.Uses, ForMs = offer.ForMs, Used = 0, Until = null },
         ({ } offer, { } granted) => new AllowanceView { SameAs = offer.SameAs, Uses = granted.Uses, ForMs = granted.ForMs, Used = granted.Used.Count, Until = granted.Until },
     };

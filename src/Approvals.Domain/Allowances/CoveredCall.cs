@@ -13,11 +13,12 @@ public static class CoveredCall
 {
     /// <returns>
     /// The same text for requests that are alike. Null if no allowance covers such a request: its policy offers none, it requires an input, which only people can give, or its
-    /// context has no value at one of the places.
+    /// context has no value at one of the places. Also null if a mandatory stage applies, which only votes can complete.
     /// </returns>
     public static string? Of(ApprovalRequest request)
     {
-        if (request is not { Allowance: { } offer, Policy: { } policy } || request.Inputs.Any(input => input.Required))
+        if (request is not { Allowance: { } offer, Policy: { } policy, HasMandatoryStage: false }
+            || request.Inputs.Any(input => input.Required))
             return null;
         // The canonical form is compared, because people see 1 and 1.0 as the same value, and the hash that they approve has it too.
         var context = JsonElement.Parse(CanonicalJson.Write(request.Context.Parse()));

@@ -64,7 +64,7 @@ public sealed record InboxRow(string Principal, bool Open, DateTimeOffset? Deadl
                 yield return principal.Text;
         }
 
-        foreach (var principal in approval.Joined)
+        foreach (var principal in approval.JoinedIn(approval.OpenStage))
             yield return principal.Text;
         if (approval.Delegations.Count == 0)
             yield break;

@@ -18,19 +18,30 @@ public static class InputValidator
     /// <returns>Messages by field, such as <c>inputs.NAME</c>; empty if there is no error.</returns>
     public static IReadOnlyDictionary<string, string[]> Validate(IReadOnlyList<InputDefinition> definitions, RawJson? values, bool complete)
     {
-        var errors = new Dictionary<string, string[]>(StringComparer.Ordinal);
         var given = (values ?? RawJson.EmptyObject).Parse();
+        var errors = ValidateMembers("inputs", definitions, given, complete);
         if (given.ValueKind != JsonValueKind.Object)
-            return new Dictionary<string, string[]>(StringComparer.Ordinal) { ["inputs"] = ["Must be an object."] };
+            return errors;
         foreach (var member in given.EnumerateObject().Where(member => definitions.All(definition => definition.Name != member.Name)))
             errors["inputs." + member.Name] = ["This request does not define this input."];
+        return errors;
+    }
+
+    /// <summary>Finds the errors in the defined members of an object, and ignores its other members.</summary>
+    /// <param name="field">The name of the object in the messages.</param>
+    internal static Dictionary<string, string[]> ValidateMembers(
+        string field, IReadOnlyList<InputDefinition> definitions, JsonElement given, bool complete)
+    {
+        if (given.ValueKind != JsonValueKind.Object)
+            return new(StringComparer.Ordinal) { [field] = ["Must be an object."] };
+        var errors = new Dictionary<string, string[]>(StringComparer.Ordinal);
         var patterns = new PatternBudget();
         foreach (var definition in definitions)
         {
             var present = given.TryGetProperty(definition.Name, out var value) && value.ValueKind != JsonValueKind.Null;
             var error = present ? ErrorIn(definition, value, complete, patterns) : complete && definition.Required ? "This input is required." : null;
             if (error is not null)
-                errors["inputs." + definition.Name] = [error];
+                errors[$"{field}.{definition.Name}"] = [error];
         }
 
         return errors;

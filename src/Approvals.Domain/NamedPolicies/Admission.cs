@@ -83,6 +83,8 @@ public sealed record Admission
             PolicyTerms.Apply(policy.Document, draft), caller.Name, defaults, policy.Reference, hasOwnHighlights: policy.Document.Highlights is null, starters);
         if (request is null)
             return new Admission { Errors = faults };
+        if (FormEnforcement.ErrorsIn(policy.Document, request.Context) is { Count: > 0 } invalid)
+            return new Admission { Errors = invalid };
         if (differences.Count > 0)
         {
             return Refuse(

@@ -114,7 +114,8 @@ internal static class PolicyTerms
         people is null ? "-" : string.Join('\n', people.Select(person => person.Text).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal));
 
     private static string TextOf(IEnumerable<Stage> stages) => string.Join("\n\n", stages.Select(stage =>
-        stage.Name + "\n" + TextOf(stage.When) + "\n" + string.Join("\n;", stage.Rules.Select(rule => $"{rule.Min} of {TextOf(rule.From)}").Order(StringComparer.Ordinal))));
+        $"{stage.Name}\n{stage.IsMandatory}\n{TextOf(stage.When)}\n"
+        + string.Join("\n;", stage.Rules.Select(rule => $"{rule.Min} of {TextOf(rule.From)}").Order(StringComparer.Ordinal))));
 
     private static string TextOf(IEnumerable<EscalationLevel> levels) => string.Join("\n\n", levels.Select(level => $"{level.AfterMs}: {TextOf(level.To)}"));
 

@@ -33,6 +33,9 @@ public static class PolicyValidator
         CheckAudiences(errors, draft.Audiences ?? []);
         CheckRedeemCauses(errors, draft.RedeemCauses);
         InputSpecReader.Read(errors, draft.Form ?? [], "form");
+        errors.Add(
+            "enforceForm", "Add a form with at least one field, or remove enforceForm.",
+            when: draft is { EnforceForm: true, Form: null or [] });
         TextRules.OneLine(errors, "callback", draft.Callback, TextRules.MaxId);
         // Nobody is kept from deciding here, because each request has another requester.
         var request = CreateRequestValidator.Read(errors, PolicyTerms.RequestOf(draft), Nobody, defaults) with { AllowSelfApproval = true };
@@ -54,7 +57,8 @@ public static class PolicyValidator
                 AutoReject = draft.AutoReject is { Count: > 0 } ? draft.AutoReject : null,
                 RedeemCauses = draft.RedeemCauses?.Distinct(StringComparer.Ordinal).ToList(),
                 Approvers = Folded(draft.Approvers),
-                Stages = draft.Stages?.Select(stage => stage! with { Rules = [.. stage.Rules!.Select(rule => rule! with { From = Folded(rule.From) })] }).ToList(),
+                EnforceForm = TrueOrOmitted(draft.EnforceForm),
+                Stages = draft.Stages?.Select(stage => Stored(stage!)).ToList(),
                 Escalation = draft.Escalation?.Select(level => level! with { To = Folded(level.To) }).ToList(),
                 TimeoutMs = request.TimeoutMs is { } timeout ? TimeoutSpec.After(timeout) : TimeoutSpec.Never,
                 TimeoutAction = EnumParser.TimeoutActions.Single(word => word.Value == request.TimeoutAction).Key,
@@ -96,6 +100,15 @@ public static class PolicyValidator
         for (var i = 0; i < Math.Min(causes.Count, MaxEntries); i++)
             _ = EnumParser.Read(errors, $"redeemCauses[{i}]", causes[i] ?? "", EnumParser.ApprovingCauses, Cause.Votes);
     }
+
+    private static StageSpec Stored(StageSpec stage) => stage with
+    {
+        Rules = [.. stage.Rules!.Select(rule => rule! with { From = Folded(rule.From) })],
+        Mandatory = TrueOrOmitted(stage.Mandatory),
+    };
+
+    /// <summary>Stores false like an omitted field, so that it is no difference between versions, and older nodes can read it.</summary>
+    private static bool? TrueOrOmitted(bool? flag) => flag == true ? true : null;
 
     private static List<string>? Folded(IReadOnlyList<string?>? names) => names?.Select(name => Principal.Parse(name!).Text).Distinct(StringComparer.Ordinal).ToList();
 }

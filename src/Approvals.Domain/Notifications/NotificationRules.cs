@@ -56,7 +56,7 @@ public static class NotificationRules
         ApprovalEvent.Delegated => NotificationKind.Delegated,
         ApprovalEvent.DelegationRevoked => NotificationKind.DelegationRevoked,
         ApprovalEvent.Commented => NotificationKind.Commented,
-        ApprovalEvent.Reminded => NotificationKind.Reminder,
+        ApprovalEvent.Reminded or ApprovalEvent.Escalated { RemindsOnly: true } => NotificationKind.Reminder,
         ApprovalEvent.Escalated => NotificationKind.Escalated,
         ApprovalEvent.Decided => NotificationKind.Decided,
         ApprovalEvent.Revoked => NotificationKind.Revoked,
@@ -67,6 +67,7 @@ public static class NotificationRules
     {
         ApprovalEvent.Requested => Voters(after).Concat(NotifiedUsers(after)),
         ApprovalEvent.StageOpened => Voters(after).Append(after.Request.Requester.Text),
+        ApprovalEvent.Escalated { RemindsOnly: true } => Texts(QuorumProgress.Of(after).WaitingOn).Concat(VotersByRole(after)),
         ApprovalEvent.Escalated escalated => Texts(escalated.To).Concat(NotifiedUsers(after)).Append(after.Request.Requester.Text),
         ApprovalEvent.Reminded reminded => Texts(reminded.To).Concat(VotersByRole(after)),
         ApprovalEvent.Delegated delegated => [delegated.To.Text, after.Request.Requester.Text],
@@ -104,6 +105,8 @@ public static class NotificationRules
     private static IEnumerable<string> Informed(Approval approval)
     {
         var opened = approval with { Request = approval.Request with { Stages = [.. approval.Request.Stages.Take(approval.Stage + 1)] } };
+        if (opened.Request.Stages.All(stage => stage.IsMandatory))
+            opened = opened with { EscalationLevel = 0 };
         return Texts(Visibility.Readers(opened)).Append(approval.Request.Requester.Text);
     }
 

@@ -4,7 +4,8 @@ using Approvals.Domain.Principals;
 namespace Approvals.Domain.Participants;
 
 /// <summary>
-/// Decides which principals count for which rules. Principals that joined by escalation count for every rule of the open and later stages.
+/// Decides which principals count for which rules. Principals that joined by escalation count for every rule of the open and later stages,
+/// except in mandatory stages.
 /// </summary>
 public static class Eligibility
 {
@@ -27,13 +28,14 @@ public static class Eligibility
     /// <param name="stage">Zero-based index of the stage.</param>
     /// <param name="countsForOpenRules">See <see cref="CountsForOpenRules"/>.</param>
     public static bool CountsInStage(Approval approval, int stage, IReadOnlyList<Principal> principals, bool countsForOpenRules = true) =>
-        stage < approval.Request.Stages.Count && Counts(approval, approval.Request.Stages[stage].Rules, principals, countsForOpenRules);
+        stage < approval.Request.Stages.Count && Counts(approval, approval.Request.Stages[stage], principals, countsForOpenRules);
 
     /// <summary>True if a person with these principals counts for any rule.</summary>
     /// <param name="countsForOpenRules">See <see cref="CountsForOpenRules"/>.</param>
     public static bool CountsInAnyStage(Approval approval, IReadOnlyList<Principal> principals, bool countsForOpenRules = true) =>
-        Counts(approval, approval.Request.Stages.SelectMany(stage => stage.Rules), principals, countsForOpenRules);
+        approval.Request.Stages.Any(stage => Counts(approval, stage, principals, countsForOpenRules));
 
-    private static bool Counts(Approval approval, IEnumerable<Rule> rules, IReadOnlyList<Principal> principals, bool countsForOpenRules) =>
-        approval.Joined.Any(principals.Contains) || rules.Any(rule => rule.IsAnyone ? countsForOpenRules : rule.From.Any(principals.Contains));
+    private static bool Counts(Approval approval, Stage stage, IReadOnlyList<Principal> principals, bool countsForOpenRules) =>
+        approval.JoinedIn(stage).Any(principals.Contains)
+        || stage.Rules.Any(rule => rule.IsAnyone ? countsForOpenRules : rule.From.Any(principals.Contains));
 }

@@ -42,7 +42,10 @@ public sealed record QuorumProgress(int Approved, int Required, IReadOnlyList<Pr
         foreach (var vote in approval.Votes)
         {
             if (vote.Verdict == Verdict.Approve && vote.Stage == approval.Stage)
-                people.Add((matcher ??= new(approval.OpenStage.Rules, approval.Joined)).RulesOf(vote.Principals, Eligibility.CountsForOpenRules(approval, vote.By)));
+            {
+                matcher ??= new(approval.OpenStage.Rules, approval.JoinedIn(approval.OpenStage));
+                people.Add(matcher.RulesOf(vote.Principals, Eligibility.CountsForOpenRules(approval, vote.By)));
+            }
         }
 
         return people;
@@ -53,7 +56,8 @@ public sealed record QuorumProgress(int Approved, int Required, IReadOnlyList<Pr
         var chain = DelegationChain.Of(approval);
         // Those who have voted, and then also those who are already listed.
         var settled = approval.VotedNames();
-        var named = missing.SelectMany(rule => rule.IsAnyone ? rule.From : rule.From.Concat(approval.Joined)).ToList();
+        var joined = approval.JoinedIn(approval.OpenStage);
+        var named = missing.SelectMany(rule => rule.IsAnyone ? rule.From : rule.From.Concat(joined)).ToList();
         // The delegate of a group's member has to be named beside the group, because the delegate need not belong to it.
         var delegators = chain.Active.Count == 0 ? [] : chain.Active.Where(delegation => delegation.Principals.Any(named.Contains)).Select(delegation => delegation.From);
         var waitingOn = new List<Principal>(named.Count);

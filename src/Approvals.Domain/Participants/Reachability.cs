@@ -11,7 +11,7 @@ namespace Approvals.Domain.Participants;
 public static class Reachability
 {
     /// <param name="IsOpen">False for a rule of a later stage.</param>
-    private sealed record RuleInStage(Rule Rule, bool IsOpen);
+    private sealed record RuleInStage(Rule Rule, bool IsOpen, bool IsMandatory);
 
     /// <summary>A person who can still vote, or has approved in the open stage and counts only there.</summary>
     private sealed record Candidate(IReadOnlyList<Principal> Principals, bool HasApproved);
@@ -29,12 +29,15 @@ public static class Reachability
     /// <summary>True if the named people can still meet the policy, after the votes and delegations so far.</summary>
     public static bool IsReachable(Approval approval)
     {
-        var stageRules = RulesFrom(approval.Request, approval.Stage);
-        // A group that joined by escalation counts for every rule and cannot run out of people.
-        return stageRules.Count == 0
-            || approval.Joined.Any(principal => principal.Kind == PrincipalKind.Group)
-            || Fits(Candidates(approval, stageRules, _ => true), stageRules, approval.Joined);
+        // A group that joined by escalation cannot run out of people, and counts for every rule outside the mandatory stages.
+        return approval.Joined.Any(principal => principal.Kind == PrincipalKind.Group)
+            ? AreMandatoryStagesReachable(approval)
+            : CanMeet(approval, RulesFrom(approval.Request, approval.Stage));
     }
+
+    /// <summary>False if a mandatory stage has too few people left. No escalation can change that.</summary>
+    public static bool AreMandatoryStagesReachable(Approval approval) =>
+        CanMeet(approval, RulesFrom(approval.Request, approval.Stage).FindAll(stageRule => stageRule.IsMandatory));
 
     /// <summary>
     /// Applies the same check to the people who are known to exist, and includes the groups whose members are known. It changes no
@@ -47,15 +50,18 @@ public static class Reachability
             return null;
         approval = approval with { EscalationLevel = LastPossibleLevel(approval) };
         var stageRules = RulesFrom(approval.Request, approval.Stage, known.CanRunOut);
-        if (stageRules.Count == 0 || approval.Joined.Any(known.IsOpenEnded))
+        if (approval.Joined.Any(known.IsOpenEnded))
+            stageRules.RemoveAll(stageRule => !stageRule.IsMandatory);
+        if (stageRules.Count == 0)
             return null;
         var places = stageRules.ConvertAll(stageRule => stageRule.Rule.Min);
         var people = RulesOfEachVoter(approval, known, stageRules);
         var filled = Assignment.Fill(people, places).Sum();
         if (filled == places.Sum())
             return null;
-        var lacking = stageRules.Where((_, rule) => Assignment.Fill([.. people, [rule]], places).Sum() > filled);
-        return VoterShortage.Of(approval, known, places.Sum() - filled, [.. lacking.Select(stageRule => stageRule.Rule)]);
+        var lacking = stageRules.Where((_, rule) => Assignment.Fill([.. people, [rule]], places).Sum() > filled).ToList();
+        var joined = lacking.TrueForAll(stageRule => stageRule.IsMandatory) ? [] : approval.Joined;
+        return VoterShortage.Of(approval, known, places.Sum() - filled, lacking.ConvertAll(stageRule => stageRule.Rule), joined);
     }
 
     /// <summary>
@@ -73,7 +79,7 @@ public static class Reachability
 
     private static List<IReadOnlyList<int>> RulesOfEachVoter(Approval approval, KnownVoters known, List<RuleInStage> stageRules)
     {
-        var matcher = new RuleMatcher(stageRules.ConvertAll(stageRule => stageRule.Rule), approval.Joined);
+        var matcher = MatcherOf(stageRules, approval.Joined);
         var assumed = Candidates(approval, stageRules, name => name.Kind != PrincipalKind.Group && !known.KnowsHolderOf(approval, name));
         List<IReadOnlyList<int>> people = [.. assumed.Select(person => RulesOf(person, matcher, stageRules))];
         // A rule with as many voters as all rules need together cannot run out, so the other members of a group are not checked.
@@ -98,12 +104,18 @@ public static class Reachability
 
     private static List<RuleInStage> RulesFrom(ApprovalRequest request, int stage, Func<Rule, bool> canRunOut) =>
         [.. request.Stages.Skip(stage)
-            .SelectMany((next, i) => next.Rules.Where(canRunOut).Select(rule => new RuleInStage(rule, IsOpen: i == 0)))];
+            .SelectMany((next, i) => next.Rules.Where(canRunOut).Select(rule => new RuleInStage(rule, IsOpen: i == 0, next.IsMandatory)))];
+
+    private static RuleMatcher MatcherOf(List<RuleInStage> stageRules, IEnumerable<Principal> joined) =>
+        new(stageRules.ConvertAll(stageRule => stageRule.Rule), joined, rule => !stageRules[rule].IsMandatory);
+
+    private static bool CanMeet(Approval approval, List<RuleInStage> stageRules) =>
+        stageRules.Count == 0 || Fits(Candidates(approval, stageRules, _ => true), stageRules, approval.Joined);
 
     private static bool Fits(IEnumerable<Candidate> people, List<RuleInStage> stageRules, IEnumerable<Principal> joined)
     {
         var places = stageRules.ConvertAll(stageRule => stageRule.Rule.Min);
-        var matcher = new RuleMatcher(stageRules.ConvertAll(stageRule => stageRule.Rule), joined);
+        var matcher = MatcherOf(stageRules, joined);
         return Assignment.Fill(people.Select(person => RulesOf(person, matcher, stageRules)), places).Sum() == places.Sum();
     }
 

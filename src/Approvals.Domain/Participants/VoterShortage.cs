@@ -11,10 +11,12 @@ public sealed record VoterShortage(
     int Missing, IReadOnlyList<UnavailableVoter> Unavailable, IReadOnlyList<Principal> Groups, bool NeedsAnyApprover)
 {
     /// <param name="rules">The rules for which another voter would help.</param>
-    internal static VoterShortage Of(Approval approval, KnownVoters known, int missing, IReadOnlyList<Rule> rules)
+    /// <param name="joined">The escalation targets that count for any of these rules.</param>
+    internal static VoterShortage Of(
+        Approval approval, KnownVoters known, int missing, IReadOnlyList<Rule> rules, IEnumerable<Principal> joined)
     {
         var chain = DelegationChain.Of(approval);
-        List<Principal> named = [.. rules.SelectMany(rule => rule.From).Concat(approval.Joined).Distinct()];
+        List<Principal> named = [.. rules.SelectMany(rule => rule.From).Concat(joined).Distinct()];
         var delegators = chain.Active.Where(delegation => delegation.Principals.Any(named.Contains)).Select(delegation => delegation.From);
         var unavailable = named.Concat(delegators).Select(chain.HolderOf).Distinct()
             .Where(name => name.IsUser && known.KnowsHolderOf(approval, name))

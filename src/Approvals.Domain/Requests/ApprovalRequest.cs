@@ -157,6 +157,10 @@ public sealed record ApprovalRequest
     [JsonIgnore]
     public bool UsesRouting => Routing is not null || AutoApprove?.Nodes().Any(node => node.Where is not null) == true;
 
+    /// <summary>True if a mandatory stage applies, so that no rule or allowance can approve the request.</summary>
+    [JsonIgnore]
+    public bool HasMandatoryStage => Stages.Any(stage => stage.IsMandatory);
+
     /// <summary>The person who started what asks; null if nobody is known.</summary>
     [JsonIgnore]
     public Principal? StartedBy => Initiator ?? (Requester.IsUser ? Requester : null);

@@ -78,15 +78,15 @@ public sealed record MinimumPolicyRule
 
     /// <summary>
     /// Every rule takes different people, so the minimums of all rules that only <see cref="Approvers"/> can meet are added up. Escalation targets
-    /// join every rule, so if one of them is not in <see cref="Approvers"/>, no rule counts.
+    /// join every other rule, so if one of them is not in <see cref="Approvers"/>, only the rules of mandatory stages count.
     /// </summary>
     private int CountedVotes(ApprovalRequest request)
     {
         if (Approvers.Count == 0)
             return request.Stages.Sum(stage => stage.Rules.Sum(rule => rule.Min));
-        if (!request.Escalation.All(level => level.To.All(Approvers.Contains)))
-            return 0;
-        return request.Stages.Sum(stage => stage.Rules.Where(rule => !rule.IsAnyone && rule.From.All(Approvers.Contains)).Sum(rule => rule.Min));
+        var escalatesToApprovers = request.Escalation.All(level => level.To.All(Approvers.Contains));
+        return request.Stages.Where(stage => escalatesToApprovers || stage.IsMandatory)
+            .Sum(stage => stage.Rules.Where(rule => !rule.IsAnyone && rule.From.All(Approvers.Contains)).Sum(rule => rule.Min));
     }
 
     private string Among() => Approvers.Count == 0 ? "" : " from " + string.Join(", ", Approvers);

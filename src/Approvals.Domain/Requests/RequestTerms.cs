@@ -56,6 +56,9 @@ public abstract record RequestTerms
 
     public string? Callback { get; init; }
 
+    /// <summary>True if any stage is mandatory, which older versions would ignore.</summary>
+    public bool UsesMandatoryStages() => Stages?.Any(stage => stage?.Mandatory == true) == true;
+
     /// <summary>True if the terms use <c>when</c>, <c>autoReject</c>, <c>some</c> or <c>every</c>, which older versions would ignore.</summary>
     public bool UsesRouting() =>
         AutoReject is { Count: > 0 } || Stages?.Any(stage => stage?.When is not null) == true || AutoApprove?.Nodes().Any(node => node.Where is not null) == true;

@@ -1,5 +1,6 @@
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Routing;
 
 namespace Approvals.Domain.Revoking;
 
@@ -22,17 +23,6 @@ internal static class RepresentedPeople
             return false;
         var right = VotingRight.Of(approved, caller);
         return Enumerable.Range(0, approved.Request.Stages.Count)
-            .Any(stage => WasSkipped(approved, stage) && right.CountsIn(approved, stage));
-    }
-
-    /// <summary>True if a rule, an allowance, a timeout, an override or an escalation took the place of the stage's approvers.</summary>
-    private static bool WasSkipped(Approval.Decided approval, int stage)
-    {
-        if (approval.Decision.Cause != Cause.Votes && stage >= approval.Stage)
-            return true;
-        var beforeEscalation = approval with { EscalationLevel = 0 };
-        return approval.Votes
-            .Where(vote => vote.Stage == stage && vote.Verdict == Verdict.Approve)
-            .Any(vote => !Eligibility.CountsInStage(beforeEscalation, stage, vote.Principals));
+            .Any(stage => SkippedStageView.CauseOf(approved, stage) is not null && right.CountsIn(approved, stage));
     }
 }

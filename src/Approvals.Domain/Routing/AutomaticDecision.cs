@@ -12,7 +12,7 @@ public sealed record AutomaticDecision(Outcome Outcome, string? Reason)
 
     /// <param name="autoApproval">The result of <see cref="AutoApprovalOf"/>.</param>
     internal static AutomaticDecision? Of(ApprovalRequest request, ConditionEvaluation? autoApproval) =>
-        RejectionOf(request) ?? (autoApproval is { Held: true } && request.Routing?.BlocksAutomaticApproval != true ? new(Outcome.Approved, null) : null);
+        RejectionOf(request) ?? (autoApproval is { Held: true } && !NeedsPeople(request) ? new(Outcome.Approved, null) : null);
 
     /// <returns>Null if the request has no <c>autoApprove</c> condition.</returns>
     internal static ConditionEvaluation? AutoApprovalOf(ApprovalRequest request) =>
@@ -22,4 +22,7 @@ public sealed record AutomaticDecision(Outcome Outcome, string? Reason)
     internal static AutomaticDecision? RejectionOf(ApprovalRequest request) => request is { AutoReject: { } rules, Routing: { } routing }
         ? rules.Zip(routing.AutoReject).Where(pair => pair.Second.Held).Select(pair => new AutomaticDecision(Outcome.Rejected, pair.First.Reason)).FirstOrDefault()
         : null;
+
+    private static bool NeedsPeople(ApprovalRequest request) =>
+        request.HasMandatoryStage || request.Routing?.BlocksAutomaticApproval == true;
 }

@@ -12,18 +12,32 @@ public sealed record StageRoutingView(int Index, string? Name, bool Applies, str
 {
     /// <summary>Takes the quoted values from the request's context, so a request with masked secrets gives masked sentences.</summary>
     /// <returns>Null if the request has no conditional stage.</returns>
+    public static IReadOnlyList<StageRoutingView>? Of(Approval approval) =>
+        Of(approval.Request, stage => SkippedStageView.CauseOf(approval, stage));
+
+    /// <summary>The routing of a request that was not created, so that only its own rules can have skipped a stage.</summary>
+    /// <returns>Null if the request has no conditional stage.</returns>
     public static IReadOnlyList<StageRoutingView>? Of(ApprovalRequest request)
+    {
+        var automatic = AutomaticDecision.Of(request);
+        return Of(request, _ => automatic is null ? null : SkippedStageView.CauseOf(automatic.Outcome));
+    }
+
+    private static List<StageRoutingView>? Of(ApprovalRequest request, Func<int, SkipCause?> causeOf)
     {
         if (request.Routing is not { Stages.Count: > 0 } routing)
             return null;
         var context = request.Context.Parse();
-        return [.. routing.Stages.Select(stage => new StageRoutingView(stage.Index, stage.Name, stage.Applies, Explain(stage, context)))];
+        var skipped = SkippedStageView.Of(request, causeOf).ToDictionary(stage => stage.Index);
+        return [.. routing.Stages.Select(stage => new StageRoutingView(
+            stage.Index, stage.Name, stage.Applies, Explain(stage, context, skipped.GetValueOrDefault(stage.Index))))];
     }
 
-    private static string Explain(StageCondition stage, JsonElement context)
+    private static string Explain(StageCondition stage, JsonElement context, SkippedStageView? skipped)
     {
-        var subject = stage.Name is { Length: > 0 } name ? $"{char.ToUpperInvariant(name[0])}{name[1..]} approval" : $"Approval in policy stage {stage.Index + 1}";
         var because = stage.Result.Findings.Count == 0 ? "" : " because " + ConditionExplanation.Of(stage.When, stage.Result, context);
-        return $"{subject} is {(stage.Applies ? "required" : "not required")}{because}.";
+        if (skipped is not null)
+            return because.Length == 0 ? skipped.Explanation : $"{skipped.Explanation} The stage applied{because}.";
+        return $"{SkippedStageView.SubjectOf(stage.Index, stage.Name)} is {(stage.Applies ? "required" : "not required")}{because}.";
     }
 }

@@ -29,7 +29,7 @@ internal static class PolicyEvaluation
                 CompleteStage(context);
             else if (Reachability.IsReachable(pending))
                 return;
-            else if (pending.EscalationLevel < pending.Request.Escalation.Count)
+            else if (pending.EscalationLevel < pending.Request.Escalation.Count && Reachability.AreMandatoryStagesReachable(pending))
                 TimerRules.TakeLevel(context, EscalationTrigger.Unreachable);
             else
                 context.Raise(new ApprovalEvent.Decided(Outcome.Rejected, Cause.Unreachable, []));

@@ -50,9 +50,9 @@ internal static class TimerRules
             deadline = pending.WaitEnd < next ? pending.WaitEnd : next;
         }
 
-        context.Raise(
-            new ApprovalEvent.Escalated(pending.EscalationLevel + 1, pending.Request.Escalation[pending.EscalationLevel].To, trigger, deadline),
-            due);
+        var joining = pending.RemainingStages.All(stage => stage.IsMandatory) ? [] : pending.Request.Escalation[pending.EscalationLevel].To;
+        var escalated = new ApprovalEvent.Escalated(pending.EscalationLevel + 1, joining, trigger, deadline);
+        context.Raise(escalated with { RemindsOnly = pending.OpenStage.IsMandatory }, due);
     }
 
     private static void Escalate(DecisionContext context, EscalationTrigger trigger, DateTimeOffset due)

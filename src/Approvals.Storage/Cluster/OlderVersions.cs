@@ -14,6 +14,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time) : I
         [NewFeature.Routing] = new(database, time, since: 34),
         [NewFeature.Revocations] = new(database, time, since: 34),
         [NewFeature.VotesAfterReset] = new(database, time, since: 36),
+        [NewFeature.StrictPolicies] = new(database, time, since: 38),
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)

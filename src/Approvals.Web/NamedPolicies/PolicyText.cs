@@ -23,12 +23,17 @@ internal static class PolicyText
     {
         foreach (var (index, stage) in terms.Stages.Index().Where(stage => stage.Item.Name is not null))
             yield return $"Stage {index + 1} is named “{stage.Name}”.";
+        foreach (var (index, _) in terms.Stages.Index().Where(stage => stage.Item.IsMandatory))
+            yield return $"Stage {index + 1} is mandatory: only its own approvers can complete it, unless an operator overrides the vote.";
+        var unlessMandatory = terms.HasMandatoryStage ? ", unless a mandatory stage applies" : "";
         foreach (var rule in Rejections(terms))
             yield return $"Rejected automatically {rule}";
         if (terms.AutoApprove is { } condition)
-            yield return $"Approved automatically when {ConditionText.Of(condition)}.";
+            yield return $"Approved automatically when {ConditionText.Of(condition)}{unlessMandatory}.";
         foreach (var level in Levels(terms, names))
             yield return $"Escalation {level}.";
+        if (terms is { HasMandatoryStage: true, Escalation.Count: > 0 })
+            yield return "While a mandatory stage is open, an escalation only reminds its approvers.";
         if (terms.RequireMinRejections > 1)
             yield return $"Rejecting a request requires {Number(terms.RequireMinRejections)} rejections.";
         if (terms.AllowSelfApproval)
@@ -43,10 +48,12 @@ internal static class PolicyText
             yield return $"Approvers fill in {All(terms.Inputs.Select(Input))}.";
         if (policy.FormFields() is { Count: > 0 } form)
             yield return $"The request form asks for {All(form.Select(Input))}.";
+        if (policy.Document.EnforceForm == true)
+            yield return "Every request must match the form, including requests from the API.";
         if (terms.Highlights is { Count: > 0 } highlights)
             yield return $"Highlighted fields: {All(highlights.Select(Highlighted))}.";
         if (terms.Allowance is { } offer)
-            yield return $"Approvers can allow {Allowance(offer)}.";
+            yield return $"Approvers can allow {Allowance(offer)}{unlessMandatory}.";
         if (terms.ValidForMs is { } valid)
             yield return $"An approval is valid for {Duration(valid)}.";
         if (policy.Document.Audiences is { Count: > 0 } audiences)
@@ -113,7 +120,9 @@ internal static class PolicyText
         string.Join("; ", details.OfType<string>()) is { Length: > 0 } text ? $"{name} ({text})" : name;
 
     private static string Stages(ApprovalRequest terms, ShownNames names) => string.Join(", then ", terms.Stages.Select(stage =>
-        All(stage.Rules.Select(rule => Rule(rule, names))) + (stage.When is { } when ? $" if {ConditionText.Of(when)}" : "")));
+        All(stage.Rules.Select(rule => Rule(rule, names)))
+        + (stage.IsMandatory ? " (mandatory)" : "")
+        + (stage.When is { } when ? $" if {ConditionText.Of(when)}" : "")));
 
     private static IEnumerable<string> Rejections(ApprovalRequest terms) => (terms.AutoReject ?? []).Select(rule => $"when {ConditionText.Of(rule.When)}: “{rule.Reason}”");
 
@@ -132,6 +141,8 @@ internal static class PolicyText
     private static string Deadline(ApprovalRequest terms) => terms switch
     {
         { TimeoutMs: null } => "with no deadline",
+        { TimeoutAction: TimeoutAction.Approve, HasMandatoryStage: true } =>
+            $"within {Duration(terms.TimeoutMs.Value)}, otherwise rejected if a mandatory stage is incomplete, and approved if not",
         { TimeoutAction: TimeoutAction.Approve } => $"within {Duration(terms.TimeoutMs.Value)}, otherwise approved",
         { TimeoutAction: TimeoutAction.Escalate } => $"within {Duration(terms.TimeoutMs.Value)}, otherwise escalated, and rejected after the last level",
         _ => $"within {Duration(terms.TimeoutMs.Value)}, otherwise rejected",

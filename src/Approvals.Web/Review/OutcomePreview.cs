@@ -42,7 +42,9 @@ internal static class OutcomePreview
             return "Assigned to you.";
         if (right.Own.Where(asked.Contains).ToList() is { Count: > 0 } groups)
             return $"Assigned to you as a member of {DisplayText.List(groups.Select(names.Text))}.";
-        if (approval.Joined.FirstOrDefault(principal => caller.IsOrBelongsTo(principal, approval.CreatedAt) || right.Own.Contains(principal)) is { } joined)
+        var joined = approval.JoinedIn(approval.OpenStage)
+            .FirstOrDefault(principal => caller.IsOrBelongsTo(principal, approval.CreatedAt) || right.Own.Contains(principal));
+        if (joined is not null)
             return $"No decision was made in time, so the request was escalated to {(caller.Is(joined, approval.CreatedAt) ? "you" : names.Text(joined))}.";
         if (right.Received.Count > 0)
             return $"You're voting on behalf of {DisplayText.List(right.Received.Select(delegation => names.Text(delegation.From)))}.";
@@ -54,7 +56,9 @@ internal static class OutcomePreview
     {
         Domain.Requests.TimeoutAction.Approve => "approved",
         Domain.Requests.TimeoutAction.Escalate when view.EscalationLevel < view.Escalation.Count =>
-            $"escalated to {DisplayText.List(view.Escalation[view.EscalationLevel].To.Select(names.Text))}",
+            view.Stages[view.Stage].IsMandatory
+                ? "extended"
+                : $"escalated to {DisplayText.List(view.Escalation[view.EscalationLevel].To.Select(names.Text))}",
         _ => "rejected",
     };
 

@@ -45,6 +45,9 @@ public sealed record TimelineText
         try
         {
             var recorded = EventCodec.Read(approval.Id, row.Version, row.At, row.Payload);
+            // An API client can send an allowance with such a vote, but nothing is granted.
+            if (approval.Request.HasMandatoryStage && recorded.Event is ApprovalEvent.VoteCast cast)
+                recorded = recorded with { Event = cast with { Allowance = null } };
             var (icon, kind, what, said) = Describe(recorded, names);
             return new TimelineText
             {
@@ -80,6 +83,7 @@ public sealed record TimelineText
         ApprovalEvent.Commented comment => ("comment", "plain", "commented", comment.Text),
         ApprovalEvent.Reminded reminded => ("bell", "plain", $"{(reminded.Scheduled ? "Reminder sent to" : "reminded")} {Names(reminded.To, names)}", null),
         ApprovalEvent.StageOpened opened => ("stage", "plain", $"Stage {opened.Stage + 1} opened", null),
+        ApprovalEvent.Escalated { RemindsOnly: true } up => ("bell", "warn", RemindedInstead(up, names), null),
         ApprovalEvent.Escalated up => ("up", "warn", $"Escalated to {Names(up.To, names)}{Because(up.Trigger)}", null),
         ApprovalEvent.Decided decided => (decided.Outcome == Outcome.Approved ? "check" : "cross", decided.Outcome == Outcome.Approved ? "good" : "bad",
             $"{decided.Outcome}{CauseOf(decided)}", decided.Cause == Cause.Votes ? null : decided.Reason),
@@ -95,6 +99,10 @@ public sealed record TimelineText
     private static string Asked(ApprovalRequest request, ShownNames names) =>
         "created the request" + (OriginText.Of(request.Policy) is { } policy ? $" under policy {policy}" : "")
         + (request.Initiator is { } person ? $" and reported that {names.Text(person)} started the run" : "");
+
+    private static string RemindedInstead(ApprovalEvent.Escalated escalated, ShownNames names) =>
+        $"Escalated{Because(escalated.Trigger)}: the stage is mandatory, so its approvers were only reminded"
+        + (escalated.To.Count == 0 ? "" : $", and {Names(escalated.To, names)} can vote in later stages that are not mandatory");
 
     private static string For(ApprovalEvent.VoteCast vote, ShownNames names) =>
         (vote.OnBehalfOf is { } other ? $" on behalf of {names.Text(other)}" : "")

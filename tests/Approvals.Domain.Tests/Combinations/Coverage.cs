@@ -33,6 +33,11 @@ internal sealed class Coverage
         new("own rules", Kind.Unpaired, request => request.Submission.HasOwnRules),
         new("changed policy", Kind.Unpaired, request => request.Policy.Version > 1),
         new("allowance for a waiting request", Kind.Unpaired, request => EndedBy(request, Cause.Allowance) && HasWaited(request)),
+        new("mandatory stage approved", Kind.Unpaired, request => IsMandatory(request) && request.IsApproved),
+        new("mandatory stage unreachable", Kind.Unpaired, request => IsMandatory(request) && EndedBy(request, Cause.Unreachable)),
+        new("mandatory stage escalated", Kind.Unpaired, request => request.Ledger.Has<ApprovalEvent.Escalated>(up => up.RemindsOnly)),
+        new("mandatory stage despite auto-approval", Kind.Unpaired, request => IsMandatory(request) && MeetsAutoApprove(request)),
+        new("mandatory stage despite a timeout", Kind.Unpaired, request => IsMandatory(request) && ReachedApprovingTimeout(request)),
         .. Enum.GetValues<Cause>().Select(cause => new Feature($"cause {cause}", Kind.Unpaired, request => EndedBy(request, cause))),
     ];
 
@@ -72,6 +77,14 @@ internal sealed class Coverage
         ((Kind.Unpaired, _) or (Kind.Decision, Kind.Decision) or (Kind.Cancellation, not Kind.Any));
 
     private static bool EndedBy(TrackedRequest request, Cause cause) => request.Ledger.Decision?.Cause == cause;
+
+    private static bool IsMandatory(TrackedRequest request) => request.Stages.Any(stage => stage.Mandatory == true);
+
+    private static bool MeetsAutoApprove(TrackedRequest request) =>
+        request.Terms.AutoApprove is { } condition && request.Submission.Meets(condition) == true;
+
+    private static bool ReachedApprovingTimeout(TrackedRequest request) =>
+        request.Terms.TimeoutAction is "approve" && EndedBy(request, Cause.Timeout);
 
     private static bool HasWaited(TrackedRequest request) => request.Ledger.Events[1].Event is not ApprovalEvent.Decided;
 

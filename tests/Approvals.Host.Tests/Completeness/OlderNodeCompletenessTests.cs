@@ -34,7 +34,7 @@ public sealed class OlderNodeCompletenessTests
         "notifyUsers", "notifyChannels", "callback",
     ];
 
-    /// <summary>The fields that an older node can safely ignore. A form only fills in the context, which the API does not check.</summary>
+    /// <summary>The fields that an older node can safely ignore. Without <c>enforceForm</c>, a form only fills in the context.</summary>
     private static readonly string[] IgnorableFields =
         ["form.name", "form.label", "form.type", "form.pattern", "form.choices", "form.required", "form.default"];
 
@@ -49,6 +49,8 @@ public sealed class OlderNodeCompletenessTests
         new(RoutingFields.Select(field => KeyValuePair.Create(field, NewFeature.Routing)), StringComparer.Ordinal)
         {
             ["redeemCauses"] = NewFeature.RedeemCauses,
+            ["stages.mandatory"] = NewFeature.StrictPolicies,
+            ["enforceForm"] = NewFeature.StrictPolicies,
         };
 
     /// <summary>For each later event or cause: its feature, and the call without which it cannot happen.</summary>
@@ -85,7 +87,7 @@ public sealed class OlderNodeCompletenessTests
         (isGuarded || IgnorableFields.Contains(field, StringComparer.Ordinal)).ShouldBeTrue(
             $"Older nodes ignore {field}. If that is safe, add it to IgnorableFields. If not: {Recipe}, and add it to GuardedFields.");
         var expected = isGuarded ? feature : NewFeature.NamedPolicies;
-        var policy = PolicyExamples.For(field).Before;
+        var policy = PolicyExamples.For(field).After;
 
         PolicyFeatures.NewestIn(policy).ShouldBe(expected, $"Return the feature of {field} from PolicyFeatures.NewestIn.");
         // A request can have this field without a saved policy, so the create needs its own guard.

@@ -54,6 +54,8 @@ internal static class PolicyExamples
         ("stages.name", "{'stages':[{'name':<'Legal'|'Security'>,'rules':[{'min':1}]}]}", NoEffect),
         ("stages.rules.from", "{'stages':[{'rules':[{'from':[<'user:ann'|'user:bob'>]}]}]}", Reported),
         ("stages.rules.min", "{'stages':[{'rules':[{'min':<1|2>}]}]}", Reported),
+        ("stages.mandatory", "{'stages':[{'rules':[{'min':1}],'mandatory':<false|true>}]}", Reported),
+        ("enforceForm", "{'form':[{'name':'ticket','required':true}],'enforceForm':<false|true>}", Reported),
         ("allowSelfApproval", "{'allowSelfApproval':<false|true>}", Reported),
         ("requireComment", "{'requireComment':<false|true>}", Reported),
         ("timeoutMs", "{'timeoutMs':<60000|120000>}", Reported),

@@ -70,6 +70,32 @@ public sealed class RollbackTests : IDisposable
     [Theory]
     [InlineData(DatabaseOptions.Sqlite)]
     [InlineData(DatabaseOptions.Postgres)]
+    public async Task Rollback_counts_mandatory_stages_and_enforced_forms(string provider)
+    {
+        var database = await NewDatabaseAsync(provider);
+        await using (var service = new Service(provider, database.ConnectionString))
+        {
+            foreach (var isOn in new[] { true, false })
+            {
+                var stages = new[] { new { rules = new[] { new { from = Ann } }, mandatory = isOn } };
+                var withForm = new { form = new[] { new { name = "db" } }, enforceForm = isOn };
+                var suffix = isOn ? "on" : "off";
+                (await service.SendAsync(Root, HttpMethod.Put, "/api/policies/stages-" + suffix, new { stages })).Expect(201);
+                (await service.SendAsync(Root, HttpMethod.Put, "/api/policies/form-" + suffix, withForm)).Expect(201);
+                await service.CreateAsync(Ci, new { title = "Deploy", stages, context = new { mandatory = true, text = "\0" } });
+            }
+        }
+
+        var refused = await MigrateAsync(database, "--to", "35");
+
+        (refused.Code, refused.Output).ShouldBe((1, ""));
+        refused.Errors.ShouldContain("The `mandatory` and `enforceForm` settings of policies: 2. ");
+        refused.Errors.ShouldContain("The protection of mandatory stages in requests: 1. ");
+    }
+
+    [Theory]
+    [InlineData(DatabaseOptions.Sqlite)]
+    [InlineData(DatabaseOptions.Postgres)]
     public async Task Rollback_of_an_empty_database_needs_no_flag(string provider)
     {
         var database = await NewDatabaseAsync(provider);

@@ -72,7 +72,8 @@ public sealed class RequestsReferenceTests
             ("stage", Table<StageSpec>(
                 ("name", "The name that approvers see."),
                 ("rules", "The rules that must all be met to complete the stage."),
-                ("when", "A condition. If it is false, the stage is [skipped](routing.md#conditional-stages)."))),
+                ("when", "A condition. If it is false, the stage [does not apply](routing.md#conditional-stages)."),
+                ("mandatory", "If true, [only the stage's own approvers](routing.md#mandatory-stages) can complete it."))),
             ("rule", Table<RuleSpec>(
                 ("from", "The users, groups and services that can vote. Defaults to any user with the approver role."),
                 ("min", "The number of approvals required. Defaults to 1."))),

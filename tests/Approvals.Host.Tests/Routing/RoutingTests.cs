@@ -36,6 +36,61 @@ public abstract class RoutingTests(SharedServices services)
     }
 
     [Fact]
+    public async Task Auto_approval_skips_an_ordinary_stage_and_says_so()
+    {
+        const string Skipped = "CFO approval was skipped because an auto-approval rule approved the request.";
+        await PutAsync(Policy($$""" "autoApprove":{{Large}}, """));
+        var approval = await AskAsync(12_400);
+
+        Reply[] replies = [await approval.Get(Shop), await services.One.PostAsync(Shop, "/api/approvals/preview", Body(12_400))];
+        var page = await services.One.GetAsync(Root, "/approvals/" + approval.Id);
+
+        foreach (var reply in replies)
+        {
+            reply.Json.GetProperty("routing")[0].GetProperty("explanation").GetString().ShouldStartWith(Skipped);
+            reply.Json.GetProperty("skippedStages")[1].GetProperty("cause").GetString().ShouldBe("auto-approve");
+        }
+
+        page.Expect(200).Text.ShouldContain(Skipped);
+        page.Text.ShouldContain("Support approval was skipped");
+        page.Text.ShouldNotContain("approval is required");
+    }
+
+    [Fact]
+    public async Task Mandatory_stage_asks_people_despite_auto_approval_and_an_allowance()
+    {
+        var policy = Policy($$""" "autoApprove":{{Large}},"allowance":{"sameAs":["/shop"],"uses":5,"forMs":60000}, """);
+        policy["stages"]![1]!["mandatory"] = true;
+        await PutAsync(policy);
+        var granting = await AskAsync(12_400);
+        var waiting = await AskAsync(12_400);
+
+        foreach (var voter in new[] { Support, Cfo })
+            (await granting.Approve(voter, new { allowance = new { uses = 5, forMs = 60_000 } })).Expect(200);
+
+        (await granting.Get(Shop)).Cause.ShouldBe("votes");
+        (await waiting.Get(Shop)).String("status").ShouldBe("pending");
+        var later = await (await AskAsync(12_400)).Get(Shop);
+        later.String("status").ShouldBe("pending");
+        later.Json.GetProperty("stages")[1].GetProperty("mandatory").GetBoolean().ShouldBeTrue();
+    }
+
+    [Fact]
+    public async Task Enforced_form_refuses_a_value_that_it_does_not_offer()
+    {
+        await PutAsync(Policy(""" "form":[{"name":"db","type":"choice","choices":["orders","payments"]}],"enforceForm":true, """));
+
+        foreach (var path in new[] { "/api/approvals", "/api/approvals/preview" })
+        {
+            var refused = await services.Two.PostAsync(Shop, path, new { title = "Access", context = new { db = "Payments" } });
+            refused.ExpectProblem(400, "invalid-request");
+            refused.Json.GetProperty("errors").GetProperty("context.db")[0].GetString().ShouldBe("Must be one of: orders, payments.");
+        }
+
+        await services.Two.CreateAsync(Shop, new { title = "Access", context = new { db = "payments", amount = 1 } });
+    }
+
+    [Fact]
     public async Task Requester_cannot_drop_or_weaken_the_conditions_of_a_policy()
     {
         await PutAsync(Policy($$""" "autoReject":[{"when":{{Large}},"reason":"Too large."}], """));

@@ -65,6 +65,16 @@ class Stage(JsonObject):
 
     name: Optional[str]
     rules: List[Rule]
+    mandatory: Optional[bool]
+
+
+class SkippedStage(JsonObject):
+    """A stage that applied, but that its own approvers did not complete."""
+
+    index: int
+    name: Optional[str]
+    cause: str
+    explanation: str
 
 
 class Progress(JsonObject):
@@ -192,6 +202,7 @@ class Approval(JsonObject):
     allowance: Optional[Allowance]
     approvers: List[str]
     stages: List[Stage]
+    skipped_stages: Optional[List[SkippedStage]]
     stage: int
     progress: Progress
     votes: List[Vote]
@@ -235,6 +246,7 @@ class Preview(JsonObject):
     stages: List[Stage]
     policy: Optional[PolicyReference]
     routing: Optional[List[StageRouting]]
+    skipped_stages: Optional[List[SkippedStage]]
 
 
 class AuditEntry(JsonObject):

@@ -9,6 +9,7 @@ using Approvals.Domain.Participants;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Routing;
 using Approvals.Domain.Text;
 
 namespace Approvals.Channels.Templates.Model;
@@ -229,7 +230,8 @@ internal static class ApprovalModel
     private static string TimeoutOf(Approval approval) => approval.TimeoutAction switch
     {
         TimeoutAction.Approve => "approved",
-        TimeoutAction.Escalate when approval.EscalationLevel < approval.Request.Escalation.Count => "escalated",
+        TimeoutAction.Escalate when approval.EscalationLevel < approval.Request.Escalation.Count =>
+            approval.OpenStage.IsMandatory ? "extended" : "escalated",
         _ => "rejected",
     };
 }
@@ -237,6 +239,8 @@ internal static class ApprovalModel
 /// <summary>The variables about a decision, as docs/templates.md describes them.</summary>
 internal static class DecisionModel
 {
+    private const int MaxSkippedText = 1000;
+
     public static Dictionary<string, object?> Of(Approval.Decided approval, ShownNames names, TimeZoneInfo zone)
     {
         var decision = approval.Decision;
@@ -249,6 +253,9 @@ internal static class DecisionModel
             ["how"] = How(decision, names),
             ["by"] = string.Join(", ", decision.By.Select(names.Text)),
             ["reason"] = string.IsNullOrWhiteSpace(decision.Reason) ? null : Credentials.Mask(decision.Reason),
+            ["skipped"] = SkippedStageView.Of(approval) is { } skipped
+                ? TextLimit.Cut(string.Join(' ', skipped.Select(stage => stage.Explanation)), MaxSkippedText)
+                : null,
             ["at"] = DisplayTime.Of(decision.At, zone),
             ["until"] = approval.ValidUntil is { } end ? DisplayTime.Of(end, zone) : null,
         };
@@ -261,6 +268,7 @@ internal static class DecisionModel
             ["how"] = "by " + names.Text(revocation.By),
             ["by"] = names.Text(revocation.By),
             ["reason"] = Credentials.Mask(revocation.Reason),
+            ["skipped"] = null,
             ["at"] = DisplayTime.Of(revocation.At, zone),
             ["until"] = null,
         };

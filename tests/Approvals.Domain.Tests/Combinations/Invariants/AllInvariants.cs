@@ -6,7 +6,9 @@ namespace Approvals.Domain.Tests.Combinations.Invariants;
 internal static class AllInvariants
 {
     private static readonly Invariant[] EachStep =
-        [SelfApproval.Check, Quorum.Check, ApprovalWithoutVotes.Check, InboxMatchesVoting.Check, VotesAfterReset.Check];
+    [
+        SelfApproval.Check, SkippedStages.Check, Quorum.Check, ApprovalWithoutVotes.Check, InboxMatchesVoting.Check, VotesAfterReset.Check,
+    ];
 
     /// <summary>These are too slow to run after every step. Requests reach the end of a history in every status.</summary>
     private static readonly Invariant[] EachHistory = [ViewsAgree.Check];

@@ -1,4 +1,5 @@
 using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
 using Approvals.Domain.Tests.Combinations.Simulation;
 
 namespace Approvals.Domain.Tests.Combinations.Invariants;
@@ -20,15 +21,26 @@ internal static class Quorum
     {
         if (voted.Stages.Count == 0 || voted.Ledger.LevelsByStage.Count != voted.Stages.Count)
             return false;
-        List<Principal> excluded = approved.Terms.AllowSelfApproval == true ? [] : [.. approved.Submission.Starters];
-        return CanFill(voted, [.. PlacesOf(voted)], excluded, excluded);
+        var excluded = ExcludedFrom(approved);
+        return CanFill(voted, [.. PlacesOf(voted, index => voted.Ledger.LevelsByStage[index])], excluded, excluded);
     }
 
-    private static IEnumerable<Place> PlacesOf(TrackedRequest request)
+    /// <summary>True if votes fill the chosen stages under their own rules, without any escalation target.</summary>
+    public static bool IsMetByOwnVoters(TrackedRequest request, Func<StageSpec, bool> isChosen)
+    {
+        var excluded = ExcludedFrom(request);
+        return CanFill(request, [.. PlacesOf(request, _ => 0).Where(place => isChosen(request.Stages[place.Stage]))], excluded, excluded);
+    }
+
+    private static List<Principal> ExcludedFrom(TrackedRequest request) =>
+        request.Terms.AllowSelfApproval == true ? [] : [.. request.Submission.Starters];
+
+    private static IEnumerable<Place> PlacesOf(TrackedRequest request, Func<int, int> levelsOfStage)
     {
         foreach (var (index, stage) in request.Stages.Index())
         {
-            var joined = (request.Terms.Escalation ?? []).Take(request.Ledger.LevelsByStage[index]).SelectMany(level => level!.To!);
+            var levels = stage.Mandatory == true ? 0 : levelsOfStage(index);
+            var joined = (request.Terms.Escalation ?? []).Take(levels).SelectMany(level => level!.To!);
             foreach (var rule in stage.Rules!)
             {
                 for (var count = 0; count < rule!.Min; count++)

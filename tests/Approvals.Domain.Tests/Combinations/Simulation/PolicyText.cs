@@ -25,7 +25,8 @@ internal static class PolicyText
         return string.Join("; ", parts.OfType<string>());
     }
 
-    private static string Of(StageSpec stage) => string.Join(" and ", stage.Rules!.Select(rule => Of(rule!))) + If(stage.When);
+    private static string Of(StageSpec stage) =>
+        string.Join(" and ", stage.Rules!.Select(rule => Of(rule!))) + (stage.Mandatory == true ? " (mandatory)" : "") + If(stage.When);
 
     private static string Of(RuleSpec rule) => $"{rule.Min} of [{(rule.From is { Count: > 0 } from ? string.Join(' ', from) : "anyone")}]";
 

@@ -40,6 +40,7 @@ internal static class RandomPolicies
     private static StageSpec StageOf(Random random) => new(null, random.OneIn(4) ? [RuleOf(random), RuleOf(random)] : [RuleOf(random)])
     {
         When = random.OneIn(3) ? Amount("gt", random.Pick([100, 1000])) : null,
+        Mandatory = random.OneIn(4),
     };
 
     private static RuleSpec RuleOf(Random random) => new(NamesOf(random, random.Pick([0, 1, 2, 2, 3, 3, 4])), random.Pick([1, 1, 2]));

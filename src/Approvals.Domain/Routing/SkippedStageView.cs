@@ -1,0 +1,78 @@
+using Approvals.Domain.Participants;
+using Approvals.Domain.Requests;
+
+namespace Approvals.Domain.Routing;
+
+/// <summary>A stage that applied, but that its own approvers did not complete because something else took their place.</summary>
+/// <param name="Index">The zero-based position among all stages of the policy, including those that do not apply.</param>
+/// <param name="Explanation">A sentence for people. Its wording can change.</param>
+public sealed record SkippedStageView(int Index, string? Name, SkipCause Cause, string Explanation)
+{
+    /// <returns>Null if no stage was skipped, and for a plain list of approvers, which people do not know as a stage.</returns>
+    public static IReadOnlyList<SkippedStageView>? Of(Approval approval)
+    {
+        var request = approval.Request;
+        if (request is { Stages: [{ Name: null }], Routing: null or { Stages.Count: 0 } })
+            return null;
+        return Of(request, stage => CauseOf(approval, stage)) is { Count: > 0 } skipped ? skipped : null;
+    }
+
+    /// <param name="stage">The zero-based index among the stages that apply.</param>
+    /// <returns>Null if the stage was not skipped. A rejection or cancellation ends a request without skipping its stages.</returns>
+    public static SkipCause? CauseOf(Approval approval, int stage)
+    {
+        var decision = (approval as Approval.Decided)?.Decision;
+        if (stage < approval.Stage || decision is { Outcome: Outcome.Approved, Cause: Domain.Cause.Votes })
+            return HasVoteOfEscalationTarget(approval, stage) ? SkipCause.Escalation : null;
+        return decision switch
+        {
+            { Cause: Domain.Cause.Auto } => CauseOf(decision.Outcome),
+            { Cause: Domain.Cause.Allowance } => SkipCause.Allowance,
+            { Cause: Domain.Cause.Timeout, Outcome: Outcome.Approved } => SkipCause.Timeout,
+            { Cause: Domain.Cause.Override } => SkipCause.Override,
+            _ => null,
+        };
+    }
+
+    /// <summary>The cause for the outcome of an automatic decision.</summary>
+    internal static SkipCause CauseOf(Outcome outcome) => outcome == Outcome.Approved ? SkipCause.AutoApprove : SkipCause.AutoReject;
+
+    /// <param name="causeOf">Returns the cause for an index among the stages that apply; null if that stage was not skipped.</param>
+    internal static List<SkippedStageView> Of(ApprovalRequest request, Func<int, SkipCause?> causeOf)
+    {
+        List<int> omitted = [.. request.Routing?.SkippedStages ?? []];
+        var indexes = Enumerable.Range(0, request.Stages.Count + omitted.Count).Except(omitted);
+        List<SkippedStageView> skipped = [];
+        foreach (var (position, (index, stage)) in indexes.Zip(request.Stages).Index())
+        {
+            if (causeOf(position) is { } cause)
+                skipped.Add(new(index, stage.Name, cause, $"{SubjectOf(index, stage.Name)} was skipped because {ReasonOf(cause)}."));
+        }
+
+        return skipped;
+    }
+
+    /// <summary>The beginning of a sentence about a stage, such as "CFO approval".</summary>
+    internal static string SubjectOf(int index, string? name) =>
+        name is { Length: > 0 } ? $"{char.ToUpperInvariant(name[0])}{name[1..]} approval" : $"Approval in policy stage {index + 1}";
+
+    private static bool HasVoteOfEscalationTarget(Approval approval, int stage)
+    {
+        if (approval.EscalationLevel == 0)
+            return false;
+        var beforeEscalation = approval with { EscalationLevel = 0 };
+        return approval.Votes
+            .Where(vote => vote.Stage == stage && vote.Verdict == Verdict.Approve)
+            .Any(vote => !Eligibility.CountsInStage(beforeEscalation, stage, vote.Principals));
+    }
+
+    private static string ReasonOf(SkipCause cause) => cause switch
+    {
+        SkipCause.AutoApprove => "an auto-approval rule approved the request",
+        SkipCause.AutoReject => "an auto-rejection rule rejected the request",
+        SkipCause.Allowance => "an allowance covered the request",
+        SkipCause.Timeout => "the request was approved at its deadline",
+        SkipCause.Override => "an operator overrode the vote",
+        _ => "an escalation target voted in place of the stage's approvers",
+    };
+}
