@@ -111,6 +111,7 @@ public sealed class PolicyTests : IDisposable
     [InlineData("production.yaml", "timeoutMs: 1\ntimeoutMs: 2\n", "production.yaml is not valid YAML: line 2: ")]
     [InlineData("production.yaml", "name: a\n---\nname: b\n", "line 3: A file can contain only one document.")]
     [InlineData("production.yaml", "description: !!str 5\n", "line 1: Tags are not supported.")]
+    [InlineData("production.yaml", "name: a\ntimeoutMs: 10_000\n", "production.yaml is not valid YAML: line 2: 10_000 is ambiguous")]
     [InlineData("production.yaml", "[a]: 1\n", "line 1: A key must be a string.")]
     [InlineData("production.yaml", "autoApprove: &self\n  not: *self\n", "The document is nested too deeply.")]
     public async Task File_that_is_no_policy_is_named_with_the_cause_before_anything_is_sent(string name, string text, string message)
@@ -139,7 +140,7 @@ public sealed class PolicyTests : IDisposable
     [InlineData("1234567.89", "1234567.89")]
     [InlineData("9007199254740993", "9007199254740993")]
     [InlineData("'1000'", "\"1000\"")]
-    [InlineData("007", "\"007\"")]
+    [InlineData("'007'", "\"007\"")]
     [InlineData("True", "true")]
     [InlineData("no", "\"no\"")]
     [InlineData("", "null")]

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
+using Approvals.Cli.Yaml;
 using YamlDotNet.Core;
 
 namespace Approvals.Cli.Commands;

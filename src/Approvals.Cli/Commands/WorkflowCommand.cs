@@ -3,6 +3,7 @@ using System.Text.Json;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
 using Approvals.Cli.Service;
+using Approvals.Cli.Yaml;
 using Approvals.Client;
 using Approvals.Client.Workflows;
 using Spectre.Console;
