@@ -42,6 +42,7 @@ internal sealed class SupersededRequests(SqlDatabase database) : ISupersededRequ
             SELECT id, newer FROM (
               SELECT @Id AS id, r.id AS newer FROM approval_requests r
               WHERE {same} AND {status} IN ('pending', 'approved', 'rejected', 'cancelled') AND (r.created_at, r.id) > (@CreatedAt, @Id)
+                AND NOT (r.status = 'rejected' AND r.cause = 'auto')
               ORDER BY r.created_at DESC, r.id DESC LIMIT 1) newest
             """;
     }

@@ -1,6 +1,7 @@
 using System.Net.Http.Headers;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Approvals.Application.Deliveries;
 using Approvals.Application.Gateway;
 using Approvals.Application.Journal;
 using Approvals.Application.NamedPolicies;
@@ -228,6 +229,31 @@ public abstract class NamedPolicyTests(SharedServices services)
         (await journal.AppendAsync(CommandSteps.Create(id, now.AddSeconds(-30), create), default)).Accepted.ShouldBeTrue();
         (await new Approval(services.One, id.ToString()).Decided(holder)).Decision.GetProperty("supersededBy").GetString().ShouldBe(newer.Id);
         (await newer.Get(holder)).String("status").ShouldBe("pending");
+    }
+
+    [Fact]
+    public async Task Automatically_rejected_request_supersedes_nothing()
+    {
+        var (holder, name) = await KeyAsync();
+        var good = await AskAsync(services.One, holder, "checkout", "deploy");
+        var autoReject = new[] { new { when = new { path = "", op = "exists" }, reason = "The tests failed." } };
+        var body = new { title = "Deploy", workflowId = "deploy", concurrency = "checkout", autoReject };
+        var rejected = (await services.One.SendAsync(holder, HttpMethod.Post, "/api/approvals", body)).Expect(201);
+        rejected.Cause.ShouldBe("auto");
+        var outbox = services.One.Services.GetRequiredService<IOutbox>();
+        var work = WorkQuery.Of([Guid.Parse(rejected.String("id"))], limit: 1);
+        await Eventually.Async(async () => (await outbox.ReadAsync(work, people => people, default)).Count == 0);
+        (await good.Get(holder)).String("status").ShouldBe("pending");
+
+        // This one commits after the rejected request, although it was created before it.
+        var journal = services.One.Services.GetRequiredService<IJournal>();
+        var id = Guid.CreateVersion7();
+        var createdAt = (await good.Get(holder)).Json.GetProperty("createdAt").GetDateTimeOffset().AddSeconds(-30);
+        var request = Some.Request() with { Requester = Principal.Service(name), WorkflowId = "deploy", Concurrency = "checkout" };
+        var create = new ApprovalCommand.Create(new Caller(request.Requester, [], Roles.Requester), request, MinimumPolicy.None);
+        (await journal.AppendAsync(CommandSteps.Create(id, createdAt, create), default)).Accepted.ShouldBeTrue();
+        var late = await new Approval(services.One, id.ToString()).Decided(holder);
+        late.Decision.GetProperty("supersededBy").GetString().ShouldBe(good.Id);
     }
 
     [Fact]
