@@ -42,6 +42,7 @@ internal sealed class ClusterDiscovery : ReceiveActor, IWithTimers
     private readonly NodeAddress address;
     private readonly CoordinatedShutdown shutdown = CoordinatedShutdown.Get(Context.System);
     private readonly ClockOffset offset;
+    private readonly SplitDetector split;
 
     /// <summary>
     /// After a stall of the database every member looks silent. Within this time after its end, those that live have written a heartbeat. With the usual
@@ -80,6 +81,7 @@ internal sealed class ClusterDiscovery : ReceiveActor, IWithTimers
         upLimit = thisNode.UpLimit + Context.System.Settings.Config.GetTimeSpan("akka.cluster.failure-detector.acceptable-heartbeat-pause");
         address = AddressOf(cluster.SelfUniqueAddress);
         offset = new ClockOffset(log);
+        split = new SplitDetector(thisNode, thisNode.UpLimit, time);
         answersSince = time.GetTimestamp();
         heartbeatsResumeWithin = thisNode.HeartbeatInterval + TimeSpan.FromSeconds(1.5);
         var self = Self;
@@ -218,8 +220,11 @@ internal sealed class ClusterDiscovery : ReceiveActor, IWithTimers
         { Self.IsRemoved: true } => "the other nodes removed it from the cluster",
         _ when (MemberOf ?? view.Self.ClusterId) is { } own && own < view.Newest => $"it belongs to cluster {own}, but cluster {view.Newest} was formed while it was not sending heartbeats",
         _ when isJoined && !isUp && time.GetElapsedTime(waitsSince) > upLimit => $"it did not become a full member within {upLimit.TotalSeconds:0} s",
+        _ when isUp && split.Observe(view, IsMember) is { } other => $"the cluster has split, and this node is not connected to {other}",
         _ => null,
     };
+
+    private bool IsMember(NodeAddress node) => cluster.State.Members.Any(member => AddressOf(member.UniqueAddress) == node);
 
     private void FindCluster(DirectoryView view)
     {

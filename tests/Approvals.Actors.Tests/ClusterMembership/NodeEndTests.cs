@@ -52,6 +52,21 @@ public sealed class NodeEndTests : ClusterTest
     }
 
     [Fact]
+    public async Task Split_cluster_keeps_only_the_part_with_the_lowest_node_id()
+    {
+        var node = await StartAsync("b", upLimit: TimeSpan.FromSeconds(2));
+        await WaitForOneClusterAsync(node);
+        // Both rows claim to be live members of this node's cluster.
+        await Database.ExecuteAsync("""
+            INSERT INTO cluster_nodes (id, state, version, started_at, heartbeat_at, akka_address, akka_uid, cluster_id)
+            SELECT other, 'up', '1.0', now(), now() + interval '1 day', 'akka.tcp://approvals@127.0.0.1:1', ascii(other), cluster_id
+            FROM cluster_nodes, unnest(ARRAY['a', 'c']) other
+            """);
+        (await node.Exit.Ended.WaitAsync(Patience.Deadline)).ShouldEndWith("the cluster has split, and this node is not connected to a");
+        await node.System.WhenTerminated.WaitAsync(Patience.Deadline);
+    }
+
+    [Fact]
     public async Task Quarantined_node_ends_itself()
     {
         var node = await StartAsync("a");
