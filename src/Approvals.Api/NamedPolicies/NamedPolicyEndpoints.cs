@@ -21,6 +21,7 @@ internal static class NamedPolicyEndpoints
 
     public static IServiceCollection AddNamedPolicies(this IServiceCollection services) => services
         .AddSingleton<NamedPolicyService>().AddSingleton<ICurrentPolicies>(provider => provider.GetRequiredService<NamedPolicyService>()).AddSingleton<AdmissionService>()
+        .AddSingleton<PolicyWarningService>().AddSingleton<PolicyResponses>()
         .AddSingleton<PolicyReplay>();
 
     public static void MapNamedPolicies(this RouteGroupBuilder api)
@@ -50,8 +51,14 @@ internal static class NamedPolicyEndpoints
             .WithHeader("If-Match", "Returns 412 unless the policy's current ETag is one of these.").ProducesProblem(ErrorKind.NotFound, ErrorKind.VersionMismatch);
     }
 
-    private static async Task<JsonAnswer<PolicyList>> List(HttpContext context, NamedPolicyService policies) =>
-        JsonAnswer.Of(new PolicyList([.. (await policies.VisibleAsync(context.GetRequiredCaller())).Select(policy => policy.ToDocument())]));
+    private static async Task<JsonAnswer<PolicyList>> List(HttpContext context, NamedPolicyService policies, PolicyResponses responses)
+    {
+        var caller = context.GetRequiredCaller();
+        List<NamedPolicy> visible = [.. await policies.VisibleAsync(caller)];
+        return JsonAnswer.Of(new PolicyList(caller.ReadsEverything
+            ? await responses.ComparableAsync(visible, context.RequestAborted)
+            : [.. visible.Select(policy => policy.ToDocument())]));
+    }
 
     private static async Task<Results<JsonAnswer<PolicyDocument>, StatusCodeHttpResult, Problem>> Get(PolicyRequest request, NamedPolicyService policies)
     {
@@ -67,7 +74,9 @@ internal static class NamedPolicyEndpoints
         return changes.Count == 0 ? NotFound : JsonAnswer.Of(new AuditPage([.. changes.Select(change => AuditEntry.Of(change.Row, withAddress: request.Caller.ReadsEverything))]));
     }
 
-    private static async Task<Results<JsonAnswer<PolicyDocument>, Problem>> Put(PutPolicyRequest request, NamedPolicyService policies, AllowanceService allowances, ILogger<NamedPolicyService> log)
+    private static async Task<Results<JsonAnswer<PolicyDocument>, Problem>> Put(
+        PutPolicyRequest request, NamedPolicyService policies, AllowanceService allowances, PolicyResponses responses,
+        ILogger<NamedPolicyService> log)
     {
         var result = await policies.PutAsync(request.Name, request.Document, request.Caller, request.Versions, request.IsDryRun, request.Source, request.Context.RequestAborted);
         if (result.Errors is { } errors)
@@ -76,11 +85,12 @@ internal static class NamedPolicyEndpoints
             return Problems.Of(refusal, null);
         var policy = result.Policy!;
         if (request.IsDryRun)
-            return JsonAnswer.Of(policy.ToDocument());
+            return JsonAnswer.Of((await responses.ComparableAsync([policy], request.Context.RequestAborted))[0]);
         log.LogInformation("{Operator} saved version {Version} of policy {Policy}", request.Caller.Name.Text, policy.Version, policy.Name);
         await allowances.EndOutdatedAsync(policy.Name, request.Caller, request.Context.RequestAborted);
+        var saved = await responses.SavedAsync(policy, request.Context.RequestAborted);
         request.Context.Response.Headers.ETag = EntityTags.Of(policy.Version);
-        return JsonAnswer.Of(policy.ToDocument(), result.IsNew ? StatusCodes.Status201Created : StatusCodes.Status200OK);
+        return JsonAnswer.Of(saved, result.IsNew ? StatusCodes.Status201Created : StatusCodes.Status200OK);
     }
 
     private static async Task<Results<NoContent, Problem>> Delete(DeletePolicyRequest request, NamedPolicyService policies, AllowanceService allowances, ILogger<NamedPolicyService> log)

@@ -10,4 +10,8 @@ public interface IOlderVersions
     /// <exception cref="OlderVersionException">A node of such a version is up.</exception>
     /// <exception cref="Journal.JournalUnavailableException">The database did not answer.</exception>
     Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken);
+
+    /// <summary>True if a node of a version without the feature is running. It does not prevent such a version from starting.</summary>
+    /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
+    Task<bool> IsOneRunningAsync(NewFeature feature, CancellationToken cancellationToken);
 }

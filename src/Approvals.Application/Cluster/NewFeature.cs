@@ -21,6 +21,9 @@ public enum NewFeature
     /// <summary>Revoked approvals, which older versions would treat as valid.</summary>
     Revocations,
 
+    /// <summary>The warnings in policy responses, which older versions omit.</summary>
+    PolicyWarnings,
+
     /// <summary>Votes after a password reset by an operator, whose mark older versions would drop.</summary>
     VotesAfterReset,
 

@@ -62,11 +62,19 @@ internal static class PolicyCommands
         var paths = new Argument<string[]>("FILE") { Description = "A JSON or YAML policy file, or a directory of policy files. Use - to read JSON from standard input. Can be repeated.", Arity = ArgumentArity.OneOrMore };
         var check = new Option<bool>("--check") { Description = "Perform a dry run, and exit with code 1 if anything would change." };
         var prune = new Option<bool>("--prune") { Description = "Delete policies that are not defined in any of the files." };
-        var command = new Command("apply", "Create or update policies from files, and print the changes. Requires the operator role.") { paths, check, prune };
+        var strict = new Option<bool>("--strict")
+        {
+            Description = "Change nothing and exit with code 1 if a policy has a warning other than too-few-approvers.",
+        };
+        var command = new Command("apply", "Create or update policies from files, and print the changes. Requires the operator role.")
+        {
+            paths, check, prune, strict,
+        };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var files = await PolicyFile.ReadAsync(parsed.GetValue(paths)!, session.Terminal, cancellationToken);
-            return await new PolicyApplication(session, parsed, parsed.GetValue(check)).RunAsync(files, parsed.GetValue(prune), cancellationToken);
+            var application = new PolicyApplication(session, parsed, parsed.GetValue(check), parsed.GetValue(strict));
+            return await application.RunAsync(files, parsed.GetValue(prune), cancellationToken);
         });
         return command;
     }
@@ -88,10 +96,12 @@ internal static class PolicyCommands
 
     /// <summary>One run of <c>apply</c>. The service judges every file before the first change, so that a mistake in one leaves all as they are.</summary>
     /// <param name="isCheck">Whether nothing is changed.</param>
-    private sealed class PolicyApplication(Session session, ParseResult parsed, bool isCheck)
+    /// <param name="isStrict">Whether a warning prevents all changes.</param>
+    private sealed class PolicyApplication(Session session, ParseResult parsed, bool isCheck, bool isStrict)
     {
         private readonly ServiceApi api = session.Api(parsed);
         private readonly List<PolicyOutcome> outcomes = [];
+        private bool isBlocked;
 
         /// <param name="prunes">Whether the policies without a file are deleted.</param>
         /// <returns>The exit code.</returns>
@@ -100,6 +110,8 @@ internal static class PolicyCommands
             var stored = (await api.GetAsync(Policies, AnswerJson.Default.PolicyList, cancellationToken)).Items.ToDictionary(NameOf, StringComparer.Ordinal);
             if (await JudgeAsync(files, cancellationToken) is not { } wanted)
                 return ExitCodes.Error;
+            var strictFailure = isStrict ? StrictFailure(wanted) : null;
+            isBlocked = strictFailure is not null && !isCheck;
             try
             {
                 foreach (var (file, policy) in files.Zip(wanted))
@@ -114,8 +126,28 @@ internal static class PolicyCommands
                     session.Print(parsed, Text.Empty, () => JsonSerializer.Serialize(outcomes, AnswerJson.Default.IReadOnlyListPolicyOutcome));
             }
 
+            if (strictFailure is not null)
+            {
+                session.Terminal.Tell(strictFailure + " Nothing was changed.");
+                return ExitCodes.Error;
+            }
+
             return isCheck && outcomes.Exists(outcome => outcome.Result != PolicyOutcome.Unchanged) ? ExitCodes.Error : ExitCodes.Ok;
         }
+
+        /// <returns>Why <c>--strict</c> fails; null if it passes.</returns>
+        private static string? StrictFailure(IReadOnlyList<JsonElement> policies)
+        {
+            var reported = policies.Select(WarningsOf).ToList();
+            if (reported.Contains(null))
+                return "The server did not report warnings. --strict requires version 0.3.0 or later on every node.";
+            var count = reported.Sum(warnings => warnings!.Count(warning => warning.FailsStrictMode));
+            return count == 0 ? null : $"--strict failed because of {count} {(count == 1 ? "warning" : "warnings")}.";
+        }
+
+        /// <returns>Null if the server does not report warnings.</returns>
+        private static IReadOnlyList<PolicyWarning>? WarningsOf(JsonElement policy) =>
+            policy.TryGetProperty("warnings", out var warnings) ? warnings.Deserialize(AnswerJson.Default.IReadOnlyListPolicyWarning) : null;
 
         /// <returns>The policies as the service would store them; null when it refuses one.</returns>
         private async Task<IReadOnlyList<JsonElement>?> JudgeAsync(IReadOnlyList<PolicyFile> files, CancellationToken cancellationToken)
@@ -140,9 +172,11 @@ internal static class PolicyCommands
         {
             var differences = PolicyText.Differences(stored, wanted);
             var result = stored is null ? PolicyOutcome.Created : differences.Count > 0 ? PolicyOutcome.Changed : PolicyOutcome.Unchanged;
-            if (!isCheck && result != PolicyOutcome.Unchanged)
+            if (isBlocked && result != PolicyOutcome.Unchanged)
+                result = PolicyOutcome.Blocked;
+            else if (!isCheck && result != PolicyOutcome.Unchanged)
                 await SaveAsync(file, cancellationToken);
-            Tell(new PolicyOutcome(file.Name, result, differences));
+            Tell(new PolicyOutcome(file.Name, result, result == PolicyOutcome.Blocked ? [] : differences) { Warnings = WarningsOf(wanted) });
         }
 
         private async Task SaveAsync(PolicyFile file, CancellationToken cancellationToken)
@@ -165,16 +199,19 @@ internal static class PolicyCommands
 
         private async Task PruneAsync(string name, CancellationToken cancellationToken)
         {
-            if (!isCheck)
+            if (!isCheck && !isBlocked)
                 await api.DeleteAsync(PathOf(name), cancellationToken);
-            Tell(new PolicyOutcome(name, PolicyOutcome.Deleted, []));
+            Tell(new PolicyOutcome(name, isBlocked ? PolicyOutcome.Blocked : PolicyOutcome.Deleted, []));
         }
 
         private void Tell(PolicyOutcome outcome)
         {
             outcomes.Add(outcome);
-            if (!session.IsJson(parsed))
-                session.Terminal.Write(Format.Cell(PolicyText.Outcome(outcome, isCheck)));
+            if (session.IsJson(parsed))
+                return;
+            session.Terminal.Write(Format.Cell(PolicyText.Outcome(outcome, isCheck)));
+            foreach (var warning in outcome.Warnings ?? [])
+                session.Terminal.Tell(Format.Cell(PolicyText.Warning(outcome.Name, warning)));
         }
     }
 }

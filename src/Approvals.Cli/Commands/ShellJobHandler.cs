@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Approvals.Client.Workflows;
-using Approvals.Http.Binding;
+using Approvals.Domain.Text;
 
 namespace Approvals.Cli.Commands;
 

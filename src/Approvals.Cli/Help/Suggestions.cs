@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using Approvals.Http.Binding;
+using Approvals.Domain.Text;
 
 namespace Approvals.Cli.Help;
 

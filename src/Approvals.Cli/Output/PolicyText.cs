@@ -6,8 +6,8 @@ namespace Approvals.Cli.Output;
 /// <summary>Says in words what a named policy sets. The fields have the names that they have in a file.</summary>
 internal static class PolicyText
 {
-    /// <summary>They say where a policy comes from, and are no part of its rules.</summary>
-    private static readonly string[] Origin = ["name", "version", "updatedAt", "updatedBy"];
+    /// <summary>The server adds these fields. They are not part of the rules.</summary>
+    private static readonly string[] Metadata = ["name", "version", "updatedAt", "updatedBy", "warnings"];
 
     private static readonly JsonElement Absent = JsonElement.Parse("null");
 
@@ -38,6 +38,8 @@ internal static class PolicyText
         return string.Join("\n  ", [$"{outcome.Name}: {result}", .. outcome.Differences.Select(difference => $"{difference.Field}: {Difference(difference, outcome.Result == PolicyOutcome.Created)}")]);
     }
 
+    public static string Warning(string policy, PolicyWarning warning) => $"{policy}: warning {warning.Code}: {warning.Message}";
+
     /// <summary>Who decides: <c>2 of group:security and 1 of group:legal</c>.</summary>
     public static string Deciders(JsonElement policy) =>
         ValueOf(policy, "stages") is { ValueKind: JsonValueKind.Array } stages ? Text("stages", stages) : Rule(ValueOf(policy, "approvers"), ValueOf(policy, "requireMinApprovers"));
@@ -45,7 +47,7 @@ internal static class PolicyText
     /// <summary>The texts of a list, such as the principals in <c>requesters</c>.</summary>
     public static string List(JsonElement policy, string field) => IsEmpty(ValueOf(policy, field)) ? "" : Text(field, ValueOf(policy, field));
 
-    private static IEnumerable<string> Fields(JsonElement policy) => policy.EnumerateObject().Select(field => field.Name).Except(Origin, StringComparer.Ordinal);
+    private static IEnumerable<string> Fields(JsonElement policy) => policy.EnumerateObject().Select(field => field.Name).Except(Metadata, StringComparer.Ordinal);
 
     private static JsonElement ValueOf(JsonElement element, string field) => element.TryGetProperty(field, out var value) ? value : Absent;
 

@@ -14,6 +14,7 @@ namespace Approvals.Cli.Service;
 [JsonSerializable(typeof(JsonElement))]
 [JsonSerializable(typeof(PolicyList))]
 [JsonSerializable(typeof(IReadOnlyList<PolicyOutcome>))]
+[JsonSerializable(typeof(IReadOnlyList<PolicyWarning>))]
 [JsonSerializable(typeof(ReplayPage))]
 [JsonSerializable(typeof(ReplayReport))]
 [JsonSerializable(typeof(RequestPreview))]

@@ -19,6 +19,11 @@ public sealed record PolicyDocument : RequestTerms
     [JsonPropertyOrder(-1)]
     public string? UpdatedBy { get; init; }
 
+    /// <summary>Computed for some responses. It is ignored in a request body and never stored.</summary>
+    [JsonPropertyOrder(1)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<PolicyWarningView>? Warnings { get; init; }
+
     /// <summary>One or several lines for people.</summary>
     public string? Description { get; init; }
 

@@ -53,6 +53,7 @@ public static class PolicyValidator
                 Version = null,
                 UpdatedAt = null,
                 UpdatedBy = null,
+                Warnings = null,
                 Requesters = requesters,
                 AutoReject = draft.AutoReject is { Count: > 0 } ? draft.AutoReject : null,
                 RedeemCauses = draft.RedeemCauses?.Distinct(StringComparer.Ordinal).ToList(),

@@ -6,9 +6,11 @@ namespace Approvals.Domain.NamedPolicies;
 /// <param name="Remedy">A sentence that says what to change.</param>
 public sealed record PolicyWarning(string Policy, string Problem, string Remedy)
 {
-    /// <summary>The stable name of this kind of warning, such as <c>stage-can-be-skipped</c>.</summary>
-    public string Code { get; init; } = "";
+    /// <summary>One of the <see cref="PolicyWarningCodes"/>.</summary>
+    public required string Code { get; init; }
 
-    /// <summary>The field that the warning is about, such as <c>stages[1].when</c>.</summary>
-    public string Path { get; init; } = "";
+    /// <summary>The field that the warning is about, such as <c>stages[1].when</c>. Empty if it is about no single field.</summary>
+    public required string Path { get; init; }
+
+    public PolicyWarningView ToView() => new(Code, Path, $"{Problem} {Remedy}");
 }

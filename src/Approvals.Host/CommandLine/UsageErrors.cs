@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Approvals.Http.Binding;
+using Approvals.Domain.Text;
 
 namespace Approvals.Host.CommandLine;
 

@@ -1,4 +1,5 @@
 using Approvals.Domain.Principals;
+using Approvals.Domain.Text;
 using Approvals.Http.Authentication;
 using Approvals.Http.Errors;
 using Approvals.Http.OpenApi;

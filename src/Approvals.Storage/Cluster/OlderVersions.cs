@@ -13,6 +13,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time) : I
         [NewFeature.LocalAccounts] = new(database, time, since: 32),
         [NewFeature.Routing] = new(database, time, since: 34),
         [NewFeature.Revocations] = new(database, time, since: 34),
+        [NewFeature.PolicyWarnings] = new(database, time, since: 36),
         [NewFeature.VotesAfterReset] = new(database, time, since: 36),
         [NewFeature.StrictPolicies] = new(database, time, since: 38),
     };
@@ -22,6 +23,9 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time) : I
         if (await questions[feature].IsOneUpAsync().WaitAsync(cancellationToken))
             throw new OlderVersionException();
     }
+
+    public Task<bool> IsOneRunningAsync(NewFeature feature, CancellationToken cancellationToken) =>
+        questions[feature].ReadAsync(cancellationToken);
 
     /// <param name="since">The migration from which on a program knows the feature.</param>
     private sealed class Question(SqlDatabase database, TimeProvider time, int since)
@@ -51,6 +55,9 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time) : I
                 return answer = AskAsync();
             }
         }
+
+        public async Task<bool> ReadAsync(CancellationToken cancellationToken) =>
+            (await database.Requests.QueryAsync($"SELECT {isUp}", null, row => row.GetBoolean(0), cancellationToken))[0];
 
         private async Task<bool> AskAsync() => (await database.Requests.WriteAsync(
             $"""

@@ -1,6 +1,6 @@
 using Approvals.Application.People;
 using Approvals.Domain.Principals;
-using Approvals.Http.Binding;
+using Approvals.Domain.Text;
 using Approvals.Web.Rendering;
 
 namespace Approvals.Web.Components;

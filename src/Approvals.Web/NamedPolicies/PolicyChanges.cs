@@ -1,7 +1,5 @@
 using Approvals.Application.Allowances;
 using Approvals.Application.NamedPolicies;
-using Approvals.Application.People;
-using Approvals.Application.Scim;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 
@@ -9,11 +7,10 @@ namespace Approvals.Web.NamedPolicies;
 
 /// <summary>Checks and saves the policy changes that operators make on pages.</summary>
 internal sealed class PolicyChanges(
-    NamedPolicyService policies, AllowanceService allowances, IDirectoryGroupStore groups, DirectoryOptions directory,
-    IMembershipReader members, ILogger<NamedPolicyService> log)
+    NamedPolicyService policies, AllowanceService allowances, PolicyWarningService warnings, ILogger<NamedPolicyService> log)
 {
-    public async Task<IReadOnlyList<PolicyWarning>> WarningsAsync(NamedPolicy policy, CancellationToken cancellationToken) =>
-        [.. await PolicyWarnings.FindAsync([policy], directory.IsUsed ? groups : null, cancellationToken), .. await StageWarnings.FindAsync([policy], members, cancellationToken)];
+    public Task<IReadOnlyList<PolicyWarning>> WarningsAsync(NamedPolicy policy, CancellationToken cancellationToken) =>
+        warnings.FindAsync([policy], cancellationToken);
 
     /// <param name="version">The version that the policy must have; 0 if it must not exist.</param>
     public async Task<PolicyPutResult> SaveAsync(string name, PolicyDocument document, Caller caller, int version, CancellationToken cancellationToken)

@@ -22,6 +22,10 @@ internal sealed class DraftNames(NameCheck check)
         var names = draft.Terms().Listed().Select(name => name.Text).Concat(draft.Document.Requesters?.OfType<string>() ?? []);
         var text = new PickerText(PickerKind.Principals, [.. names.Distinct(StringComparer.Ordinal)]);
         var warnings = await check.WarningsAsync(caller, text, cancellationToken);
-        return warnings.Select(warning => new PolicyWarning(draft.Name, warning.Problem, warning.RemedyIn(text)));
+        return warnings.Select(warning => new PolicyWarning(draft.Name, warning.Problem, warning.RemedyIn(text))
+        {
+            Code = PolicyWarningCodes.UnknownName,
+            Path = "",
+        });
     }
 }

@@ -28,6 +28,7 @@ internal static class StarterPolicies
                 new InputSpec("category") { Label = "Category", Type = "choice", Choices = ["Access", "Change", "Purchase", "Other"] },
                 new InputSpec("reference") { Label = "Ticket or reference", Type = "string" },
             ],
+            EnforceForm = true,
         }),
     ];
 }

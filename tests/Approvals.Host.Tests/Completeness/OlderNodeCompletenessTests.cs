@@ -140,6 +140,8 @@ public sealed class OlderNodeCompletenessTests
     {
         public NewFeature? Refused { get; private set; }
 
+        public Task<bool> IsOneRunningAsync(NewFeature feature, CancellationToken cancellationToken) => Task.FromResult(true);
+
         public Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)
         {
             Refused = feature;

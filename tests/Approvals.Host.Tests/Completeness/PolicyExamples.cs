@@ -14,7 +14,7 @@ internal static class PolicyExamples
     private const string IsTwo = "{'path':'/n','op':'eq','value':2}";
 
     /// <summary>The server sets these, and discards them when a policy is saved.</summary>
-    private static readonly string[] Metadata = ["name", "version", "updatedAt", "updatedBy"];
+    private static readonly string[] Metadata = ["name", "version", "updatedAt", "updatedBy", "warnings"];
 
     /// <summary>Each condition changes from false to true.</summary>
     private static readonly (string Field, string Json)[] Conditions =
@@ -85,7 +85,8 @@ internal static class PolicyExamples
     ];
 
     /// <summary>The JSON path of each field without list indexes, such as <c>stages.rules.min</c>.</summary>
-    public static IEnumerable<string> Fields => FieldsOf(typeof(PolicyDocument), []).Except(Metadata, StringComparer.Ordinal);
+    public static IEnumerable<string> Fields => FieldsOf(typeof(PolicyDocument), [])
+        .Where(path => !Metadata.Contains(path.Split('.')[0], StringComparer.Ordinal));
 
     public static PolicyExample For(string field) => All
         .Where(row => row.Field == field)

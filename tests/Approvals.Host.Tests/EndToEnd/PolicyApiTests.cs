@@ -29,11 +29,12 @@ public abstract class PolicyApiTests(SharedServices services)
 
         var second = (await PutAsync(first.Json)).Expect(200);
         second.Json.GetProperty("version").GetInt32().ShouldBe(2, "what GET answers can be sent back");
-        (await services.Two.GetAsync(Audrey, Path)).Expect(200).Text.ShouldBe(second.Text);
-        (await services.Two.GetAsync(Audrey, Path + "?version=1")).Expect(200).Text.ShouldBe(first.Text);
+        (await services.Two.GetAsync(Audrey, Path)).Expect(200).Text.ShouldBe(WithoutWarnings(second));
+        (await services.Two.GetAsync(Audrey, Path + "?version=1")).Expect(200).Text.ShouldBe(WithoutWarnings(first));
         (await services.Two.GetAsync(Audrey, Path + "?version=3")).ExpectProblem(404, "not-found");
         (await services.Two.SendAsync(Audrey, HttpMethod.Get, Path, headers: ("If-None-Match", "\"2\""))).Status.ShouldBe(304);
-        (await services.Two.GetAsync(Audrey, "/api/policies")).Expect(200).Json.GetProperty("items").EnumerateArray().Select(item => item.GetRawText()).ShouldContain(second.Text);
+        (await services.Two.GetAsync(Audrey, "/api/policies")).Expect(200).Json.GetProperty("items").EnumerateArray()
+            .Select(item => WithoutWarnings(item.GetRawText())).ShouldContain(WithoutWarnings(second));
     }
 
     [Fact]
@@ -70,6 +71,47 @@ public abstract class PolicyApiTests(SharedServices services)
         (await services.One.GetAsync(Root, Path)).ExpectProblem(404, "not-found");
         (await services.One.SendAsync(Root, HttpMethod.Put, Path + "?dryRun=true", new { approvers = new[] { "ann" } })).ExpectProblem(400, "invalid-request");
         (await services.One.SendAsync(Root, HttpMethod.Put, Path + "?dryrn=true", new { })).Expect(400).Text.ShouldContain("did you mean dryRun?");
+    }
+
+    [Fact]
+    public async Task Warnings_are_computed_for_each_write_and_never_stored()
+    {
+        var policy = new
+        {
+            requesters = new[] { "user:" + Requester.Name },
+            approvers = new[] { "service:bot" },
+            form = new[] { new { name = "system" } },
+            warnings = new[] { new { code = "forged", path = "", message = "Forged" } },
+        };
+
+        var warning = (await PutAsync(policy)).Expect(201).Json.GetProperty("warnings").EnumerateArray().ShouldHaveSingleItem();
+
+        warning.EnumerateObject().Select(member => member.Name).ShouldBe(["code", "path", "message"]);
+        warning.GetProperty("code").GetString().ShouldBe("form-not-enforced");
+        warning.GetProperty("path").GetString().ShouldBe("enforceForm");
+        warning.GetProperty("message").GetString().ShouldEndWith("Set enforceForm to true.");
+        foreach (var (user, path) in new[] { (Root, Path), (Root, Path + "/audit"), (Requester, "/api/policies") })
+            (await services.Two.GetAsync(user, path)).Expect(200).Text.ShouldNotContain("warnings");
+    }
+
+    /// <summary>The CLI of version 0.2.0 reports a change if these responses differ in any other member.</summary>
+    [Theory]
+    [InlineData("service:bot", 0)]
+    [InlineData("group:without-members", 1)]
+    public async Task Dry_run_of_an_unchanged_policy_equals_its_list_item_except_for_the_version(string approver, int warnings)
+    {
+        var policy = new { approvers = new[] { approver } };
+        (await PutAsync(policy)).Expect(201);
+
+        var judged = (await services.One.SendAsync(Root, HttpMethod.Put, Path + "?dryRun=true", policy)).Expect(200).Json;
+        var listed = (await services.Two.GetAsync(Root, "/api/policies")).Json.GetProperty("items").EnumerateArray()
+            .Single(item => item.GetProperty("name").ValueEquals(name));
+
+        judged.GetProperty("warnings").GetArrayLength().ShouldBe(warnings);
+        Members(judged).ShouldBe(Members(listed));
+
+        static IEnumerable<string> Members(JsonElement json) =>
+            json.EnumerateObject().Where(member => member.Name is not ("version" or "updatedAt")).Select(member => member.ToString());
     }
 
     [Fact]
@@ -162,7 +204,8 @@ public abstract class PolicyApiTests(SharedServices services)
         answers.Count(answer => answer.Status == 201).ShouldBe(1);
         answers.Select(answer => answer.Json.GetProperty("version").GetInt32()).Order().ShouldBe(Enumerable.Range(1, Writers));
         foreach (var answer in answers)
-            (await services.One.GetAsync(Root, $"{Path}?version={answer.Json.GetProperty("version")}")).Text.ShouldBe(answer.Text);
+            (await services.One.GetAsync(Root, $"{Path}?version={answer.Json.GetProperty("version")}")).Text
+                .ShouldBe(WithoutWarnings(answer));
     }
 
     [Fact]
@@ -172,10 +215,15 @@ public abstract class PolicyApiTests(SharedServices services)
         var answers = await Task.WhenAll(Enumerable.Range(1, 10).Select(i =>
             (i % 2 == 0 ? services.One : services.Two).SendAsync(Root, HttpMethod.Put, Path, new { description = $"{i}" }, ("If-Match", "\"1\""))));
         answers.Select(answer => answer.Status).Order().ShouldBe([200, .. Enumerable.Repeat(412, 9)]);
-        (await services.Two.GetAsync(Root, Path)).Text.ShouldBe(answers.Single(answer => answer.Status == 200).Text);
+        (await services.Two.GetAsync(Root, Path)).Text.ShouldBe(WithoutWarnings(answers.Single(answer => answer.Status == 200)));
     }
 
     private static IEnumerable<string?> Names(Reply list) => list.Expect(200).Json.GetProperty("items").EnumerateArray().Select(item => item.GetProperty("name").GetString());
+
+    private static string WithoutWarnings(Reply saved) => WithoutWarnings(saved.Text);
+
+    private static string WithoutWarnings(string policy) =>
+        policy[..policy.LastIndexOf(",\"warnings\":", StringComparison.Ordinal)] + "}";
 
     private Task<Reply> PutAsync(object document, params (string Name, string Value)[] headers) => services.One.SendAsync(Root, HttpMethod.Put, Path, document, headers);
 

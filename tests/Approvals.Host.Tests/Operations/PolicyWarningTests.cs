@@ -1,14 +1,9 @@
 using System.Net;
-using Approvals.Application.NamedPolicies;
-using Approvals.Domain.Conditions;
-using Approvals.Domain.Json;
-using Approvals.Domain.NamedPolicies;
 using Approvals.Host.Configuration;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Scim;
 using Approvals.Host.Tests.Support;
-using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Operations;
 
@@ -36,13 +31,13 @@ public sealed class PolicyWarningTests : IDisposable
         (await directory.PostAsync("/Groups", $$"""
             {"schemas":["urn:ietf:params:scim:schemas:core:2.0:Group"],"displayName":"Entra","externalId":"{{ObjectId.ToUpperInvariant()}}"}
             """)).Expect(201);
-        (await service.SendAsync(Root, HttpMethod.Put, "/api/policies/agents", new
+        var saved = (await service.SendAsync(Root, HttpMethod.Put, "/api/policies/agents", new
         {
             requesters = new[] { "group:builders", "group:ops-*", "group:team a", "group:team*", "group:" + ObjectId, "user:kim@example.com" },
             autoApprove = new { path = "/command", op = "startsWith", value = "git status" },
         })).Expect(201);
 
-        foreach (var text in new[] { await DoctorAsync(database, scim), await PageAsync(service, Root) })
+        foreach (var text in new[] { saved.Text, await DoctorAsync(database, scim), await PageAsync(service, Root) })
         {
             text.ShouldContain(MissingGroup + "group:builders.");
             text.ShouldContain(MissingGroup + "group:ops-*.");
@@ -57,32 +52,6 @@ public sealed class PolicyWarningTests : IDisposable
 
         await directory.CreateGroupAsync("builders");
         (await PageAsync(service, Root)).ShouldNotContain(MissingGroup + "group:builders");
-    }
-
-    [Theory]
-    [InlineData("/toolCall/arguments/command", "startsWith", "git status", "a command")]
-    [InlineData("/input/commands/0", "startsWith", "ls", "a command")]
-    [InlineData("/shellCommand", "startsWith", "ls", "a command")]
-    [InlineData("/input/file_path", "startsWith", "docs/", "a path")]
-    [InlineData("/CWD", "startsWith", "work", "a path")]
-    [InlineData("/target", "startsWith", "/tmp/", "a path")]
-    [InlineData("/target", "startsWith", @"C:\\Temp", "a path")]
-    [InlineData("/command", "eq", "git status", null)]
-    [InlineData("/ref", "startsWith", "refs/tags/", null)]
-    [InlineData("/profile", "startsWith", "dev", null)]
-    [InlineData("/description", "startsWith", "Docs", null)]
-    public async Task Prefix_of_a_command_or_path_is_found_in_nested_conditions(string path, string op, string value, string? kind)
-    {
-        var condition = new Condition { Path = path, Op = op, Value = new RawJson($"\"{value}\"") };
-        var document = new PolicyDocument { AutoApprove = new Condition { All = [new Condition { Any = [new Condition { Not = condition }] }] } };
-        var policy = new NamedPolicy("agents", 1, document) { UpdatedAt = DateTimeOffset.UnixEpoch, UpdatedBy = Some.Operator.Self };
-
-        var warnings = await PolicyWarnings.FindAsync([policy], directory: null, default);
-
-        if (kind is null)
-            warnings.ShouldBeEmpty();
-        else
-            warnings.ShouldHaveSingleItem().Problem.ShouldContain(kind);
     }
 
     private static async Task<string> PageAsync(Service service, User user) => WebUtility.HtmlDecode((await service.GetAsync(user, "/policies/agents")).Expect(200).Text);

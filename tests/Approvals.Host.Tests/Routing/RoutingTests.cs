@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Application.NamedPolicies;
-using Approvals.Application.People;
 using Approvals.Host.Tests.EndToEnd;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -169,7 +168,8 @@ public abstract class RoutingTests(SharedServices services)
         async Task<List<string>> WarningsAsync()
         {
             var policy = (await services.One.Services.GetRequiredService<ICurrentPolicies>().CurrentAsync()).Find(name)!;
-            return [.. (await StageWarnings.FindAsync([policy], services.One.Services.GetRequiredService<IMembershipReader>(), default)).Select(warning => warning.Problem)];
+            var warnings = await services.One.Services.GetRequiredService<PolicyWarningService>().FindAsync([policy], default);
+            return [.. warnings.Select(warning => warning.Problem)];
         }
     }
 

@@ -8,25 +8,22 @@ using Approvals.Http.Authentication;
 
 namespace Approvals.Host.Operations.Commands;
 
-/// <summary>Reads the <see cref="PolicyWarnings"/> and <see cref="StageWarnings"/> of all policies in force for <c>doctor</c>.</summary>
+/// <summary>Reads the warnings of all policies in force for <c>doctor</c>.</summary>
 internal static class PolicyWarningCheck
 {
     /// <param name="storage">The storage services of a database whose schema is up to date.</param>
     public static async Task<IReadOnlyList<PolicyWarning>> RunAsync(IServiceProvider storage, AuthOptions auth, CancellationToken cancellationToken)
     {
         var changes = await storage.GetRequiredService<INamedPolicyStore>().NewestAsync(cancellationToken);
-        var directory = auth.Scim is null ? null : storage.GetRequiredService<IDirectoryGroupStore>();
         List<NamedPolicy> policies = [.. new PolicySet(changes.Select(change => change.ToPolicy())).InForce];
-        return
-        [
-            .. await PolicyWarnings.FindAsync(policies, directory, cancellationToken),
-            .. await StageWarnings.FindAsync(policies, MembersOf(storage, auth), cancellationToken),
-        ];
+        var directory = new DirectoryOptions(auth.Scim is not null, auth.Scim?.DecidesGroups ?? true);
+        var groups = storage.GetRequiredService<IDirectoryGroupStore>();
+        var warnings = new PolicyWarningService(MembersOf(storage, auth, directory), groups, directory);
+        return await warnings.FindAsync(policies, cancellationToken);
     }
 
-    private static MembershipReader MembersOf(IServiceProvider storage, AuthOptions auth)
+    private static MembershipReader MembersOf(IServiceProvider storage, AuthOptions auth, DirectoryOptions directory)
     {
-        var directory = new DirectoryOptions(auth.Scim is not null, auth.Scim?.DecidesGroups ?? true);
         var access = new AccessOptions { MembershipTrust = auth.MembershipTrust, LocalAccounts = auth.LocalAccounts };
         var rules = new PermissionRules(auth.Roles, directory, access, TimeProvider.System);
         return new MembershipReader(storage.GetRequiredService<IMembershipStore>(), storage.GetRequiredService<IKnownPeopleStore>(), rules);

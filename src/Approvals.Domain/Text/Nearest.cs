@@ -1,4 +1,4 @@
-namespace Approvals.Http.Binding;
+namespace Approvals.Domain.Text;
 
 /// <summary>Finds the known name that is most similar to a misspelt name.</summary>
 public static class Nearest
@@ -16,7 +16,8 @@ public static class Nearest
         if (name.Length is 0 or > MaxLength)
             return null;
         List<string> words = [.. known];
-        // People leave out the first or the last part of a name, as in minApprovers or workflow. Then another name may have fewer different letters.
+        // People leave out the first or the last part of a name, as in minApprovers or workflow.
+        // Then another name may have fewer different letters.
         if (name.Length >= LeastPart && words.Where(word => IsPart(name, word)).MinBy(word => word.Length) is { } whole)
             return whole;
         var lower = name.ToLowerInvariant();

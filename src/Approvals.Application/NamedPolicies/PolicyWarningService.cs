@@ -1,0 +1,96 @@
+using Approvals.Application.People;
+using Approvals.Application.Scim;
+using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.NamedPolicies.Checks;
+using Approvals.Domain.Policy;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Application.NamedPolicies;
+
+/// <summary>
+/// The only source of policy warnings for the API, pages and <c>doctor</c>. It adds the warnings that depend on the directory and on
+/// known members to those of <see cref="PolicyChecker"/>.
+/// </summary>
+public sealed class PolicyWarningService(IMembershipReader members, IDirectoryGroupStore groups, DirectoryOptions directory)
+{
+    private const int PageSize = 1_000;
+
+    /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
+    public async Task<IReadOnlyList<PolicyWarning>> FindAsync(IReadOnlyList<NamedPolicy> policies, CancellationToken cancellationToken)
+    {
+        var known = directory.IsUsed && policies.Any(policy => policy.NamesGroups) ? await GroupsAsync(cancellationToken) : null;
+        var warnings = new List<PolicyWarning>();
+        foreach (var policy in policies)
+        {
+            warnings.AddRange(PolicyChecker.Check(policy));
+            if (known is not null)
+                warnings.AddRange(MissingGroups(policy, known));
+            foreach (var (index, stage) in policy.Terms().Stages.Index())
+            {
+                if (await ShortageAsync(stage, cancellationToken) is { } shortage)
+                    warnings.Add(TooFewApprovers(policy, stage, index, shortage));
+            }
+        }
+
+        return warnings;
+    }
+
+    private async Task<List<Principal>> GroupsAsync(CancellationToken cancellationToken)
+    {
+        var names = new List<Principal>();
+        Guid? last = null;
+        while (await groups.AfterAsync(last, PageSize, cancellationToken) is { Count: > 0 } page)
+        {
+            names.AddRange(page.SelectMany(group => DirectoryGroup.NamesOf(group.Principal, group.ExternalId)));
+            last = page[^1].Id;
+        }
+
+        return names;
+    }
+
+    private static IEnumerable<PolicyWarning> MissingGroups(NamedPolicy policy, List<Principal> known) =>
+        (policy.Document.Requesters ?? []).Index()
+            .Where(requester => IsMissingGroup(requester.Item, known))
+            .Select(requester => new PolicyWarning(
+                policy.Name,
+                $"The directory has no group that matches {requester.Item}. A user is bound only if their token lists the group.",
+                "Push the group through SCIM, or correct its name in requesters.")
+            {
+                Code = PolicyWarningCodes.UnknownGroup,
+                Path = $"requesters[{requester.Index}]",
+            });
+
+    private static bool IsMissingGroup(string? requester, List<Principal> known) =>
+        requester is not "*" && PrincipalPattern.TryParse(requester, out var pattern)
+        && pattern.NamesGroups && !known.Exists(pattern.Matches);
+
+    /// <summary>Checks each rule, and then all rules together, because a vote counts toward one rule only.</summary>
+    private async Task<string?> ShortageAsync(Stage stage, CancellationToken cancellationToken)
+    {
+        List<Principal> everyone = stage.Rules.Any(rule => rule.IsAnyone) ? [] : [.. stage.Rules.SelectMany(rule => rule.From).Distinct()];
+        var combined = new Rule(everyone, stage.Rules.Sum(rule => rule.Min));
+        foreach (var rule in stage.Rules.Count == 1 ? stage.Rules : [.. stage.Rules, combined])
+        {
+            var known = rule.From.Count(principal => principal.Kind == PrincipalKind.Service)
+                + await members.CountApproversAsync(rule.From, atMost: rule.Min, cancellationToken);
+            if (known < rule.Min)
+            {
+                var from = rule.IsAnyone ? "" : $" from {string.Join(", ", rule.From)}";
+                return $"needs {rule.Min} {(rule.Min == 1 ? "approval" : "approvals")}{from}, "
+                    + $"but has {(known == 0 ? "no" : $"only {known}")} known active {(known == 1 ? "member" : "members")}";
+            }
+        }
+
+        return null;
+    }
+
+    private static PolicyWarning TooFewApprovers(NamedPolicy policy, Stage stage, int index, string shortage) =>
+        new(
+            policy.Name,
+            $"{StageChecks.NameOf(stage, index)} {shortage}. Requests can get stuck.",
+            "Add or invite approvers, or lower the quorum. Users become known when they sign in or arrive through SCIM.")
+        {
+            Code = PolicyWarningCodes.TooFewApprovers,
+            Path = policy.Document.Stages is null ? "approvers" : $"stages[{index}].rules",
+        };
+}

@@ -1,0 +1,187 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Approvals.Domain.Conditions;
+using Approvals.Domain.Inputs;
+using Approvals.Domain.Json;
+using Approvals.Domain.Text;
+
+namespace Approvals.Domain.NamedPolicies.Checks;
+
+/// <summary>Finds the comparisons in one condition that can never be evaluated, or that disagree with the policy's form.</summary>
+/// <param name="path">The policy field that holds the condition.</param>
+/// <param name="ifUnknown">A sentence about the effect of an unknown comparison in that field.</param>
+internal sealed class ComparisonChecks(string policy, IReadOnlyList<InputDefinition> form, string path, string ifUnknown)
+{
+    /// <summary>The most characters of a condition or value that a warning repeats.</summary>
+    private const int MaxQuoted = 100;
+
+    /// <summary>The most values of one <c>in</c> list that get a warning.</summary>
+    private const int MaxMissingChoices = 10;
+
+    public static IEnumerable<PolicyWarning> Of(NamedPolicy policy)
+    {
+        var document = policy.Document;
+        var form = policy.FormFields();
+        var approval = Check(document.AutoApprove, "autoApprove", "An unknown comparison never approves a request.");
+        var rejections = (document.AutoReject ?? []).SelectMany((rule, index) => Check(
+            rule?.When, $"autoReject[{index}].when", "An unknown comparison never rejects a request, and can block automatic approval."));
+        var stages = (document.Stages ?? []).SelectMany((stage, index) => Check(
+            stage?.When, $"stages[{index}].when", "An unknown comparison never skips the stage."));
+        return [.. approval, .. rejections, .. stages];
+
+        IEnumerable<PolicyWarning> Check(Condition? condition, string field, string effect) =>
+            condition is null ? [] : new ComparisonChecks(policy.Name, form, field, effect).In(condition, isInList: false);
+    }
+
+    private IEnumerable<PolicyWarning> In(Condition condition, bool isInList)
+    {
+        if ((condition.All ?? condition.Any) is { } parts)
+            return parts.SelectMany(part => In(part, isInList));
+        if (condition.Not is { } not)
+            return In(not, isInList);
+        // Paths inside a list condition are relative to the entry, so they do not name form fields.
+        var againstForm = isInList ? [] : AgainstForm(condition).ToList();
+        if (condition.Where is { } where)
+            return againstForm.Concat(In(where, isInList: true));
+        return againstForm.Count > 0 ? againstForm : UnorderedText(condition);
+    }
+
+    private IEnumerable<PolicyWarning> UnorderedText(Condition leaf)
+    {
+        if (IsOrdering(leaf) && leaf.Value!.Parse() is { ValueKind: JsonValueKind.String } operand && !IsTimestamp(operand.GetString()!))
+        {
+            yield return NeverComparable(
+                leaf,
+                "only numbers and RFC 3339 timestamps have an order",
+                "Write a number without quotes, write a timestamp such as 2030-01-31T09:00:00Z, or list the values with in.");
+        }
+    }
+
+    private IEnumerable<PolicyWarning> AgainstForm(Condition condition)
+    {
+        var pointer = condition.Path ?? condition.Some ?? condition.Every!;
+        if (form.Count == 0 || pointer.Length == 0)
+            return [];
+        var segments = pointer.Split('/');
+        var name = ConditionText.NameOf("/" + segments[1]);
+        if (form.FirstOrDefault(candidate => candidate.Name == name) is not { } field)
+            return [UnknownField(condition, name)];
+        if (segments.Length > 2 || condition.Where is not null)
+        {
+            var remedy = $"Compare the path /{segments[1]} with a value.";
+            return [NeverComparable(condition, $"the form field {name} is a single value, not an object or a list", remedy)];
+        }
+
+        return condition.Op == "exists" ? [] : AgainstField(condition, field);
+    }
+
+    private IEnumerable<PolicyWarning> AgainstField(Condition leaf, InputDefinition field)
+    {
+        var value = leaf.Value!.Parse();
+        List<JsonElement> operands = leaf.Op == "in" ? [.. value.EnumerateArray()] : [value];
+        var isEquality = leaf.Op is "eq" or "ne" or "in";
+        if (!isEquality && !SupportsOperator(field, leaf))
+        {
+            var remedy = IsOrdering(leaf) ? "Change the field's type to number, or use eq or in." : "Use eq or in.";
+            return [NeverComparable(leaf, $"{leaf.Op} cannot compare the form field {field.Name}, which is {TypeOf(field)}", remedy)];
+        }
+
+        if (!operands.TrueForAll(operand => HasType(operand, field)))
+        {
+            var remedy = $"Compare with {ExampleOf(field)}, or change the field's type.";
+            var result = operands.Exists(operand => HasType(operand, field)) ? "is unknown whenever it is not true" : null;
+            return [NeverComparable(leaf, $"the form field {field.Name} is {TypeOf(field)}", remedy, result)];
+        }
+
+        if (field.Type != InputType.Choice || IsOrdering(leaf))
+            return [];
+        return isEquality ? MissingChoices(field, operands) : UnmatchedChoices(leaf, field);
+    }
+
+    private IEnumerable<PolicyWarning> MissingChoices(InputDefinition field, List<JsonElement> operands) => operands
+        .Select(operand => operand.GetString()!)
+        .Where(text => !field.Choices!.Contains(text, StringComparer.Ordinal))
+        .Take(MaxMissingChoices)
+        .Select(text => Warning(
+            PolicyWarningCodes.UnknownChoice,
+            $"{path} compares {field.Name} with “{Shortened(text)}”, which is not one of the form's choices. "
+            + "No request from the form has that value, so the condition cannot detect it.",
+            NearestTo(text, field.Choices!) is { } meant
+                ? $"Did you mean “{meant}”? Comparisons are exact and case-sensitive."
+                : UseChoices(field)));
+
+    private IEnumerable<PolicyWarning> UnmatchedChoices(Condition leaf, InputDefinition field)
+    {
+        var choices = new RawJson(new JsonArray([.. field.Choices!.Select(choice => JsonValue.Create(choice))]).ToJsonString());
+        var anyChoice = new Condition { Some = "", Where = leaf with { Path = "" } };
+        if (ConditionEvaluator.Evaluate(anyChoice, choices) is { Held: false, Unknown: false })
+        {
+            yield return Warning(
+                PolicyWarningCodes.UnknownChoice,
+                $"{Subject(leaf)} is false for all of the form's choices, so it is never true for a request from the form.",
+                UseChoices(field));
+        }
+    }
+
+    private PolicyWarning UnknownField(Condition condition, string name) => Warning(
+        PolicyWarningCodes.UnknownFormField,
+        $"{path} reads {Shortened(name)}, but the form has no such field. For a request from the form, "
+        + (condition.Op == "exists" ? "exists is always false." : $"the comparison is always unknown. {ifUnknown}"),
+        NearestTo(name, [.. form.Select(field => field.Name)]) is { } meant
+            ? $"Did you mean {meant}? Correct the path, or add the field to the form."
+            : "Add the field to the form, or correct the path.");
+
+    private PolicyWarning NeverComparable(Condition condition, string reason, string remedy, string? result = null) => Warning(
+        PolicyWarningCodes.NeverComparable,
+        condition.Op == "exists"
+            ? $"{Subject(condition)} is always false, because {reason}."
+            : $"{Subject(condition)} {result ?? "is always unknown"}, because {reason}. {ifUnknown}",
+        remedy);
+
+    private PolicyWarning Warning(string code, string problem, string remedy) => new(policy, problem, remedy) { Code = code, Path = path };
+
+    private string Subject(Condition condition) => $"In {path}, “{Shortened(ConditionText.Of(condition))}”";
+
+    private static string? NearestTo(string text, IReadOnlyList<string> known) =>
+        known.FirstOrDefault(other => other.Equals(text.Trim(), StringComparison.OrdinalIgnoreCase)) ?? Nearest.Of(text, known);
+
+    private static string UseChoices(InputDefinition field) =>
+        $"Add the choice to the form, or compare with one of: {Shortened(string.Join(", ", field.Choices!))}.";
+
+    private static string Shortened(string text) =>
+        text.Length <= MaxQuoted ? text : string.Concat(text.EnumerateRunes().Take(MaxQuoted - 1)) + "…";
+
+    private static bool IsOrdering(Condition leaf) => leaf.Op is "lt" or "le" or "gt" or "ge";
+
+    private static bool IsTimestamp(string text) => Rfc3339Time.Compare(text, text) is not null;
+
+    private static bool SupportsOperator(InputDefinition field, Condition leaf) => field.Type switch
+    {
+        InputType.Number => IsOrdering(leaf),
+        InputType.Boolean => false,
+        InputType.Choice => !IsOrdering(leaf) || field.Choices!.Any(IsTimestamp),
+        _ => true,
+    };
+
+    private static bool HasType(JsonElement operand, InputDefinition field) => field.Type switch
+    {
+        InputType.Number => operand.ValueKind == JsonValueKind.Number,
+        InputType.Boolean => operand.ValueKind is JsonValueKind.True or JsonValueKind.False,
+        _ => operand.ValueKind == JsonValueKind.String,
+    };
+
+    private static string TypeOf(InputDefinition field) => field.Type switch
+    {
+        InputType.Number => "a number",
+        InputType.Boolean => "a boolean",
+        InputType.Choice => "a choice of strings",
+        _ => "a string",
+    };
+
+    private static string ExampleOf(InputDefinition field) => field.Type switch
+    {
+        InputType.Number => "a number without quotes",
+        InputType.Boolean => "true or false without quotes",
+        _ => "a string in quotes",
+    };
+}

@@ -1,0 +1,72 @@
+using Approvals.Domain.Conditions;
+using Approvals.Domain.Policy;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+
+namespace Approvals.Domain.NamedPolicies.Checks;
+
+/// <summary>Finds conditional stages that a request can pass without their approvers, and stages that an escalation cannot help.</summary>
+public static class StageChecks
+{
+    /// <summary>The subject of a warning about a stage, such as <c>Stage “CFO”</c> or <c>Stage 2</c>.</summary>
+    /// <param name="index">Zero-based.</param>
+    public static string NameOf(Stage stage, int index) => stage.Name is null ? $"Stage {index + 1}" : $"Stage “{stage.Name}”";
+
+    internal static IEnumerable<PolicyWarning> Of(NamedPolicy policy)
+    {
+        var terms = policy.Terms();
+        foreach (var (index, stage) in terms.Stages.Index())
+        {
+            if (policy.Document.Stages?[index]?.Mandatory == true)
+            {
+                if (terms.Escalation.Count > 0)
+                    yield return NotEscalated(policy, stage, index);
+            }
+            else if (stage.When is { } when && Bypasses(policy.Document, terms, stage, when).ToList() is { Count: > 0 } bypasses)
+            {
+                yield return CanBeSkipped(policy, stage, index, bypasses);
+            }
+        }
+    }
+
+    /// <summary>Lists every way around the stage that cannot be ruled out. The model test relies on this list being complete.</summary>
+    private static IEnumerable<string> Bypasses(PolicyDocument document, ApprovalRequest terms, Stage stage, Condition when)
+    {
+        var alwaysNeedsVotes = document.Stages!.Any(other => other is { Mandatory: true, When: null });
+        if (!alwaysNeedsVotes && document.AutoApprove is { } autoApprove && !ConditionProof.Excludes(autoApprove, when))
+            yield return "autoApprove can approve the request first";
+        if (!alwaysNeedsVotes && document.Allowance is not null)
+            yield return "an allowance can approve the request";
+        if (terms is { TimeoutAction: TimeoutAction.Approve, TimeoutMs: not null })
+            yield return "a timeout approves the request";
+        var outsiders = terms.Escalation.SelectMany(level => level.To).Distinct().ToList();
+        outsiders.RemoveAll(target => CountsForAllRules(target, stage));
+        if (outsiders.Count > 0)
+            yield return $"after an escalation, {string.Join(", ", outsiders)} can approve in place of the stage's approvers";
+    }
+
+    /// <summary>Under a named policy, a service does not count for a rule that names nobody.</summary>
+    private static bool CountsForAllRules(Principal target, Stage stage) =>
+        stage.Rules.All(rule => rule.IsAnyone ? target.Kind != PrincipalKind.Service : rule.From.Contains(target));
+
+    private static PolicyWarning CanBeSkipped(NamedPolicy policy, Stage stage, int index, List<string> bypasses) =>
+        new(
+            policy.Name,
+            $"{NameOf(stage, index)} can be skipped even when it applies: {string.Join("; ", bypasses)}.",
+            "Set mandatory to true on the stage, so that only its own approvers can complete it.")
+        {
+            Code = PolicyWarningCodes.StageCanBeSkipped,
+            Path = $"stages[{index}].when",
+        };
+
+    private static PolicyWarning NotEscalated(NamedPolicy policy, Stage stage, int index) =>
+        new(
+            policy.Name,
+            $"{NameOf(stage, index)} is mandatory, so escalation targets cannot vote in it. "
+            + "While the stage is open, an escalation only reminds its own approvers.",
+            "Add backup approvers to the stage's rules, and use remindBeforeMs instead of escalation.")
+        {
+            Code = PolicyWarningCodes.MandatoryStageNotEscalated,
+            Path = $"stages[{index}].mandatory",
+        };
+}

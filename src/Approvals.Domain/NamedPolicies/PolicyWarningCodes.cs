@@ -1,0 +1,28 @@
+namespace Approvals.Domain.NamedPolicies;
+
+/// <summary>The stable names of the kinds of <see cref="PolicyWarning"/>. docs/policies.md describes them.</summary>
+public static class PolicyWarningCodes
+{
+    public const string StageCanBeSkipped = "stage-can-be-skipped";
+
+    public const string MandatoryStageNotEscalated = "mandatory-stage-not-escalated";
+
+    public const string NeverComparable = "never-comparable";
+
+    public const string UnknownFormField = "unknown-form-field";
+
+    public const string UnknownChoice = "unknown-choice";
+
+    public const string FormNotEnforced = "form-not-enforced";
+
+    public const string EmptyListApproves = "empty-list-approves";
+
+    public const string UnsafePrefix = "unsafe-prefix";
+
+    public const string UnknownGroup = "unknown-group";
+
+    public const string TooFewApprovers = "too-few-approvers";
+
+    /// <summary>A user or group that the policy editor does not recognize. The API does not return this code.</summary>
+    public const string UnknownName = "unknown-name";
+}
