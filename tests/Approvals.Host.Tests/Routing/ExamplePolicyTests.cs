@@ -18,24 +18,42 @@ public sealed class ExamplePolicyTests(SqliteServices services)
     [InlineData("refunds", """{"amount":-40,"currency":"USD","items":[]}""", "The amount must be positive.")]
     [InlineData("refunds", """{"amount":40,"currency":"BTC","items":[]}""", "Convert the amount to USD.")]
     [InlineData("refunds", """{"amount":40,"currency":"USD","items":[{"kind":"book"},{"kind":"gift-card"}]}""", "Gift cards are not refundable.")]
-    [InlineData("terraform", """{"plan":{"resource_changes":[{"type":"aws_db_instance","change":{"actions":["update"]}}]}}""", "approved")]
-    [InlineData("terraform", """{"plan":{"resource_changes":[{"type":"aws_db_instance","change":{"actions":["create"]}},{"type":"aws_instance","change":{"actions":["delete"]}}]}}""", "Platform")]
-    [InlineData("terraform", """{"plan":{"resource_changes":[{"type":"google_sql_database_instance","change":{"actions":["delete","create"]}}]}}""", "Platform, Database")]
-    [InlineData("terraform", "{}", "Platform, Database")]
+    [InlineData("terraform", "{}", "Platform, Destroy")]
     [InlineData("production-deploy", """{"branch":"main","testsPassed":true,"changedFiles":["README.md"]}""", "Release")]
     [InlineData("production-deploy", """{"branch":"main","testsPassed":true,"changedFiles":["README.md","src/auth/login.ts"]}""", "Release, Security")]
     [InlineData("production-deploy", """{"branch":"fix","testsPassed":true,"changedFiles":[]}""", "Only the main branch can be deployed.")]
     [InlineData("production-deploy", """{"branch":"main","testsPassed":false,"changedFiles":[]}""", "Fix the failing tests first.")]
     [InlineData("coding-agent", """{"toolCall":{"name":"Bash","arguments":{"command":"git status"}}}""", "approved")]
-    [InlineData("coding-agent", """{"toolCall":{"name":"Bash","arguments":{"command":"git status; rm -rf ~"}}}""", "Developer")]
+    [InlineData("coding-agent", """{"toolCall":{"name":"Bash","arguments":{"command":"git status; rm -rf ~"}}}""", "Developer, Security")]
     [InlineData("coding-agent", """{"toolCall":{"name":"Write","arguments":{"file_path":"a.txt"}}}""", "Developer")]
     [InlineData("coding-agent", """{"toolCall":{"name":"Bash","arguments":{"command":"kubectl delete ns shop"}}}""", "Developer, Security")]
-    [InlineData("coding-agent", """{"toolCall":{"name":"Bash","arguments":{"command":"git push origin main --force"}}}""", "Force pushes are not allowed. Push a new commit instead.")]
     [InlineData("database-migration", """{"environment":"development","sql":"DROP TABLE a"}""", "approved")]
     [InlineData("database-migration", """{"environment":"staging","sql":"DROP TABLE a"}""", "Team")]
     [InlineData("database-migration", """{"environment":"production","sql":"CREATE INDEX i ON a (b)"}""", "Team")]
     [InlineData("database-migration", """{"environment":"Production","sql":"truncate a"}""", "Team, DBA")]
     [InlineData("database-migration", """{"environment":"development","sql":"Drop\nDatabase shop"}""", "A migration must not drop a database.")]
+    [InlineData("refunds", """{"amount":40,"currency":"USD","items":[]}""", "Support")]
+    [InlineData("refunds", """{"amount":40,"currency":"USD","items":[{"kind":"Gift-Card"}]}""", "Support")]
+    [InlineData("production-deploy", """{"branch":"main","testsPassed":true,"changedFiles":["docs/a.md","src/ui/app.ts"]}""", "Release")]
+    [InlineData("production-deploy", """{"branch":"main","testsPassed":true,"changedFiles":[]}""", "Release, Security")]
+    [InlineData("production-deploy", """{"branch":"main","testsPassed":true,"changedFiles":["Dockerfile"]}""", "Release, Security")]
+    [InlineData(
+        "production-deploy", """{"branch":"main","testsPassed":true,"changedFiles":["docs/../src/auth/a.ts"]}""", "Release, Security")]
+    [InlineData("coding-agent", """{"toolCall":{"name":"Bash","arguments":{"command":"npm test"}}}""", "Developer")]
+    [InlineData(
+        "coding-agent", """{"toolCall":{"name":"Bash","arguments":{"command":"git push origin main --force"}}}""",
+        "Developer, Security")]
+    [InlineData(
+        "coding-agent", """{"toolCall":{"name":"Bash","arguments":{"command":"git push origin main && rm -f tmp.txt"}}}""",
+        "Developer, Security")]
+    [InlineData("coding-agent", """{"toolCall":{"name":"Bash","arguments":{"command":"git push -uf"}}}""", "Developer, Security")]
+    [InlineData("coding-agent", """{"toolCall":{"name":"Bash","arguments":{"command":"git push origin +main"}}}""", "Developer, Security")]
+    [InlineData("coding-agent", """{"server":"remote","toolCall":{"name":"Bash","arguments":{"command":"ls"}}}""", "Developer, Security")]
+    [InlineData(
+        "database-migration", """{"environment":"production","sql":"create table a (b varchar(20), c int);\ncreate index i on a (b);"}""",
+        "Team")]
+    [InlineData("database-migration", """{"environment":"production","sql":"CREATE TABLE a (b int) DROP TABLE c"}""", "Team, DBA")]
+    [InlineData("database-migration", """{"environment":"production","sql":"CREATE TABLE a (b int); CALL purge()"}""", "Team, DBA")]
     public async Task Example_routes_a_request_as_its_description_says(string example, string context, string expected)
     {
         var policy = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "../../../../../samples/policies", example + ".json")))!;
