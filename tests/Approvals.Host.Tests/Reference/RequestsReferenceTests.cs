@@ -25,7 +25,7 @@ public sealed class RequestsReferenceTests
         ("priority", $"One of {ValuesOf<Priority>()}. Defaults to `normal`."),
         ("policy", "The [named policy](policies.md) to apply. If only one policy lists the requester, that policy is the default."),
         ("initiator", "The user on whose behalf a service creates the request, as `user:NAME`. Like the requester, the initiator cannot vote."),
-        ("concurrency", "A concurrency group. A newer request with the same requester, policy, workflow and group supersedes this request."),
+        ("concurrency", "A concurrency group. A newer request with the same requester, policy, workflow and group supersedes this request, unless `autoReject` rejects the newer one."),
         ("approvers", "The users, groups and services that can vote, such as `group:security`. Defaults to any user with the approver role."),
         ("requireMinApprovers", "The quorum: how many of `approvers` must approve. Defaults to 1."),
         ("requireMinRejections", "How many rejections it takes to reject the request. Defaults to 1."),
