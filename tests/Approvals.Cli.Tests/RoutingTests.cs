@@ -36,6 +36,27 @@ public sealed class RoutingTests(RealService service) : IClassFixture<RealServic
     }
 
     [Fact]
+    public async Task Automatic_approval_names_the_skipped_stages_and_calls_none_required()
+    {
+        await SucceedsAsync(Operator, "policy", "apply", Write("payouts.json", """
+            {"autoApprove":{"path":"/amount","op":"lt","value":100},
+             "stages":[{"name":"Team","rules":[{"min":1}]},
+               {"name":"Compliance","when":{"path":"/country","op":"eq","value":"KP"},"rules":[{"from":["user:cco"]}]}]}
+            """));
+        string[] options = ["--policy", "payouts", "--context", """{"amount":50,"country":"KP"}"""];
+
+        var preview = await SucceedsAsync(Shop, ["request", "--title", "Payout", .. options, "--dry-run"]);
+        var shown = await SucceedsAsync(Shop, "show", await CreateAsync(options));
+
+        foreach (var text in new[] { preview, shown })
+        {
+            text.ShouldContain("Team approval was skipped");
+            text.ShouldContain("Compliance approval was skipped");
+            text.ShouldNotContain("required");
+        }
+    }
+
+    [Fact]
     public async Task Replay_leads_with_rejected_requests_that_the_draft_would_approve()
     {
         await SucceedsAsync(Operator, "policy", "apply", Write("refunds.json", """{"approvers":["group:support"]}"""));

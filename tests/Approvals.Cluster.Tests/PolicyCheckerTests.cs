@@ -8,6 +8,7 @@ namespace Approvals.Cluster.Tests;
 [Trait("Gate", "CI")]
 public sealed class PolicyCheckerTests
 {
+    private const string Dora = "user:dora";
     private const int Large = 600;
     private const int TooLarge = 950;
 
@@ -53,6 +54,14 @@ public sealed class PolicyCheckerTests
         ["an acknowledged policy version is lost"] = (() => Approved().PutsPolicy(2).With(run => run.Policies.RemoveAt(1)), "not stored"),
         ["a stage that applies is skipped"] =
             (() => new RecordedExample { PolicyVersion = 1, Amount = Large }.PutsPolicy(1).Created(), "has the stages"),
+        ["a stage loses its mandatory flag"] = (() => Under(1).PutsPolicy(1, isMandatory: true).Created(), "has the stages"),
+        ["a timeout skips a mandatory stage"] = (() => TimesOut(Mandatory(), "approved"), "a timeout was to make it rejected"),
+        ["a rule skips a mandatory stage"] = (() => Mandatory().Decided("approved", "auto"), "a mandatory stage applies"),
+        ["an allowance skips a mandatory stage"] =
+            (() => Granted().Covers(new() { Id = Next().Id, Label = "next", IsMandatory = true }), "a mandatory stage applies"),
+        ["a request with a mandatory stage grants an allowance"] =
+            (() => Mandatory().Grants(Ann, 2).Grants(Bob, 2).Decided("approved", "votes").Covers(Next()), "an allowance of 0 uses"),
+        ["an escalation target votes in a mandatory stage"] = (() => Escalated(Mandatory()).Approves(Dora), "without a voting right"),
         ["a rule does not reject"] = (() => Under(1, TooLarge).PutsPolicy(1).Created(), "was not rejected at its creation"),
         ["a request is rejected without a rule"] = (() => Asked().Decided("rejected", "auto"), "no rule matches"),
     };
@@ -60,6 +69,8 @@ public sealed class PolicyCheckerTests
     private static readonly Dictionary<string, Func<RecordedExample>> ValidHistories = new(StringComparer.Ordinal)
     {
         ["an allowance is used up"] = () => Granted().Covers(Next()).Covers(Next(3)),
+        ["a timeout rejects because of a mandatory stage"] = () => TimesOut(Mandatory(), "rejected"),
+        ["a mandatory stage is completed by votes"] = () => Mandatory().Grants(Ann, 2).Grants(Bob, 2).Decided("approved", "votes"),
         ["a use is lost with its node"] = () => Granted().AddEvent("allowance-used", Requester, new { by = Guid.Empty }),
         ["an allowance is ended after a use"] = () => Granted().Covers(Next()).EndsAllowance(),
         ["a token is handed out twice before the revocation"] =
@@ -104,6 +115,14 @@ public sealed class PolicyCheckerTests
         new() { PolicyVersion = version, Amount = amount, HasSecondStage = amount >= Large };
 
     private static RecordedExample Asked() => Under(1).PutsPolicy(1).Created();
+
+    private static RecordedExample Mandatory() =>
+        new RecordedExample { PolicyVersion = 1, IsMandatory = true, TimeoutAction = "approve" }.PutsPolicy(1, isMandatory: true).Created();
+
+    private static RecordedExample TimesOut(RecordedExample run, string outcome) => run.Decided(outcome, "timeout", at: run.Deadline);
+
+    private static RecordedExample Escalated(RecordedExample run) =>
+        run.AddEvent("escalated", null, new { level = 1, to = new[] { Dora }, trigger = "unreachable", deadline = run.Deadline });
 
     private static RecordedExample Approved() => Asked().Approves(Ann).Approves(Bob).Decided("approved", "votes");
 

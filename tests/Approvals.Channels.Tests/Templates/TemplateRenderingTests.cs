@@ -39,6 +39,23 @@ public sealed class TemplateRenderingTests
         }
     }
 
+    [Fact]
+    public void Decision_message_says_which_stage_was_skipped()
+    {
+        var operatorCaller = new Caller(Principal.User("olga"), [], Roles.Operator);
+        var overridden = Messages.Pending(null, new ApprovalCommand.Override(operatorCaller, Outcome.Approved, "Outage"));
+        var model = Messages.ModelOf(Messages.About(overridden, MessageTemplates.Decided));
+
+        // Subjects and in-app notifications have only one line.
+        foreach (var part in TemplatePart.All.Where(part => part.Syntax != Syntax.Line))
+        {
+            var text = Store.Render(part, MessageTemplates.Decided, model);
+            text.ShouldContain("Review approval was skipped because an operator overrode the vote");
+            if (part.Syntax is Syntax.Json or Syntax.SlackJson or Syntax.DiscordJson)
+                JsonElement.Parse(text).ValueKind.ShouldBe(JsonValueKind.Object);
+        }
+    }
+
     [Theory]
     [MemberData(nameof(Templates))]
     public void Text_of_a_mail_has_short_lines_and_no_template_code(string template)

@@ -18,6 +18,7 @@ internal sealed class ApprovalReplay
         Request = request;
         Requester = request.GetProperty("requester").GetString()!;
         Stages = [.. request.GetProperty("stages").EnumerateArray().Select(stage => stage.GetProperty("rules").EnumerateArray().Select(RuleOf).ToList())];
+        IsMandatory = [.. request.Entries("stages").Select(stage => stage.Member("mandatory")?.GetBoolean() == true)];
         MinRejections = request.GetProperty("requireMinRejections").GetInt32();
         TimeoutMs = request.GetProperty("timeoutMs") is { ValueKind: JsonValueKind.Number } timeout ? timeout.GetInt64() : null;
         TimeoutAction = request.GetProperty("timeoutAction").GetString()!;
@@ -46,6 +47,11 @@ internal sealed class ApprovalReplay
 
     public IReadOnlyList<IReadOnlyList<PolicyRule>> Stages { get; }
 
+    /// <summary>For each stage, whether it is mandatory.</summary>
+    public IReadOnlyList<bool> IsMandatory { get; }
+
+    public bool HasMandatoryStage => IsMandatory.Contains(true);
+
     public IEnumerable<string?> StageNames => Request.Entries("stages").Select(stage => stage.Member("name")?.GetString());
 
     /// <summary>The policy version under which the request was admitted; null if the requester chose the rules.</summary>
@@ -70,6 +76,9 @@ internal sealed class ApprovalReplay
 
     /// <summary>A top-level value of the context, such as <c>/amount</c>; null if it is missing.</summary>
     public JsonElement? ValueAt(string pointer) => Request.Member("context")?.Member(pointer[1..]);
+
+    /// <summary>True if the open stage or a later one is mandatory.</summary>
+    public bool AwaitsMandatoryStage(ReplayedState state) => IsMandatory.Skip(state.Stage).Contains(true);
 
     /// <summary>The state at a version; null if the version was never reached.</summary>
     public ReplayedState? At(int version) => version >= 1 && version <= States.Count ? States[version - 1] : null;
@@ -127,7 +136,7 @@ internal sealed class ApprovalReplay
             {
                 Status = replayedEvent.Text("outcome")!,
                 Deadline = null,
-                Allowance = GrantedBy(replayedEvent, next),
+                Allowance = HasMandatoryStage ? null : GrantedBy(replayedEvent, next),
             },
             "allowance-used" when next.Allowance is { } allowance => next with { Allowance = allowance with { Used = allowance.Used + 1 } },
             "allowance-ended" when next.Allowance is { } allowance => next with { Allowance = allowance with { IsEnded = true } },

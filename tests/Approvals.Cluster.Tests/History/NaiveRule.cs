@@ -6,17 +6,23 @@ internal static class NaiveRule
     /// <returns><c>stage-opened</c>, <c>escalated</c>, or <c>decided</c> with outcome and cause; null when nothing follows.</returns>
     public static string? Next(ApprovalReplay replay, ReplayedState state)
     {
+        state = InOpenStage(replay, state);
         if (state.Votes.Count(vote => vote.Verdict == "reject") >= replay.MinRejections)
             return "decided rejected votes";
         if (IsComplete(replay, state))
             return state.Stage + 1 < replay.Stages.Count ? "stage-opened" : "decided approved votes";
         if (IsReachable(replay, state))
             return null;
-        return replay.Escalation.Count > Levels(replay, state) ? "escalated" : "decided rejected unreachable";
+        var canEscalate = replay.Escalation.Count > Levels(replay, state) && !replay.IsMandatory[state.Stage];
+        return canEscalate ? "escalated" : "decided rejected unreachable";
     }
 
     public static bool MayCount(ApprovalReplay replay, ReplayedState state, IEnumerable<string> holds) =>
-        replay.Stages[state.Stage].Any(rule => Fits(rule, state, holds));
+        replay.Stages[state.Stage].Any(rule => Fits(rule, InOpenStage(replay, state), holds));
+
+    /// <summary>Escalation targets do not join a mandatory stage.</summary>
+    private static ReplayedState InOpenStage(ApprovalReplay replay, ReplayedState state) =>
+        replay.IsMandatory[state.Stage] ? state with { Joined = [] } : state;
 
     private static int Levels(ApprovalReplay replay, ReplayedState state) =>
         replay.Events.Count(replayedEvent => replayedEvent.Type == "escalated" && replayedEvent.Version <= state.Version);

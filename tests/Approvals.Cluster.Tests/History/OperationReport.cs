@@ -10,6 +10,8 @@ internal sealed class OperationReport(CheckedRun run)
         ("requests under a named policy", Requests(replay => replay.Policy is not null)),
         ("requests with a conditional stage", Requests(replay => replay.Policy is not null && replay.Stages.Count > 1)),
         ("requests that skipped a conditional stage", Requests(replay => replay.Policy is not null && replay.Stages.Count == 1)),
+        ("requests with a mandatory stage", Requests(replay => replay.HasMandatoryStage)),
+        ("timeouts that a mandatory stage kept from approving", Requests(IsKeptFromApproving)),
         ("requests rejected by a rule", Requests(replay => replay.IsRejectedAutomatically)),
         ("allowances granted", Requests(replay => replay.States[^1].Allowance is not null)),
         ("allowances used up", Requests(replay => replay.States[^1].Allowance is { } allowance && allowance.Used == allowance.Uses)),
@@ -41,6 +43,9 @@ internal sealed class OperationReport(CheckedRun run)
         run => run.History.Operations.Count(operation => operation.Verb == Verb.Redeem && predicate(operation, run));
 
     private static bool IsByPerson(ReplayedEvent ended) => ended.Text("reason") == "person";
+
+    private static bool IsKeptFromApproving(ApprovalReplay replay) =>
+        replay is { HasMandatoryStage: true, TimeoutAction: "approve" } && replay.Decided?.Text("cause") == "timeout";
 
     private static bool IsDecidedAtCreation(ApprovalReplay replay) => replay.Decided!.At == replay.Events[0].At;
 

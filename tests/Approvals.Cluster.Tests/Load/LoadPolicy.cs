@@ -2,7 +2,10 @@ using Approvals.Cluster.Tests.Support;
 
 namespace Approvals.Cluster.Tests.Load;
 
-/// <summary>A named policy of the load. Its versions differ in the number of approvers and in the amounts that route a request.</summary>
+/// <summary>
+/// A named policy of the load. Its versions differ in the number of approvers, the amounts that route a request, the timeout action, and
+/// whether the conditional stage is mandatory.
+/// </summary>
 internal sealed record LoadPolicy(string Name, string Group, IReadOnlyList<Person> Voters)
 {
     /// <summary>Few, so that the uses are contended.</summary>
@@ -24,13 +27,13 @@ internal sealed record LoadPolicy(string Name, string Group, IReadOnlyList<Perso
         stages = new object[]
         {
             new { name = "review", rules = Rules(1 + random.Next(2)) },
-            new { name = "large", when = AmountAbove(random.Next(500, 800)), rules = Rules(1) },
+            new { name = "large", when = AmountAbove(random.Next(500, 800)), rules = Rules(1), mandatory = random.Next(2) == 0 },
         },
         autoReject = new[] { new { when = AmountAbove(random.Next(850, 950)), reason = "The amount is too large." } },
         allowance = new { sameAs = new[] { "/tool" }, uses = MaxUses, forMs = MaxAllowanceMs },
         audiences = Audiences,
         timeoutMs = random.Next(5000, 15_000),
-        timeoutAction = "reject",
+        timeoutAction = random.Next(2) == 0 ? "approve" : "reject",
     };
 
     /// <summary>A create body. The context repeats the label and the policy's name for the checker.</summary>

@@ -59,6 +59,9 @@ internal sealed class RecordedExample
 
     public bool HasSecondStage { get; init; }
 
+    /// <summary>True if the first stage is mandatory.</summary>
+    public bool IsMandatory { get; init; }
+
     private long Clock => (Start.AddSeconds(seconds) - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
 
     public DateTimeOffset Deadline { get; private set; }
@@ -76,7 +79,7 @@ internal sealed class RecordedExample
             {
                 requester = Requester,
                 policy,
-                stages = stages.Select(name => new { name, rules = Rules }),
+                stages = stages.Select(name => new { name, rules = Rules, mandatory = IsMandatory && name == "review" }),
                 requireMinRejections = MinRejections,
                 allowSelfApproval = false,
                 timeoutMs = 120_000,
@@ -216,7 +219,7 @@ internal sealed class RecordedExample
     private List<DateTimeOffset> AllowanceTimers()
     {
         var grant = Events("vote-cast").Select(vote => JsonSerializer.SerializeToElement(vote).Member("allowance")).LastOrDefault();
-        if (grant is null || Events("allowance-ended").Any())
+        if (grant is null || IsMandatory || Events("allowance-ended").Any())
             return [];
         return [events.Find(entry => entry.Type == "decided").At.AddMilliseconds(grant.Value.GetProperty("forMs").GetInt64())];
     }

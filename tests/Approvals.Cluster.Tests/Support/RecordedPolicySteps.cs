@@ -11,13 +11,17 @@ internal static class RecordedPolicySteps
     private const int HourMs = 3_600_000;
 
     /// <summary>Stores and acknowledges a version that adds a stage for amounts above 500 and rejects amounts above 900.</summary>
-    public static RecordedExample PutsPolicy(this RecordedExample run, int version)
+    public static RecordedExample PutsPolicy(this RecordedExample run, int version, bool isMandatory = false)
     {
         var id = new PolicyVersion(PolicyName, version);
         var document = new
         {
             description = id.ToString(),
-            stages = new object[] { new { name = "review", rules = Rules }, new { name = "large", when = Above(500), rules = Rules } },
+            stages = new object[]
+            {
+                new { name = "review", rules = Rules, mandatory = isMandatory },
+                new { name = "large", when = Above(500), rules = Rules },
+            },
             autoReject = new[] { new { when = Above(900) } },
             allowance = new { sameAs = new[] { "/tool" } },
         };

@@ -47,6 +47,7 @@ internal static class JustificationCheck
         {
             "votes" or "unreachable" => NaiveRule.Next(replay, before) == Words(decided) ? null : "the votes do not say so",
             "timeout" => OfTimeout(replay, before, decided),
+            "auto" or "allowance" when decided.Text("outcome") == "approved" && replay.HasMandatoryStage => "a mandatory stage applies",
             // RoutingCheck and AllowanceCheck judge these two causes.
             "auto" when replay.IsRejectedAutomatically => null,
             "allowance" when decided.Text("outcome") == "approved" => null,
@@ -66,7 +67,7 @@ internal static class JustificationCheck
     {
         if (before.Deadline is null || decided.At < before.Deadline)
             return $"the deadline is {before.Deadline:O}";
-        var outcome = replay.TimeoutAction == "approve" ? "approved" : "rejected";
+        var outcome = replay.TimeoutAction == "approve" && !replay.AwaitsMandatoryStage(before) ? "approved" : "rejected";
         return decided.Text("outcome") == outcome ? null : $"a timeout was to make it {outcome}";
     }
 
