@@ -1,4 +1,5 @@
 using Approvals.Domain.Principals;
+using Approvals.Domain.Tests.Combinations.Invariants;
 using Approvals.Domain.Tests.Combinations.Simulation;
 
 namespace Approvals.Domain.Tests.Combinations;
@@ -38,6 +39,7 @@ internal sealed class Coverage
         new("mandatory stage escalated", Kind.Unpaired, request => request.Ledger.Has<ApprovalEvent.Escalated>(up => up.RemindsOnly)),
         new("mandatory stage despite auto-approval", Kind.Unpaired, request => IsMandatory(request) && MeetsAutoApprove(request)),
         new("mandatory stage despite a timeout", Kind.Unpaired, request => IsMandatory(request) && ReachedApprovingTimeout(request)),
+        new("conditional stage without a warning", Kind.Unpaired, request => request.IsApproved && HasStageWithoutWarning(request)),
         .. Enum.GetValues<Cause>().Select(cause => new Feature($"cause {cause}", Kind.Unpaired, request => EndedBy(request, cause))),
     ];
 
@@ -79,6 +81,9 @@ internal sealed class Coverage
     private static bool EndedBy(TrackedRequest request, Cause cause) => request.Ledger.Decision?.Cause == cause;
 
     private static bool IsMandatory(TrackedRequest request) => request.Stages.Any(stage => stage.Mandatory == true);
+
+    private static bool HasStageWithoutWarning(TrackedRequest request) =>
+        request.Stages.Any(stage => stage.Mandatory != true && SkippedStages.IsConditionalWithoutWarning(request, stage));
 
     private static bool MeetsAutoApprove(TrackedRequest request) =>
         request.Terms.AutoApprove is { } condition && request.Submission.Meets(condition) == true;
