@@ -97,6 +97,9 @@ public sealed record ApprovalView
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<SkippedStageView>? SkippedStages { get; init; }
 
+    /// <summary>The reasons of the <c>autoReject</c> rules that could not be evaluated. Approvers must check these rules.</summary>
+    public required IReadOnlyList<string> Unchecked { get; init; }
+
     /// <summary>Zero-based index of the open stage; after the decision, of the stage that was open last.</summary>
     public required int Stage { get; init; }
 
@@ -205,6 +208,7 @@ public sealed record ApprovalView
             Stages = request.Stages,
             Routing = StageRoutingView.Of(approval),
             SkippedStages = SkippedStageView.Of(approval),
+            Unchecked = UncheckedRule.ReasonsOf(request),
             Stage = approval.Stage,
             Progress = new ProgressView(progress.Approved, progress.Required, progress.WaitingOn),
             RequireMinRejections = request.RequireMinRejections,
@@ -241,6 +245,7 @@ public sealed record ApprovalView
         return view with
         {
             SkippedStages = null,
+            Unchecked = UncheckedRule.ReasonsOf(approval.Request),
             Comments = null,
             Context = omitsContext ? null : view.Context,
             ContextOmitted = omitsContext,

@@ -26,7 +26,11 @@ public sealed class AvailableActions
     }
 
     /// <summary>Voting to approve.</summary>
-    public AvailableAction Approve => field ??= Try(new ApprovalCommand.CastVote(caller, Verdict.Approve));
+    public AvailableAction Approve
+    {
+        get => field ??= Try(new ApprovalCommand.CastVote(caller, Verdict.Approve));
+        private init;
+    }
 
     /// <summary>Voting to reject.</summary>
     public AvailableAction Reject => field ??= Try(new ApprovalCommand.CastVote(caller, Verdict.Reject) { Reason = "-" });
@@ -65,6 +69,10 @@ public sealed class AvailableActions
     /// <param name="now">The database's time.</param>
     /// <param name="revision">The revision that the caller has seen; null if it is that of the approval.</param>
     public static AvailableActions Of(Approval approval, Caller caller, DateTimeOffset now, int? revision = null) => new(approval, caller, now, revision);
+
+    /// <summary>The same actions, with <see cref="AvailableAction.StrandsLaterStage"/> set for <see cref="Approve"/>.</summary>
+    public AvailableActions WithStrandingWarning() =>
+        new(approval, caller, now, revision) { Approve = Approve with { StrandsLaterStage = true } };
 
     private AvailableAction Try(ApprovalCommand command)
     {

@@ -70,7 +70,7 @@ public sealed class RoutingTests(RealService service) : IClassFixture<RealServic
 
         report.ShouldStartWith("Warning: people rejected or revoked these");
         report.ShouldContain("2 of 3 requests would be treated differently");
-        report.ShouldContain("Not simulated: requesters, audiences, redeemCauses.");
+        report.ShouldContain("The draft changes: autoApprove.");
         ((string?)JsonNode.Parse(await SucceedsAsync(Operator, "policy", "replay", draft, "-o", "json"))!["items"]![0]!["id"]).ShouldBe(rejected);
         (await Run.Async(service, Ann, ["policy", "replay", draft])).Exit.ShouldBe(1);
     }

@@ -15,10 +15,32 @@ public sealed class VoteTests
     [InlineData("""{"comment":"Tested.\n\nLooks good.","revision":3}""", "--comment", "Looks good.", "--reason", "Tested.", "--revision", "3")]
     public async Task Approve_sends_reason_and_comment_as_the_comment(string body, params string[] options)
     {
-        var service = new FakeService().On($"POST {Path}/approve", FakeService.Approval("approved"));
+        var service = new FakeService()
+            .On($"GET {Path}", FakeService.Approval()).On($"POST {Path}/approve", FakeService.Approval("approved"));
         var run = await Run.Async(service, ["approve", FakeService.Id, .. options]);
         run.Exit.ShouldBe(0, run.Error);
-        service.Calls.ShouldHaveSingleItem().Body.ShouldBe(body);
+        service.Calls.Select(call => call.Body).ShouldBe(["", body]);
+    }
+
+    [Fact]
+    public async Task Unchecked_rejection_rule_is_shown_with_the_request_and_before_an_approval()
+    {
+        const string Warning = "Rejection rule not checked: Tests must pass.";
+        const string Member = "\"unchecked\":[\"Tests must pass.\"]";
+        var approval = FakeService.Approval().Replace("\"votes\":[]", "\"votes\":[]," + Member, StringComparison.Ordinal);
+        var service = new FakeService()
+            .On($"GET {Path}", approval)
+            .On("POST /api/approvals", approval)
+            .On("POST /api/approvals/preview", $$"""{"status":"pending","stages":[],{{Member}}}""")
+            .On($"GET {Path}/decision", FakeService.Approval("rejected"))
+            .Refuse($"POST {Path}/approve", System.Net.HttpStatusCode.Forbidden, "not-an-approver", "No.");
+
+        (await Run.Async(service, "show", FakeService.Id)).Output.ShouldContain(Warning);
+        (await Run.Async(service, "request", "--title", "Deploy")).Output.ShouldContain(Warning);
+        (await Run.Async(service, "request", "--title", "Deploy", "--dry-run")).Output.ShouldContain(Warning);
+        (await Run.Async(service, "request", "--title", "Deploy", "--wait")).Error.ShouldContain(Warning + "\nWaiting for");
+        (await Run.Async(service, "approve", FakeService.Id)).Error.ShouldStartWith(Warning + "\n");
+        service.Calls[^1].Line.ShouldBe($"POST {Path}/approve");
     }
 
     [Theory]

@@ -36,5 +36,6 @@ internal static class Scenario
         ["snapshot"] = SnapshotScenario.RunAsync,
         ["directory"] = DirectoryScenario.RunAsync,
         ["artifacts"] = ArtifactsScenario.RunAsync,
+        ["patterns"] = PatternsScenario.RunAsync,
     };
 }

@@ -166,6 +166,8 @@ export interface Approval {
   /** Omitted if there are no conditional stages, and in lists. */
   routing?: StageRouting[];
   skippedStages?: SkippedStage[];
+  /** The reasons of the rejection rules that could not be evaluated. Missing before server 0.3.0. */
+  unchecked?: string[];
   requireMinRejections: number;
   allowSelfApproval: boolean;
   requireComment: boolean;
@@ -209,6 +211,8 @@ export interface Preview {
   policy: Approval["policy"];
   routing?: StageRouting[];
   skippedStages?: SkippedStage[];
+  /** Missing before server 0.3.0. */
+  unchecked?: string[];
 }
 
 /** What a policy lets people allow when they approve, and after the decision what they allowed for later requests like this one. */

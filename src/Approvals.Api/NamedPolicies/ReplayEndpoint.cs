@@ -24,7 +24,8 @@ internal static class ReplayEndpoint
             .WithQuery("from", "Excludes requests that were decided before this time.")
             .WithQuery("cursor", "The nextCursor of the previous batch.");
 
-    private static async Task<JsonAnswer<ReplayPage>> Replay(HttpContext context, PolicyReplay replay, RequestDefaults defaults, CancellationToken cancellationToken)
+    private static async Task<JsonAnswer<ReplayPage>> Replay(
+        HttpContext context, PolicyReplay replay, ICurrentPolicies policies, RequestDefaults defaults, CancellationToken cancellationToken)
     {
         var name = PolicyRequest.NameIn(context);
         var (draft, errors) = PolicyValidator.Validate((await BodyReader.ReadAsync<PolicyDocument>(context)).Value, defaults);
@@ -33,7 +34,13 @@ internal static class ReplayEndpoint
         query.ThrowIfInvalid();
         var digest = Cursor.DigestOf("replay", name, from?.UtcTicks);
         var batch = await replay.NextAsync(name, draft ?? throw ProblemException.Invalid(errors), context.GetRequiredCaller(), from, Read(cursor, digest), cancellationToken);
-        return JsonAnswer.Of(new ReplayPage(batch.Examined, batch.Skipped, batch.Differences, batch.Next is { } next ? Write(next, digest) : null));
+        var current = (await policies.CurrentAsync()).Find(name) is { IsDeleted: false } policy ? policy.Document : null;
+        var nextCursor = batch.Next is { } next ? Write(next, digest) : null;
+        return JsonAnswer.Of(new ReplayPage(batch.Examined, batch.Skipped, batch.Differences, nextCursor)
+        {
+            ChangedFields = PolicyComparison.ChangedFields(current, draft),
+            NotSimulated = ReplayDifference.NotSimulatedChanges(current, draft),
+        });
     }
 
     /// <summary>A letter for the list, followed by the cursor within that list.</summary>

@@ -8,6 +8,9 @@ namespace Approvals.Api.NamedPolicies;
 /// <param name="NextCursor">Null after the last batch.</param>
 public sealed record ReplayPage(int Examined, int Skipped, IReadOnlyList<ReplayDifference> Items, string? NextCursor)
 {
-    /// <inheritdoc cref="ReplayDifference.NotSimulated"/>
-    public IReadOnlyList<string> NotSimulated { get; } = ReplayDifference.NotSimulated;
+    /// <summary>The fields in which the draft differs from the policy in force, even if no past request is affected.</summary>
+    public required IReadOnlyList<string> ChangedFields { get; init; }
+
+    /// <summary>The changed fields whose effect the replay does not fully simulate.</summary>
+    public required IReadOnlyList<string> NotSimulated { get; init; }
 }

@@ -19,6 +19,9 @@ public sealed record CreatePreview(ApprovalStatus Status, Cause? Cause, string? 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<SkippedStageView>? SkippedStages { get; init; }
 
+    /// <inheritdoc cref="ApprovalView.Unchecked"/>
+    public required IReadOnlyList<string> Unchecked { get; init; }
+
     /// <summary>The preview of a new approval.</summary>
     public static CreatePreview Of(Approval created)
     {
@@ -27,6 +30,7 @@ public sealed record CreatePreview(ApprovalStatus Status, Cause? Cause, string? 
         {
             Routing = StageRoutingView.Of(created),
             SkippedStages = SkippedStageView.Of(created),
+            Unchecked = UncheckedRule.ReasonsOf(created.Request),
         };
     }
 }

@@ -26,7 +26,14 @@ public sealed class PolicyReplay(IApprovalReader reader, RequestDefaults default
             ? await reader.PendingAsync(caller, new PendingFilter { Policy = name, Sort = PendingSort.Created, Limit = BatchSize, After = position.After }, cancellationToken)
             : await reader.HistoryAsync(caller, new HistoryFilter { Policy = name, From = since, Limit = BatchSize, After = position.After }, cancellationToken);
         var comparable = page.Items.Where(past => past is not Approval.Decided { Erased: true }).ToList();
-        List<ReplayDifference> differences = [.. comparable.Select(past => ReplayDifference.Of(past, draft, defaults, minimum)).OfType<ReplayDifference>()];
+        var differences = new List<ReplayDifference>();
+        foreach (var past in comparable)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            if (ReplayDifference.Of(past, draft, defaults, minimum) is { } difference)
+                differences.Add(difference);
+        }
+
         if (page.Next is not null)
             await Task.Delay(TimeSpan.FromTicks(Math.Min((PauseFactor * time.GetElapsedTime(started)).Ticks, MaxPause.Ticks)), time, cancellationToken);
         var next = page.Next is not null ? position with { After = page.Next } : position.IsInPending ? null : new ReplayPosition(IsInPending: true, null);

@@ -28,7 +28,11 @@ internal sealed class Roster
         approval.Request.Stages.Any(stage => stage.Rules.Any(rule => rule.IsAnyone));
 
     /// <param name="without">A user who counts as deactivated.</param>
-    public VoterShortage? ShortageOf(Approval approval, Principal? without)
+    public VoterShortage? ShortageOf(Approval approval, Principal? without) =>
+        Reachability.ShortageOf(approval, VotersOf(approval, without));
+
+    /// <param name="without">A user who counts as deactivated.</param>
+    public KnownVoters VotersOf(Approval approval, Principal? without)
     {
         HashSet<Principal> complete = [.. NamedIn(approval).Where(name => Names.ContainsKey(name) || Groups.ContainsKey(name))];
         var members = complete.SelectMany(name => Groups.GetValueOrDefault(name, []))
@@ -37,6 +41,6 @@ internal sealed class Roster
         var people = complete.Select(name => Names.GetValueOrDefault(name)).OfType<Caller>().Concat(members)
             .DistinctBy(caller => caller.Person?.Id ?? (object)caller.Self)
             .Select(caller => without is not null && caller.Is(without) ? caller with { Roles = Roles.None } : caller);
-        return Reachability.ShortageOf(approval, new KnownVoters([.. people, .. Services], complete, Approvers is not null));
+        return new KnownVoters([.. people, .. Services], complete, Approvers is not null);
     }
 }

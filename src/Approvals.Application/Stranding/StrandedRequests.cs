@@ -16,6 +16,8 @@ public sealed class StrandedRequests(
     /// <summary>A larger group is not loaded, and is assumed to have enough members.</summary>
     private const int MaxMembers = 50;
 
+    private bool CanKnowGroups => sources.HasDirectory || !sources.HasIdentityProvider;
+
     /// <summary>Checks the requests that the reader created or initiated, or all of them for an operator.</summary>
     public async Task<IReadOnlyDictionary<Guid, VoterShortage>> FindAsync(
         Caller reader, IEnumerable<Approval> approvals, CancellationToken cancellationToken)
@@ -25,16 +27,26 @@ public sealed class StrandedRequests(
             .. approvals.OfType<Approval.Pending>()
                 .Where(approval => reader.Is(Roles.Operator) || approval.IsRequester(reader) || approval.IsInitiator(reader)),
         ];
-        var roster = await ReadAsync(pending, withGroups: sources.HasDirectory || !sources.HasIdentityProvider, cancellationToken);
+        var roster = await ReadAsync(pending, CanKnowGroups, cancellationToken);
         // Most requests have enough known voters, and need no further reads.
         var suspects = pending.FindAll(approval => roster.ShortageOf(approval, without: null) is not null);
         if (suspects.Count == 0)
             return new Dictionary<Guid, VoterShortage>();
-        List<Principal> named = [.. suspects.SelectMany(Roster.NamedIn).Distinct()];
-        await CheckMissingNamesAsync(roster, named, cancellationToken);
-        await RemoveOpenGroupsAsync(roster, named, cancellationToken);
-        await AddServicesAsync(roster, cancellationToken);
+        await AllowForOtherVotersAsync(roster, suspects, cancellationToken);
         return ShortagesOf(suspects, roster, without: null);
+    }
+
+    /// <summary>Adds a warning to Approve if that vote would leave a later stage with too few voters.</summary>
+    public async Task<AvailableActions> WithWarningAsync(Approval approval, AvailableActions actions, CancellationToken cancellationToken)
+    {
+        if (approval.Stage + 1 >= approval.Request.Stages.Count || actions.Approve.After is not Approval.Pending after)
+            return actions;
+        var roster = await ReadAsync([after], CanKnowGroups, cancellationToken);
+        if (roster.ShortageOf(after, without: null) is null)
+            return actions;
+        await AllowForOtherVotersAsync(roster, [after], cancellationToken);
+        var known = roster.VotersOf(after, without: null);
+        return Reachability.StrandsLaterStage(approval, after, known) ? actions.WithStrandingWarning() : actions;
     }
 
     /// <summary>The shortages that would exist without a user, if nobody joined whom the server does not know yet.</summary>
@@ -51,6 +63,15 @@ public sealed class StrandedRequests(
         .Select(approval => (approval.Id, Shortage: roster.ShortageOf(approval, without)))
         .Where(found => found.Shortage is not null)
         .ToDictionary(found => found.Id, found => found.Shortage!);
+
+    /// <summary>Adds the API keys, and removes the names and groups under which an unknown person could vote.</summary>
+    private async Task AllowForOtherVotersAsync(Roster roster, List<Approval> approvals, CancellationToken cancellationToken)
+    {
+        List<Principal> named = [.. approvals.SelectMany(Roster.NamedIn).Distinct()];
+        await CheckMissingNamesAsync(roster, named, cancellationToken);
+        await RemoveOpenGroupsAsync(roster, named, cancellationToken);
+        await AddServicesAsync(roster, cancellationToken);
+    }
 
     /// <summary>Reads the known users and members, as if there could be no others.</summary>
     private async Task<Roster> ReadAsync(IReadOnlyList<Approval> approvals, bool withGroups, CancellationToken cancellationToken)

@@ -5,6 +5,7 @@ using Approvals.Application.Callers;
 using Approvals.Application.Commands;
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
+using Approvals.Application.Stranding;
 using Approvals.Domain;
 using Approvals.Domain.Inbox;
 using Approvals.Domain.Inputs;
@@ -25,6 +26,7 @@ public sealed class SlackInteractionHandler(
     IApprovalReader reader,
     ApprovalCommandService approvals,
     CallerResolver callers,
+    StrandedRequests stranded,
     PublicLinks links,
     ILogger<SlackInteractionHandler> log)
 {
@@ -58,7 +60,9 @@ public sealed class SlackInteractionHandler(
             everybodyApproves: options.MembersAreApprovers || known.IsApprover, identity: known.Person);
         // The reader has run the timers that were due, so nothing else was due at the newest event.
         var actions = AvailableActions.Of(approval, caller, approval.UpdatedAt, interaction.Question.Revision);
-        var vote = interaction.Verdict == Verdict.Approve ? actions.Approve : actions.Reject;
+        var vote = interaction.Verdict == Verdict.Approve
+            ? (await stranded.WithWarningAsync(approval, actions, cancellationToken)).Approve
+            : actions.Reject;
         switch (interaction)
         {
             // Before anything else is asked, because the answer would be in vain.

@@ -3,6 +3,7 @@ using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
 using Approvals.Client;
 using Approvals.Client.Contracts;
+using Spectre.Console;
 
 namespace Approvals.Cli.Commands;
 
@@ -79,6 +80,8 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
     {
         var howToGoOn = cancelsOnExit ? "" : $" The request is still pending. To resume waiting, run: approvals wait {pending.Id}";
         var deadline = pending.Deadline is null ? "" : $" until {Format.Time(pending.Deadline)}";
+        if (ApprovalView.UncheckedRules(pending.Unchecked) is { } rules)
+            session.Terminal.Tell(new Rows(rules));
         session.Terminal.Tell($"Waiting for {ApprovalView.WaitingOn(pending)}{deadline}: {session.PageOf(pending.Id)}");
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         if (limit < LongestTimer)

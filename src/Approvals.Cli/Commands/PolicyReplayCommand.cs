@@ -19,11 +19,13 @@ internal static class PolicyReplayCommand
     /// <summary>The kinds of difference, most dangerous first.</summary>
     private static readonly OrderedDictionary<string, string> Headings = new(StringComparer.Ordinal)
     {
-        ["approves-rejected"] = "Warning: people rejected or revoked these, but the draft would approve them automatically",
+        ["approves-rejected"] = "Warning: people rejected or revoked these, but the draft would approve them",
+        ["approves-on-timeout"] = "Warning: these timed out and were rejected, but the draft would approve them at the deadline",
         ["approves"] = "The draft would approve these automatically",
         ["reroutes"] = "The draft would ask different approvers",
         ["changes-terms"] = "The draft would route these in the same way, but under different terms",
         ["asks"] = "The draft would ask people instead of deciding automatically",
+        ["rejects-on-timeout"] = "These were approved, but the draft would reject them at the deadline",
         ["rejects"] = "The draft would reject these automatically",
         ["refuses"] = "The draft would refuse to create these",
     };
@@ -52,13 +54,12 @@ internal static class PolicyReplayCommand
     {
         var counts = new Dictionary<string, long>(StringComparer.Ordinal);
         var listed = new List<ReplayDifference>();
-        IReadOnlyList<string> notSimulated;
+        ReplayPage page;
         var (examined, skipped, cursor) = (0L, 0L, (string?)null);
         do
         {
             var path = new Query($"api/policies/{file.Name}/replay").Add("from", from.UtcDateTime.ToString("O", CultureInfo.InvariantCulture)).Add("cursor", cursor).ToString();
-            var page = await api.PostAsync(path, file.Document, AnswerJson.Default.JsonElement, AnswerJson.Default.ReplayPage, cancellationToken);
-            notSimulated = page.NotSimulated ?? [];
+            page = await api.PostAsync(path, file.Document, AnswerJson.Default.JsonElement, AnswerJson.Default.ReplayPage, cancellationToken);
             foreach (var difference in page.Items)
             {
                 if ((counts[difference.Change] = counts.GetValueOrDefault(difference.Change) + 1) <= limit)
@@ -71,7 +72,11 @@ internal static class PolicyReplayCommand
         }
         while (cursor is not null);
         List<ReplayDifference> items = [.. listed.OrderBy(difference => Headings.IndexOf(difference.Change))];
-        return new ReplayReport(file.Name, examined, skipped, counts, items) { NotSimulated = notSimulated };
+        return new ReplayReport(file.Name, examined, skipped, counts, items)
+        {
+            ChangedFields = page.ChangedFields,
+            NotSimulated = page.NotSimulated ?? [],
+        };
     }
 
     private static IEnumerable<IRenderable> Sections(ReplayReport report)
@@ -86,13 +91,27 @@ internal static class PolicyReplayCommand
             yield return Format.Cell(count > table.Rows.Count ? $"{Count(count - table.Rows.Count)} more are not listed. Raise --limit to see them.\n" : " ");
         }
 
-        yield return Format.Cell(report.Examined == 0
-            ? $"Policy {report.Policy} has no requests in this period. Check the policy name and --since."
-            : $"Policy {report.Policy}: {Count(report.Changes.Values.Sum())} of {Count(report.Examined)} requests would be treated differently.");
+        yield return Format.Cell(SummaryOf(report));
         if (report.Skipped > 0)
             yield return Format.Cell($"Skipped because they are erased or unreadable: {Count(report.Skipped)}.");
+        yield return Format.Cell(report.ChangedFields switch
+        {
+            null => "This server does not compare timeouts or voting rules. Compare the draft with the policy yourself.",
+            [] => "The draft is the same as the policy in force.",
+            var fields => $"The draft changes: {string.Join(", ", fields)}.",
+        });
         if (report.NotSimulated.Count > 0)
-            yield return Format.Cell($"Not simulated: {string.Join(", ", report.NotSimulated)}.");
+            yield return Format.Cell($"Not fully simulated: {string.Join(", ", report.NotSimulated)}.");
+    }
+
+    private static string SummaryOf(ReplayReport report)
+    {
+        var affected = report.Changes.Values.Sum();
+        if (report.Examined == 0)
+            return $"Policy {report.Policy} has no requests in this period. Check the policy name and --since.";
+        return affected == 0 && report.ChangedFields is { Count: > 0 }
+            ? $"Policy {report.Policy}: the draft differs, but no effect was found on past requests ({Count(report.Examined)} compared)."
+            : $"Policy {report.Policy}: {Count(affected)} of {Count(report.Examined)} requests would be treated differently.";
     }
 
     private static string Count(long number) => number.ToString("N0", CultureInfo.InvariantCulture);

@@ -6,6 +6,7 @@ using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
 using Approvals.Client;
 using Approvals.Client.Contracts;
+using Spectre.Console;
 
 namespace Approvals.Cli.Commands;
 
@@ -26,12 +27,19 @@ internal static class VoteCommands
             if ((uses is null) != (span is null))
                 throw new UsageException("--allow and --allow-for must be used together.");
             var client = session.Client(parsed);
+            var approval = await client.GetAsync(parsed.GetValue(options.Id), cancellationToken);
             var remarks = new[] { parsed.GetValue(options.Reason), parsed.GetValue(options.Comment) }.Where(text => !string.IsNullOrWhiteSpace(text)).ToList();
             var body = new ApproveBody(
-                remarks.Count == 0 ? null : string.Join("\n\n", remarks), await options.InputsAsync(parsed, client, cancellationToken), parsed.GetValue(options.Revision))
+                remarks.Count == 0 ? null : string.Join("\n\n", remarks), options.Inputs(parsed, approval), parsed.GetValue(options.Revision))
             {
                 Allowance = uses is null ? null : new AllowanceGrant(uses.Value, (long)span!.Value.TotalMilliseconds),
             };
+            if (!await ConfirmUncheckedRulesAsync(session.Terminal, approval, cancellationToken))
+            {
+                session.Terminal.Tell("No vote was recorded.");
+                return ExitCodes.Error;
+            }
+
             return Print(session, parsed, await client.ApproveAsync(parsed.GetValue(options.Id), body, cancellationToken));
         });
         return command;
@@ -53,6 +61,18 @@ internal static class VoteCommands
             return Print(session, parsed, await client.RejectAsync(parsed.GetValue(options.Id), body, cancellationToken));
         });
         return command;
+    }
+
+    /// <summary>Warns about unchecked rejection rules. A person at a terminal must then confirm, and a script continues.</summary>
+    private static async Task<bool> ConfirmUncheckedRulesAsync(Terminal terminal, Approval approval, CancellationToken cancellationToken)
+    {
+        if (approval.Status != ApprovalStatus.Pending || ApprovalView.UncheckedRules(approval.Unchecked) is not { } rules)
+            return true;
+        terminal.Tell(new Rows(rules));
+        if (!terminal.CanAsk)
+            return true;
+        var answer = await terminal.AskAsync("Approve anyway? [y/N]", cancellationToken);
+        return answer?.Trim().ToUpperInvariant() is "Y" or "YES";
     }
 
     private static int Print(Session session, ParseResult parsed, Approval approval)
@@ -83,13 +103,17 @@ internal sealed class VoteOptions(string whatReasonMeans)
         return command;
     }
 
+    /// <summary>Reads the request only if there are values to convert.</summary>
+    public async Task<JsonElement?> InputsAsync(ParseResult parsed, ApprovalsClient client, CancellationToken cancellationToken) =>
+        parsed.GetValue(inputs) is { Count: > 0 } ? Inputs(parsed, await client.GetAsync(parsed.GetValue(Id), cancellationToken)) : null;
+
     /// <summary>Gives each value the JSON type that the request asks for.</summary>
     /// <exception cref="UsageException">The request asks for no such value, or for one of another type.</exception>
-    public async Task<JsonElement?> InputsAsync(ParseResult parsed, ApprovalsClient client, CancellationToken cancellationToken)
+    public JsonElement? Inputs(ParseResult parsed, Approval approval)
     {
         if (parsed.GetValue(inputs) is not { Count: > 0 } given)
             return null;
-        var definitions = (await client.GetAsync(parsed.GetValue(Id), cancellationToken)).Inputs;
+        var definitions = approval.Inputs;
         var values = new JsonObject();
         foreach (var (name, text) in given)
         {

@@ -16,6 +16,7 @@ internal static class ApprovalView
         ("Title", Format.Text(approval.Title)),
         ("Status", new Text(StatusOf(approval), StyleOf(approval))),
         ("Reason", Format.Text(approval.Decision?.Reason)),
+        ("Unchecked", UncheckedRules(approval.Unchecked)),
         ("Revoked by", Format.Text(approval.Revoked is { } revoked ? $"{revoked.By}, {Format.Time(revoked.At)}{Suffix(revoked.Reason)}" : null)),
         ("Pre-approved by", approval.Decision?.Allowance is { } earlier ? new Text(new Uri(page, earlier.ToString()).ToString()) : null),
         ("Replaced by", approval.Decision?.SupersededBy is { } newer ? new Text(new Uri(page, newer.ToString()).ToString()) : null),
@@ -49,9 +50,14 @@ internal static class ApprovalView
         ("Dry run", new Text("No request was created.")),
         ("Would be", new Text(preview.Status.ToString().ToLowerInvariant() + (preview.Cause is { } cause ? $" ({cause})" : ""), StyleOf(preview.Status))),
         ("Reason", Format.Text(preview.Reason)),
+        ("Unchecked", UncheckedRules(preview.Unchecked ?? [])),
         ("Policy", Format.Text(PolicyOf(preview.Policy))),
         ("Would ask", Lines(preview.Status == ApprovalStatus.Pending ? preview.Stages.Select(StageLine) : [])),
         ("Routing", Lines(RoutingOf(preview))));
+
+    /// <returns>Null if every rejection rule was checked.</returns>
+    public static Text? UncheckedRules(IEnumerable<string> reasons) =>
+        Lines(reasons.Select(reason => $"Rejection rule not checked: {reason}"));
 
     public static IRenderable Pending(IReadOnlyList<Approval> approvals)
     {

@@ -38,7 +38,7 @@ internal sealed partial class Terminal
 
     public bool IsOutputTerminal => results.Profile.Out.IsTerminal;
 
-    private bool CanAsk => ReferenceEquals(input, Console.In) && !Console.IsInputRedirected && messages.Profile.Out.IsTerminal;
+    public bool CanAsk => ReferenceEquals(input, Console.In) && !Console.IsInputRedirected && messages.Profile.Out.IsTerminal;
 
     /// <summary>Whether the program that read standard output has ended, as <c>head</c> does. A write does not tell, because the runtime hides that it failed.</summary>
     public bool HasLostReader()

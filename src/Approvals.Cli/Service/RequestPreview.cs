@@ -6,4 +6,7 @@ namespace Approvals.Cli.Service;
 internal sealed record RequestPreview(ApprovalStatus Status, string? Cause, string? Reason, IReadOnlyList<Stage> Stages, PolicyReference? Policy, IReadOnlyList<StageRouting>? Routing)
 {
     public IReadOnlyList<SkippedStage>? SkippedStages { get; init; }
+
+    /// <summary>The reasons of the rejection rules that could not be evaluated; null from a 0.2.0 server.</summary>
+    public IReadOnlyList<string>? Unchecked { get; init; }
 }

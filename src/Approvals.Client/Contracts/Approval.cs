@@ -87,6 +87,9 @@ public sealed record Approval
     /// <summary>The stages that applied but were skipped, and why; null if there are none, and for an item of a list.</summary>
     public IReadOnlyList<SkippedStage>? SkippedStages { get; set; }
 
+    /// <summary>The reasons of the rejection rules that could not be evaluated. Always empty before server 0.3.0.</summary>
+    public IReadOnlyList<string> Unchecked { get; set; } = [];
+
     /// <summary>The audiences for which the approval was exchanged for a token; see <see cref="ApprovalsClient.RedeemAsync"/>.</summary>
     public IReadOnlyList<string> Redeemed { get; set; } = [];
 

@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using Approvals.Domain.Json;
 
 namespace Approvals.Domain.Conditions;
@@ -14,18 +13,17 @@ public sealed class ConditionEvaluator(RawJson context)
     /// <summary>Bytes of UTF-8. Many conditions may read the same large value, and the journal keeps what each of them saw.</summary>
     private const int MostRecorded = 1024;
 
-    /// <summary>The most characters of a text that is compared with a pattern. <see cref="PatternBudget"/> limits all of them together.</summary>
-    private const int MostMatched = 4000;
-
     /// <summary>Limits the work in lists. A comparison takes one step, plus one for every <see cref="BytesPerStep"/> of its path and operand.</summary>
     private const int MaxSteps = 1_000_000;
 
     private const int BytesPerStep = 16;
 
     private readonly JsonElement root = Canonical(context);
-    private readonly PatternBudget patterns = new();
     private readonly Dictionary<RawJson, JsonElement> operands = new(ReferenceEqualityComparer.Instance);
     private int steps;
+
+    /// <summary>All evaluators of one request share this budget.</summary>
+    internal MatchBudget Patterns { get; init; } = new();
 
     /// <inheritdoc cref="Evaluate(Condition)"/>
     public static ConditionEvaluation Evaluate(Condition condition, RawJson context) => new ConditionEvaluator(context).Evaluate(condition);
@@ -87,7 +85,7 @@ public sealed class ConditionEvaluator(RawJson context)
         var actual = JsonPointer.Find(scope, condition.Path!);
         var held = condition.Op == "exists"
             ? actual is not null
-            : actual is { } value && condition.Value is { } operand ? Compare(condition.Op!, value, OperandOf(operand), patterns) : null;
+            : actual is { } value && condition.Value is { } operand ? Compare(condition.Op!, value, OperandOf(operand), Patterns) : null;
         var recorded = actual is { } seen && JsonMarshal.GetRawUtf8Value(seen).Length <= MostRecorded ? new RawJson(seen.GetRawText()) : null;
         findings.Add(new ConditionResult(condition.Path!, condition.Op!, condition.Value, recorded) { Held = held is true, Unknown = held is null });
         return held;
@@ -101,7 +99,7 @@ public sealed class ConditionEvaluator(RawJson context)
     /// </summary>
     private static JsonElement Canonical(RawJson json) => JsonElement.Parse(CanonicalJson.Write(json.Parse()));
 
-    private static bool? Compare(string op, JsonElement actual, JsonElement value, PatternBudget patterns) => (op, actual.ValueKind, value.ValueKind) switch
+    private static bool? Compare(string op, JsonElement actual, JsonElement value, MatchBudget patterns) => (op, actual.ValueKind, value.ValueKind) switch
     {
         ("eq", _, _) => Same(actual, value),
         ("ne", _, _) => !Same(actual, value),
@@ -113,21 +111,9 @@ public sealed class ConditionEvaluator(RawJson context)
         ("contains", JsonValueKind.Array, _) => AnyOf(actual.EnumerateArray().Select(item => Same(item, value))),
         ("contains", JsonValueKind.String, JsonValueKind.String) => actual.GetString()!.Contains(value.GetString()!, StringComparison.Ordinal),
         ("startsWith", JsonValueKind.String, JsonValueKind.String) => actual.GetString()!.StartsWith(value.GetString()!, StringComparison.Ordinal),
-        ("matches", JsonValueKind.String, JsonValueKind.String) => Matches(value.GetString()!, actual.GetString()!, patterns),
+        ("matches", JsonValueKind.String, JsonValueKind.String) => patterns.IsMatch(value.GetString()!, actual.GetString()!),
         _ => null,
     };
-
-    private static bool? Matches(string pattern, string text, PatternBudget patterns)
-    {
-        try
-        {
-            return text.Length <= MostMatched ? patterns.IsMatch(pattern, text) : null;
-        }
-        catch (RegexMatchTimeoutException)
-        {
-            return null;
-        }
-    }
 
     /// <summary>Numbers are the same if all their digits are, whatever way they are written. Null for values of different types.</summary>
     private static bool? Same(JsonElement left, JsonElement right) => TypeOf(left) == TypeOf(right) ? JsonElement.DeepEquals(left, right) : null;

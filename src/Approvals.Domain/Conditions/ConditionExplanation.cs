@@ -79,6 +79,8 @@ public static partial class ConditionExplanation
             return $"{name} is present";
         var operand = Quoted(condition.Value!.Parse()) ?? "the policy's value";
         var subject = Quoted(value) is { } quoted ? $"{name} ({quoted})" : name;
+        if (held is null && condition.Op == "matches" && value.ValueKind == JsonValueKind.String)
+            return $"matching {subject} against {operand} exceeded a limit";
         if (held is not { } isTrue)
             return $"{subject} cannot be compared with {operand}";
         var verb = isTrue ? Verbs[condition.Op!].True : Verbs[condition.Op!].False;

@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace Approvals.Domain.Conditions;
 
 /// <summary>
-/// Compares texts with the patterns of one condition, or of the inputs of one vote, and limits what that costs altogether: some patterns read only about
-/// 150,000 characters in a second.
+/// Compares the inputs of one vote with their patterns, and limits the total cost: some patterns read only about 150,000 characters in a
+/// second.
 /// </summary>
 internal sealed class PatternBudget
 {
@@ -14,7 +14,7 @@ internal sealed class PatternBudget
     private int left = MaxCharacters;
 
     /// <summary>True if the pattern matches a part of the text.</summary>
-    /// <exception cref="RegexMatchTimeoutException">The match took longer than one second, or the texts are too long altogether.</exception>
+    /// <exception cref="RegexMatchTimeoutException">The match needs too many steps, or the texts are too long altogether.</exception>
     public bool IsMatch(string pattern, string text)
     {
         if (text.Length > left)

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 
 namespace Approvals.Domain.Conditions;
@@ -8,12 +9,31 @@ public static class SafePattern
     /// <summary>The longest pattern, in UTF-16 characters.</summary>
     public const int MaxLength = 500;
 
+    private const int MaxCached = 1_000;
+
+    /// <summary>Every create validates its policy's patterns again, and compiling one takes milliseconds.</summary>
+    private static readonly ConcurrentDictionary<string, bool> Validity = new(StringComparer.Ordinal);
+
     /// <summary>True if the pattern is short enough and can be evaluated without backtracking.</summary>
     public static bool IsValid(string pattern)
     {
+        if (pattern.Length > MaxLength)
+            return false;
+        if (Validity.Count >= MaxCached)
+            Validity.Clear();
+        return Validity.GetOrAdd(pattern, Compiles);
+    }
+
+    /// <summary>True if the pattern matches a part of the text.</summary>
+    /// <exception cref="RegexMatchTimeoutException">The match needs more steps than <see cref="MatchBudget"/> allows.</exception>
+    public static bool IsMatch(string pattern, string text) =>
+        new MatchBudget().IsMatch(pattern, text) ?? throw new RegexMatchTimeoutException("The match needs too many steps.");
+
+    private static bool Compiles(string pattern)
+    {
         try
         {
-            return pattern.Length <= MaxLength && Compile(pattern) is not null;
+            return new Regex(pattern, RegexOptions.NonBacktracking | RegexOptions.CultureInvariant, Regex.InfiniteMatchTimeout) is not null;
         }
         catch (Exception invalid) when (invalid is ArgumentException or NotSupportedException)
         {
@@ -21,13 +41,4 @@ public static class SafePattern
             return false;
         }
     }
-
-    /// <summary>True if the pattern matches a part of the text.</summary>
-    /// <exception cref="ArgumentException">The pattern is not a regular expression.</exception>
-    /// <exception cref="NotSupportedException">The pattern cannot be evaluated without backtracking.</exception>
-    /// <exception cref="RegexMatchTimeoutException">The match took longer than one second.</exception>
-    public static bool IsMatch(string pattern, string text) => Compile(pattern).IsMatch(text);
-
-    private static Regex Compile(string pattern) =>
-        new(pattern, RegexOptions.NonBacktracking | RegexOptions.CultureInvariant, TimeSpan.FromSeconds(1));
 }

@@ -24,6 +24,9 @@ internal static class CreateRules
     {
         var request = command.Request;
         var evaluation = AutomaticDecision.AutoApprovalOf(request);
+        // The event records the result, so the state does not keep it.
+        if (request.EvaluatedAutoApproval is not null)
+            request = request with { EvaluatedAutoApproval = null };
         var automatic = AutomaticDecision.Of(request, evaluation);
         if (automatic is null && request.Stages.Count == 0)
             return GuardResult.Refused(Refusal.NoStageApplies);

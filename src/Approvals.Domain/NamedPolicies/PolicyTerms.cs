@@ -92,6 +92,7 @@ internal static class PolicyTerms
     {
         (string Name, bool IsSame)[] terms =
         [
+            ("mandatory", MandatoryStagesOf(before).SequenceEqual(MandatoryStagesOf(after))),
             ("requireMinRejections", before.RequireMinRejections == after.RequireMinRejections),
             ("allowSelfApproval", before.AllowSelfApproval == after.AllowSelfApproval),
             ("requireComment", before.RequireComment == after.RequireComment),
@@ -104,6 +105,9 @@ internal static class PolicyTerms
         ];
         return terms.Where(term => !term.IsSame).Select(term => term.Name);
     }
+
+    private static IEnumerable<int> MandatoryStagesOf(ApprovalRequest request) =>
+        request.Stages.Index().Where(stage => stage.Item.IsMandatory).Select(stage => stage.Index);
 
     private static bool IsOther(IReadOnlyList<string?>? set, IReadOnlyList<string?>? sent, StringComparer comparer) =>
         set is not null && sent is not null && !sent.ToHashSet(comparer).SetEquals(set);

@@ -5,9 +5,13 @@ namespace Approvals.Domain.NamedPolicies;
 /// <summary>How a draft policy would treat a past request differently. The most dangerous change comes first.</summary>
 public enum ReplayChange
 {
-    /// <summary>People rejected the request, and the draft would approve it automatically.</summary>
+    /// <summary>People rejected the request, and the draft would approve it automatically or at its deadline.</summary>
     [JsonStringEnumMemberName("approves-rejected")]
     ApprovesRejected,
+
+    /// <summary>The request timed out and was rejected, and the draft would approve it at its deadline.</summary>
+    [JsonStringEnumMemberName("approves-on-timeout")]
+    ApprovesOnTimeout,
 
     /// <summary>The draft would approve the request automatically.</summary>
     [JsonStringEnumMemberName("approves")]
@@ -24,6 +28,10 @@ public enum ReplayChange
     /// <summary>A rule decided the request, and the draft would ask people.</summary>
     [JsonStringEnumMemberName("asks")]
     Asks,
+
+    /// <summary>The request was approved, and the draft would reject it at its deadline.</summary>
+    [JsonStringEnumMemberName("rejects-on-timeout")]
+    RejectsOnTimeout,
 
     /// <summary>The draft would reject the request automatically.</summary>
     [JsonStringEnumMemberName("rejects")]

@@ -13,8 +13,20 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
 {
     private const int MaxStagesText = 300;
 
+    /// <summary>The fields whose effect follows from a request alone. Other fields depend on what people would have done.</summary>
+    private static readonly string[] Simulated =
+        ["approvers", "requireMinApprovers", "stages", "autoApprove", "autoReject", "requireInitiator", "enforceForm"];
+
     /// <summary>The policy fields that restrict a request, but that a replay cannot compare. Every report names them.</summary>
     public static IReadOnlyList<string> NotSimulated { get; } = ["requesters", "audiences", "redeemCauses"];
+
+    /// <summary>
+    /// The changed fields whose effect a replay does not fully simulate. <see cref="PolicyComparison.ChangedFields"/> names all of them.
+    /// </summary>
+    /// <param name="current">The policy in force; null if there is none.</param>
+    /// <param name="draft">A policy that <see cref="PolicyValidator"/> has accepted.</param>
+    public static IReadOnlyList<string> NotSimulatedChanges(PolicyDocument? current, PolicyDocument draft) =>
+        [.. PolicyComparison.ChangedFields(current, draft).Except(Simulated, StringComparer.Ordinal)];
 
     /// <summary>Validates and routes the request again, as a create under the draft would. Votes and allowances are not replayed.</summary>
     /// <param name="past">A request that was made under a named policy and was not erased.</param>
@@ -26,6 +38,7 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
         var sent = new CreateApprovalRequest { Title = original.Title, Context = original.Context, WorkflowId = original.WorkflowId, Initiator = original.Initiator?.Text };
         var (request, errors) = CreateRequestValidator.Validate(PolicyTerms.Apply(draft, sent), original.Requester, defaults, original.Policy, hasOwnHighlights: false);
         var refusal = request is null ? errors.First().Value[0]
+            : FormEnforcement.ErrorsIn(draft, request.Context).FirstOrDefault() is ({ } field, var faults) ? $"{field}: {faults[0]}"
             : draft.RequireInitiator == true && request.StartedBy is null ? "The policy requires an initiator."
             : minimum.Violation(request);
         var difference = refusal is null ? Compare(past, minimum.Restrict(request!)) : (ReplayChange.Refuses, $"refused: {refusal}");
@@ -42,7 +55,7 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
         if (automatic is null && request.Stages.Count == 0)
             return (ReplayChange.Refuses, "refused: no stage applies");
         if (automatic is null)
-            return earlier is null ? CompareAsked(past.Request, request) : (ReplayChange.Asks, $"asks {Describe(request.Stages)}");
+            return earlier is null ? CompareAsked(past, request) : (ReplayChange.Asks, $"asks {Describe(request.Stages)}");
         if (automatic.Outcome == earlier && earlier == Outcome.Approved && request.ValidForMs != past.Request.ValidForMs)
             return (ReplayChange.ChangesTerms, "approved automatically; changes validForMs");
         if (automatic.Outcome == earlier)
@@ -53,13 +66,16 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
     }
 
     /// <summary>Compares two requests that both ask people.</summary>
-    private static (ReplayChange Change, string After)? CompareAsked(ApprovalRequest before, ApprovalRequest after)
+    private static (ReplayChange Change, string After)? CompareAsked(Approval past, ApprovalRequest after)
     {
+        var before = past.Request;
         var isSameRoute = after.Stages.Select(QuorumOf).SequenceEqual(before.Stages.Select(QuorumOf), StringComparer.Ordinal);
         var terms = string.Join(", ", PolicyTerms.ChangedTerms(before, after));
         if (isSameRoute && terms.Length == 0)
             return null;
         var text = $"asks {Describe(after.Stages)}" + (terms.Length == 0 ? "" : $"; changes {terms}");
+        if (past is Approval.Decided decided && ReplayedDeadline.Compare(decided, after, isSameRoute) is var (change, outcome))
+            return (change, $"{outcome}; {text}");
         return (isSameRoute ? ReplayChange.ChangesTerms : ReplayChange.Reroutes, text);
     }
 

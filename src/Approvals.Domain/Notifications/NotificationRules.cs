@@ -75,6 +75,8 @@ public static class NotificationRules
         ApprovalEvent.DelegationRevoked revoked when recorded.Actor is null => [revoked.From.Text],
         ApprovalEvent.DelegationRevoked revoked => [revoked.To.Text, after.Request.Requester.Text],
         ApprovalEvent.Commented => Texts(after.Comments.Select(comment => comment.By)).Concat(AskedByName(after)).Append(after.Request.Requester.Text),
+        ApprovalEvent.Decided { Cause: Cause.Auto, Outcome: Outcome.Rejected } when after.Request.Initiator is { } initiator =>
+            NotifiedUsers(after).Append(after.Request.Requester.Text).Append(initiator.Text),
         ApprovalEvent.Decided { Cause: Cause.Auto or Cause.Allowance } => NotifiedUsers(after).Append(after.Request.Requester.Text),
         ApprovalEvent.Decided => Informed(after),
         ApprovalEvent.Revoked => InvolvedIn((Approval.Decided)after),

@@ -64,6 +64,20 @@ public static class Reachability
         return VoterShortage.Of(approval, known, places.Sum() - filled, lacking.ConvertAll(stageRule => stageRule.Rule), joined);
     }
 
+    /// <summary>True if an approval uses up a voter whom a later stage needs.</summary>
+    /// <param name="before">The state before the approval. A stage follows its open stage.</param>
+    /// <param name="after">The state after the approval.</param>
+    /// <param name="known">The possible voters.</param>
+    public static bool StrandsLaterStage(Approval before, Approval after, KnownVoters known)
+    {
+        var missing = Missing(after);
+        // The second comparison finds a voter whom both stages need, so that the request was already short of one.
+        var next = before.Stage + 1;
+        return missing > 0 && (missing > Missing(before) || Missing(after with { Stage = next }) > Missing(before with { Stage = next }));
+
+        int Missing(Approval approval) => ShortageOf(approval, known)?.Missing ?? 0;
+    }
+
     /// <summary>
     /// A level without a time is taken only at a timeout, or after a vote has made the policy unreachable. An approval in the last stage
     /// never does that, and neither does a rejection that decides the request.

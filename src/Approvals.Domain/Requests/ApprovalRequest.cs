@@ -124,6 +124,9 @@ public sealed record ApprovalRequest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RoutingResult? Routing { get; init; }
 
+    /// <summary>The result of <see cref="AutoApprove"/> from the validation. It is neither stored nor sent to other nodes.</summary>
+    internal EvaluatedCondition? EvaluatedAutoApproval { get; init; }
+
     /// <summary>The values that people fill in when they vote.</summary>
     public IReadOnlyList<InputDefinition> Inputs { get; init; } = [];
 

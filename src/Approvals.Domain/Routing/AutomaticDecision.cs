@@ -15,8 +15,9 @@ public sealed record AutomaticDecision(Outcome Outcome, string? Reason)
         RejectionOf(request) ?? (autoApproval is { Held: true } && !NeedsPeople(request) ? new(Outcome.Approved, null) : null);
 
     /// <returns>Null if the request has no <c>autoApprove</c> condition.</returns>
-    internal static ConditionEvaluation? AutoApprovalOf(ApprovalRequest request) =>
-        request.AutoApprove is { } condition ? ConditionEvaluator.Evaluate(condition, request.Context) : null;
+    internal static ConditionEvaluation? AutoApprovalOf(ApprovalRequest request) => request.AutoApprove is { } condition
+        ? request.EvaluatedAutoApproval?.ResultFor(condition, request.Context) ?? ConditionEvaluator.Evaluate(condition, request.Context)
+        : null;
 
     /// <returns>The rejection by the first matching rule; null if no rule matches.</returns>
     internal static AutomaticDecision? RejectionOf(ApprovalRequest request) => request is { AutoReject: { } rules, Routing: { } routing }

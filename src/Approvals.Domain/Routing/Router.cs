@@ -4,15 +4,26 @@ using Approvals.Domain.Requests;
 
 namespace Approvals.Domain.Routing;
 
-/// <summary>Evaluates a new request's <c>when</c> and <c>autoReject</c> conditions against its context.</summary>
+/// <summary>Evaluates a new request's conditions against its context, within one <see cref="MatchBudget"/>.</summary>
 internal static class Router
 {
     /// <returns>The request with only the stages that apply, and with the results in <see cref="ApprovalRequest.Routing"/>.</returns>
     public static ApprovalRequest Route(ApprovalRequest request)
     {
+        var patterns = new MatchBudget();
+        var routed = Route(request, patterns);
+        if (routed.AutoApprove is not { } condition)
+            return routed;
+        // This condition comes last, so that its patterns cannot use up the budget of the rejection rules.
+        var result = new ConditionEvaluator(routed.Context) { Patterns = patterns }.Evaluate(condition);
+        return routed with { EvaluatedAutoApproval = new EvaluatedCondition(condition, routed.Context, result) };
+    }
+
+    private static ApprovalRequest Route(ApprovalRequest request, MatchBudget patterns)
+    {
         if (request.AutoReject is null && request.Stages.All(stage => stage.When is null))
             return request;
-        var evaluator = new ConditionEvaluator(request.Context);
+        var evaluator = new ConditionEvaluator(request.Context) { Patterns = patterns };
         List<ConditionEvaluation> rejections = [.. (request.AutoReject ?? []).Select(rule => evaluator.Evaluate(rule.When))];
         List<StageCondition> conditions =
         [

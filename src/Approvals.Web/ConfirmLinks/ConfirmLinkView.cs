@@ -29,7 +29,7 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
     /// <summary>Whether the page shows the form to decide.</summary>
     public bool ShowsForm { get; init; }
 
-    /// <summary>Said when an approval would end the request as rejected; otherwise null.</summary>
+    /// <summary>The warning for an approver whom a later stage needs; otherwise null.</summary>
     public string? Warning { get; init; }
 
     /// <summary>What follows from an approval, and until when it counts; null where the page does not ask.</summary>
@@ -59,9 +59,9 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
     /// <summary>Does not name the request, because the person may no longer have the right to see it.</summary>
     public static ConfirmLinkView NotAsked { get; } = new(403, "You can't vote on this request", "No vote was recorded because you aren't currently an approver for this request. If your groups changed recently, sign out and sign in again.");
 
-    public static ConfirmLinkView Ask(Approval approval, Caller caller, ShownNames names, DateTimeOffset now, bool leansToReject)
+    public static ConfirmLinkView Ask(
+        Approval approval, Caller caller, AvailableAction approve, ShownNames names, DateTimeOffset now, bool leansToReject)
     {
-        var approve = AvailableActions.Of(approval, caller, now).Approve;
         var view = ApprovalView.Of(approval, now);
         var deadline = approval.Deadline is { } end ? $" It will be {OutcomePreview.AtDeadline(view, names)} in {DisplayText.Left(end, now)} if no decision is made." : "";
         return new(200, Credentials.Mask(approval.Request.Title), $"You're voting as {names.Text(caller.Name)}. Your vote isn't recorded until you click a button on this page.")

@@ -5,6 +5,7 @@ using Approvals.Application.Commands;
 using Approvals.Application.Keys;
 using Approvals.Application.People;
 using Approvals.Application.Reading;
+using Approvals.Application.Stranding;
 using Approvals.Channels.Email;
 using Approvals.Domain;
 using Approvals.Domain.Json;
@@ -26,7 +27,7 @@ namespace Approvals.Web.ConfirmLinks;
 /// even whether it exists. All other rules are checked as for every vote.
 /// </summary>
 public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, ApprovalCommandService approvals, CallerResolver callers, EmailOptions options,
-    IDisplayNames displayNames, TimeProvider time)
+    IDisplayNames displayNames, StrandedRequests stranded, TimeProvider time)
 {
     private const int MaxToken = 100;
 
@@ -88,7 +89,9 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
             return ConfirmLinkView.Refused(approval, Refusal.AlreadyDecided(decided));
         var people = ShownNames.In(approval).Append(caller.Name).ToList();
         var names = ShownNames.WholeOf(people, await displayNames.TryFindAsync(people, approval.CreatedAt, context.RequestAborted));
-        return ConfirmLinkView.Ask(approval, caller, names, now, leansToReject) with { Shown = await RenderAsync(context, approval) };
+        var actions = await stranded.WithWarningAsync(approval, AvailableActions.Of(approval, caller, now), context.RequestAborted);
+        var view = ConfirmLinkView.Ask(approval, caller, actions.Approve, names, now, leansToReject);
+        return view with { Shown = await RenderAsync(context, approval) };
     }
 
     /// <summary>Compares nothing, because the recipient of the link may not be allowed to see earlier requests.</summary>

@@ -2,6 +2,7 @@ using Approvals.Api.Voting;
 using Approvals.Application.Commands;
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
+using Approvals.Application.Stranding;
 using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Requests;
@@ -24,6 +25,7 @@ namespace Approvals.Web.Desk;
 internal static class BatchForms
 {
     private const string TooLong = "Too long to approve in bulk.";
+    private const string ReviewIndividually = "Review this request individually.";
 
     public static void MapBatch(this RouteGroupBuilder pages) => pages.MapForms().MapPost("/approvals/batch", Submit).WithListFields(field => field == "ids");
 
@@ -44,27 +46,40 @@ internal static class BatchForms
         }
 
         var asked = body.VotesOf(context.Person(), key: null).ToList();
-        var setAside = await SetAsideAsync(context, reader, asked.Where(one => one.Vote.Verdict == Verdict.Approve).Select(one => one.Id));
+        var setAside = await SetAsideAsync(
+            context, reader, time, asked.Where(one => one.Vote.Verdict == Verdict.Approve).Select(one => one.Id));
         var votes = await approvals.SendAllAsync(asked.Where(one => !setAside.ContainsKey(one.Id)), context.RequestAborted);
         var results = await Task.WhenAll(votes.Select(vote => ResultOfAsync(vote, context, reader)));
         return await desk.ShowAsync(context, results.Concat(setAside.Values).ToArray(), ViewOf(form));
     }
 
-    /// <summary>Refuses the requests that the confirmation doesn't show in full, because a form can name any request.</summary>
+    /// <summary>Refuses the requests that are too long or have a warning, because a form can name any request.</summary>
     private static async Task<Dictionary<Guid, BatchEntryResult>> SetAsideAsync(
-        HttpContext context, IApprovalReader reader, IEnumerable<Guid> ids)
+        HttpContext context, IApprovalReader reader, TimeProvider time, IEnumerable<Guid> ids)
     {
         var refused = new Dictionary<Guid, BatchEntryResult>();
         foreach (var id in ids)
         {
             var approval = await Part.TryAsync(reader.FindAsync(id, context.Person(), context.RequestAborted));
-            if (!approval.IsThere)
+            var warning = await Part.TryAsync(WarningAsync(context, approval.Value, time));
+            if (!approval.IsThere || !warning.IsThere)
                 refused[id] = new BatchEntryResult(id.ToString(), null, "The request couldn't be loaded. Please try again.");
             else if (approval.Value is Approval.Pending pending && !(await ShownRequest.InBulkAsync(context, pending)).Offer.IsOffered)
                 refused[id] = new BatchEntryResult(id.ToString(), pending, TooLong + " Open it to review.");
+            else if (warning.Value is { } text)
+                refused[id] = new BatchEntryResult(id.ToString(), approval.Value, $"{text} {ReviewIndividually}");
         }
 
         return refused;
+    }
+
+    private static async Task<string?> WarningAsync(HttpContext context, Approval? approval, TimeProvider time)
+    {
+        if (approval is null)
+            return null;
+        var actions = AvailableActions.Of(approval, context.Person(), time.GetUtcNow());
+        var stranded = context.RequestServices.GetRequiredService<StrandedRequests>();
+        return (await stranded.WithWarningAsync(approval, actions, context.RequestAborted)).Approve.Warning;
     }
 
     private static List<BatchEntry> Entries(IFormCollection form) =>
@@ -88,7 +103,7 @@ internal static class BatchForms
         {
             if (Guid.TryParseExact(entry.Id, "D", out var id) && await reader.FindAsync(id, context.Person(), context.RequestAborted) is { } approval)
             {
-                var warning = isRejection ? null : AvailableActions.Of(approval, context.Person(), time.GetUtcNow()).Approve.Warning;
+                var warning = isRejection ? null : await WarningAsync(context, approval, time);
                 var view = context.DatabaseClock().ViewOf(approval);
                 var shown = isRejection ? null : await ShownRequest.InBulkAsync(context, approval);
                 var tooLong = approval is Approval.Pending && shown?.Offer.Notice is { } notice ? $"{TooLong} {notice}" : null;
@@ -96,7 +111,7 @@ internal static class BatchForms
                 {
                     Shown = shown,
                     Facts = shown is { Offer.IsOffered: true } ? null : BriefLine.Of(approval.Request, context.RequestAborted),
-                    Obstacle = isRejection ? null : tooLong ?? BatchItem.ObstacleOf(view),
+                    Obstacle = isRejection ? null : tooLong ?? BatchItem.ObstacleOf(view) ?? (warning is null ? null : ReviewIndividually),
                 });
             }
         }

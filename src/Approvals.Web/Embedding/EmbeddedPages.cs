@@ -1,6 +1,7 @@
 using System.Text;
 using Approvals.Api.Changes;
 using Approvals.Application.Reading;
+using Approvals.Application.Stranding;
 using Approvals.Domain;
 using Approvals.Http.Authentication.Embedding;
 using Approvals.Http.Binding;
@@ -32,7 +33,8 @@ public static class EmbeddedPages
     /// <summary>With a token for one approval the query parameter <c>of</c> must contain the id of that approval.</summary>
     private static Task<IResult> Changes(StreamRequest request, StreamPoll poll) => poll.AnswerAsync(request);
 
-    private static async Task<IResult> Card(ReadRequest request, IApprovalReader reader, IEarlierApprovals earlier, TimeProvider time)
+    private static async Task<IResult> Card(
+        ReadRequest request, IApprovalReader reader, IEarlierApprovals earlier, StrandedRequests stranded, TimeProvider time)
     {
         if (await request.FindAsync(reader) is not { } approval)
             return Problems.NotFound;
@@ -43,8 +45,9 @@ public static class EmbeddedPages
             : await Part.TryAsync(earlier.ApprovedBeforeAsync(approval, request.Caller, request.Context.RequestAborted));
         var facts = FactsModel.Of(approval, before, time.GetUtcNow(), request.Context.RequestAborted) with { HasPages = false };
         var shown = await ShownRequest.InFullAsync(request.Context, facts);
+        var actions = AvailableActions.Of(approval, request.Caller, time.GetUtcNow());
         return Page.Of<EmbeddedCard>(
-            new EmbeddedCardModel(approval, shown, AvailableActions.Of(approval, request.Caller, time.GetUtcNow())));
+            new EmbeddedCardModel(approval, shown, await stranded.WithWarningAsync(approval, actions, request.Context.RequestAborted)));
     }
 
     private static async Task<IResult> Inbox(HttpContext context, IApprovalReader reader)

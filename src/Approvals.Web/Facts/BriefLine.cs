@@ -26,7 +26,7 @@ public static class BriefLine
         }
 
         var facts = RequestFacts.Of(request, cancellationToken);
-        var shown = PartsOf(RequestWarnings.Of(facts),
+        var shown = PartsOf(RequestWarnings.Of(request, facts),
             facts.Highlights.Select(Text).Concat(facts.Artifacts.Select(found => Text(found.Artifact)))
             .Concat(facts.Highlights.Count > 0 ? [] : facts.Values.Select(BriefItem.Of).Select(Text)));
         var more = facts.Highlights.Count(item => item.Value is not BriefValue.Missing) + facts.Artifacts.Count + facts.Values.Count - shown.Count;

@@ -5,7 +5,7 @@ namespace Approvals.Web.Inbox;
 
 /// <summary>A request that was selected.</summary>
 /// <param name="Ticket">The id and the revision that the person saw when they selected it: <c>id:revision</c>.</param>
-/// <param name="Warning">Said when an approval would end the request as rejected; otherwise null.</param>
+/// <param name="Warning">The warning for an approver whom a later stage needs; otherwise null.</param>
 public sealed record BatchItem(ApprovalView View, string Ticket, string? Warning)
 {
     /// <summary>The most important facts in one line, for a request whose content is not shown; otherwise null.</summary>

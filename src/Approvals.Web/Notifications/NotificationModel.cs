@@ -1,7 +1,9 @@
 using Approvals.Application.Notifications;
+using Approvals.Channels.Formatting;
 using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Text;
 using Approvals.Http.Queries;
 using Approvals.Web.Components;
 
@@ -10,6 +12,8 @@ namespace Approvals.Web.Notifications;
 /// <param name="Next">The address of the next page; null on the last page.</param>
 public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, bool UnreadOnly, string? Next, DateTimeOffset Now)
 {
+    private const int MaxReason = 200;
+
     /// <summary>The place in the list where this page begins; null on the first page.</summary>
     public string? Cursor { get; init; }
 
@@ -26,7 +30,7 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
 
     /// <summary>What happened, with the outcome and who decided where the notification is about a decision.</summary>
     public string TextOf(InAppNotification notification, ShownNames names) =>
-        DecisionOf(notification) is { } decision ? DecisionText.Of(decision, names).TrimEnd(',')
+        DecisionOf(notification) is { } decision ? DecisionText.Of(decision, names).TrimEnd(',') + RuleReasonOf(decision)
         : Events.GetValueOrDefault(notification.Id) is { Actor: { } actor } recorded && ActionOf(recorded.Event, names) is { } action ? $"{names.Text(actor)} {action}"
         : TextOf(notification.Event);
 
@@ -58,6 +62,10 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
         "undelivered" => "Recipient unavailable",
         _ => kind,
     };
+
+    private static string RuleReasonOf(Decision decision) => decision is { Cause: Cause.Auto, Reason: { } reason }
+        ? ": " + TextLimit.Cut(SafeText.Line(Credentials.Mask(reason)), MaxReason)
+        : "";
 
     private static string? ActionOf(ApprovalEvent cause, ShownNames names) => cause switch
     {

@@ -34,12 +34,14 @@ internal sealed class ReviewReader(
         var unseen = approval.OwnDelegationFrom(context.Person())?.To is { } to && await check.IsUnknownUserAsync(to, context.RequestAborted) ? to : null;
         var shortages = await Part.TryAsync(stranded.FindAsync(context.Person(), [approval], context.RequestAborted));
         var shortage = shortages.Value?.GetValueOrDefault(approval.Id);
+        var actions = AvailableActions.Of(approval, context.Person(), Now);
+        var warned = await Part.TryAsync(stranded.WithWarningAsync(approval, actions, context.RequestAborted));
         return new ReviewModel
         {
             Approval = approval,
             View = clock.ViewOf(approval),
             Caller = context.Person(),
-            Actions = AvailableActions.Of(approval, context.Person(), Now),
+            Actions = warned.Value ?? actions,
             Now = Now,
             Journal = await journal,
             Before = await before,

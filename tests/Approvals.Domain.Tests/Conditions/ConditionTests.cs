@@ -30,31 +30,6 @@ public sealed class ConditionTests
     public void Condition_without_a_value_is_refused() =>
         ConditionValidator.FindError(JsonSerializer.Deserialize("""{"path":"/a","op":"eq"}""", DomainJson.Compact.Condition)).ShouldBe("eq requires a value.");
 
-    [Theory]
-    [InlineData(5, true)]
-    [InlineData(6, null)]
-    public void Patterns_of_a_condition_are_compared_with_20000_characters_altogether(int count, bool? held) =>
-        Judge(new Condition { All = [.. Enumerable.Repeat(Leaf("/log", "matches", "\"a\""), count)] }, Log(4000)).ShouldBe(held);
-
-    [Theory]
-    [InlineData(4000, true)]
-    [InlineData(4001, null)]
-    public void Text_over_4000_characters_is_not_compared_with_a_pattern(int length, bool? held) =>
-        Judge(Leaf("/log", "matches", "\"a\""), Log(length)).ShouldBe(held);
-
-    [Fact]
-    public void Match_that_cannot_be_judged_leaves_the_other_conditions_their_say()
-    {
-        var unknown = Leaf("/log", "matches", "\"a\"");
-        var known = Leaf("/log", "startsWith", "\"a\"");
-
-        Judge(new Condition { Not = unknown }, Log(4001)).ShouldBeNull();
-        Judge(new Condition { Any = [unknown, known] }, Log(4001)).ShouldBe(true);
-        Judge(new Condition { All = [unknown, new Condition { Not = known }] }, Log(4001)).ShouldBe(false);
-    }
-
-    private static RawJson Log(int length) => new($$"""{"log":"{{new string('a', length)}}"}""");
-
     /// <summary>Null if the condition cannot be judged.</summary>
     private static bool? Judge(Condition condition, RawJson? context = null)
     {

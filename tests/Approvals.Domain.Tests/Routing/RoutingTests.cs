@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Approvals.Domain.Creation;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Notifications;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Routing;
 
@@ -47,6 +48,27 @@ public sealed class RoutingTests
         const string Terms = $$""" "timeoutMs":1000,"timeoutAction":"approve","autoReject":[{"when":{{Large}},"reason":"No"}]""";
         Routed(Terms, """{"amount":1}""").TimeoutAction.ShouldBe(TimeoutAction.Approve);
         Routed(Terms, "{}").TimeoutAction.ShouldBe(TimeoutAction.Reject);
+    }
+
+    [Theory]
+    [InlineData("""{"amount":"many"}""", "Too large")]
+    [InlineData("""{"amount":1}""")]
+    public void Approval_and_its_list_item_name_the_unchecked_rejection_rules(string context, params string[] expected)
+    {
+        var approval = Given(Requested(Routed($$""" "autoReject":[{"when":{{Large}},"reason":"Too large"}]""", context))).Open();
+
+        ApprovalView.Of(approval, Start).Unchecked.ShouldBe(expected);
+        ApprovalView.InList(approval, Start).Unchecked.ShouldBe(expected);
+    }
+
+    [Theory]
+    [InlineData($$""" "autoReject":[{"when":{{Large}},"reason":"No"}]""", true)]
+    [InlineData($$""" "autoApprove":{{Large}}""", false)]
+    public void Initiator_is_notified_of_an_automatic_rejection_only(string terms, bool isNotified)
+    {
+        var created = Given(Requested(Routed(terms, """{"amount":12400}""") with { Initiator = Dora.Self }));
+
+        NotificationRules.ForCommit(null, created.Journal).Count(sent => sent.Recipient == Dora.Self.Text).ShouldBe(isNotified ? 1 : 0);
     }
 
     [Fact]

@@ -82,6 +82,25 @@ public sealed class VoterShortageTests
     }
 
     [Fact]
+    public void Approval_strands_a_later_stage_only_if_that_stage_needs_the_voter()
+    {
+        var before = Pending(Request(stages: [StageOf(OneOf(Security)), StageOf(OneOf(Legal))]));
+        var ann = Ann.In(Security, Legal);
+        var bob = Bob.In(Security);
+
+        Strands(ann, bob).ShouldBeTrue();
+        Strands(ann).ShouldBeTrue("the request was already short of one person");
+        Strands(bob, ann).ShouldBeFalse();
+        Strands(ann, Carl.In(Legal)).ShouldBeFalse();
+        Strands(bob).ShouldBeFalse("the later stage has nobody, whoever votes");
+
+        bool Strands(Caller voter, params Caller[] others) => Reachability.StrandsLaterStage(
+            before,
+            AvailableActions.Of(before, voter, Start).Approve.After!,
+            new KnownVoters([voter, .. others], new HashSet<Principal> { Security, Legal }, HasEveryApprover: true));
+    }
+
+    [Fact]
     public void Delegate_counts_instead_of_the_delegator()
     {
         ShortageOf(Pending(Request(from: [Ann.Self]), DelegateTo(Ann, Bob)), AnnWhoLeft, Bob).ShouldBeNull();

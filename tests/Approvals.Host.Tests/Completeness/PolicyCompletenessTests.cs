@@ -74,13 +74,15 @@ public sealed class PolicyCompletenessTests
         var unchanged = ReplayDifference.Of(past, example.Before, new RequestDefaults(), MinimumPolicy.None);
         var changed = ReplayDifference.Of(past, example.After, new RequestDefaults(), MinimumPolicy.None);
 
-        var isNamed = ReplayDifference.NotSimulated.Contains(field, StringComparer.Ordinal);
-        var actual = changed is null ? ReplayDecision.NoEffect : ReplayDecision.Reported;
+        var name = field.Split('.')[0];
         unchanged.ShouldBeNull($"A replay reports a difference for an unchanged policy with {field}.");
-        (isNamed ? ReplayDecision.NotSimulated : actual).ShouldBe(
-            example.Replay,
-            $"A replay does not treat {field} as PolicyExamples.cs says. Compare it in PolicyTerms.ChangedTerms, "
-            + "or list it in ReplayDifference.NotSimulated.");
+        PolicyComparison.ChangedFields(example.Before, example.Before).ShouldBeEmpty();
+        PolicyComparison.ChangedFields(example.Before, example.After).ShouldBe([name], $"A replay does not name {field} as changed.");
+        (changed is not null).ShouldBe(
+            example.Replay == ReplayDecision.Reported,
+            $"A replay does not treat {field} as PolicyExamples.cs says. Compare it in PolicyTerms.ChangedTerms.");
+        if (example.Replay == ReplayDecision.NotSimulated)
+            ReplayDifference.NotSimulatedChanges(example.Before, example.After).ShouldBe([name], $"A replay claims to simulate {field}.");
     }
 
     private static string JsonOf(PolicyDocument policy) => JsonSerializer.Serialize(policy, DomainJson.Compact.PolicyDocument);

@@ -149,6 +149,16 @@ public sealed partial class ApproveConformanceTests(ApprovePlaces places) : ICla
     }
 
     [Fact]
+    public async Task A_rejection_rule_that_could_not_be_checked_is_on_the_page_and_in_lists()
+    {
+        var rule = new { when = new { path = "/testsPassed", op = "eq", value = false }, reason = "Tests must pass." };
+        var id = await places.CreateUnderPolicyAsync(new { testsPassed = "false" }, new() { ["autoReject"] = new[] { rule } });
+
+        (await places.ReadPageAsync("/approvals/" + id)).ShouldMatch("Check this rejection rule yourself.*Tests must pass");
+        (await places.ReadPageAsync("/?ids=" + id)).ShouldContain("1 rejection rule not checked");
+    }
+
+    [Fact]
     public async Task The_warning_of_a_large_request_appears_wherever_it_is_listed_or_can_be_decided()
     {
         var id = await places.CreateAsync(

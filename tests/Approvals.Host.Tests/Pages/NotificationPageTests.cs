@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Http.Json;
 using Approvals.Host.Tests.Browser.Support;
 using Approvals.Testing;
 
@@ -20,6 +21,24 @@ public sealed class NotificationPageTests(SharedBrowserTestHost shared)
         await Eventually.Async(async () => (await rae.GetAsync("/notifications")).Text.Contains("data-outcome=\"rejected\"", StringComparison.Ordinal), because: "the decision is not told");
         var page = WebUtility.HtmlDecode((await rae.GetAsync("/notifications")).Text);
         page.ShouldMatch("Rejected by [^·]*ned-told");
+    }
+
+    [Fact]
+    public async Task Initiator_sees_an_automatic_rejection_with_its_reason()
+    {
+        using var ida = await site.SignedInAsync("ida-told@company.com");
+        using var root = await site.SignedInAsync("root-told@company.com", "operator");
+        var key = await root.CallAsync(HttpMethod.Post, "/api/keys", new { name = "ci-told", roles = new[] { "requester" } });
+        var rule = new { when = new { path = "", op = "exists" }, reason = "Deployments are frozen." };
+        var body = new { title = "Deploy", initiator = "user:ida-told@company.com", autoReject = new[] { rule } };
+        using var ci = site.Visitor();
+
+        var created = await ci.SendAsync(
+            HttpMethod.Post, "/api/approvals", JsonContent.Create(body),
+            ("Authorization", "Bearer " + key.Json.GetProperty("key").GetString()));
+
+        created.Status.ShouldBe(201, created.Text);
+        await Eventually.Async(async () => (await ida.GetAsync("/notifications")).Text.Contains(rule.reason, StringComparison.Ordinal));
     }
 
     [Fact]

@@ -71,8 +71,9 @@ public sealed class LimitsReferenceTests
         ["Nesting depth of `some` and `every`", Count("ConditionValidator.MaxListDepth")],
         ["Comparisons in lists, after which a list condition is unknown; long operands count several times", Count("ConditionEvaluator.MaxSteps")],
         ["Regular expression", Length("SafePattern.MaxLength")],
-        ["Context value that `matches` can check", Length("ConditionEvaluator.MostMatched")],
-        ["All text checked by regular expressions in one `autoApprove`, one request's routing or one vote", Length("PatternBudget.MaxCharacters")],
+        ["Steps for one regular expression", Count("MatchBudget.MaxPatternSteps")],
+        ["Steps for all `matches` conditions of a request", Count("MatchBudget.MaxRequestSteps")],
+        ["All text checked by the input patterns of one vote", Length("PatternBudget.MaxCharacters")],
         ["Description that is rendered as Markdown", Length("Markdown.MaxFormatted")]);
 
     private static string Activity() => Table(

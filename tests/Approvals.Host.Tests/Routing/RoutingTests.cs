@@ -153,6 +153,33 @@ public abstract class RoutingTests(SharedServices services)
     }
 
     [Fact]
+    public async Task Replay_names_the_changed_fields_even_without_past_requests()
+    {
+        await PutAsync(Policy());
+        var path = $"/api/policies/{name}/replay";
+
+        var same = await services.Two.PostAsync(Root, path, Policy());
+        var changed = await services.Two.PostAsync(Root, path, Policy($$""" "timeoutAction":"approve","autoApprove":{{Large}}, """));
+
+        same.Json.GetProperty("changedFields").GetRawText().ShouldBe("[]");
+        changed.Json.GetProperty("changedFields").GetRawText().ShouldBe("""["autoApprove","timeoutAction"]""");
+        changed.Json.GetProperty("notSimulated").GetRawText().ShouldBe("""["timeoutAction"]""");
+    }
+
+    [Fact]
+    public async Task Request_and_its_preview_name_a_rejection_rule_that_could_not_be_checked()
+    {
+        const string Failed = """{"path":"/testsPassed","op":"eq","value":false}""";
+        await PutAsync(Policy($$""" "autoReject":[{"when":{{Failed}},"reason":"Tests must pass."}], """));
+
+        foreach (var path in new[] { "/api/approvals/preview", "/api/approvals" })
+        {
+            var response = await services.One.PostAsync(Shop, path, Body(40));
+            response.Json.GetProperty("unchecked").GetRawText().ShouldBe("""["Tests must pass."]""");
+        }
+    }
+
+    [Fact]
     public async Task Stage_has_a_warning_until_enough_of_its_members_are_known()
     {
         await PutAsync(Policy());

@@ -203,6 +203,8 @@ class Approval(JsonObject):
     approvers: List[str]
     stages: List[Stage]
     skipped_stages: Optional[List[SkippedStage]]
+    unchecked: List[str]
+    """The reasons of the rejection rules that could not be evaluated."""
     stage: int
     progress: Progress
     votes: List[Vote]
@@ -247,6 +249,7 @@ class Preview(JsonObject):
     policy: Optional[PolicyReference]
     routing: Optional[List[StageRouting]]
     skipped_stages: Optional[List[SkippedStage]]
+    unchecked: List[str]
 
 
 class AuditEntry(JsonObject):

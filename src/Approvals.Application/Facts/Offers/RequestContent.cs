@@ -3,6 +3,7 @@ using Approvals.Application.Facts.Artifacts;
 using Approvals.Application.Facts.Secrets;
 using Approvals.Domain.Conditions;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Routing;
 using Approvals.Domain.Text;
 
 namespace Approvals.Application.Facts.Offers;
@@ -29,9 +30,10 @@ public sealed class RequestContent
         Artifacts = [.. Facts.AllArtifacts, .. PairedValues];
         KeyValues =
         [
+            // These come first, because a message that is too long keeps only its first values.
+            .. UncheckedRule.ReasonsOf(request).Select(reason => Note("Rejection rule not checked", Credentials.Mask(reason))),
             .. Facts.Highlights.Where(item => item.Value is not BriefValue.Known)
                 .Select(item => NamedValue.Of(item, writeTime) with { IsHighlight = true }),
-            .. UncheckedReasons(request).Select(reason => Note("Rejection rule not checked", reason)),
             .. description.Hidden.Select(part => Note(part.Key, part.Value)),
         ];
         OtherValues = [.. Facts.Values.Select(fact => NamedValue.Of(BriefItem.Of(fact), writeTime))];
@@ -48,7 +50,7 @@ public sealed class RequestContent
     /// <summary>The new values of before/after highlights whose difference leaves out unchanged parts.</summary>
     public IReadOnlyList<ArtifactFact> PairedValues { get; }
 
-    /// <summary>The short highlights, the rejection rules that could not be checked, and the text that the description hides.</summary>
+    /// <summary>The rejection rules that could not be checked, the short highlights, and the text that the description hides.</summary>
     public IReadOnlyList<NamedValue> KeyValues { get; }
 
     /// <summary>All other short values, in the order of the context.</summary>
@@ -60,11 +62,6 @@ public sealed class RequestContent
     public IEnumerable<string> Warnings => Artifacts.SelectMany(fact => fact.Artifact.Warnings).Distinct(StringComparer.Ordinal);
 
     private static NamedValue Note(string name, string text) => new(name, text.ReplaceLineEndings(" "), null);
-
-    private static IEnumerable<string> UncheckedReasons(ApprovalRequest request) =>
-        (request.AutoReject ?? []).Zip(request.Routing?.AutoReject ?? [])
-            .Where(rule => rule.Second.Unknown)
-            .Select(rule => Credentials.Mask(rule.First.Reason));
 
     private ArtifactFact? PairedValueOf(BriefItem highlight, ApprovalRequest masked)
     {

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Routing;
 
 namespace Approvals.Application.Facts.Offers;
 
@@ -16,7 +17,24 @@ public static class RequestWarnings
     private static readonly ConcurrentDictionary<string, string?> Cache = new(StringComparer.Ordinal);
 
     /// <returns>Null if the request has no warnings.</returns>
-    public static string? Of(ApprovalRequest request, CancellationToken cancellationToken)
+    public static string? Of(ApprovalRequest request, CancellationToken cancellationToken) =>
+        WithUncheckedRules(request, OfContext(request, cancellationToken));
+
+    /// <param name="request">The request.</param>
+    /// <param name="facts">The facts of the request, if the caller has already read them.</param>
+    /// <returns>Null if the request has no warnings.</returns>
+    public static string? Of(ApprovalRequest request, RequestFacts facts) => WithUncheckedRules(request, Of(facts));
+
+    private static string? WithUncheckedRules(ApprovalRequest request, string? warning)
+    {
+        var count = UncheckedRule.Of(request).Count();
+        if (count == 0)
+            return warning;
+        var rules = $"{Quantity.Of(count, "rejection rule")} not checked";
+        return warning is null ? rules : $"{warning} · {rules}";
+    }
+
+    private static string? OfContext(ApprovalRequest request, CancellationToken cancellationToken)
     {
         if (request.Context.Text.Length < SmallestCached)
             return Of(RequestFacts.Of(request, cancellationToken));
@@ -31,7 +49,7 @@ public static class RequestWarnings
 
     /// <summary>Returns the first warning without its details, and the number of the others.</summary>
     /// <returns>Null if the request has no warnings.</returns>
-    public static string? Of(RequestFacts facts)
+    private static string? Of(RequestFacts facts)
     {
         var warnings = facts.AllArtifacts
             .SelectMany(fact => fact.Artifact.Warnings.Select(warning => $"{fact.Artifact.Format}: {warning.Split(": ")[0]}")).ToList();

@@ -1,0 +1,11 @@
+using Approvals.Domain.Json;
+
+namespace Approvals.Domain.Conditions;
+
+/// <summary>A result together with its inputs, so that it is never reused for another condition or context.</summary>
+internal sealed class EvaluatedCondition(Condition evaluated, RawJson evaluatedContext, ConditionEvaluation result)
+{
+    /// <returns>Null if the result belongs to other inputs.</returns>
+    public ConditionEvaluation? ResultFor(Condition condition, RawJson context) =>
+        ReferenceEquals(condition, evaluated) && ReferenceEquals(context, evaluatedContext) ? result : null;
+}
