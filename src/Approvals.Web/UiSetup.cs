@@ -49,6 +49,9 @@ public static class UiSetup
         services.AddSingleton<NameSuggestions>();
         services.AddSingleton<NameCheck>();
         services.AddSingleton<DraftNames>();
+        services.AddSingleton<DraftSaving>();
+        services.AddSingleton<DraftTrials>();
+        services.AddSingleton<EditorView>();
         services.AddSingleton<GroupReader>();
         services.AddSingleton<LocalGroupService>();
         // With the default level, which is the fastest, the first load of the inbox exceeds 60 KB.

@@ -1,3 +1,4 @@
+using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
 
 namespace Approvals.Web.PolicyEditor;
@@ -7,10 +8,30 @@ namespace Approvals.Web.PolicyEditor;
 /// <param name="Fields">Null in the JSON view.</param>
 public sealed record EditorModel(string Name, int Version, string Json, PolicyFields? Fields)
 {
+    private const string JsonOnly = "The form can't show all of this policy's settings, so the policy is shown as JSON.";
+
     /// <summary>The policy's latest version; null if there is none.</summary>
     public NamedPolicy? Current { get; init; }
 
     public PolicyReview? Review { get; init; }
+
+    public EditConflict? Conflict { get; init; }
+
+    /// <summary>The warnings that the form shows beside its stages and fields.</summary>
+    public IReadOnlyList<PolicyWarning> Warnings { get; init; } = [];
+
+    /// <summary>The context for Try it, as typed.</summary>
+    public string TrialContext { get; init; } = "";
+
+    /// <summary>The ID of the past request that is selected for Try it.</summary>
+    public string TrialRequest { get; init; } = "";
+
+    public IReadOnlyList<Approval> PastRequests { get; init; } = [];
+
+    public Trial? Trial { get; init; }
+
+    /// <inheritdoc cref="FormEdit.Focus"/>
+    public string? Focus { get; init; }
 
     public string? Notice { get; init; }
 
@@ -20,4 +41,24 @@ public sealed record EditorModel(string Name, int Version, string Json, PolicyFi
     public bool NeedsSignIn { get; init; }
 
     public string Address => Version == 0 ? EditorPages.NewAddress : $"/policies/{Name}/edit";
+
+    /// <summary>Shows a document in the JSON view, or in the form if the form can show it.</summary>
+    public EditorModel Showing(PolicyDocument document, bool asJson)
+    {
+        var fields = asJson ? null : PolicyFields.Of(document);
+        return this with
+        {
+            Json = fields is null ? PolicyJson.Write(document) : PolicyJson.WriteCompact(document),
+            Fields = fields,
+            Notice = !asJson && fields is null ? JsonOnly : null,
+        };
+    }
+
+    /// <param name="errors">Receives the reasons if the result is null.</param>
+    public PolicyDocument? ReadDocument(HttpContext context, List<string> errors)
+    {
+        var document = PolicyJson.Read(context, Json, errors);
+        document = document is null ? null : Fields?.ApplyTo(document, errors) ?? document;
+        return errors.Count > 0 ? null : document;
+    }
 }

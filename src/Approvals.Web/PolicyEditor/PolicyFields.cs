@@ -1,4 +1,3 @@
-using System.Globalization;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Requests;
 using Approvals.Web.Components;
@@ -7,11 +6,18 @@ namespace Approvals.Web.PolicyEditor;
 
 /// <summary>The common settings of a policy, as typed into the form. The form leaves all other settings unchanged.</summary>
 /// <param name="TimeoutUnit">A key of <see cref="Units"/>, or <c>never</c>.</param>
-public sealed record PolicyFields(string Description, string Requesters, IReadOnlyList<StageFields> Stages, string Timeout, string TimeoutUnit)
+public sealed record PolicyFields(
+    string Description, string Requesters, IReadOnlyList<StageFields> Stages, string Timeout, string TimeoutUnit)
 {
-    public const int MaxStages = 10;
+    public const int MaxStages = 20;
+    public const int MaxInputs = 50;
 
-    private static readonly Dictionary<string, long> Units = new(StringComparer.Ordinal) { ["days"] = 86_400_000, ["hours"] = 3_600_000, ["minutes"] = 60_000 };
+    private static readonly Dictionary<string, long> Units = new(StringComparer.Ordinal)
+    {
+        ["days"] = 86_400_000,
+        ["hours"] = 3_600_000,
+        ["minutes"] = 60_000,
+    };
 
     public string TimeoutAction { get; init; } = "";
 
@@ -19,75 +25,76 @@ public sealed record PolicyFields(string Description, string Requesters, IReadOn
 
     public bool AllowSelfApproval { get; init; }
 
+    /// <summary>The fields of the request form.</summary>
+    public IReadOnlyList<InputFields> Inputs { get; init; } = [];
+
+    public bool EnforceForm { get; init; }
+
     /// <returns>Null if the form cannot show the policy without changing it.</returns>
     public static PolicyFields? Of(PolicyDocument policy)
     {
         var milliseconds = policy.TimeoutMs.Milliseconds;
         var unit = milliseconds == 0 ? "hours" : Units.FirstOrDefault(candidate => milliseconds % candidate.Value == 0).Key ?? "minutes";
-        IReadOnlyList<StageFields> stages = policy.Stages is null
-            ? [StageFields.Of(null, new RuleSpec(policy.Approvers, policy.RequireMinApprovers))]
-            : [.. policy.Stages.Select(stage => StageFields.Of(stage?.Name, stage?.Rules is [var rule, ..] ? rule : null))];
+        List<InputSpec> form = [.. (policy.Form ?? []).OfType<InputSpec>()];
+        var stages = policy.Stages ?? [new StageSpec(null, [new RuleSpec(policy.Approvers, policy.RequireMinApprovers)])];
+        if (stages.Count > MaxStages || form.Count > MaxInputs)
+            return null;
         var fields = new PolicyFields(
-            policy.Description ?? "", PrincipalLines.Text(policy.Requesters), stages, milliseconds == 0 ? "" : $"{milliseconds / Units[unit]}", policy.TimeoutMs.IsNever ? "never" : unit)
+            policy.Description ?? "",
+            PrincipalLines.Text(policy.Requesters),
+            [.. stages.OfType<StageSpec>().Select(stage => StageFields.Of(stage, form))],
+            milliseconds == 0 ? "" : $"{milliseconds / Units[unit]}",
+            policy.TimeoutMs.IsNever ? "never" : unit)
         {
-            TimeoutAction = policy.TimeoutAction ?? "",
+            TimeoutAction = policy.TimeoutAction is "reject" or "approve" or "escalate" ? policy.TimeoutAction : "",
             RequireComment = policy.RequireComment == true,
             AllowSelfApproval = policy.AllowSelfApproval == true,
+            Inputs = [.. form.Select(InputFields.Of)],
+            EnforceForm = policy.EnforceForm == true,
         };
-        return stages.Count <= MaxStages && PolicyJson.Write(fields.ApplyTo(policy, [])) == PolicyJson.Write(policy) ? fields : null;
+        return PolicyJson.Write(fields.ApplyTo(policy, [])) == PolicyJson.Write(policy) ? fields : null;
     }
 
     public static PolicyFields Read(IFormCollection form)
     {
-        var stages = Enumerable.Range(0, MaxStages).TakeWhile(index => form.ContainsKey($"approvers-{index}"))
-            .Select(index => new StageFields(Text($"stage-{index}"), Text($"approvers-{index}"), Text($"min-{index}")));
-        return new PolicyFields(Text("description"), Text("requesters"), [.. stages], Text("timeout"), Text("unit"))
+        List<StageFields> stages = [.. Indexes("approvers", MaxStages).Select(index => StageFields.Read(form, index))];
+        return new PolicyFields(form.Typed("description"), form.Typed("requesters"), stages, form.Typed("timeout"), form.Typed("unit"))
         {
-            TimeoutAction = Text("timeoutAction"),
+            TimeoutAction = form.Typed("timeoutAction"),
             RequireComment = form.ContainsKey("requireComment"),
             AllowSelfApproval = form.ContainsKey("allowSelfApproval"),
+            Inputs = [.. Indexes("field-name", MaxInputs).Select(index => InputFields.Read(form, index))],
+            EnforceForm = form.ContainsKey("enforceForm"),
         };
 
-        string Text(string name) => form[name].ToString().ReplaceLineEndings("\n").Trim();
+        IEnumerable<int> Indexes(string name, int max) => Enumerable.Range(0, max).TakeWhile(index => form.ContainsKey($"{name}-{index}"));
     }
+
+    /// <summary>The request form as typed. Its fields determine the types in comparisons.</summary>
+    public IReadOnlyList<InputSpec> RequestForm() => [.. Inputs.Select(input => input.ToSpec())];
 
     /// <param name="errors">Receives a message for each field that cannot be read.</param>
     public PolicyDocument ApplyTo(PolicyDocument policy, List<string> errors)
     {
-        List<StageSpec> stages = [.. Stages.Index().Where(stage => stage.Item != StageFields.Empty).Select(stage => StageOf(stage.Item, stage.Index, policy, errors))];
-        var isSimple = stages is [] || (policy.Stages is null && stages is [{ Name: null }]);
-        var simple = isSimple && stages is [{ Rules: [var rule] }] ? rule : null;
+        var form = RequestForm();
+        List<StageSpec> stages = [.. Stages.Select((stage, index) => stage.ToSpec(index, form, errors))];
+        // A policy keeps the short form, approvers and requireMinApprovers, for as long as that form can express its stage.
+        var only = policy.Stages is null && stages is [{ Name: null, When: null, Mandatory: null, Rules: [var rule] }] ? rule : null;
+        var timeout = TimeoutUnit == "never" ? null : TypedValues.Number(Timeout, "Time to decide", errors);
+        var unit = Units.GetValueOrDefault(TimeoutUnit, Units["hours"]);
         return policy with
         {
-            Description = NullIfEmpty(Description),
+            Description = TypedValues.NullIfEmpty(Description),
             Requesters = PrincipalLines.Read(Requesters) ?? (policy.Requesters is [] ? [] : null),
-            Approvers = simple?.From ?? (isSimple && policy.Approvers is [] ? [] : null),
-            RequireMinApprovers = simple?.Min,
-            Stages = isSimple ? null : stages,
-            TimeoutMs = TimeoutUnit == "never" ? TimeoutSpec.Never : TimeoutSpec.After((NumberOf(Timeout, "Time to decide", errors) ?? 0) * Units.GetValueOrDefault(TimeoutUnit, Units["hours"])),
-            TimeoutAction = NullIfEmpty(TimeoutAction),
-            RequireComment = FlagOf(RequireComment, policy.RequireComment),
-            AllowSelfApproval = FlagOf(AllowSelfApproval, policy.AllowSelfApproval),
+            Approvers = only?.From,
+            RequireMinApprovers = only?.Min,
+            Stages = only is null ? stages : null,
+            TimeoutMs = TimeoutUnit == "never" ? TimeoutSpec.Never : TimeoutSpec.After((timeout ?? 0) * unit),
+            TimeoutAction = TypedValues.NullIfEmpty(TimeoutAction),
+            RequireComment = TypedValues.Flag(RequireComment, policy.RequireComment),
+            AllowSelfApproval = TypedValues.Flag(AllowSelfApproval, policy.AllowSelfApproval),
+            Form = form.Count > 0 || policy.Form is [] ? form : null,
+            EnforceForm = TypedValues.Flag(EnforceForm, policy.EnforceForm),
         };
     }
-
-    /// <summary>A stage keeps the condition that it has in the policy.</summary>
-    private static StageSpec StageOf(StageFields stage, int index, PolicyDocument policy, List<string> errors) =>
-        new(NullIfEmpty(stage.Name), [new RuleSpec(PrincipalLines.Read(stage.Approvers), NumberOf(stage.Min, $"Required approvals of stage {index + 1}", errors))])
-        {
-            When = policy.Stages?.ElementAtOrDefault(index)?.When,
-        };
-
-    private static int? NumberOf(string typed, string label, List<string> errors)
-    {
-        if (int.TryParse(typed, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number > 0)
-            return number;
-        if (typed.Length > 0)
-            errors.Add($"{label}: Must be a whole number of at least 1.");
-        return null;
-    }
-
-    private static bool? FlagOf(bool isChecked, bool? before) => isChecked ? true : before == false ? false : null;
-
-    private static string? NullIfEmpty(string text) => text.Length == 0 ? null : text;
 }

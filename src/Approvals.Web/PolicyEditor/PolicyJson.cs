@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using System.Text.Json.Serialization.Metadata;
 using Approvals.Domain;
 using Approvals.Domain.Json;
 using Approvals.Domain.NamedPolicies;
@@ -11,22 +11,45 @@ using Approvals.Http.Errors;
 
 namespace Approvals.Web.PolicyEditor;
 
-/// <summary>A policy as the text of the JSON view.</summary>
+/// <summary>A policy, or a part of one, as the text of a field in the editor.</summary>
 public static class PolicyJson
 {
     /// <summary>The page encodes the text as HTML, so the JSON needs no escapes of its own.</summary>
     private static readonly JsonWriterOptions Readable = new() { Indented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>Omits unset fields. A null that has a meaning, such as that of <c>timeoutMs</c>, is written by its own converter.</summary>
-    private static readonly JsonTypeInfo WithoutNulls =
-        new JsonSerializerOptions(DomainJson.Compact.Options) { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull }.GetTypeInfo(typeof(PolicyDocument));
-
-    public static string Write(PolicyDocument policy)
+    private static readonly JsonSerializerOptions Options = new(DomainJson.Compact.Options)
     {
-        using var buffer = new MemoryStream();
-        using (var writer = new Utf8JsonWriter(buffer, Readable))
-            JsonSerializer.SerializeToElement(policy, WithoutNulls).WriteTo(writer);
-        return Encoding.UTF8.GetString(buffer.ToArray());
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
+    };
+
+    private static readonly JsonWriterOptions Compact = Readable with { Indented = false };
+
+    public static string Write<T>(T value) => TextOf(writer => ElementOf(value).WriteTo(writer), Readable);
+
+    public static string Write(JsonObject value) => TextOf(writer => value.WriteTo(writer), Readable);
+
+    /// <summary>For hidden fields.</summary>
+    public static string WriteCompact<T>(T value) => TextOf(ElementOf(value).WriteTo, Compact);
+
+    public static string Quote(string text) => TextOf(writer => writer.WriteStringValue(text), Compact);
+
+    /// <summary>Reads a stage, a condition or a form field.</summary>
+    /// <returns>Null if the text is not JSON of that type.</returns>
+    public static T? ReadPart<T>(string text)
+        where T : class
+    {
+        try
+        {
+            // Operands keep their JSON text, which must not include the field's indentation.
+            var json = TextOf(StrictJson.Parse(Encoding.UTF8.GetBytes(text)).WriteTo, Compact);
+            return (T?)JsonSerializer.Deserialize(json, Options.GetTypeInfo(typeof(T)));
+        }
+        catch (Exception invalid) when (invalid is ProblemException or JsonException)
+        {
+            return null;
+        }
     }
 
     /// <summary>Reads the text with the same rules as the API.</summary>
@@ -46,4 +69,14 @@ public static class PolicyJson
 
     public static IEnumerable<string> Messages(IReadOnlyDictionary<string, string[]> errors) =>
         errors.Select(error => (error.Key.Length == 0 ? "" : error.Key + ": ") + string.Join(' ', error.Value));
+
+    private static JsonElement ElementOf<T>(T value) => JsonSerializer.SerializeToElement(value, Options.GetTypeInfo(typeof(T)));
+
+    private static string TextOf(Action<Utf8JsonWriter> write, JsonWriterOptions options)
+    {
+        using var buffer = new MemoryStream();
+        using (var writer = new Utf8JsonWriter(buffer, options))
+            write(writer);
+        return Encoding.UTF8.GetString(buffer.ToArray());
+    }
 }

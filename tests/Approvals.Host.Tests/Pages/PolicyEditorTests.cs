@@ -96,7 +96,7 @@ public sealed class PolicyEditorTests(SharedBrowserTestHost shared)
     [Fact]
     public async Task Policy_that_the_form_cannot_show_opens_as_json()
     {
-        var (root, editor) = await OpenAsync("edit-rules", """ "stages":[{"rules":[{"from":["group:a"]},{"from":["group:b"]}]}]""");
+        var (root, editor) = await OpenAsync("edit-rules", """ "timeoutMs":90000""");
         using var client = root;
 
         FormFields.AllOf((await root.GetAsync(editor)).Text, editor).ShouldContain(("view", "json"));

@@ -1,0 +1,89 @@
+using Approvals.Application.NamedPolicies;
+using Approvals.Domain.Audit;
+using Approvals.Domain.NamedPolicies;
+using Approvals.Http.Addresses;
+using Approvals.Http.Binding;
+using Approvals.Web.Guards;
+using Approvals.Web.NamedPolicies;
+using Approvals.Web.Rendering;
+
+namespace Approvals.Web.PolicyEditor;
+
+/// <summary>Reviews and saves a valid draft. If another operator has saved the policy in the meantime, it merges the two edits.</summary>
+internal sealed class DraftSaving(
+    NamedPolicyService policies, PolicyChanges changes, PolicyReplay replay, DraftNames names, EditorView view)
+{
+    private const int Conflict = StatusCodes.Status409Conflict;
+
+    public async Task<IResult> ReviewOrSaveAsync(HttpContext context, IFormCollection form, EditorModel model, NamedPolicy draft)
+    {
+        if (!PolicyValidator.IsName(model.Name))
+        {
+            var error = $"Name: Must have 1 to {PolicyValidator.MaxName} lowercase letters, digits, periods, underscores, or hyphens.";
+            return await view.RejectAsync(context, model, [error]);
+        }
+
+        var caller = context.Person();
+        var isReviewed = form["reviewed"] == DigestOf(model, draft);
+        var isSaving = form["action"] == "save" && isReviewed && CallerFilters.HasRecentSignIn(context);
+        var result = isSaving
+            ? await changes.SaveAsync(model.Name, draft.Document, caller, model.Version, context.RequestAborted)
+            : await policies.PutAsync(model.Name, draft.Document, caller, [model.Version], isDryRun: true, context.RequestAborted);
+        if (result.Errors is { } errors)
+            return await view.RejectAsync(context, model, [.. PolicyJson.Messages(errors)]);
+        if (result.Policy is null)
+            return await ResolveConflictAsync(context, form, model, draft);
+        if (isSaving)
+            return new SeeOther($"/policies/{model.Name}?saved=true");
+
+        var notice = form["action"] != "save" ? null
+            : isReviewed ? "The policy wasn't saved. Sign in again first."
+            : "The policy wasn't saved because you changed it after the review. Review it again.";
+        var review = await ReviewAsync(context, result.Policy, DigestOf(model, draft));
+        return await view.RenderAsync(context, model with { Review = review, Notice = notice });
+    }
+
+    private async Task<IResult> ResolveConflictAsync(HttpContext context, IFormCollection form, EditorModel model, NamedPolicy draft)
+    {
+        if (model.Version == 0)
+            return await view.RenderAsync(context, model with { Errors = ["Name: A policy with this name already exists."] }, Conflict);
+        if (await policies.FindAsync(model.Name, null, context.Person(), context.RequestAborted) is not { } theirs)
+        {
+            const string Deleted = "Someone deleted this policy while you were editing it. To create it again, review and save your draft.";
+            return await view.RenderAsync(context, model with { Version = 0, Current = null, Errors = [Deleted] }, Conflict);
+        }
+
+        model = model with { Current = theirs };
+        // If the starting version is unknown, every setting that differs is an overlap.
+        var start = await policies.FindAsync(model.Name, model.Version, context.Person(), context.RequestAborted)
+            ?? theirs with { Document = new PolicyDocument() };
+        // A choice is valid only for the version that the operator saw.
+        var isSeen = form["conflict-version"] == $"{theirs.Version}";
+        var merge = PolicyMerge.Of(start.Document, theirs.Document, draft.Document, name => isSeen ? form.Typed($"keep-{name}") : null);
+        if (merge.Document is not { } merged)
+        {
+            var conflict = new EditConflict(start, theirs, draft, merge.Overlaps);
+            return await view.RenderAsync(context, model with { Conflict = conflict }, Conflict);
+        }
+
+        var notice = $"Someone saved version {theirs.Version} while you were editing. Your draft has been merged with that version"
+            + $"{(merge.Overlaps.Count > 0 ? " as you chose" : "")}, and isn't saved yet.";
+        model = model.Showing(merged, asJson: model.Fields is null) with { Version = theirs.Version, Notice = notice };
+        var errors = new List<string>();
+        var next = view.Validate(context, model, merged, errors);
+        var review = next is null ? null : await ReviewAsync(context, next, DigestOf(model, next));
+        var status = review is null || form["action"] == "save" ? Conflict : StatusCodes.Status200OK;
+        return await view.RenderAsync(context, model with { Review = review, Errors = errors }, status);
+    }
+
+    private async Task<PolicyReview> ReviewAsync(HttpContext context, NamedPolicy draft, string digest)
+    {
+        var aborted = context.RequestAborted;
+        var warnings = (await names.WarningsAsync(draft, context.Person(), aborted)).Concat(await changes.WarningsAsync(draft, aborted));
+        var summary = await Part.TryAsync(ReplaySummary.RunAsync(replay, draft, context.Person(), aborted));
+        return new PolicyReview(draft, digest, [.. warnings], summary);
+    }
+
+    private static string DigestOf(EditorModel model, NamedPolicy draft) =>
+        HashChain.Sha256(string.Join('\0', model.Name, model.Version, PolicyJson.Write(draft.Document)));
+}

@@ -1,0 +1,78 @@
+using System.Text;
+using Approvals.Application.Creation;
+using Approvals.Application.Facts.Secrets;
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.Json;
+using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+using Approvals.Http.Binding;
+using Approvals.Http.Errors;
+
+namespace Approvals.Web.PolicyEditor;
+
+/// <summary>Tries a draft on a typed context or a past request. It stores and sends nothing.</summary>
+internal sealed class DraftTrials(IApprovalReader reader, CreatePreviewService previews)
+{
+    private const int MaxOffered = 15;
+
+    /// <summary>A user is also the initiator of their request, so a policy that requires an initiator can be tried.</summary>
+    private static readonly Principal SampleRequester = Principal.User("sample-requester");
+
+    /// <summary>Pending and recently decided requests of a policy that the caller may read, newest first.</summary>
+    public async Task<IReadOnlyList<Approval>> PastRequestsAsync(string policy, Caller caller, CancellationToken cancellationToken)
+    {
+        var filter = new PendingFilter { Policy = policy, Sort = PendingSort.Created, Limit = MaxOffered };
+        var pending = await reader.PendingAsync(caller, filter, cancellationToken);
+        var decided = await reader.HistoryAsync(caller, new HistoryFilter { Policy = policy, Limit = MaxOffered }, cancellationToken);
+        var requests = pending.Items.Concat(decided.Items).Where(HasContext).DistinctBy(past => past.Id);
+        return [.. requests.OrderByDescending(past => past.CreatedAt)];
+    }
+
+    /// <param name="json">The context as typed; empty for a request without one.</param>
+    public async Task<Trial> TryContextAsync(NamedPolicy draft, string json, CancellationToken cancellationToken)
+    {
+        var request = new CreateApprovalRequest { Title = "Sample request" };
+        try
+        {
+            if (json.Length > 0)
+                request = request with { Context = new RawJson(StrictJson.Parse(Encoding.UTF8.GetBytes(json)).GetRawText()) };
+        }
+        catch (ProblemException invalid)
+        {
+            return new Trial.Unusable($"The context can't be read. {invalid.Problem.Detail}");
+        }
+
+        return await TryAsync(draft, request, past: null, cancellationToken);
+    }
+
+    public async Task<Trial> TryPastRequestAsync(NamedPolicy draft, string id, Caller caller, CancellationToken cancellationToken)
+    {
+        var past = Guid.TryParse(id, out var guid) ? await reader.FindAsync(guid, caller, cancellationToken) : null;
+        if (past is null || past.Request.Policy?.Name != draft.Name || !HasContext(past))
+            return new Trial.Unusable("This request isn't available. Choose another request of this policy.");
+        var request = new CreateApprovalRequest
+        {
+            Title = past.Request.Title,
+            Context = past.Request.Context,
+            WorkflowId = past.Request.WorkflowId,
+            Initiator = past.Request.Initiator?.Text,
+        };
+        return await TryAsync(draft, request, past.Request, cancellationToken);
+    }
+
+    private static bool HasContext(Approval past) => past is not Approval.Decided { Erased: true };
+
+    private async Task<Trial> TryAsync(
+        NamedPolicy draft, CreateApprovalRequest sent, ApprovalRequest? past, CancellationToken cancellationToken)
+    {
+        var (result, refusal) = await previews.PreviewUnderAsync(draft, past?.Requester ?? SampleRequester, sent, cancellationToken);
+        if (result?.After is not { } created)
+            return new Trial.Refused(refusal!);
+        var requested = result.Events.Select(recorded => recorded.Event).OfType<ApprovalEvent.Requested>().Single();
+        // A past request is masked as on its own page, where its highlights can reveal further secrets to the masker.
+        var masked = created.Request with { Context = new SecretMasker(cancellationToken).Mask(past ?? created.Request).Context };
+        return new Trial.Created(draft, created with { Request = masked }, requested.AutoApproval);
+    }
+}

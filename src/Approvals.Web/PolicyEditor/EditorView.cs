@@ -1,0 +1,63 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Requests;
+using Approvals.Http.Binding;
+using Approvals.Web.Guards;
+using Approvals.Web.NamedPolicies;
+using Approvals.Web.Rendering;
+
+namespace Approvals.Web.PolicyEditor;
+
+/// <summary>Renders the editor with the errors and warnings of its draft.</summary>
+internal sealed partial class EditorView(PolicyChanges changes, DraftTrials trials, RequestDefaults defaults, TimeProvider time)
+{
+    /// <summary>A failed read only omits the warnings or the past requests, so that the operator keeps the draft.</summary>
+    public async Task<IResult> RenderAsync(HttpContext context, EditorModel model, int status = StatusCodes.Status200OK)
+    {
+        var warnings = await Part.TryAsync(WarningsAsync(context, model));
+        var past = model.Current is null
+            ? null
+            : await Part.TryAsync(trials.PastRequestsAsync(model.Name, context.Person(), context.RequestAborted));
+        model = model with
+        {
+            Warnings = warnings.Value ?? [],
+            PastRequests = past?.Value ?? [],
+            NeedsSignIn = !CallerFilters.HasRecentSignIn(context),
+        };
+        return Page.Of<EditorPage>(model, status);
+    }
+
+    public Task<IResult> RejectAsync(HttpContext context, EditorModel model, IReadOnlyList<string> errors) =>
+        RenderAsync(context, model with { Errors = errors }, StatusCodes.Status422UnprocessableEntity);
+
+    /// <param name="errors">Receives the reasons if the result is null.</param>
+    /// <returns>The policy as it would be stored. A draft that has no valid name yet gets a placeholder.</returns>
+    public NamedPolicy? Validate(HttpContext context, EditorModel model, PolicyDocument document, List<string> errors)
+    {
+        var (valid, faults) = PolicyValidator.Validate(document, defaults);
+        errors.AddRange(PolicyJson.Messages(faults).Select(message => model.Fields is null ? message : WithFormLabel(message)));
+        return valid is null ? null : new NamedPolicy(PolicyValidator.IsName(model.Name) ? model.Name : "draft", model.Version + 1, valid)
+        {
+            UpdatedAt = time.GetUtcNow(),
+            UpdatedBy = context.Person().Name,
+        };
+    }
+
+    private async Task<IReadOnlyList<PolicyWarning>> WarningsAsync(HttpContext context, EditorModel model)
+    {
+        if (model.Fields is null || model.ReadDocument(context, []) is not { } document)
+            return [];
+        return Validate(context, model, document, []) is { } draft ? await changes.WarningsAsync(draft, context.RequestAborted) : [];
+    }
+
+    /// <summary>The form counts from 1, so <c>stages[1].name</c> becomes "Stage 2, name".</summary>
+    private static string WithFormLabel(string message) => IndexedPath().Replace(message, path =>
+    {
+        var number = int.Parse(path.Groups["index"].ValueSpan, CultureInfo.InvariantCulture) + 1;
+        return $"{(path.Groups["list"].Value == "form" ? "Form field" : "Stage")} {number}, ";
+    });
+
+    [GeneratedRegex(@"\A(?<list>stages|form)\[(?<index>[0-9]{1,2})\]\.", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex IndexedPath();
+}

@@ -1,0 +1,71 @@
+using Approvals.Domain.Requests;
+
+namespace Approvals.Web.PolicyEditor;
+
+/// <summary>The definition of one field of a policy's request form, as typed.</summary>
+/// <param name="Original">The definition before the edit. It supplies every value that the operator has not changed.</param>
+public sealed record InputFields(InputSpec Original)
+{
+    private const string DefaultType = "string";
+
+    public static InputFields Empty { get; } = Of(new InputSpec(null));
+
+    public required string Name { get; init; }
+
+    public required string Label { get; init; }
+
+    public required string Type { get; init; }
+
+    public required string Pattern { get; init; }
+
+    /// <summary>One choice per line.</summary>
+    public required string Choices { get; init; }
+
+    public required string Default { get; init; }
+
+    public required bool IsRequired { get; init; }
+
+    public static InputFields Of(InputSpec input) => new(input)
+    {
+        Name = TypedValues.Shown(input.Name),
+        Label = TypedValues.Shown(input.Label),
+        Type = input.Type is "number" or "boolean" or "choice" ? input.Type : DefaultType,
+        Pattern = TypedValues.Shown(input.Pattern),
+        Choices = LinesOf(input.Choices),
+        Default = TypedValues.Shown(input.Default),
+        IsRequired = input.Required == true,
+    };
+
+    public static InputFields Read(IFormCollection form, int index) =>
+        new(PolicyJson.ReadPart<InputSpec>(form.Typed($"original-field-{index}")) ?? Empty.Original)
+        {
+            Name = form.Typed($"field-name-{index}"),
+            Label = form.Typed($"field-label-{index}"),
+            Type = form.Typed($"field-type-{index}"),
+            Pattern = form.Typed($"field-pattern-{index}"),
+            Choices = form.Typed($"field-choices-{index}"),
+            Default = form.Typed($"field-default-{index}"),
+            IsRequired = form.ContainsKey($"field-required-{index}"),
+        };
+
+    /// <summary>The page hides the pattern and the choices for types that have none, so those types ignore them.</summary>
+    public InputSpec ToSpec() => Original with
+    {
+        Name = TypedValues.Text(Name, Original.Name),
+        Label = TypedValues.Text(Label, Original.Label),
+        Type = Type == DefaultType && Original.Type is null ? null : Type,
+        Pattern = Type == DefaultType ? TypedValues.Text(Pattern, Original.Pattern) : null,
+        Choices = ChoicesOf(Type == "choice" ? Choices : ""),
+        Default = TypedValues.Text(Default, Original.Default),
+        Required = TypedValues.Flag(IsRequired, Original.Required),
+    };
+
+    private IReadOnlyList<string?>? ChoicesOf(string typed)
+    {
+        if (typed == LinesOf(Original.Choices))
+            return Original.Choices;
+        return typed.Length == 0 ? null : typed.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+    }
+
+    private static string LinesOf(IReadOnlyList<string?>? choices) => string.Join('\n', choices ?? []).Trim();
+}

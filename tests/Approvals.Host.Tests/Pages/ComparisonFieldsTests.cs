@@ -1,0 +1,58 @@
+using Approvals.Domain.Conditions;
+using Approvals.Domain.Requests;
+using Approvals.Web.PolicyEditor;
+
+namespace Approvals.Host.Tests.Pages;
+
+/// <summary>The type of the value in a comparison that an operator types.</summary>
+public sealed class ComparisonFieldsTests
+{
+    private static readonly InputSpec[] Form =
+    [
+        new("hours") { Type = "choice", Choices = ["1", "8"] },
+        new("cost/day") { Type = "number" },
+        new("urgent") { Type = "boolean" },
+    ];
+
+    [Theory]
+    [InlineData("count", "eq", "1", "", "1")]
+    [InlineData("count", "eq", "1", "string", "\"1\"")]
+    [InlineData("code", "eq", "007", "", "\"007\"")]
+    [InlineData("hours", "eq", "1", "", "\"1\"")]
+    [InlineData("/hours", "in", "1, 8", "", "[\"1\",\"8\"]")]
+    [InlineData("cost/day", "in", "1,2.5", "", "[1,2.5]")]
+    [InlineData("urgent", "eq", "true", "", "true")]
+    [InlineData("tag", "in", "1, a", "", "[\"1\",\"a\"]")]
+    [InlineData("version", "startsWith", "1", "", "\"1\"")]
+    [InlineData("at", "gt", "2026-01-01T00:00:00Z", "", "\"2026-01-01T00:00:00Z\"")]
+    [InlineData("amount", "gt", "10,000", "", null)]
+    [InlineData("cost/day", "eq", "many", "", null)]
+    [InlineData("urgent", "eq", "yes", "", null)]
+    public void Value_gets_the_chosen_type_or_the_form_fields_type_or_an_inferred_type(
+        string field, string op, string value, string type, string? json)
+    {
+        var (condition, error) = new ComparisonFields(field, op, value, type).ToCondition(Form);
+
+        (condition?.Value?.Text).ShouldBe(json);
+        (error is null).ShouldBe(json is not null);
+    }
+
+    [Theory]
+    [InlineData("""{"path":"/count","op":"eq","value":"1"}""", true)]
+    [InlineData("""{"path":"/hours","op":"gt","value":24}""", true)]
+    [InlineData("""{"path":"/cost~1day","op":"ge","value":1e4}""", true)]
+    [InlineData("""{"path":"/order/id","op":"exists"}""", true)]
+    [InlineData("""{"path":"/a","op":"in","value":["x,y"]}""", false)]
+    [InlineData("""{"path":"/a","op":"in","value":[1,"1"]}""", false)]
+    [InlineData("""{"path":"/a","op":"startsWith","value":"rm "}""", false)]
+    [InlineData("""{"path":"/a","op":"eq","value":"x\ny"}""", false)]
+    [InlineData("""{"path":"/a","op":"eq","value":null}""", false)]
+    [InlineData("""{"path":"","op":"contains","value":"x"}""", false)]
+    public void Condition_is_shown_as_a_comparison_only_if_that_keeps_it_unchanged(string json, bool isComparison)
+    {
+        var fields = ConditionFields.Of(PolicyJson.ReadPart<Condition>(json)!, Form);
+
+        (fields.Comparison is not null).ShouldBe(isComparison);
+        PolicyJson.WriteCompact(fields.ToCondition(Form).Condition).ShouldBe(json);
+    }
+}

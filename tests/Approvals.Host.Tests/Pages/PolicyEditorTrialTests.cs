@@ -1,0 +1,79 @@
+using Approvals.Host.Tests.Browser.Support;
+
+namespace Approvals.Host.Tests.Pages;
+
+/// <summary>Try it in the policy editor.</summary>
+[Collection(WithBrowserTestHost.Name)]
+public sealed class PolicyEditorTrialTests(SharedBrowserTestHost shared)
+{
+    private const string Refunds = """
+        'autoApprove':{'path':'/amount','op':'lt','value':100},
+        'autoReject':[{'when':{'path':'/amount','op':'lt','value':0},'reason':'Negative amount'}],
+        'stages':[
+          {'name':'Support','rules':[{'from':['user:sue']}]},
+          {'name':'CFO','mandatory':true,'when':{'path':'/country','op':'eq','value':'KP'},'rules':[{'from':['user:cfo']}]}]
+        """;
+
+    [Fact]
+    public async Task Context_shows_what_the_unsaved_draft_would_do_and_stores_nothing()
+    {
+        using var editor = await EditorSession.OpenAsync(shared.Site, "try-context", Refunds);
+        (string Context, string Result)[] cases =
+        [
+            ("""{"amount":500,"country":"DE"}""", "approval from sam, within.*Support Asked.*CFO Doesn't apply.*country \\(\"DE\"\\)"),
+            ("""{"amount":50,"country":"DE"}""", "approved automatically.*amount \\(50\\) is under 100.*Support Skipped"),
+            ("""{"amount":50,"country":"KP"}""", "approval from sam, then cfo.*prevents automatic approval.*CFO Asked"),
+            ("""{"amount":-1}""", "rejected automatically Reason: Negative amount"),
+            ("""{"amount":"1"}""", "People would be asked.*couldn't be checked because amount .*: Negative amount"),
+            ("[1]", "would be refused.*context: Must be a JSON object"),
+            ("{", "The context can't be read"),
+        ];
+
+        foreach (var (context, result) in cases)
+        {
+            await editor.ClickAsync("try-context", ("approvers-0", "sam"), ("try-context", context));
+            editor.Text.ShouldMatch(result);
+        }
+
+        editor.Focused.ShouldContain("trial-result");
+        await editor.ShouldHaveStoredAsync("version", "1");
+        await editor.ReloadAsync();
+        editor.ValueOf("try-request").ShouldBeNull();
+    }
+
+    [Fact]
+    public async Task Context_that_violates_an_enforced_form_shows_the_error_of_the_create()
+    {
+        using var editor = await EditorSession.OpenAsync(shared.Site, "try-form", "'form':[{'name':'db','type':'choice','choices':['a']}]");
+
+        await editor.ClickAsync("try-context", ("enforceForm", "true"), ("try-context", """{"db":"A"}"""));
+
+        editor.Text.ShouldMatch("would be refused.*db: Must be one of: a");
+    }
+
+    [Fact]
+    public async Task Past_request_is_tried_with_its_requester_and_without_showing_its_secrets()
+    {
+        const string Secret = "aHVudGVyMg==";
+        const string Stages = "'stages':[{'rules':[{'from':['user:sue']}]},"
+            + "{'when':{'path':'/manifest/data/password','op':'eq','value':'x'},'rules':[{'from':['user:cfo']}]}]";
+        using var editor = await EditorSession.OpenAsync(shared.Site, "try-past", Stages);
+        using var other = await EditorSession.OpenAsync(shared.Site, "try-other", Stages);
+        using var rita = await shared.Site.SignedInAsync("try-past@company.com", "requester");
+        var manifest = new { apiVersion = "v1", kind = "Secret", metadata = new { name = "db" }, data = new { password = Secret } };
+        var created = await rita.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Rotate", context = new { manifest } });
+        var id = created.Json.GetProperty("id").GetString()!;
+        await editor.ReloadAsync();
+        editor.ValueOf("try-request").ShouldBe(id);
+
+        await editor.ClickAsync("try-request");
+        editor.Text.ShouldMatch("Stage 2 Doesn't apply.*masked secret");
+        editor.Text.ShouldNotContain(Secret);
+
+        await editor.ClickAsync("try-request", ("approvers-0", "try-past@company.com"));
+        editor.Text.ShouldMatch("would be refused.*not enough approvers");
+
+        await other.ClickAsync("try-request", ("try-request", id));
+        other.Text.ShouldContain("This request isn't available.");
+    }
+}

@@ -1,0 +1,47 @@
+using Approvals.Ui.Tests.Support;
+using static Microsoft.Playwright.Assertions;
+
+namespace Approvals.Ui.Tests;
+
+/// <summary>The policy editor, operated with the keyboard.</summary>
+public sealed class PolicyEditorTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>
+{
+    [Fact]
+    public async Task Operator_adds_a_conditional_stage_tries_it_and_resolves_a_conflict()
+    {
+        await site.PutPolicyAsync("refunds", new { approvers = new[] { "user:ann@example.com" }, form = new[] { new { name = "why" } } });
+        await using var owen = await Person.SignInAsync(site, "owen@example.com", roles: "operator", path: "/policies/refunds/edit");
+        var page = owen.Page;
+
+        await owen.GoAsync(owen.Button("Add stage"));
+        await Expect(page.Locator("#approvers-1")).ToBeFocusedAsync();
+        await page.Keyboard.TypeAsync("cfo@example.com");
+        await owen.GoAsync(owen.Button("Add condition to stage 2"));
+        await Expect(page.Locator("#when-field-1")).ToBeFocusedAsync();
+        await page.Keyboard.TypeAsync("amount");
+        await owen.ChooseAsync(page.Locator("#when-op-1"), "is greater");
+        await owen.TypeAsync(page.Locator("#when-value-1"), "1000");
+        await owen.GoAsync(owen.Button("Move up stage 2"));
+        await Expect(page.Locator("#stage-box-0")).ToBeFocusedAsync();
+        await Expect(page.Locator("#stage-box-0")).ToContainTextAsync("Applies when amount is greater than 1000");
+        await Expect(page.GetByLabel("Mandatory").First).ToBeCheckedAsync();
+
+        await owen.TypeAsync(page.Locator("#when-value-0"), "2000");
+        await Expect(page.Locator("#stage-box-0")).Not.ToContainTextAsync("is greater than 1000");
+        await owen.TypeAsync(page.Locator("#try-context"), """{"amount": 1500}""");
+        await owen.GoAsync(owen.Button("Try this context"));
+        await Expect(page.Locator(".trial-result")).ToContainTextAsync("amount (1,500) is not over 2,000");
+        (await owen.ViolationsAsync("a condition, a form field and a trial in the editor")).ShouldBeEmpty();
+
+        await site.PutPolicyAsync("refunds", new { approvers = new[] { "user:bob@example.com" } });
+        // Enter in a text field reviews the draft.
+        await owen.GoAsync(page.Locator("#stage-0"));
+        await Expect(page.Locator("#conflict-title")).ToBeFocusedAsync();
+        (await owen.ViolationsAsync("an edit conflict")).ShouldBeEmpty();
+        await page.GetByLabel("Keep my change").CheckAsync();
+        await owen.GoAsync(owen.Button("Merge and review"));
+        await owen.GoAsync(owen.Button("Save policy"));
+        await Expect(page.Locator(".policy-decides")).ToContainTextAsync("if amount is greater than 2000, then ann@example.com");
+        await Expect(page.Locator(".policy-facts")).Not.ToContainTextAsync("request form");
+    }
+}
