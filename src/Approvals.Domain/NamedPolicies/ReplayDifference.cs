@@ -17,9 +17,6 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
     private static readonly string[] Simulated =
         ["approvers", "requireMinApprovers", "stages", "autoApprove", "autoReject", "requireInitiator", "enforceForm"];
 
-    /// <summary>The policy fields that restrict a request, but that a replay cannot compare. Every report names them.</summary>
-    public static IReadOnlyList<string> NotSimulated { get; } = ["requesters", "audiences", "redeemCauses"];
-
     /// <summary>
     /// The changed fields whose effect a replay does not fully simulate. <see cref="PolicyComparison.ChangedFields"/> names all of them.
     /// </summary>

@@ -52,6 +52,19 @@ public sealed class PolicyEditorTrialTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    public async Task Review_names_only_the_changed_fields_that_the_replay_does_not_fully_simulate()
+    {
+        using var editor = await EditorSession.OpenAsync(shared.Site, "try-replay", "'approvers':['user:sue']");
+        using var rita = await shared.Site.SignedInAsync("try-replay@company.com", "requester");
+        (await rita.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Refund" })).Status.ShouldBe(201);
+
+        await editor.ClickAsync("review", ("approvers-0", "sam"));
+        editor.Text.ShouldNotContain("fully simulated");
+        await editor.ClickAsync("review", ("allowSelfApproval", "true"));
+        editor.Text.ShouldContain("aren't fully simulated: allowSelfApproval.");
+    }
+
+    [Fact]
     public async Task Past_request_is_tried_with_its_requester_and_without_showing_its_secrets()
     {
         const string Secret = "aHVudGVyMg==";
