@@ -33,21 +33,23 @@ public sealed class PatternMatcherTests
             foreach (var length in new[] { 0, 1, 1, 2, 2, 3, 4, 6, 12 })
             {
                 var text = new string(random.GetItems<char>("aaabbAB1 \n\n\u212aÉ#].", length));
-                var expected = reference.IsMatch(text);
-                results.Add(expected);
                 var message = $"/{pattern}/ on \"{text}\"";
-                Should.NotThrow(() => SafePattern.IsMatch(pattern, text), message).ShouldBe(expected, message);
+                var actual = Should.NotThrow(() => SafePattern.IsMatch(pattern, text), message);
+                results.Add(actual);
+                // The non-backtracking engine is slow to construct, so it only settles disagreements. The other one misses \W+\B in "# b".
+                if (actual != reference.IsMatch(text))
+                    actual.ShouldBe(Reference(pattern, RegexOptions.NonBacktracking)!.IsMatch(text), message);
             }
         }
 
         results.Count.ShouldBe(2);
     });
 
-    private static Regex? Reference(string pattern)
+    private static Regex? Reference(string pattern, RegexOptions options = RegexOptions.None)
     {
         try
         {
-            return new Regex(pattern, RegexOptions.CultureInvariant, Regex.InfiniteMatchTimeout);
+            return new Regex(pattern, options | RegexOptions.CultureInvariant, Regex.InfiniteMatchTimeout);
         }
         catch (RegexParseException)
         {
