@@ -73,7 +73,7 @@ internal static class PolicyText
     {
         ("timeoutMs", JsonValueKind.Null) => "never",
         ("stages", JsonValueKind.Array) => string.Join(", then ", value.EnumerateArray().Select(Stage)),
-        ("escalation", JsonValueKind.Array) => string.Join(", ", value.EnumerateArray().Select(level => $"after {Duration(ValueOf(level, "afterMs"))} add {string.Join(", ", Texts(ValueOf(level, "to")))}")),
+        ("escalation", JsonValueKind.Array) => string.Join(", ", value.EnumerateArray().Select(Level)),
         (_, _) when IsEmpty(value) => "not set",
         (_, JsonValueKind.True) => "yes",
         (_, JsonValueKind.False) => "no",
@@ -86,9 +86,17 @@ internal static class PolicyText
     private static string Stage(JsonElement stage)
     {
         var rules = string.Join(" and ", ValueOf(stage, "rules").EnumerateArray().Select(rule => Rule(ValueOf(rule, "from"), ValueOf(rule, "min"))));
+        if (ValueOf(stage, "mandatory").ValueKind == JsonValueKind.True)
+            rules = "(mandatory) " + rules;
         if (!IsEmpty(ValueOf(stage, "when")))
             rules += $" when {ValueOf(stage, "when")}";
         return IsEmpty(ValueOf(stage, "name")) ? rules : $"{ValueOf(stage, "name")}: {rules}";
+    }
+
+    private static string Level(JsonElement level)
+    {
+        var time = IsEmpty(ValueOf(level, "afterMs")) ? "when needed" : $"after {Duration(ValueOf(level, "afterMs"))}";
+        return $"{time} add {string.Join(", ", Texts(ValueOf(level, "to")))}";
     }
 
     private static string Rule(JsonElement from, JsonElement min) =>
