@@ -23,7 +23,7 @@ public sealed record SkippedStageView(int Index, string? Name, SkipCause Cause, 
     {
         var decision = (approval as Approval.Decided)?.Decision;
         if (stage < approval.Stage || decision is { Outcome: Outcome.Approved, Cause: Domain.Cause.Votes })
-            return HasVoteOfEscalationTarget(approval, stage) ? SkipCause.Escalation : null;
+            return NeededEscalationTarget(approval, stage) ? SkipCause.Escalation : null;
         return decision switch
         {
             { Cause: Domain.Cause.Auto } => CauseOf(decision.Outcome),
@@ -56,14 +56,13 @@ public sealed record SkippedStageView(int Index, string? Name, SkipCause Cause, 
     internal static string SubjectOf(int index, string? name) =>
         name is { Length: > 0 } ? $"{char.ToUpperInvariant(name[0])}{name[1..]} approval" : $"Approval in policy stage {index + 1}";
 
-    private static bool HasVoteOfEscalationTarget(Approval approval, int stage)
+    /// <summary>A target can be an approver of one rule and still take the place of the approvers of another.</summary>
+    private static bool NeededEscalationTarget(Approval approval, int stage)
     {
         if (approval.EscalationLevel == 0)
             return false;
-        var beforeEscalation = approval with { EscalationLevel = 0 };
-        return approval.Votes
-            .Where(vote => vote.Stage == stage && vote.Verdict == Verdict.Approve)
-            .Any(vote => !Eligibility.CountsInStage(beforeEscalation, stage, vote.Principals));
+        var escalated = approval with { Stage = stage };
+        return QuorumProgress.Of(escalated with { EscalationLevel = 0 }).Approved < QuorumProgress.Of(escalated).Approved;
     }
 
     private static string ReasonOf(SkipCause cause) => cause switch

@@ -43,6 +43,16 @@ public sealed class SkippedStageTests
     }
 
     [Fact]
+    public void Target_who_approves_one_rule_and_takes_the_place_of_another_skips_the_stage()
+    {
+        var both = new StageSpec("Review", [new RuleSpec(["user:ann", "user:carl"], 1), new RuleSpec(["user:bob"], 1)]);
+
+        var approved = Given(Asked(Draft with { Stages = [both] }), Minutes(10), Approved(Ann), Approved(Carl)).Decision();
+
+        SkippedStageView.Of(approved).ShouldNotBeNull().ShouldHaveSingleItem().Cause.ShouldBe(SkipCause.Escalation);
+    }
+
+    [Fact]
     public void Routing_of_a_request_that_was_not_created_reports_an_automatic_decision() =>
         StageRoutingView.Of(CreateRequests.Accepted(Draft with { AutoApprove = IsLarge }))![1].Explanation.ShouldContain("was skipped");
 
