@@ -8,6 +8,8 @@ using Approvals.Application.Deliveries;
 using Approvals.Application.Groups;
 using Approvals.Application.Journal;
 using Approvals.Application.Keys;
+using Approvals.Application.Lifecycle;
+using Approvals.Application.Maintenance;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.Notifications;
 using Approvals.Application.People;
@@ -110,6 +112,10 @@ public static class StorageServices
             .AddSingleton<ISigningKeyStore, SigningKeys>()
             .AddSingleton<INamedPolicyStore, NamedPolicyStore>()
             .AddSingleton<IOlderVersions, OlderVersions>()
+            .AddSingleton<IRebuild, SearchRebuild>()
+            .AddSingleton<IRebuildStatus, RebuildStatus>()
+            .AddSingleton<IUpgradePlan, UpgradePlan>()
+            .AddSingleton<IDatabaseProbe, DatabaseProbe>()
             .AddSingleton<IAllowances, AllowanceStore>()
             .AddSingleton<ISupersededRequests, SupersededRequests>()
             .AddSingleton<IProtectionKeys, ProtectionKeys>()
@@ -125,6 +131,7 @@ public static class StorageServices
             [.. Enumerable.Range(0, options.WriterConnections).Select(_ => new PostgresBatchWriter(provider.GetRequiredService<PostgresDatabase>()))],
             options, provider.GetRequiredService<PostgresDatabase>().BreakerOf))
         .AddSingleton<IDeliveryQueue, PostgresDeliveryQueue>()
+        .AddSingleton<IRebuild, RevocationIndex>()
         .AddSingleton<INodeTable, ClusterNodes>()
         .AddSingleton<IClusterDirectory, ClusterNodes>()
         .AddSingleton<IJournalViewConnection, PostgresViewConnection>()

@@ -75,6 +75,14 @@ public sealed class ReadTests
     }
 
     [Fact]
+    public async Task List_says_that_a_search_is_incomplete()
+    {
+        var service = new FakeService().On("GET /api/approvals/pending", """{"items":[],"nextCursor":null,"searchIncomplete":true}""");
+        var run = await Run.Async(service, "list");
+        run.Error.ShouldStartWith("Search results may be incomplete while the server rebuilds its search index.\n");
+    }
+
+    [Fact]
     public async Task List_names_what_the_service_cannot_read()
     {
         var run = await Run.Async(

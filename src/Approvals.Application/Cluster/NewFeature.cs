@@ -29,4 +29,7 @@ public enum NewFeature
 
     /// <summary>Mandatory stages and enforced forms, without which older versions would approve or accept a request.</summary>
     StrictPolicies,
+
+    /// <summary>The current rules for search words. An older node indexes the requests that it creates by earlier rules.</summary>
+    SearchWords,
 }

@@ -6,7 +6,7 @@ namespace Approvals.Application.Lifecycle;
 /// <summary>
 /// Says whether this node should get requests: the schema is prepared, the node is warm, the database answers, and the node is not leaving.
 /// </summary>
-public sealed class Readiness(IApprovalReader reader, DrainState drain, TimeLimits? timeLimits = null)
+public sealed class Readiness(IApprovalReader reader, DrainState drain, TimeLimits? timeLimits = null, IDatabaseProbe? probe = null)
 {
     /// <summary>Short, so that a probe gets the answer "not ready" before its own timeout.</summary>
     private static readonly TimeSpan PingTimeout = TimeSpan.FromSeconds(2);
@@ -24,17 +24,23 @@ public sealed class Readiness(IApprovalReader reader, DrainState drain, TimeLimi
 
     public void MarkWarm() => warm.TrySetResult();
 
-    public async Task<ReadinessReport> CheckAsync(CancellationToken cancellationToken) =>
-        new(SchemaPrepared, SchemaPrepared && await AnswersAsync(cancellationToken), warm.Task.IsCompleted, drain.IsDraining);
+    public async Task<ReadinessReport> CheckAsync(CancellationToken cancellationToken)
+    {
+        var isPrepared = SchemaPrepared;
+        var answers = isPrepared
+            ? await AnswersAsync(reader.PingAsync, cancellationToken)
+            : probe is not null && await AnswersAsync(probe.PingAsync, cancellationToken);
+        return new(isPrepared, answers, warm.Task.IsCompleted, drain.IsDraining);
+    }
 
-    private async Task<bool> AnswersAsync(CancellationToken cancellationToken)
+    private async Task<bool> AnswersAsync(Func<CancellationToken, Task> ping, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limit.CancelAfter((timeLimits ?? TimeLimits.Standard).Scale(PingTimeout));
         try
         {
             // WaitAsync is needed too, because a database driver that ignores its token must not block the probe.
-            await reader.PingAsync(limit.Token).WaitAsync(limit.Token);
+            await ping(limit.Token).WaitAsync(limit.Token);
             return true;
         }
         catch (JournalOverloadedException)

@@ -12,4 +12,7 @@ namespace Approvals.Application.Reading;
 public sealed record ApprovalList(IReadOnlyList<Approval> Items, IReadOnlyList<UnreadableApproval> Unreadable, PageKey? Next)
 {
     public static ApprovalList Empty { get; } = new([], [], null);
+
+    /// <summary>True if the list is the result of a search that can miss approvals, because the search index is being rebuilt.</summary>
+    public bool IsSearchIncomplete { get; init; }
 }

@@ -87,6 +87,8 @@ internal static class ListCommands
         session.Print(parsed, view(page.Items), () => JsonText.Of(found));
         if (session.IsJson(parsed))
             return ExitCodes.Ok;
+        if ((bool?)found["searchIncomplete"] == true)
+            session.Terminal.Tell("Search results may be incomplete while the server rebuilds its search index.");
         var unreadable = page.Unreadable ?? [];
         if (page.Items.Count + unreadable.Count == 0)
             session.Terminal.Tell("No requests found.");

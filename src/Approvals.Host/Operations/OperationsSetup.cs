@@ -1,6 +1,7 @@
 using System.Globalization;
 using Approvals.Actors.Cluster;
 using Approvals.Application.Lifecycle;
+using Approvals.Application.Maintenance;
 using Approvals.Host.Auth;
 using Approvals.Host.Configuration;
 
@@ -31,6 +32,7 @@ public static class OperationsSetup
         builder.Services.AddSingleton<PipelineAccessor>();
         builder.Services.AddSingleton<IStartupFilter>(provider => provider.GetRequiredService<PipelineAccessor>());
         builder.Services.AddHostedService<WarmUp>();
+        builder.Services.AddHostedService<RebuildJob>();
         builder.Services.AddHostedService(provider =>
         {
             var key = ActivatorUtilities.CreateInstance<BootstrapKey>(provider, Console.Out);

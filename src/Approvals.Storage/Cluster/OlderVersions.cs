@@ -13,6 +13,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time) : I
         [NewFeature.LocalAccounts] = new(database, time, since: 32),
         [NewFeature.Routing] = new(database, time, since: 34),
         [NewFeature.Revocations] = new(database, time, since: 34),
+        [NewFeature.SearchWords] = new(database, time, since: 35),
         [NewFeature.PolicyWarnings] = new(database, time, since: 36),
         [NewFeature.VotesAfterReset] = new(database, time, since: 36),
         [NewFeature.StrictPolicies] = new(database, time, since: 38),

@@ -14,7 +14,8 @@ namespace Approvals.Storage.Maintenance;
 public static class DatabaseCopy
 {
     /// <summary>Tables whose rows are made anew, because the databases keep them in different forms.</summary>
-    private static readonly string[] Derived = ["schema_migrations", "access_versions", "approval_search", "approval_search_version"];
+    private static readonly string[] Derived =
+        ["schema_migrations", "access_versions", "approval_search", "approval_search_version", "search_rebuild"];
 
     /// <param name="source">The storage services of the database to copy.</param>
     /// <param name="target">The storage services of an empty database of the other kind.</param>
@@ -82,10 +83,10 @@ public static class DatabaseCopy
             INSERT INTO approval_search (approval_id, {dialect.Either("words", "word")}) SELECT r.id, '' FROM approval_requests r
             WHERE NOT EXISTS (SELECT 1 FROM approval_audit_log l WHERE l.approval_id = r.id AND l.type = 'erased');
             {dialect.Either("ANALYZE approval_requests, approval_audit_log, approval_assignees, approval_votes, approval_search;", "")}
-            UPDATE approval_search_version SET version = 0
             """,
             null, cancellationToken);
-        await SearchIndex.RenewAsync(writer, dialect, cancellationToken);
+        await SearchBatch.WriteAllAsync(writer, dialect, cancellationToken);
+        await SearchIndexState.MarkCompleteAsync(writer, cancellationToken);
         return rows;
     }
 

@@ -46,7 +46,9 @@ public static class ReadModel
             {
                 // A node that starts meanwhile must neither write nor be overwritten.
                 await connection.ExecuteAsync(database.Dialect.Either("LOCK TABLE approval_requests, approval_audit_log IN EXCLUSIVE MODE", "SELECT 1"), null, cancellationToken);
-                return await EachAsync(after => ReadPageAsync(connection, after), report, progress);
+                var result = await EachAsync(after => ReadPageAsync(connection, after), report, progress);
+                await SearchIndexState.MarkCompleteAsync(connection, cancellationToken);
+                return result;
             },
             cancellationToken);
     }
@@ -110,7 +112,9 @@ public static class ReadModel
             }
         }
 
-        var found = await tables.CompareAsync(connection, entries, cancellationToken);
+        // Old words are no fault while the search index is being rebuilt.
+        var skipsWords = isCheck && await SearchIndexState.IsIncompleteAsync(connection, cancellationToken);
+        var found = await tables.CompareAsync(connection, entries, skipsWords, cancellationToken);
         differences.AddRange(found.Select(different => new ReadModelDifference(different.Key.Entry.Id, [.. different])));
         // In parts, because the texts of many large requests together are more than one parameter can hold.
         foreach (var part in isCheck ? [] : found.Select(different => different.Key).Chunk(100))
@@ -134,10 +138,11 @@ internal sealed class ReadModelTables(SqlDialect dialect)
     private static readonly DomainJson Json = DomainJson.Compact;
 
     /// <returns>The names of the tables whose rows are not those of the entry, for each entry that has any.</returns>
-    public async Task<ILookup<PendingEntry, string>> CompareAsync(DbConnection connection, IReadOnlyList<PendingEntry> entries, CancellationToken cancellationToken)
+    public async Task<ILookup<PendingEntry, string>> CompareAsync(
+        DbConnection connection, IReadOnlyList<PendingEntry> entries, bool skipsWords, CancellationToken cancellationToken)
     {
         var (ids, found) = (entries.Select(pending => pending.Entry.Id).ToArray(), new List<(PendingEntry Entry, string Table)>());
-        foreach (var table in All)
+        foreach (var table in All.Where(table => !skipsWords || table != EntryTable.Words))
         {
             var rows = await connection.QueryAsync(
                 $"{QueryOf(table)} {dialect.In("@ids")}", new { ids },

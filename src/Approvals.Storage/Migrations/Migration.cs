@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Approvals.Application.Journal;
+using Approvals.Domain.Search;
 using Approvals.Storage.Maintenance;
 
 namespace Approvals.Storage.Migrations;
@@ -10,11 +11,13 @@ namespace Approvals.Storage.Migrations;
 /// <summary>One numbered step of a schema, embedded as <c>DIALECT/Migrations/NNNN_name.sql</c>.</summary>
 internal sealed record Migration(int Version, string Name, string Sql)
 {
+    private const int RevocationsVersion = 34;
+
     public string Checksum { get; } = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Sql)));
 
     public override string ToString() => NameOf(Version, Name);
 
-    /// <summary>Takes the steps that the database lacks, and renews its search words if they are older.</summary>
+    /// <summary>Applies the missing migrations. Derived data is rebuilt later, while the service runs.</summary>
     /// <returns>What the database lacked, and what it has from a newer program.</returns>
     public static async Task<SchemaDifference> UpgradeAsync(
         DbConnection connection, SqlDatabase database, Action<long, string>? progress, CancellationToken cancellationToken)
@@ -29,24 +32,42 @@ internal sealed record Migration(int Version, string Name, string Sql)
                 "CREATE TABLE IF NOT EXISTS schema_migrations (version integer PRIMARY KEY, name text NOT NULL, checksum text NOT NULL, applied_at timestamptz NOT NULL)",
                 "CREATE TABLE IF NOT EXISTS schema_migrations (version INTEGER PRIMARY KEY, name TEXT NOT NULL, checksum TEXT NOT NULL, applied_at INTEGER NOT NULL) STRICT"),
             null, cancellationToken);
-        foreach (var migration in Of(dialect, "Migrations").Where(migration => difference.Missing.Contains(migration.ToString())))
+        await ReplicaIdentity.EnsureAsync(connection, dialect, cancellationToken);
+        var missing = Of(dialect, "Migrations").Where(migration => difference.Missing.Contains(migration.ToString())).ToList();
+        foreach (var migration in missing)
         {
             await migration.ApplyAsync(connection, cancellationToken);
+            if (migration.Version == 1)
+                await ReplicaIdentity.EnsureAsync(connection, dialect, cancellationToken);
             if (isFirstFormat && migration.Version == FirstFormat.TakenOverAt)
                 await FirstFormat.TakeOverAsync(connection, dialect, cancellationToken);
         }
 
         if (!isFirstFormat && difference.Missing.Count == Of(dialect, "Migrations").Count)
+        {
             await connection.ExecuteAsync("DELETE FROM completed_setup", null, cancellationToken);
+            if (dialect == SqlDialect.Postgres)
+                await RevocationIndex.CreateAsync(connection, cancellationToken);
+        }
+
         if (isFirstFormat)
         {
             await ReadModel.ReplaceDuringMigrationAsync(connection, dialect, progress ?? ((_, _) => { }), cancellationToken);
-            await SearchIndex.MarkRenewedAsync(connection, cancellationToken);
+            await SearchIndexState.MarkCompleteAsync(connection, cancellationToken);
             await FirstFormat.RefuseVotesAsync(connection, dialect, cancellationToken);
         }
 
-        await LostRevocations.RestoreAsync(connection, dialect, cancellationToken);
-        await SearchIndex.RenewAsync(connection, dialect, cancellationToken);
+        // Without its index, the check reads the whole audit log. It runs after the index is built,
+        // unless the previous server ignored revocations.
+        var ignoredRevocations = missing.Exists(migration => migration.Version == RevocationsVersion);
+        if (ignoredRevocations || dialect == SqlDialect.Sqlite || await RevocationIndex.IsValidAsync(connection, cancellationToken))
+            await LostRevocations.RestoreAsync(connection, dialect, cancellationToken);
+        await connection.ExecuteAsync(
+            """
+            UPDATE approval_search_version SET version = @Version
+            WHERE version < @Version AND NOT EXISTS (SELECT 1 FROM approval_requests)
+            """,
+            new { SearchWords.Version }, cancellationToken);
         return difference;
     }
 
@@ -106,6 +127,7 @@ internal sealed record Migration(int Version, string Name, string Sql)
                     throw new SchemaException($"Migration {final:0000} cannot be rolled back. Restore a backup taken before it was applied.");
                 if (!allowDataLoss && await DeclaredLoss.CountAsync(connection, steps.Select(step => known[step]), cancellationToken) is { Count: > 0 } losses)
                     throw new DataLossException(losses);
+                await ReplicaIdentity.EnsureAsync(connection, database.Dialect, cancellationToken);
                 foreach (var step in steps)
                     await connection.ExecuteAsync($"{known[step].Sql};\nDELETE FROM schema_migrations WHERE version = {step}", null, cancellationToken);
                 return [.. steps.Select(step => known[step].ToString())];

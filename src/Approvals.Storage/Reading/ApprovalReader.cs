@@ -29,10 +29,10 @@ internal sealed class ApprovalReader(SqlDatabase database, IJournal journal, Tim
     }
 
     public Task<ApprovalList> PendingAsync(Caller reader, PendingFilter filter, CancellationToken cancellationToken) =>
-        PageAsync(filter.Limit, filter.Only, dialect => ApprovalLists.Pending(dialect, reader, filter), cancellationToken);
+        PageAsync(filter.Limit, filter.Only, filter.Words, dialect => ApprovalLists.Pending(dialect, reader, filter), cancellationToken);
 
     public Task<ApprovalList> HistoryAsync(Caller reader, HistoryFilter filter, CancellationToken cancellationToken) =>
-        PageAsync(filter.Limit, filter.Only, dialect => ApprovalLists.History(dialect, reader, filter), cancellationToken);
+        PageAsync(filter.Limit, filter.Only, filter.Words, dialect => ApprovalLists.History(dialect, reader, filter), cancellationToken);
 
     public async Task<Approval?> ApprovedBeforeAsync(Approval approval, Caller reader, CancellationToken cancellationToken) =>
         approval.Request.WorkflowId is not { } workflowId ? null : await database.Lists.ReadAsync(
@@ -105,10 +105,13 @@ internal sealed class ApprovalReader(SqlDatabase database, IJournal journal, Tim
 
     /// <param name="only">Whoever names approvals gets all of them on one page, because one that is missing there counts as gone.</param>
     private Task<ApprovalList> PageAsync(
-        int limit, IReadOnlyList<Guid>? only, Func<ListDialect, IEnumerable<Func<ListPage, ListQuery>>> list, CancellationToken cancellationToken) =>
+        int limit, IReadOnlyList<Guid>? only, IReadOnlyList<string> words, Func<ListDialect, IEnumerable<Func<ListPage, ListQuery>>> list,
+        CancellationToken cancellationToken) =>
         database.Lists.ReadAsync(async connection =>
         {
             using var snapshot = (connection as SqliteConnection)?.BeginTransaction(deferred: true);
+            // Read before the page, because the rebuild can finish in between.
+            var isIncomplete = words.Count > 0 && await SearchIndexState.IsIncompleteAsync(connection, cancellationToken);
             var page = new ListPage(limit, only is null ? ListPage.MaxSize : long.MaxValue);
             foreach (var next in list(new ListDialect(connection)))
             {
@@ -118,6 +121,6 @@ internal sealed class ApprovalReader(SqlDatabase database, IJournal journal, Tim
                     break;
             }
 
-            return page.ToList();
+            return page.ToList() with { IsSearchIncomplete = isIncomplete };
         }, cancellationToken);
 }

@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using Approvals.Application.Journal;
+using Approvals.Application.Lifecycle;
+using Approvals.Application.Maintenance;
 using Approvals.Channels.Tests.Support;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.Accounts;
@@ -47,6 +49,9 @@ public sealed class StoredFormatTests : IDisposable
         var database = await RestoreAsync(format, provider);
         await using var webhooks = await Receiver.StartAsync();
         await using var service = Start(provider, database, webhooks, await SetClockAsync(format, provider, database));
+        var rebuilds = service.Services.GetRequiredService<IRebuildStatus>();
+        await service.Services.GetRequiredService<Readiness>().WhenSchemaPrepared;
+        await Eventually.Async(async () => (await rebuilds.PendingAsync(default)).Count == 0, because: "a rebuild did not finish");
 
         // The service sends the messages that wait, so what it says of them changes meanwhile.
         var waiting = lines[0].GetProperty("waiting").EnumerateObject().ToDictionary(message => message.Name, message => message.Value.GetString());
@@ -214,7 +219,7 @@ public sealed class StoredFormatTests : IDisposable
     private static ServiceProvider Storage(string provider, string database) =>
         new ServiceCollection().AddStorage(new DatabaseOptions { Provider = provider, ConnectionString = database, TimeLimits = TestTimeLimits.High }).BuildServiceProvider();
 
-    private static string PathOf(int format, string file) =>
+    internal static string PathOf(int format, string file) =>
         Path.Combine(AppContext.BaseDirectory, "../../../StoredFormats", format.ToString(CultureInfo.InvariantCulture), file);
 
     /// <summary>

@@ -49,6 +49,20 @@ public sealed class HealthTests : IAsyncLifetime
         ready.Body.ShouldContain("\"schema\":\"preparing\"");
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Readiness_reports_whether_the_database_answers_during_a_migration(bool answers)
+    {
+        reader.Ping = _ => throw new JournalUnavailableException("The tables do not exist yet.");
+        var readiness = new Readiness(reader, app.Services.GetRequiredService<DrainState>(), probe: new Probe(answers));
+
+        var report = await readiness.CheckAsync(default);
+
+        report.Database.ShouldBe(answers);
+        report.IsReady.ShouldBeFalse();
+    }
+
     [Fact]
     public async Task Health_is_not_live_when_the_actor_system_has_ended()
     {
@@ -128,5 +142,11 @@ public sealed class HealthTests : IAsyncLifetime
     {
         using var response = await client.GetAsync(path);
         return (response.StatusCode, await response.Content.ReadAsStringAsync());
+    }
+
+    private sealed class Probe(bool answers) : IDatabaseProbe
+    {
+        public Task PingAsync(CancellationToken cancellationToken) =>
+            answers ? Task.CompletedTask : Task.FromException(new JournalUnavailableException("down"));
     }
 }

@@ -183,6 +183,7 @@ public abstract class PersonKeyContract : JournalContract
         await Older.RecordAsync(AnnMail, Rights(2, "legal"));
 
         await schema.PrepareAsync(default);
+        await Services.FinishRebuildsAsync();
         await ShouldHaveAsync(nameless, Berlin, "security");
         await ShouldHaveNothingAsync(next);
         await PersonAsync("4", Ann, AnnMail);

@@ -8,6 +8,7 @@ using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Storage.Tests.Reading;
+using Approvals.Storage.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Contract;
@@ -80,6 +81,20 @@ public abstract class EffectiveStatusContract : JournalContract
         (await LoadAsync(erased.Id))!.EffectiveStatusAt(erased.UpdatedAt).ShouldBe(EffectiveStatus.Revoked);
         var oldestAllowed = await Database.QueryAsync("SELECT compatible_from FROM schema_migrations WHERE version = 34");
         $"{oldestAllowed[0][0]}".ShouldBe("34");
+    }
+
+    [Fact]
+    public async Task Upgrade_from_version_020_restores_a_dropped_revocation_when_its_rebuilds_finish()
+    {
+        var revoked = await StoreYesterdayAsync(null, Approve, Revoke);
+        var schema = Services.GetRequiredService<ISchema>();
+        await schema.RevertAsync(35, allowDataLoss: false, default);
+        await DropRevocationAsync(revoked.Id);
+
+        await schema.PrepareAsync(default);
+        await Services.FinishRebuildsAsync();
+
+        ShouldBeSame(await LoadAsync(revoked.Id), revoked);
     }
 
     private async Task DropRevocationAsync(Guid id)

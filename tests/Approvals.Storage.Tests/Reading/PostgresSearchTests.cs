@@ -1,6 +1,4 @@
-using Approvals.Application.Journal;
 using Approvals.Storage.Tests.Support;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Reading;
 
@@ -17,7 +15,7 @@ public sealed class PostgresSearchTests : SearchContract
         async Task<object?> LastWriterAsync() => (await Database.QueryAsync("SELECT xmin::text FROM approval_search"))[0][0];
         var writer = await LastWriterAsync();
         await Database.QueryAsync("UPDATE approval_search_version SET version = 0");
-        await Services.GetRequiredService<ISchema>().PrepareAsync(default);
+        await Services.FinishRebuildsAsync();
         (await LastWriterAsync()).ShouldBe(writer);
     }
 }

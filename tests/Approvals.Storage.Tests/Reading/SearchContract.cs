@@ -181,7 +181,7 @@ public abstract class SearchContract : JournalContract
     }
 
     [Fact]
-    public async Task Search_index_of_an_older_version_is_rebuilt_at_start_without_erased_approvals()
+    public async Task Search_index_of_an_older_version_is_rebuilt_without_erased_approvals()
     {
         var kept = await CreatedAsync(CommandSteps.Create(Guid.CreateVersion7(), await NowAsync(), Some.Create(Bare with { Title = "payments-api v1.2.3" })));
         var erased = await CreatedAsync(CommandSteps.Create(Guid.CreateVersion7(), await NowAsync(), Some.Create(Some.Request() with { Title = "gone", Description = null }, "gone")));
@@ -189,7 +189,7 @@ public abstract class SearchContract : JournalContract
         await Database.QueryAsync(OldIndex(kept.Id));
         await Database.QueryAsync("UPDATE approval_search_version SET version = 0");
         (await FindAsync("v1.2.3")).ShouldBeEmpty();
-        await Services.GetRequiredService<ISchema>().PrepareAsync(default);
+        await Services.FinishRebuildsAsync();
         (await FindAsync("v1.2.3")).ShouldBe([kept.Request.Title]);
         (await FindAsync("gone")).ShouldBeEmpty();
     }
@@ -201,6 +201,7 @@ public abstract class SearchContract : JournalContract
         await Database.QueryAsync(OldIndex(created.Id));
         await Database.QueryAsync("UPDATE approval_search_version SET version = 9999");
         await Services.GetRequiredService<ISchema>().PrepareAsync(default);
+        await Services.FinishRebuildsAsync();
         (await FindAsync("v1.2.3")).ShouldBeEmpty();
         // The next test may use the same database.
         await Database.QueryAsync($"UPDATE approval_search_version SET version = {SearchWords.Version}");

@@ -16,10 +16,10 @@ internal static class DatabaseCommand
 
     private static Command Migrate(CommandContext context)
     {
-        var dryRun = new Option<bool>("--dry-run") { Description = "List pending migrations without applying them." };
+        var dryRun = new Option<bool>("--dry-run") { Description = "List pending migrations and rebuilds without running them." };
         var version = new Option<int?>("--to") { Description = "Roll back all migrations after this one so that an older server version can start. Stop the server first." };
         var allowDataLoss = new Option<bool>("--allow-data-loss") { Description = "With --to: roll back even if that removes data or leaves approvals that the older version cannot read." };
-        var command = new Command("migrate", "Apply pending database migrations.") { dryRun, version, allowDataLoss };
+        var command = new Command("migrate", "Apply pending migrations and rebuilds.") { dryRun, version, allowDataLoss };
         command.SetAction((parsed, cancellationToken) => context.RunAsync(async () =>
         {
             if (parsed.GetValue(allowDataLoss) && parsed.GetValue(version) is null)
@@ -44,12 +44,9 @@ internal static class DatabaseCommand
                 }
             }
 
-            var isDryRun = parsed.GetValue(dryRun);
-            var difference = isDryRun ? await schema.CompareAsync(cancellationToken) : await schema.PrepareAsync(cancellationToken, context.Progress.Report);
-            context.Progress.Clear();
-            foreach (var migration in difference.Newer)
-                await context.Output.WriteLineAsync($"{migration} is from a newer version but is compatible with this version");
-            return await ListAsync(isDryRun ? "would be applied" : "applied", difference.Missing);
+            var upgrade = new DatabaseUpgrade(services, context);
+            await (parsed.GetValue(dryRun) ? upgrade.ListAsync(cancellationToken) : upgrade.RunAsync(cancellationToken));
+            return ExitCodes.Ok;
         }));
         return command;
 

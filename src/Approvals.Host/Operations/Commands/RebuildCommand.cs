@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Approvals.Actors.Audit;
+using Approvals.Application.Maintenance;
 using Approvals.Storage;
 using Approvals.Storage.Maintenance;
 
@@ -24,6 +25,8 @@ internal static class RebuildCommand
 
             var result = await ReadModel.RunAsync(services, isCheck, Report, context.Progress.Report, cancellationToken);
             context.Progress.Clear();
+            foreach (var pending in isCheck ? await services.GetRequiredService<IRebuildStatus>().PendingAsync(cancellationToken) : [])
+                await context.Output.WriteLineAsync($"The {pending.Name} is still being rebuilt and was not checked.");
             await context.Output.WriteLineAsync($"{result.Approvals} approvals, {result.Different} {(isCheck ? "different" : "rebuilt")}, {result.Erased} erased and skipped");
             return isCheck && result.Different > 0 ? ExitCodes.Different : ExitCodes.Ok;
         }));

@@ -1,2 +1,2 @@
 -- Loses nothing.
-DROP INDEX approval_audit_log_revoked;
+DROP INDEX IF EXISTS approval_audit_log_revoked;

@@ -1,0 +1,8 @@
+namespace Approvals.Application.Maintenance;
+
+/// <summary>Reports the derived data that is still being rebuilt after an upgrade.</summary>
+public interface IRebuildStatus
+{
+    /// <summary>The unfinished rebuilds. Empty until the schema has been migrated.</summary>
+    Task<IReadOnlyList<PendingRebuild>> PendingAsync(CancellationToken cancellationToken);
+}

@@ -1,0 +1,5 @@
+namespace Approvals.Application.Maintenance;
+
+/// <param name="IsRebuild">True if the step runs after the node is ready, without blocking writes.</param>
+/// <param name="GrowsWith">The tables whose size determines how long the step takes.</param>
+public sealed record UpgradeStep(string Name, bool IsRebuild, IReadOnlyList<string> GrowsWith);

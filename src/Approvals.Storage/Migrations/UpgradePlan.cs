@@ -1,0 +1,54 @@
+using System.Data.Common;
+using Approvals.Application.Journal;
+using Approvals.Application.Maintenance;
+using Approvals.Domain.Search;
+using Approvals.Storage.Maintenance;
+
+namespace Approvals.Storage.Migrations;
+
+internal sealed class UpgradePlan(SqlDatabase database, ISchema schema, IRebuildStatus rebuilds) : IUpgradePlan
+{
+    private static readonly UpgradeStep Search = new(SearchRebuild.Name, IsRebuild: true, ["approval_requests"]);
+    private static readonly UpgradeStep Revocations = new(RevocationIndex.Name, IsRebuild: true, ["approval_audit_log"]);
+
+    private bool IsPostgres => database.Dialect == SqlDialect.Postgres;
+
+    public async Task<IReadOnlyList<UpgradeStep>> ReadAsync(CancellationToken cancellationToken)
+    {
+        var missing = (await schema.CompareAsync(cancellationToken)).Missing;
+        var known = Migration.Of(database.Dialect, "Migrations");
+        List<UpgradeStep> steps =
+        [
+            .. known.Where(migration => missing.Contains(migration.ToString()))
+                .Select(migration => new UpgradeStep(migration.ToString(), IsRebuild: false, MigrationCost.TablesOf(migration))),
+        ];
+        if (missing.Contains(FirstFormat.Name))
+        {
+            steps.Insert(0, new UpgradeStep(FirstFormat.Name, IsRebuild: false, ["approval_audit_log"]));
+            return IsPostgres ? [.. steps, Revocations] : steps;
+        }
+
+        // A new database has no data.
+        if (steps.Count == known.Count)
+            return [.. steps.Select(step => step with { GrowsWith = [] })];
+        var isRebuilding = (await rebuilds.PendingAsync(cancellationToken)).Any(rebuild => rebuild.Name == SearchRebuild.Name);
+        return await database.Unlimited.ReadAsync<IReadOnlyList<UpgradeStep>>(
+            async connection =>
+            {
+                List<UpgradeStep> all = [.. steps];
+                if (await ReplicaIdentity.IsMissingAsync(connection, database.Dialect, cancellationToken))
+                    all.Insert(0, new UpgradeStep(ReplicaIdentity.Name, IsRebuild: false, []));
+                if (IsPostgres && !await RevocationIndex.IsValidAsync(connection, cancellationToken))
+                    all.Add(Revocations);
+                if (isRebuilding || await HasOldWordsAsync(connection, cancellationToken))
+                    all.Add(Search);
+                return all;
+            },
+            cancellationToken);
+    }
+
+    private static async Task<bool> HasOldWordsAsync(DbConnection connection, CancellationToken cancellationToken) =>
+        (await connection.QueryAsync(
+            "SELECT 1 FROM approval_search_version WHERE version < @Version AND EXISTS (SELECT 1 FROM approval_requests)",
+            new { SearchWords.Version }, row => row.GetInt32(0), cancellationToken)).Count > 0;
+}

@@ -1,0 +1,10 @@
+using Approvals.Storage.Tests.Support;
+
+namespace Approvals.Storage.Tests.Maintenance;
+
+public sealed class SqliteSearchRebuildTests : SearchRebuildContract
+{
+    protected override string ForgetWordSql => "DELETE FROM approval_search WHERE word = 'zebra'";
+
+    protected override Task<Database> NewDatabaseAsync() => Task.FromResult<Database>(new SqliteFile());
+}
