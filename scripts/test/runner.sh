@@ -19,7 +19,7 @@ run_project() {
   # The server optimizes its hot methods without delay, which a process that lives for seconds never earns back. The values are hexadecimal.
   case "$label" in
     # The default delay of 100 ms. A 64 MiB nursery saves a tenth of the CPU time of an in-process server.
-    fast) settings=(DOTNET_TC_CallCountingDelayMs=64 DOTNET_GCgen0size=4000000) ;;
+    fast | pgbouncer) settings=(DOTNET_TC_CallCountingDelayMs=64 DOTNET_GCgen0size=4000000) ;;
     # A delay of 5 s, because these servers are compiled ahead of time.
     gate | system) settings=(DOTNET_TC_CallCountingDelayMs=1388) ;;
   esac

@@ -4,7 +4,7 @@
 set -euo pipefail
 
 gate=(postgresql strace chromium chromium-headless-shell iproute2 iptables haproxy curl procps)
-system=("${gate[@]}" postfix nginx apache2 libapache2-mod-auth-openidc prometheus systemd openssl git socat)
+system=("${gate[@]}" postfix nginx apache2 libapache2-mod-auth-openidc prometheus systemd openssl git socat pgbouncer)
 system+=(python3-{aiosmtpd,yaml,setuptools,wheel,pip})
 case "${1:-}" in
   gate) wanted=("${gate[@]}") ;;

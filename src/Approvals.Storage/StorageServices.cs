@@ -133,6 +133,7 @@ public static class StorageServices
         .AddSingleton<IDeliveryQueue, PostgresDeliveryQueue>()
         .AddSingleton<IRebuild, RevocationIndex>()
         .AddSingleton<INodeTable, ClusterNodes>()
+        .AddSingleton<ISessionSettings, PostgresSessionCheck>()
         .AddSingleton<IClusterDirectory, ClusterNodes>()
         .AddSingleton<IJournalViewConnection, PostgresViewConnection>()
         .AddSingleton<ISchema, PostgresSchema>();
@@ -143,6 +144,7 @@ public static class StorageServices
         .AddSingleton<IJournal>(provider => new SqlJournal(
             provider.GetRequiredService<SqlDatabase>(),
             [new SqliteBatchWriter(provider.GetRequiredService<SqliteDatabase>(), provider.GetRequiredService<TimeProvider>())], options))
+        .AddSingleton<ISessionSettings, SqliteSessionCheck>()
         .AddSingleton<IDeliveryQueue, SqliteDeliveryQueue>()
         .AddSingleton<IJournalViewConnection, SqliteViewConnection>()
         .AddSingleton<ISchema, SqliteSchema>();

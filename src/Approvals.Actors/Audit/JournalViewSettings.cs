@@ -1,8 +1,13 @@
-using System.Text.Json;
+using Akka.Actor;
+using Akka.Actor.Setup;
 using Akka.Configuration;
 using Akka.Persistence.Sql;
+using Akka.Persistence.Sql.Config;
 using Approvals.Application.Audit;
 using Approvals.Domain.Audit;
+using LinqToDB;
+using LinqToDB.DataProvider.PostgreSQL;
+using LinqToDB.DataProvider.SQLite;
 
 namespace Approvals.Actors.Audit;
 
@@ -11,12 +16,18 @@ internal static class JournalViewSettings
 {
     public const string WritePlugin = "akka.persistence.journal.sql";
 
-    public static Config Create(IJournalViewConnection connection)
+    /// <summary>Gives the library a connection factory, because a connection string cannot carry PostgreSQL's session settings.</summary>
+    public static ActorSystemSetup Create(IJournalViewConnection connection)
     {
-        var database = $"""
-            connection-string = "{JsonEncodedText.Encode(connection.ConnectionString)}"
-            provider-name = "{(connection.IsPostgres ? "PostgreSQL.15" : "SQLite.MS")}"
-            """;
+        var provider = connection.IsPostgres
+            ? PostgreSQLTools.GetDataProvider(PostgreSQLVersion.v15)
+            : SQLiteTools.GetDataProvider(SQLiteProvider.Microsoft);
+        var database = new DataOptions().UseConnectionFactory(provider, _ => connection.Create()).UseProvider(provider.Name);
+        return BootstrapSetup.Create().WithConfig(ConfigFor(provider.Name)).And(new DataOptionsSetup(database));
+    }
+
+    private static Config ConfigFor(string provider)
+    {
         return ConfigurationFactory.ParseString(
             $$"""
             akka {
@@ -34,11 +45,11 @@ internal static class JournalViewSettings
               persistence {
                 # The read journal requires a write plugin, but never uses it.
                 journal.sql {
-                  {{database}}
+                  provider-name = "{{provider}}"
                   auto-initialize = false
                 }
                 query.journal.sql {
-                  {{database}}
+                  provider-name = "{{provider}}"
                   write-plugin = "{{WritePlugin}}"
                   tag-read-mode = Csv
                   # Larger than any range, so that each range takes one query.

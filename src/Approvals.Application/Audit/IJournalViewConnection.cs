@@ -1,11 +1,13 @@
+using System.Data.Common;
+
 namespace Approvals.Application.Audit;
 
-/// <summary>The connection settings for reading the <c>akka_journal</c> view.</summary>
+/// <summary>Creates the connections for reading the <c>akka_journal</c> view.</summary>
 public interface IJournalViewConnection
 {
     /// <summary>True for PostgreSQL, false for SQLite.</summary>
     bool IsPostgres { get; }
 
-    /// <summary>A connection string for pooled, read-only connections. It may contain a password.</summary>
-    string ConnectionString { get; }
+    /// <summary>Creates a closed connection, which is pooled and read-only.</summary>
+    DbConnection Create();
 }

@@ -1,6 +1,5 @@
 using Approvals.Application.Journal;
 using Approvals.Storage.Postgres;
-using Npgsql;
 
 namespace Approvals.Storage.Migrations;
 
@@ -12,9 +11,9 @@ internal sealed class PostgresSchema(PostgresDatabase database) : ISchema
     public async Task<SchemaDifference> PrepareAsync(CancellationToken cancellationToken, Action<long, string>? progress = null)
     {
         await ServerSettings.CheckAsync(database, cancellationToken);
+        await PostgresSessionCheck.RefuseSharedSessionsAsync(database, cancellationToken);
         // Not pooled, because the lock goes with the connection.
-        await using var connection = new NpgsqlConnection(database.UnlimitedConnectionString);
-        await connection.OpenAsync(cancellationToken);
+        await using var connection = await database.Migrations.OpenConnectionAsync(cancellationToken);
         await connection.ExecuteAsync("SELECT pg_advisory_lock(@Lock)", new { Lock }, cancellationToken);
         // Whoever waits for the lock of a table holds up all who come after, votes too. So a migration gives up soon, and the start tries again.
         await connection.ExecuteAsync("SET lock_timeout = '2s'", null, cancellationToken);

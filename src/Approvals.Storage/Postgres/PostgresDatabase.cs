@@ -16,37 +16,56 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
     // What the promises of the service depend on, whatever the server, the database or the role has as its default. With another synchronous_commit a
     // failover to a synchronous standby would lose acknowledged commits. The statements lock what they check, which needs "read committed": a higher
     // level would fail them instead. The others change how the server reads texts in statements and writes numbers in JSON.
-    private const string Promises =
-        @"-c synchronous_commit=on -c default_transaction_isolation=read\ committed -c standard_conforming_strings=on -c extra_float_digits=1 -c TimeZone=UTC";
+    private static readonly SessionSettings Promises = SessionSettings.None
+        .With("synchronous_commit", "on")
+        .With("default_transaction_isolation", "read committed")
+        .With("standard_conforming_strings", "on")
+        .With("extra_float_digits", 1)
+        .With("TimeZone", "UTC");
+
+    private static readonly SessionSettings NoLimits = Promises
+        .With("statement_timeout", 0)
+        .With("lock_timeout", 0)
+        .With("idle_in_transaction_session_timeout", 0);
 
     // The server enforces these limits even when a client hangs: no lock remains, and no open transaction holds back the low-water mark of the event
     // stream. It asks a silent client every 2 s whether it is there, because by default a question that is lost is repeated after 75 s.
-    private static string ServerLimits(int factor) => Promises
-        + $" -c statement_timeout={AnswerSeconds * factor}s -c lock_timeout={2 * factor}s -c idle_in_transaction_session_timeout={10 * factor}s"
-        + " -c tcp_keepalives_idle=10 -c tcp_keepalives_interval=2"
+    private static SessionSettings ServerLimits(int factor) => WithTimeouts(Promises, factor)
+        .With("tcp_keepalives_idle", 10)
+        .With("tcp_keepalives_interval", 2)
         // The setting of a role could hide the warning that StandbyMonitor needs.
-        + " -c client_min_messages=warning";
+        .With("client_min_messages", "warning");
+
+    private static SessionSettings WithTimeouts(SessionSettings settings, int factor) => settings
+        .With("statement_timeout", AnswerSeconds * 1000 * factor)
+        .With("lock_timeout", 2000 * factor)
+        .With("idle_in_transaction_session_timeout", 10_000 * factor);
 
     // Tables are joined with arrays, whose sizes the planner has to guess. Only nested loops over an index are right for any size. With a guess that
     // is too high, the planner would also start parallel workers for a few hundred rows, which takes longer than reading the rows.
-    private const string IndexOnly =
-        " -c enable_seqscan=off -c enable_hashjoin=off -c enable_mergejoin=off -c max_parallel_workers_per_gather=0 -c jit=off";
+    private static SessionSettings IndexOnly(int factor) => KeptPlans(factor)
+        .With("enable_hashjoin", "off")
+        .With("enable_mergejoin", "off")
+        .With("max_parallel_workers_per_gather", 0);
 
     // A session keeps its plans until the table is analyzed again. One that was made for a small table would read all of it after a burst has filled it.
-    private const string KeptPlans = " -c enable_seqscan=off -c jit=off";
+    private static SessionSettings KeptPlans(int factor) => ServerLimits(factor).With("enable_seqscan", "off").With("jit", "off");
 
     // An entry that waits longer than this for a lock is separated from its batch, because the other entries in it wait too.
-    private static string PinnedPlans(int factor) => $" -c plan_cache_mode=force_generic_plan -c lock_timeout={500 * factor}" + IndexOnly;
+    private static SessionSettings PinnedPlans(int factor) =>
+        IndexOnly(factor).With("plan_cache_mode", "force_generic_plan").With("lock_timeout", 500 * factor);
 
     // A queue is empty at one moment and long at the next. A plan that was kept from an empty queue would read the whole table of a long one.
-    private const string FreshPlans = " -c plan_cache_mode=force_custom_plan" + IndexOnly;
+    private static SessionSettings FreshPlans(int factor) => IndexOnly(factor).With("plan_cache_mode", "force_custom_plan");
 
     // A generic plan cannot know that one person has three rows and a group has 100,000.
-    private const string ListPlans = " -c plan_cache_mode=force_custom_plan -c jit=off -c default_transaction_read_only=on";
+    private static SessionSettings ListPlans(int factor) =>
+        ServerLimits(factor).With("plan_cache_mode", "force_custom_plan").With("jit", "off").With("default_transaction_read_only", "on");
 
     /// <summary>The application name of the sessions that commit, by which they recognize each other (<see cref="Journal.PostgresBatchWriter"/>).</summary>
     public const string WriterName = "approvals-writer";
 
+    private readonly string connectionString;
     private readonly DatabaseBreaker writes;
     private readonly DatabaseBreaker checks;
     private readonly DatabaseBreaker reads;
@@ -61,9 +80,9 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
         log ??= NullLogger.Instance;
         (Time, TimeLimits) = (time, timeLimits ?? TimeLimits.Standard);
         var factor = TimeLimits.Factor;
-        var limits = ServerLimits(factor);
+        this.connectionString = connectionString;
         (writes, checks, reads) = (new DatabaseBreaker("writes", time, log), new DatabaseBreaker("checks", time, log), new DatabaseBreaker("reads", time, log));
-        var requests = Open(Settings(connectionString, limits + KeptPlans, factor, connections: 8));
+        var requests = Open(Settings(connectionString, factor, connections: 8), KeptPlans(factor));
         Requests = new PostgresPool(requests);
         States = new PostgresPool(requests, reads) { CallLimit = (TimeLimits.Scale(TimeSpan.FromSeconds(AnswerSeconds + 1.5)), time) };
         Lists = OpenLists(connectionString, reads, factor: factor);
@@ -74,31 +93,29 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
         backgroundGauge = new RefusingGauge("background", () => isBackgroundFailing);
         // A database that has accepted a write answers checks and reads too.
         Background = new PostgresPool(
-            Open(Settings(connectionString, limits, factor, connections: 3)),
+            Open(Settings(connectionString, factor, connections: 3), ServerLimits(factor)),
             afterWrite: () =>
             {
                 isBackgroundFailing = false;
                 return Task.WhenAll(writes.RecordAnswerAsync(), checks.RecordAnswerAsync(), reads.RecordAnswerAsync());
             },
             afterNoAnswer: () => isBackgroundFailing = true);
-        Deliveries = new PostgresPool(Open(Settings(connectionString, limits + FreshPlans, factor, connections: 8)));
-        var writer = Settings(connectionString, limits + PinnedPlans(factor), factor, connections: 1);
+        Deliveries = new PostgresPool(Open(Settings(connectionString, factor, connections: 8), FreshPlans(factor)));
+        var writer = Settings(connectionString, factor, connections: 1);
         writer.Pooling = false;
         // Large enough to send a batch in one piece. The server begins with the first statement as soon as it arrives, and would keep its locks if this
         // process hung before it sent the last one.
         writer.WriteBufferSize = 1024 * 1024;
         writer.ApplicationName = WriterName;
-        Writer = Open(writer);
-        var plain = Settings(connectionString, $"-c statement_timeout={AnswerSeconds * factor}s", factor, connections: 1);
+        Writer = Open(writer, PinnedPlans(factor));
+        var plain = Settings(connectionString, factor, connections: 1);
         plain.Pooling = false;
-        Plain = Open(plain);
-        var unlimited = Settings(connectionString, Promises + " -c statement_timeout=0 -c lock_timeout=0 -c idle_in_transaction_session_timeout=0", factor, connections: 1);
+        Plain = Open(plain, WithTimeouts(SessionSettings.None, factor));
+        var unlimited = Settings(connectionString, factor, connections: 1);
         unlimited.Pooling = false;
         unlimited.CommandTimeout = 0;
-        Unlimited = new PostgresPool(Open(unlimited));
-        if (HasSeveralHosts(unlimited))
-            unlimited.TargetSessionAttributes ??= "read-write";
-        UnlimitedConnectionString = unlimited.ConnectionString;
+        Migrations = Open(unlimited, NoLimits);
+        Unlimited = new PostgresPool(Migrations);
     }
 
     public TimeProvider Time { get; }
@@ -111,8 +128,8 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
     /// <summary>For a session with the settings that the server has for this role and database.</summary>
     public PostgresSource Plain { get; }
 
-    /// <summary>For a connection outside the pools, without the server's time limits.</summary>
-    public string UnlimitedConnectionString { get; }
+    /// <summary>For sessions without time limits. They are not pooled, so closing a connection releases its advisory locks.</summary>
+    public PostgresSource Migrations { get; }
 
     /// <summary>The circuit breaker for an entry of the journal.</summary>
     public DatabaseBreaker BreakerOf(JournalEntry entry) => entry.IsCheck ? checks : writes;
@@ -122,13 +139,22 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
     /// <param name="factor">See <see cref="Application.TimeLimits"/>.</param>
     public static PostgresPool OpenLists(string connectionString, DatabaseBreaker? breaker, int maxConnections = 16, int seconds = AnswerSeconds, int factor = 1)
     {
-        var settings = Settings(connectionString, $"{ServerLimits(factor)}{ListPlans} -c statement_timeout={seconds * factor}s", factor, maxConnections);
+        var settings = Settings(connectionString, factor, maxConnections);
         (settings.CommandTimeout, settings.Timeout) = ((seconds + 1) * factor, seconds * factor);
         settings.ApplicationName = "approvals-reader";
-        // A session that is read-only by its own setting never counts as "read-write", on any host.
-        if (HasSeveralHosts(settings) && TargetOf(settings) == TargetSessionAttributes.ReadWrite)
-            settings.TargetSessionAttributes = "primary";
-        return new PostgresPool(Open(settings), breaker);
+        return new PostgresPool(OpenReadOnly(settings, ListPlans(factor).With("statement_timeout", seconds * 1000 * factor)), breaker);
+    }
+
+    /// <summary>Opens the pool for Akka's read journal. The caller disposes it.</summary>
+    public PostgresSource OpenJournalView()
+    {
+        var settings = Settings(connectionString, TimeLimits.Factor, connections: 8);
+        settings.Pooling = true;
+        settings.CommandTimeout = 0;
+        // A rebuild holds table locks on another connection while it reads the view. If a schema change queues between the two,
+        // PostgreSQL cannot detect the deadlock, so the lock timeout ends it.
+        var session = NoLimits.With("default_transaction_read_only", "on").With("lock_timeout", 10_000 * TimeLimits.Factor);
+        return OpenReadOnly(settings, session);
     }
 
     public override async Task ClaimAsync(CancellationToken cancellationToken)
@@ -152,7 +178,7 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
             breaker.Dispose();
     }
 
-    private static NpgsqlConnectionStringBuilder Settings(string connectionString, string options, int factor, int connections)
+    private static NpgsqlConnectionStringBuilder Settings(string connectionString, int factor, int connections)
     {
         var settings = new NpgsqlConnectionStringBuilder(connectionString)
         {
@@ -166,14 +192,13 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
             TcpKeepAliveInterval = 5,
             MaxAutoPrepare = 64,
             AutoPrepareMinUsages = 2,
+            // A reset would also discard the session settings.
             NoResetOnClose = true,
             MaxPoolSize = connections,
             // The driver would refuse a minimum above this size, and multiplexing for the connections that are not pooled.
             MinPoolSize = 0,
             Multiplexing = false,
         };
-        // Of two values for one setting, the server takes the last.
-        settings.Options = $"{settings.Options} {options}".TrimStart();
         if (string.IsNullOrEmpty(settings.ApplicationName))
             settings.ApplicationName = "approvals";
         return settings;
@@ -181,20 +206,30 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
 
     private static bool HasSeveralHosts(NpgsqlConnectionStringBuilder settings) => settings.Host?.Contains(',', StringComparison.Ordinal) ?? false;
 
-    private static PostgresSource Open(NpgsqlConnectionStringBuilder settings)
+    private static PostgresSource OpenReadOnly(NpgsqlConnectionStringBuilder settings, SessionSettings session)
+    {
+        // A session that is read-only by its own setting never counts as "read-write", on any host.
+        if (HasSeveralHosts(settings) && TargetOf(settings) == TargetSessionAttributes.ReadWrite)
+            settings.TargetSessionAttributes = "primary";
+        return Open(settings, session);
+    }
+
+    private static PostgresSource Open(NpgsqlConnectionStringBuilder settings, SessionSettings session)
     {
         if (!HasSeveralHosts(settings))
-            return new PostgresSource(BuilderOf(settings).Build());
+            return new PostgresSource(BuilderOf(settings, session).Build(), session);
         // For several hosts the driver takes the target as an argument, and not from the connection string. It remembers for 2 s that a host did not
         // answer or was no primary, which is half of the time in which a failover has to be noticed.
         var several = new NpgsqlConnectionStringBuilder(settings.ConnectionString) { TargetSessionAttributes = null, HostRecheckSeconds = 2 };
-        var hosts = BuilderOf(several).BuildMultiHost();
-        return new PostgresSource(hosts.WithTargetSession(TargetOf(settings)), hosts);
+        var hosts = BuilderOf(several, session).BuildMultiHost();
+        return new PostgresSource(hosts.WithTargetSession(TargetOf(settings)), session, hosts);
     }
 
     // The schema has no types of its own, and the driver knows those of PostgreSQL. Otherwise the first connection of every pool reads all types from the catalog.
-    private static NpgsqlDataSourceBuilder BuilderOf(NpgsqlConnectionStringBuilder settings) =>
-        new NpgsqlDataSourceBuilder(settings.ConnectionString).ConfigureTypeLoading(types => types.EnableTypeLoading(false));
+    private static NpgsqlDataSourceBuilder BuilderOf(NpgsqlConnectionStringBuilder settings, SessionSettings session) =>
+        new NpgsqlDataSourceBuilder(settings.ConnectionString)
+            .ConfigureTypeLoading(types => types.EnableTypeLoading(false))
+            .UsePhysicalConnectionInitializer(session.Apply, session.ApplyAsync);
 
     private static TargetSessionAttributes TargetOf(NpgsqlConnectionStringBuilder settings) =>
         Enum.TryParse<TargetSessionAttributes>(settings.TargetSessionAttributes?.Replace("-", "", StringComparison.Ordinal), ignoreCase: true, out var target)

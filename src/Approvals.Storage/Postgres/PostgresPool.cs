@@ -15,6 +15,8 @@ internal sealed class PostgresPool(PostgresSource source, DatabaseBreaker? break
     /// </summary>
     public (TimeSpan Duration, TimeProvider Time)? CallLimit { get; init; }
 
+    public SessionSettings Settings => source.Settings;
+
     public Task<T> ReadAsync<T>(Func<DbConnection, Task<T>> read, CancellationToken cancellationToken) => breaker is null
         ? AnsweredAsync(read, cancellationToken)
         : breaker.RunAsync(static (call, token) => call.pool.AnsweredAsync(call.read, token), (pool: this, read), cancellationToken);

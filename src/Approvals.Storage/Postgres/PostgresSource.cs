@@ -4,8 +4,14 @@ namespace Approvals.Storage.Postgres;
 
 /// <summary>Opens the sessions for one kind of work.</summary>
 /// <param name="hosts">The hosts among which the driver chooses; null if there is only one.</param>
-internal sealed class PostgresSource(NpgsqlDataSource sessions, NpgsqlMultiHostDataSource? hosts = null) : IAsyncDisposable
+internal sealed class PostgresSource(NpgsqlDataSource sessions, SessionSettings settings, NpgsqlMultiHostDataSource? hosts = null)
+    : IAsyncDisposable
 {
+    public SessionSettings Settings => settings;
+
+    /// <summary>Creates a closed connection, for a library that opens connections itself.</summary>
+    public NpgsqlConnection CreateConnection() => sessions.CreateConnection();
+
     public ValueTask<NpgsqlConnection> OpenConnectionAsync(CancellationToken cancellationToken = default) =>
         hosts is null ? sessions.OpenConnectionAsync(cancellationToken) : OpenAtAnyHostAsync(hosts, cancellationToken);
 

@@ -28,7 +28,7 @@ internal static class ServerSettings
     }
 
     private static SchemaException Withheld(string name, string value, string right) => new(
-        $"Commits are running with {name}={value} because a connection pooler does not pass the server's startup options to PostgreSQL. Configure the pooler to pass them, or set {name}='{right}' in PostgreSQL.");
+        $"Commits are running with {name}={value} because a connection pooler drops the server's session settings. Switch the pooler to session mode, or set {name}='{right}' in PostgreSQL.");
 
     private static async Task<Dictionary<string, string>> ReadAsync(PostgresSource source, string[] names, CancellationToken cancellationToken) =>
         (await new PostgresPool(source).QueryAsync(

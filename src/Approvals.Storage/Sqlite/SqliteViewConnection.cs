@@ -1,3 +1,4 @@
+using System.Data.Common;
 using Approvals.Application.Audit;
 using Microsoft.Data.Sqlite;
 
@@ -9,6 +10,8 @@ internal sealed class SqliteViewConnection(SqliteDatabase database) : IJournalVi
 
     /// <remarks>The read journal starts a transaction for each query, which would take the write lock unless the file is opened read-only.</remarks>
     public string ConnectionString { get; } = new SqliteConnectionStringBuilder(database.ReaderConnectionString) { Pooling = true }.ConnectionString;
+
+    public DbConnection Create() => new SqliteConnection(ConnectionString);
 
     public void Dispose()
     {

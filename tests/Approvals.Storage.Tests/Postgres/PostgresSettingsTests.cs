@@ -1,6 +1,7 @@
 using System.Globalization;
 using Approvals.Application.Changes;
 using Approvals.Application.Journal;
+using Approvals.Application.Maintenance;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Storage.Postgres;
@@ -69,6 +70,19 @@ public sealed class PostgresSettingsTests
         await using var database = new PostgresDatabaseOf(await SharedPostgres.CreateDatabaseAsync() + $";Options=-c synchronous_commit={weaker}");
         await using var services = await database.OpenAsync();
         await CommitsAreSafeAsync(services);
+    }
+
+    [Fact]
+    public async Task Settings_are_applied_once_per_connection_and_a_dropped_setting_is_reported()
+    {
+        await using var database = await PostgresDatabaseOf.NewAsync();
+        await using var services = database.Compose();
+        var check = services.GetRequiredService<ISessionSettings>();
+        (await check.FindDroppedAsync(default)).ShouldBeEmpty();
+
+        await services.GetRequiredService<PostgresDatabase>().Deliveries.ExecuteAsync("RESET lock_timeout; RESET jit", null, default);
+
+        (await check.FindDroppedAsync(default)).ShouldBe(["jit", "lock_timeout"]);
     }
 
     private static async Task CommitsAreSafeAsync(IServiceProvider services)

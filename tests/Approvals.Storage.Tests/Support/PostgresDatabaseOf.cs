@@ -98,5 +98,6 @@ public sealed class PostgresDatabaseOf : Database
     }
 
     /// <summary>Nobody stops the shared server, so one connection serves all queries of a test.</summary>
-    private static async Task<PostgresDatabaseOf> CopyAsync(bool isReused) => new(await Prepared.CopyAsync(), "Maximum Pool Size=1", isReused);
+    private static async Task<PostgresDatabaseOf> CopyAsync(bool isReused) =>
+        new(await ContractPooler.OverAsync(await Prepared.CopyAsync()), "Maximum Pool Size=1", isReused);
 }
