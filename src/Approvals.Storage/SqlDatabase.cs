@@ -20,6 +20,12 @@ internal abstract class SqlDatabase(SqlDialect dialect)
     /// <summary>For statistics, which read every approval of a span of time. They get more time than lists, and only few run at once.</summary>
     public required ISqlPool Reports { get; init; }
 
+    /// <summary>For exports and replays, which read many pages of a list. PostgreSQL has enough connections for lists to share.</summary>
+    public ISqlPool Exports { get => field ?? Lists; init; }
+
+    /// <summary>The damage to the database that has made a write fail; null if there was none.</summary>
+    public virtual string? Damage => null;
+
     /// <summary>For the delivery queue. PostgreSQL plans its statements anew, because the queue is empty at one moment and long at the next.</summary>
     public required ISqlPool Deliveries { get; init; }
 

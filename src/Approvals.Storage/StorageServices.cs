@@ -132,6 +132,7 @@ public static class StorageServices
             options, provider.GetRequiredService<PostgresDatabase>().BreakerOf))
         .AddSingleton<IDeliveryQueue, PostgresDeliveryQueue>()
         .AddSingleton<IRebuild, RevocationIndex>()
+        .AddSingleton<IDatabaseIntegrity, PostgresIntegrity>()
         .AddSingleton<INodeTable, ClusterNodes>()
         .AddSingleton<ISessionSettings, PostgresSessionCheck>()
         .AddSingleton<IClusterDirectory, ClusterNodes>()
@@ -139,12 +140,17 @@ public static class StorageServices
         .AddSingleton<ISchema, PostgresSchema>();
 
     private static IServiceCollection AddSqlite(this IServiceCollection services, DatabaseOptions options) => services
-        .AddSingleton(provider => new SqliteDatabase(options.ConnectionString, provider.GetRequiredService<TimeProvider>()))
+        .AddSingleton(provider => new SqliteDatabase(
+            options.ConnectionString,
+            provider.GetRequiredService<TimeProvider>(),
+            provider.GetService<ILogger<SqliteDatabase>>(),
+            options.TimeLimits))
         .AddSingleton<SqlDatabase>(provider => provider.GetRequiredService<SqliteDatabase>())
         .AddSingleton<IJournal>(provider => new SqlJournal(
             provider.GetRequiredService<SqlDatabase>(),
             [new SqliteBatchWriter(provider.GetRequiredService<SqliteDatabase>(), provider.GetRequiredService<TimeProvider>())], options))
         .AddSingleton<ISessionSettings, SqliteSessionCheck>()
+        .AddSingleton<IDatabaseIntegrity, SqliteIntegrity>()
         .AddSingleton<IDeliveryQueue, SqliteDeliveryQueue>()
         .AddSingleton<IJournalViewConnection, SqliteViewConnection>()
         .AddSingleton<ISchema, SqliteSchema>();

@@ -16,6 +16,7 @@ internal static class Scenario
         ["size"] = SizeScenario.RunAsync,
         ["replay"] = ReplayScenario.RunAsync,
         ["export"] = ExportScenario.RunAsync,
+        ["reports"] = ReportsScenario.RunAsync,
         ["wait"] = WaitScenario.RunAsync,
         ["steady"] = SteadyScenario.RunAsync,
         ["burst"] = BurstScenario.RunAsync,

@@ -48,5 +48,5 @@ public sealed class CsvAnswer(IApprovalReader reader, Caller caller, HistoryFilt
     }
 
     private Task<ApprovalList> ReadAsync(PageKey? after, CancellationToken cancellationToken) =>
-        reader.HistoryAsync(caller, filter with { Limit = Lists.MaxLimit, After = after }, cancellationToken);
+        reader.HistoryAsync(caller, filter with { Limit = Lists.MaxLimit, After = after, IsBulk = true }, cancellationToken);
 }

@@ -56,7 +56,7 @@ public sealed class EvidenceExport(
         // A ZIP writer has one open entry at a time, so the CSV rows wait until all requests are written.
         await using var csv = new OverflowBuffer();
         await csv.WriteAsync(Encoding.UTF8.GetBytes(Csv.ByteOrderMark + Csv.Header), cancellationToken);
-        var filter = new HistoryFilter { From = period.From, To = period.To, Sort = HistorySort.Oldest, Limit = PageSize };
+        var filter = new HistoryFilter { From = period.From, To = period.To, Sort = HistorySort.Oldest, Limit = PageSize, IsBulk = true };
         var count = 0L;
         for (var part = 1; ; part++)
         {

@@ -22,9 +22,12 @@ public sealed class PolicyReplay(IApprovalReader reader, RequestDefaults default
     public async Task<ReplayBatch> NextAsync(string name, PolicyDocument draft, Caller caller, DateTimeOffset? since, ReplayPosition position, CancellationToken cancellationToken)
     {
         var started = time.GetTimestamp();
+        var after = position.After;
+        var pending = new PendingFilter { Policy = name, Sort = PendingSort.Created, Limit = BatchSize, After = after, IsBulk = true };
+        var decided = new HistoryFilter { Policy = name, From = since, Limit = BatchSize, After = after, IsBulk = true };
         var page = position.IsInPending
-            ? await reader.PendingAsync(caller, new PendingFilter { Policy = name, Sort = PendingSort.Created, Limit = BatchSize, After = position.After }, cancellationToken)
-            : await reader.HistoryAsync(caller, new HistoryFilter { Policy = name, From = since, Limit = BatchSize, After = position.After }, cancellationToken);
+            ? await reader.PendingAsync(caller, pending, cancellationToken)
+            : await reader.HistoryAsync(caller, decided, cancellationToken);
         var comparable = page.Items.Where(past => past is not Approval.Decided { Erased: true }).ToList();
         var differences = new List<ReplayDifference>();
         foreach (var past in comparable)

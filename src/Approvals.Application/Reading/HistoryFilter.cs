@@ -8,6 +8,9 @@ namespace Approvals.Application.Reading;
 /// <summary>Selects and orders decided approvals. Null in a field selects all.</summary>
 public sealed record HistoryFilter
 {
+    /// <summary>True for a page of an export or a replay, which must not delay the lists that users are waiting for.</summary>
+    public bool IsBulk { get; init; }
+
     public ApprovalStatus? Status { get; init; }
 
     /// <summary>The status that holds when the list is read.</summary>

@@ -7,6 +7,9 @@ namespace Approvals.Application.Reading;
 /// <summary>Selects and orders pending approvals. Null in a field selects all.</summary>
 public sealed record PendingFilter
 {
+    /// <summary>True for a page of an export or a replay, which must not delay the lists that users are waiting for.</summary>
+    public bool IsBulk { get; init; }
+
     /// <summary>True: only approvals that wait for the reader's vote.</summary>
     public bool Mine { get; init; }
 

@@ -29,10 +29,12 @@ internal sealed class ApprovalReader(SqlDatabase database, IJournal journal, Tim
     }
 
     public Task<ApprovalList> PendingAsync(Caller reader, PendingFilter filter, CancellationToken cancellationToken) =>
-        PageAsync(filter.Limit, filter.Only, filter.Words, dialect => ApprovalLists.Pending(dialect, reader, filter), cancellationToken);
+        PageAsync(
+            filter.Limit, filter.Only, filter.Words, filter.IsBulk, dialect => ApprovalLists.Pending(dialect, reader, filter), cancellationToken);
 
     public Task<ApprovalList> HistoryAsync(Caller reader, HistoryFilter filter, CancellationToken cancellationToken) =>
-        PageAsync(filter.Limit, filter.Only, filter.Words, dialect => ApprovalLists.History(dialect, reader, filter), cancellationToken);
+        PageAsync(
+            filter.Limit, filter.Only, filter.Words, filter.IsBulk, dialect => ApprovalLists.History(dialect, reader, filter), cancellationToken);
 
     public async Task<Approval?> ApprovedBeforeAsync(Approval approval, Caller reader, CancellationToken cancellationToken) =>
         approval.Request.WorkflowId is not { } workflowId ? null : await database.Lists.ReadAsync(
@@ -100,14 +102,20 @@ internal sealed class ApprovalReader(SqlDatabase database, IJournal journal, Tim
         row => new RecentCreates((int)row.GetInt64(0), row.IsDBNull(1) ? null : row.Span(1)), cancellationToken))[0];
 
     /// <remarks>On SQLite long lists would keep the check waiting; PostgreSQL has more connections for lists than for states.</remarks>
-    public Task PingAsync(CancellationToken cancellationToken) =>
-        database.Dialect.Either(database.Lists, database.States).QueryAsync("SELECT 1 FROM approval_requests LIMIT 1", null, row => row.GetInt32(0), cancellationToken);
+    public Task PingAsync(CancellationToken cancellationToken) => database.Damage is { } damage
+        ? Task.FromException(new JournalUnavailableException(damage))
+        : database.Dialect.Either(database.Lists, database.States)
+            .QueryAsync("SELECT 1 FROM approval_requests LIMIT 1", null, row => row.GetInt32(0), cancellationToken);
 
     /// <param name="only">Whoever names approvals gets all of them on one page, because one that is missing there counts as gone.</param>
     private Task<ApprovalList> PageAsync(
-        int limit, IReadOnlyList<Guid>? only, IReadOnlyList<string> words, Func<ListDialect, IEnumerable<Func<ListPage, ListQuery>>> list,
+        int limit,
+        IReadOnlyList<Guid>? only,
+        IReadOnlyList<string> words,
+        bool isBulk,
+        Func<ListDialect, IEnumerable<Func<ListPage, ListQuery>>> list,
         CancellationToken cancellationToken) =>
-        database.Lists.ReadAsync(async connection =>
+        (isBulk ? database.Exports : database.Lists).ReadAsync(async connection =>
         {
             using var snapshot = (connection as SqliteConnection)?.BeginTransaction(deferred: true);
             // Read before the page, because the rebuild can finish in between.

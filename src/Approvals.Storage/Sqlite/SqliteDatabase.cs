@@ -1,22 +1,34 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Diagnostics.CodeAnalysis;
+using Approvals.Application;
 using Approvals.Application.Journal;
+using Approvals.Storage.Postgres;
 using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Approvals.Storage.Sqlite;
 
 /// <summary>A SQLite file that only one process uses. One connection writes, the others read. Each has its own thread, because SQLite's calls block.</summary>
 internal sealed class SqliteDatabase : SqlDatabase, IDisposable
 {
+    /// <summary>The same limit as on PostgreSQL.</summary>
+    private static readonly TimeSpan ReportLimit = TimeSpan.FromSeconds(20);
+
     private readonly string path;
+    private readonly ILogger log;
+    private readonly SqliteFailures failures;
+    private readonly RefusingGauge gauge;
     private readonly TimeProvider time;
     private readonly SqliteWorkers reader;
     private readonly SqliteWorkers lists;
+    private readonly SqliteWorkers reports;
+    private readonly SqliteWorkers exports;
     private FileStream? fileLock;
 
     [SetsRequiredMembers]
-    public SqliteDatabase(string connectionString, TimeProvider time)
+    public SqliteDatabase(string connectionString, TimeProvider time, ILogger? log = null, TimeLimits? timeLimits = null)
         : base(SqlDialect.Sqlite)
     {
         var settings = connectionString.Contains('=', StringComparison.Ordinal)
@@ -26,15 +38,26 @@ internal sealed class SqliteDatabase : SqlDatabase, IDisposable
         settings.DataSource = path = Path.GetFullPath(settings.DataSource);
         settings.Pooling = false;
         settings.Mode = SqliteOpenMode.ReadWriteCreate;
-        Writer = new SqliteWorkers(settings.ConnectionString, "journal_mode=WAL; synchronous=FULL; foreign_keys=OFF", time, threadCount: 1);
+        this.log = log ?? NullLogger.Instance;
+        failures = new SqliteFailures(path, this.log);
+        gauge = new RefusingGauge("writes", failures.IsRefusingWrites);
+        Writer = new SqliteWorkers(settings.ConnectionString, isWriter: true, failures, time, threadCount: 1);
         settings.Mode = SqliteOpenMode.ReadOnly;
         ReaderConnectionString = settings.ConnectionString;
-        reader = new SqliteWorkers(settings.ConnectionString, "query_only=ON", time, threadCount: 2);
-        lists = new SqliteWorkers(settings.ConnectionString, "query_only=ON", time, threadCount: 4);
+        reader = new SqliteWorkers(settings.ConnectionString, isWriter: false, failures, time, threadCount: 2);
+        lists = new SqliteWorkers(settings.ConnectionString, isWriter: false, failures, time, threadCount: 4);
+        reports = new SqliteWorkers(settings.ConnectionString, isWriter: false, failures, time, threadCount: 1);
+        exports = new SqliteWorkers(settings.ConnectionString, isWriter: false, failures, time, threadCount: 1);
         Requests = States = Deliveries = Background = new SqlitePool(reader, Writer);
         // With threads of its own, because a long list or report must not delay a vote, which may have to read the state of its approval.
-        Lists = Reports = Unlimited = new SqlitePool(lists, Writer);
+        Lists = Unlimited = new SqlitePool(lists, Writer);
+        // One thread each, because these queries use the server's own CPUs. The limit is in real time, as on PostgreSQL.
+        var limit = (timeLimits ?? TimeLimits.Standard).Scale(ReportLimit);
+        Reports = new SqliteReportPool(new SqlitePool(reports, Writer), limit, TimeProvider.System);
+        Exports = new SqliteReportPool(new SqlitePool(exports, Writer), limit, TimeProvider.System);
     }
+
+    public string FilePath => path;
 
     public string ReaderConnectionString { get; }
 
@@ -42,27 +65,64 @@ internal sealed class SqliteDatabase : SqlDatabase, IDisposable
 
     public SqliteWorkers Writer { get; }
 
-    /// <summary>Locks the file for this process, and creates its directory. The lock ends with the process, however that ends.</summary>
+    public override string? Damage => failures.Damage;
+
+    /// <summary>Explains that the database's files may be in two places; null if no restore is under way.</summary>
+    public string? UnfinishedRestore => SqliteFiles.RestoreFolderOf(path) is var folder && Directory.Exists(folder)
+        ? $"A restore did not finish. Run 'db restore' again. The previous database is preserved, wholly or partly in {folder}."
+        : null;
+
+    /// <summary>Locks the database, and creates it if it does not exist.</summary>
     public override async Task ClaimAsync(CancellationToken cancellationToken)
     {
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        var isFirstClaim = fileLock is null;
+        await LockAsync(cancellationToken);
+        if (UnfinishedRestore is { } unfinished)
+            throw new SchemaException(unfinished);
+        if (isFirstClaim && new FileInfo(SqliteFiles.Resolve(path)) is { Exists: true, Length: 0 })
+        {
+            log.LogWarning(
+                "The database file {Path} exists but is empty, so the server starts as a new installation. "
+                + "If you expected data, stop the server and run 'db restore' with a complete backup",
+                path);
+        }
+
+        try
+        {
+            CreateFile(path);
+        }
+        catch (Exception fault) when (SqliteCauses.IsFileError(fault))
+        {
+            throw Unwritable(fault);
+        }
+    }
+
+    /// <summary>Locks the file for this process, and creates its directory. The lock ends with the process, however that ends.</summary>
+    public async Task LockAsync(CancellationToken cancellationToken)
+    {
         for (var startedAt = time.GetTimestamp(); fileLock is null;)
         {
             try
             {
+                Directory.CreateDirectory(Path.GetDirectoryName(path)!);
                 fileLock = new FileStream(path + ".lock", FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
             }
-            catch (IOException taken)
+            catch (IOException taken) when (IsLockConflict(taken))
             {
                 // A program that another process starts holds the lock of that one for a moment, also after the process has ended.
                 if (time.GetElapsedTime(startedAt) >= TimeSpan.FromSeconds(2))
                     throw new SchemaException($"{path} is in use by another process. SQLite supports only one server. To run multiple nodes, use PostgreSQL.", taken);
                 await Task.Delay(TimeSpan.FromMilliseconds(50), time, cancellationToken);
             }
+            catch (Exception fault) when (SqliteCauses.IsFileError(fault))
+            {
+                throw Unwritable(fault);
+            }
         }
-
-        CreateFile(path);
     }
+
+    /// <summary>EWOULDBLOCK on Linux and on macOS, and ERROR_SHARING_VIOLATION on Windows.</summary>
+    public static bool IsLockConflict(Exception? fault) => fault is IOException { HResult: 11 or 35 or unchecked((int)0x80070020) };
 
     /// <summary>Creates an empty database, unless there is a file. Only its owner may read it and its log, because the keys of sessions are in it.</summary>
     public static void CreateFile(string path)
@@ -75,9 +135,14 @@ internal sealed class SqliteDatabase : SqlDatabase, IDisposable
     {
         reader.Dispose();
         lists.Dispose();
+        reports.Dispose();
+        exports.Dispose();
         Writer.Dispose();
+        gauge.Dispose();
         fileLock?.Dispose();
     }
+
+    private SchemaException Unwritable(Exception fault) => new(SqliteCauses.FindWriteObstacle(path) ?? fault.Message, fault);
 }
 
 internal sealed class SqlitePool(SqliteWorkers reader, SqliteWorkers writer) : ISqlPool
@@ -103,9 +168,14 @@ internal sealed class SqliteWorkers : IDisposable
     private readonly BlockingCollection<Func<Func<SqliteSession>, bool>> queue = new(boundedCapacity: 4096);
     private readonly Func<SqliteSession> open;
     private readonly List<Thread> threads;
+    private readonly bool isWriter;
+    private readonly SqliteFailures failures;
 
-    public SqliteWorkers(string connectionString, string pragmas, TimeProvider time, int threadCount)
+    public SqliteWorkers(string connectionString, bool isWriter, SqliteFailures failures, TimeProvider time, int threadCount)
     {
+        this.isWriter = isWriter;
+        this.failures = failures;
+        var pragmas = isWriter ? "journal_mode=WAL; synchronous=FULL; foreign_keys=OFF" : "query_only=ON";
         open = () => new SqliteSession(connectionString, pragmas, time);
         threads = [.. Enumerable.Range(0, threadCount).Select(_ => new Thread(Work) { IsBackground = true, Name = "sqlite" })];
         threads.ForEach(thread => thread.Start());
@@ -131,12 +201,15 @@ internal sealed class SqliteWorkers : IDisposable
                 return answer.TrySetCanceled(cancellationToken);
             try
             {
-                return answer.TrySetResult(work(session()));
+                var result = work(session());
+                if (isWriter)
+                    failures.RecordWrite();
+                return answer.TrySetResult(result);
             }
             catch (Exception fault)
             {
                 var isUnavailable = IsUnavailable(fault);
-                answer.TrySetException(isUnavailable ? new JournalUnavailableException("SQLite is not responding: " + fault.Message, fault) : fault);
+                answer.TrySetException(isUnavailable ? failures.RecordFailure(fault, isWriter) : fault);
                 return !isUnavailable;
             }
         }

@@ -26,7 +26,7 @@ public sealed partial class BackupTests : IDisposable
         var database = Postgres(server, server.Database!);
         var restored = $"{server.Database}_restored";
         string Named(string command) => command.Replace("approvals_restored", restored, StringComparison.Ordinal)
-            .Replace(".dump approvals\n", $".dump {server.Database}\n", StringComparison.Ordinal);
+            .Replace(".partial approvals &&", $".partial {server.Database} &&", StringComparison.Ordinal);
         var environment = EnvironmentOf(server);
 
         Dictionary<Guid, string> acknowledged;
@@ -39,7 +39,7 @@ public sealed partial class BackupTests : IDisposable
             await load.ReachAsync(acknowledged.Count + 50);
         }
 
-        var verified = await ShellAsync(Named(Command("pg_restore")), environment);
+        var verified = await ShellAsync(Named(Command("--single-transaction")), environment);
         verified.ShouldContain(" 0 faults");
         verified.ShouldContain(" 0 different");
         await ShouldHaveAsync(Postgres(server, restored), acknowledged);
@@ -60,7 +60,7 @@ public sealed partial class BackupTests : IDisposable
             await load.ReachAsync(acknowledged.Count + 50);
         }
 
-        var verified = await ShellAsync(Command("rm -f data"));
+        var verified = await ShellAsync(Command("db restore"));
         verified.ShouldContain(" 0 faults");
         verified.ShouldContain(" 0 different");
         await ShouldHaveAsync(database, acknowledged);

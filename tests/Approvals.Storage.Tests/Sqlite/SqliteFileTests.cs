@@ -1,7 +1,7 @@
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Application.Timers;
-using Approvals.Storage.Maintenance;
+using Approvals.Storage.Backups;
 using Approvals.Storage.Notifications;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
@@ -47,7 +47,7 @@ public sealed class SqliteFileTests
             return;
         await using var file = new SqliteFile();
         await using var services = await file.OpenAsync();
-        SqliteBackup.Write(file.Options(), file.Path + ".copy");
+        SqliteBackup.Write(file.Options(), file.Path + ".copy", BackupObserver.None, default);
         foreach (var path in new[] { file.Path, file.Path + "-wal", file.Path + ".copy" })
             File.GetUnixFileMode(path).ShouldBe(UnixFileMode.UserRead | UnixFileMode.UserWrite, path);
     }

@@ -1,3 +1,4 @@
+using Approvals.Testing;
 using Microsoft.Data.Sqlite;
 
 namespace Approvals.Storage.Tests.Support;
@@ -24,6 +25,12 @@ public sealed class SqliteFile : Database
         await using var reader = await command.ExecuteReaderAsync();
         return Rows(reader);
     }
+
+    /// <summary>Closing this connection also moves the write-ahead log into the file, if no other connection is open.</summary>
+    public async Task<long> RootPageAsync(string table) =>
+        (long)(await QueryAsync($"SELECT rootpage FROM sqlite_master WHERE name = '{table}'"))[0][0]!;
+
+    public async Task ZeroRootPageAsync(string table) => SqliteFaults.ZeroPage(Path, await RootPageAsync(table));
 
     public override async ValueTask DisposeAsync()
     {

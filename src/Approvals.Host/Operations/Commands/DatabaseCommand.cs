@@ -8,11 +8,14 @@ namespace Approvals.Host.Operations.Commands;
 
 /// <summary>
 /// <c>db migrate</c> brings the schema up to date, as the service does when it starts, or takes migrations back. <c>db copy</c> moves from SQLite to
-/// PostgreSQL or back. <c>db backup</c> writes a copy of a SQLite database that is in use.
+/// PostgreSQL or back.
 /// </summary>
 internal static class DatabaseCommand
 {
-    public static Command Build(CommandContext context) => new("db", "Migrate, copy, or back up the database.") { Migrate(context), Copy(context), Backup(context) };
+    public static Command Build(CommandContext context) => new("db", "Migrate, copy, back up, or restore the database.")
+    {
+        Migrate(context), Copy(context), BackupCommand.Build(context), RestoreCommand.Build(context),
+    };
 
     private static Command Migrate(CommandContext context)
     {
@@ -85,17 +88,5 @@ internal static class DatabaseCommand
             [DatabaseOptions.Sqlite or DatabaseOptions.Postgres, { Length: > 0 } connection] parts => new DatabaseOptions { Provider = parts[0], ConnectionString = connection },
             _ => throw new InvalidOperationException($"'{text.Split(':')[0]}' is not a valid database. Use sqlite:FILE or postgres:CONNECTION-STRING."),
         };
-    }
-
-    private static Command Backup(CommandContext context)
-    {
-        var file = new Argument<string>("FILE") { Description = "The backup file to create. It must not already exist." };
-        var command = new Command("backup", "Back up the SQLite database. The server can keep running.") { file };
-        command.SetAction((parsed, _) => context.RunAsync(() =>
-        {
-            SqliteBackup.Write(context.Settings.Database, parsed.GetValue(file)!);
-            return Task.FromResult(ExitCodes.Ok);
-        }));
-        return command;
     }
 }

@@ -1,0 +1,121 @@
+using System.Globalization;
+using Approvals.Storage.Migrations;
+using Approvals.Storage.Sqlite;
+
+namespace Approvals.Storage.Backups;
+
+/// <summary>Replaces a SQLite database with a verified copy of a backup, and keeps the previous database.</summary>
+/// <remarks>
+/// Several files cannot be moved atomically. They move into a folder whose existence prevents startup, and renaming that folder is the
+/// last step. A restore that is killed therefore never leaves a server with half a database, and the next restore continues its work.
+/// </remarks>
+public static class SqliteRestore
+{
+    private const string ListName = "redo.txt";
+
+    /// <param name="cancellationToken">Takes effect only until the first file moves.</param>
+    /// <exception cref="SchemaException">The backup is unusable or a server is running. Nothing was changed.</exception>
+    public static async Task<RestoreResult> RunAsync(
+        DatabaseOptions options, string backup, BackupObserver observer, CancellationToken cancellationToken)
+    {
+        if (options.Provider != DatabaseOptions.Sqlite)
+            throw new SchemaException("This command supports only SQLite. For PostgreSQL, use pg_restore.");
+        using var database = new SqliteDatabase(options.ConnectionString, TimeProvider.System);
+        var path = SqliteFiles.Resolve(database.FilePath);
+        BackupFile.Check(backup);
+        await LockAsync(database, cancellationToken);
+        using var copy = Copy(backup, path, observer, cancellationToken);
+        await using (var connection = SqliteFiles.OpenAtRest(copy.FilePath))
+            await Migration.CompareAsync(connection, database.Dialect, cancellationToken);
+        cancellationToken.ThrowIfCancellationRequested();
+        return Replace(path, copy, observer);
+    }
+
+    private static async Task LockAsync(SqliteDatabase database, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await database.LockAsync(cancellationToken);
+        }
+        catch (SchemaException taken) when (SqliteDatabase.IsLockConflict(taken.InnerException))
+        {
+            throw new SchemaException($"{database.FilePath} is in use by another process. Stop the server before you restore.", taken);
+        }
+    }
+
+    private static PartialCopy Copy(string backup, string path, BackupObserver observer, CancellationToken cancellationToken)
+    {
+        using var source = SqliteFiles.OpenAtRest(backup);
+        if (File.Exists(path) && NativeFiles.IsWritable(path))
+        {
+            // SQLite resolves every symbolic link in the names that it reports.
+            using var current = SqliteFiles.OpenLive(path);
+            if (current.DataSource == source.DataSource)
+                throw new SchemaException($"{backup} is the configured database itself. Name a backup file.");
+        }
+
+        return VerifiedCopy.Create(source, path, observer, cancellationToken);
+    }
+
+    private static RestoreResult Replace(string path, PartialCopy copy, BackupObserver observer)
+    {
+        var folder = SqliteFiles.RestoreFolderOf(path);
+        if (Directory.Exists(folder))
+        {
+            observer.Notice("Continuing a restore that was interrupted.");
+        }
+        else if (!Array.Exists(SqliteFiles.Of(path), File.Exists))
+        {
+            copy.Publish();
+            return new RestoreResult(path, PreviousFolder: null, Redo: null, RedoFile: null);
+        }
+
+        var previous = Path.Combine(folder, Path.GetFileName(path));
+        // If both exist, the interrupted restore had already put its copy in place.
+        MoveFiles(path, File.Exists(previous) && File.Exists(path) ? UnusedName(Path.Combine(folder, "interrupted")) : folder);
+        copy.Publish();
+        var redo = LostChanges.Find(previous, path, observer.StartStep("comparing with the previous database"));
+        var isSaved = TrySave(redo, Path.Combine(folder, ListName));
+        var kept = UnusedName(path + ".before-restore");
+        Directory.Move(folder, kept);
+        NativeFiles.SyncFolder(Path.GetDirectoryName(path)!);
+        return new RestoreResult(path, kept, redo, isSaved ? Path.Combine(kept, ListName) : null);
+    }
+
+    /// <summary>The database file moves first, so that no reader can open it without its write-ahead log.</summary>
+    private static void MoveFiles(string path, string folder)
+    {
+        if (OperatingSystem.IsWindows())
+            Directory.CreateDirectory(folder);
+        else
+            Directory.CreateDirectory(folder, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        NativeFiles.SyncFolder(Path.GetDirectoryName(folder)!);
+        foreach (var file in SqliteFiles.Of(path).Where(File.Exists))
+            File.Move(file, Path.Combine(folder, Path.GetFileName(file)), overwrite: false);
+        NativeFiles.SyncFolder(folder);
+        NativeFiles.SyncFolder(Path.GetDirectoryName(path)!);
+    }
+
+    private static string UnusedName(string prefix)
+    {
+        var name = string.Create(CultureInfo.InvariantCulture, $"{prefix}-{TimeProvider.System.GetUtcNow():yyyyMMdd'T'HHmmss'Z'}");
+        var unused = name;
+        for (var number = 2; Path.Exists(unused); number++)
+            unused = $"{name}-{number}";
+        return unused;
+    }
+
+    private static bool TrySave(RedoList redo, string file)
+    {
+        try
+        {
+            File.WriteAllLines(file, redo.Lines(int.MaxValue));
+            return true;
+        }
+        catch (IOException)
+        {
+            // A full disk must not fail a restore that has succeeded. The command prints the whole list instead.
+            return false;
+        }
+    }
+}

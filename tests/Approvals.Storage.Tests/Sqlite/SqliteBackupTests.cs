@@ -1,0 +1,248 @@
+using Approvals.Application.Journal;
+using Approvals.Storage.Backups;
+using Approvals.Storage.Tests.Support;
+using Approvals.Testing;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Approvals.Storage.Tests.Sqlite;
+
+public sealed class SqliteBackupTests : IAsyncLifetime
+{
+    private readonly SqliteFile file = new();
+    private readonly List<string> notices = [];
+    private Guid first;
+
+    private string Folder => Path.GetDirectoryName(file.Path)!;
+
+    /// <summary>The name has characters that are special in a URI and in a connection string.</summary>
+    private string Backup => Path.Combine(Folder, "backup 100%?#;=.db");
+
+    private BackupObserver Observer => BackupObserver.None with { Notice = notices.Add };
+
+    public async Task InitializeAsync() => first = await CreateAsync();
+
+    public async Task DisposeAsync() => await file.DisposeAsync();
+
+    [Fact]
+    public async Task Restore_keeps_the_backup_and_the_previous_database_and_can_be_undone()
+    {
+        WriteBackup();
+        var bytes = await File.ReadAllBytesAsync(Backup);
+        var second = await CreateAsync();
+
+        var result = await RestoreAsync(Backup);
+
+        (await StoredAsync(first, second)).ShouldBe([first]);
+        (await File.ReadAllBytesAsync(Backup)).ShouldBe(bytes);
+        result.Redo!.Tasks.ShouldHaveSingleItem().Items.ShouldHaveSingleItem().ShouldStartWith($"{second} (pending");
+        (await File.ReadAllTextAsync(result.RedoFile!)).ShouldContain(second.ToString());
+        if (!OperatingSystem.IsWindows())
+            File.GetUnixFileMode(file.Path).ShouldBe(UnixFileMode.UserRead | UnixFileMode.UserWrite);
+        await RestoreAsync(Path.Combine(result.PreviousFolder!, "approvals.db"));
+        (await StoredAsync(first, second)).ShouldBe([first, second]);
+    }
+
+    [Theory]
+    [InlineData("empty", "is empty")]
+    [InlineData("truncated", "is truncated")]
+    [InlineData("short by one byte", "is truncated")]
+    [InlineData("zeroed page", "table approval_audit_log")]
+    [InlineData("text", "is not a SQLite database")]
+    [InlineData("foreign", "is not an Approvals database")]
+    [InlineData("newer", "Upgrade the server")]
+    [InlineData("missing", "does not exist")]
+    [InlineData("itself", "the configured database itself")]
+    [InlineData("leftover", "unfinished copy")]
+    public async Task Restore_refuses_an_unusable_file_and_changes_nothing(string kind, string reason)
+    {
+        var unusable = await MakeUnusableAsync(kind);
+        var before = await File.ReadAllBytesAsync(file.Path);
+
+        (await Should.ThrowAsync<SchemaException>(() => RestoreAsync(unusable))).Message.ShouldContain(reason);
+
+        (await File.ReadAllBytesAsync(file.Path)).ShouldBe(before);
+        Directory.GetDirectories(Folder).ShouldBeEmpty();
+        Directory.GetFiles(Folder, "*" + PartialCopy.Suffix).Except([unusable]).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Damaged_database_fails_a_backup_and_is_moved_aside_by_a_restore()
+    {
+        WriteBackup();
+        await CreateAsync();
+        await file.ZeroRootPageAsync("approval_audit_log");
+        var damaged = await File.ReadAllBytesAsync(file.Path);
+
+        var refusal = Should.Throw<SchemaException>(() => SqliteBackup.Write(file.Options(), Backup + "2", Observer, default));
+        refusal.Message.ShouldContain("approvals.db is damaged. The table approval_audit_log");
+        File.Exists(Backup + "2").ShouldBeFalse();
+
+        var result = await RestoreAsync(Backup);
+        (await File.ReadAllBytesAsync(Path.Combine(result.PreviousFolder!, "approvals.db"))).ShouldBe(damaged);
+        result.Redo!.Unknown.ShouldContain("revoked approvals");
+        result.Redo.Tasks.ShouldHaveSingleItem().Instruction.ShouldContain("These requests are lost");
+        (await StoredAsync(first)).ShouldBe([first]);
+    }
+
+    [Fact]
+    public void Backup_removes_only_the_leftovers_of_dead_processes_and_never_overwrites()
+    {
+        var leftover = Path.Combine(Folder, "killed" + PartialCopy.Suffix);
+        File.WriteAllText(leftover, "");
+        using var running = new PartialCopy(Backup);
+
+        WriteBackup();
+
+        notices.ShouldHaveSingleItem().ShouldContain(leftover);
+        Directory.GetFiles(Folder, "*" + PartialCopy.Suffix).ShouldBe([running.FilePath]);
+        Should.Throw<SchemaException>(WriteBackup).Message.ShouldContain("already exists");
+        Should.Throw<IOException>(running.Publish);
+    }
+
+    [Theory]
+    [InlineData(0, false)]
+    [InlineData(1, false)]
+    [InlineData(2, false)]
+    [InlineData(2, true)]
+    public async Task Interrupted_restore_prevents_startup_and_is_completed_by_the_next_one(int movedFiles, bool isCopyInPlace)
+    {
+        WriteBackup();
+        var second = await CreateInWriteAheadLogAsync();
+        var folder = Directory.CreateDirectory(file.Path + ".restoring").FullName;
+        foreach (var name in new[] { file.Path, file.Path + "-wal" }.Take(movedFiles))
+            File.Move(name, Path.Combine(folder, Path.GetFileName(name)));
+        if (isCopyInPlace)
+            File.Copy(Backup, file.Path);
+
+        await using (var services = file.Compose())
+        {
+            var refusal = await Should.ThrowAsync<SchemaException>(() => services.GetRequiredService<ISchema>().PrepareAsync(default));
+            refusal.Message.ShouldContain("Run 'db restore' again");
+        }
+
+        var result = await RestoreAsync(Backup);
+        result.Redo!.Tasks.ShouldHaveSingleItem().Items.ShouldHaveSingleItem().ShouldStartWith(second.ToString());
+        (await StoredAsync(first, second)).ShouldBe([first]);
+    }
+
+    [Fact]
+    public async Task Restore_lists_each_kind_of_change_since_the_backup()
+    {
+        await InsertAsync("api_keys", "id, name, key_hash", "'old-key', 'deploy', 'a'");
+        await InsertAsync("people", "id", "'p1'");
+        await InsertAsync("person_names", "name, person_id", "'user:ann', 'p1'");
+        await InsertAsync("local_accounts", "person_id, name", "'p1', 'user:ann'");
+        await InsertAsync("local_accounts", "person_id, name", "'p2', 'user:erased-account'");
+        await InsertAsync("known_people", "person", "'user:erased-profile'");
+        await InsertAsync("directory_users", "id, name", "'u1', 'user:scim'");
+        await InsertAsync("directory_groups", "id, name", "'g1', 'group:ops'");
+        await InsertAsync("directory_members", "group_id, user_id", "'g1', 'u1'");
+        WriteBackup();
+        await file.QueryAsync("""
+            UPDATE api_keys SET revoked_at = 1; UPDATE people SET left_at = 1;
+            UPDATE approval_requests SET status = 'rejected', decided_at = 1;
+            DELETE FROM known_people; DELETE FROM local_accounts WHERE person_id = 'p2';
+            DELETE FROM directory_users; DELETE FROM directory_members
+            """);
+        await InsertAsync("api_keys", "id, name, key_hash", "'new-key', 'ci', 'b'");
+        await InsertAsync("account_changes", "person_id, type", "'p1', 'deactivated'");
+        await InsertAsync("signed_out_people", "person_digest", $"'{Domain.Audit.HashChain.Sha256("user:ann")}'");
+        await InsertAsync("policy_changes", "name, type", "'refunds', 'deleted'");
+        await InsertAsync("signing_keys", "key_id", "'new-signer'");
+        await InsertAsync("collected_decisions", "approval_id, collected_by", $"'{first}', 'caller'");
+        string[] events = ["revoked", "erased", "allowance-ended", "redeemed", "vote-retracted"];
+        foreach (var (index, type) in events.Index())
+            await InsertAsync("approval_audit_log", "approval_id, version, type", $"'{first}', {10 + index}, '{type}'");
+
+        var redo = (await RestoreAsync(Backup)).Redo!;
+
+        redo.Unknown.ShouldBeEmpty();
+        var id = first.ToString();
+        redo.Tasks.Select(task => task.Items.Single()).ShouldBe(
+        [
+            id, "old-key (deploy)", "user:ann", "user:ann (deactivated)", "user:scim", "user:scim in group:ops", "user:ann",
+            "refunds (deleted)", id, "user:erased-profile", "user:erased-account", id, id, id, id, $"{id} (was rejected)", "new-signer",
+            "new-key (ci)",
+        ]);
+    }
+
+    private async Task<string> MakeUnusableAsync(string kind)
+    {
+        WriteBackup();
+        switch (kind)
+        {
+            case "empty" or "truncated" or "short by one byte":
+                SqliteFaults.Truncate(Backup, kind switch { "empty" => 0, "truncated" => 8192, _ => new FileInfo(Backup).Length - 1 });
+                return Backup;
+            case "zeroed page":
+                SqliteFaults.ZeroPage(Backup, await file.RootPageAsync("approval_audit_log"));
+                return Backup;
+            case "text":
+                await File.WriteAllTextAsync(Backup, "PGDMP");
+                return Backup;
+            case "foreign" or "newer":
+                var change = kind == "foreign"
+                    ? "DROP TABLE b.approval_requests"
+                    : "INSERT INTO b.schema_migrations (version, name, checksum, applied_at, compatible_from) "
+                        + "VALUES (999, 'future', '', 0, 999)";
+                await file.QueryAsync($"ATTACH '{Backup}' AS b; {change}");
+                return Backup;
+            case "itself":
+                return File.CreateSymbolicLink(Backup + ".link", file.Path).FullName;
+            case "leftover":
+                File.Move(Backup, Backup + PartialCopy.Suffix);
+                return Backup + PartialCopy.Suffix;
+            default:
+                return Backup + ".missing";
+        }
+    }
+
+    /// <summary>Fills the other required columns with arbitrary values.</summary>
+    private async Task InsertAsync(string table, string columns, string values)
+    {
+        var required = await file.QueryAsync($"SELECT name FROM pragma_table_info('{table}') WHERE \"notnull\" AND name <> 'position'");
+        var others = required.Select(row => (string)row[0]!).Except(columns.Split(", ")).ToList();
+        var names = string.Concat(others.Select(name => ", " + name));
+        await file.QueryAsync($"INSERT INTO {table} ({columns}{names}) VALUES ({values}{string.Concat(others.Select(_ => ", 7"))})");
+    }
+
+    private void WriteBackup() => SqliteBackup.Write(file.Options(), Backup, Observer, default);
+
+    private Task<RestoreResult> RestoreAsync(string path) => SqliteRestore.RunAsync(file.Options(), path, Observer, default);
+
+    private async Task<Guid> CreateAsync()
+    {
+        await using var services = await file.OpenAsync();
+        return await AppendAsync(services);
+    }
+
+    /// <summary>Leaves the files as a killed server does: the new request is only in the write-ahead log.</summary>
+    private async Task<Guid> CreateInWriteAheadLogAsync()
+    {
+        var database = await File.ReadAllBytesAsync(file.Path);
+        Guid id;
+        await using (var services = await file.OpenAsync())
+        {
+            id = await AppendAsync(services);
+            File.Copy(file.Path + "-wal", Backup + ".log");
+        }
+
+        await File.WriteAllBytesAsync(file.Path, database);
+        File.Move(Backup + ".log", file.Path + "-wal", overwrite: true);
+        return id;
+    }
+
+    private static async Task<Guid> AppendAsync(ServiceProvider services)
+    {
+        var create = CommandSteps.Create(Guid.CreateVersion7(), TimeProvider.System.GetUtcNow());
+        (await services.GetRequiredService<IJournal>().AppendAsync(create, default)).Accepted.ShouldBeTrue();
+        return create.Id;
+    }
+
+    private async Task<Guid[]> StoredAsync(params Guid[] ids)
+    {
+        await using var services = await file.OpenAsync();
+        var stored = (await services.GetRequiredService<IJournal>().LoadAsync(ids, default)).Approvals;
+        return [.. ids.Where(stored.ContainsKey)];
+    }
+}
