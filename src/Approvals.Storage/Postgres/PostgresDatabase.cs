@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Runtime.InteropServices;
 using Approvals.Application;
 using Approvals.Application.Journal;
 using Microsoft.Extensions.Logging;
@@ -64,6 +65,8 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
 
     /// <summary>The application name of the sessions that commit, by which they recognize each other (<see cref="Journal.PostgresBatchWriter"/>).</summary>
     public const string WriterName = "approvals-writer";
+
+    private static readonly bool LacksGssLibrary = OperatingSystem.IsLinux() && !NativeLibrary.TryLoad("libgssapi_krb5.so.2", out _);
 
     private readonly string connectionString;
     private readonly DatabaseBreaker writes;
@@ -199,6 +202,11 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
             MinPoolSize = 0,
             Multiplexing = false,
         };
+        // The driver tries GSS encryption by default, and .NET prints an error if the library is missing. An explicit requirement stays.
+        var isGssOptional = settings.GssEncryptionMode == GssEncryptionMode.Prefer
+            && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("PGGSSENCMODE"));
+        if (LacksGssLibrary && isGssOptional)
+            settings.GssEncryptionMode = GssEncryptionMode.Disable;
         if (string.IsNullOrEmpty(settings.ApplicationName))
             settings.ApplicationName = "approvals";
         return settings;
