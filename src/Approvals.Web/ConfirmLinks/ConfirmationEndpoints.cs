@@ -1,5 +1,6 @@
 using Approvals.Http.Addresses;
 using Approvals.Http.Binding;
+using Approvals.Web.Guards;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Approvals.Web.ConfirmLinks;
@@ -21,6 +22,12 @@ public static class ConfirmationEndpoints
     /// <summary>Never redirects, because the text that the visitor typed would be lost.</summary>
     private static async Task<IResult> Decide(HttpContext context, string token, Confirmation confirmation)
     {
+        if (await FormLimits.RefuseAsync(context) is { } tooLarge)
+        {
+            Hide(context.Response.Headers);
+            return tooLarge;
+        }
+
         var fields = context.Request.HasFormContentType ? await BodyReader.ReadFormAsync(context) : FormCollection.Empty;
         var form = new ConfirmForm(fields);
         var view = await confirmation.DecideAsync(context, token, form) ?? ConfirmLinkView.SignIn(Confirmation.SignInFor(context));

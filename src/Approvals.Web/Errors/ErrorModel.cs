@@ -34,6 +34,25 @@ public sealed record ErrorModel(int? Status, string Title, string Text, string? 
 
     public static ErrorModel FormExpired { get; } = new(400, "This form has expired", "Nothing was submitted. The form was open too long, or you signed in again after opening it. Go back, reload the page and try again.");
 
+    public static ErrorModel NotSubmitted(string cause) => new(400, "This form couldn't be submitted", cause);
+
+    /// <param name="limit">A sentence that states the limit.</param>
+    /// <param name="form">The form's content; null if it was not kept.</param>
+    public static ErrorModel TooLarge(string limit, UnsentForm? form)
+    {
+        var advice = form switch
+        {
+            null => "Use your browser's Back button to get your text back, then shorten it and submit it again.",
+            { IsOnlyForCopying: true } => "Copy what you need from below, then go back and remove some entries.",
+            _ => "Shorten your text below, then submit it again.",
+        };
+        return new(413, "This form is too large", $"Nothing was submitted. {limit} {advice}") { Unsent = form };
+    }
+
+    /// <summary>For a script, which leaves the text in its form.</summary>
+    public static ErrorModel TooLargeInPlace(string limit) =>
+        new(413, "This form is too large", $"Nothing was submitted. {limit} Shorten your text, then submit it again.");
+
     /// <summary>For a form of a page that one person opened, and that another one sent.</summary>
     public static ErrorModel OpenedAs(Principal before, Principal now) => new(
         400, $"You're now signed in as {now.Name}",
@@ -52,6 +71,7 @@ public sealed record ErrorModel(int? Status, string Title, string Text, string? 
     {
         404 => NoApproval,
         503 => new(503, "Service temporarily unavailable", "The database isn't responding. No saved data has been lost. Try again in a moment.", Address(context)),
+        400 when HttpMethods.IsPost(context.Request.Method) && problem.Errors is not { Count: > 0 } => NotSubmitted(problem.Detail),
         // The page lists the errors of each field, so the detail would only repeat them.
         400 => new(400, "This URL contains an invalid value", problem.Errors is { Count: > 0 } ? "Correct the value or continue without it." : problem.Detail, context.Request.Path)
         {

@@ -14,7 +14,7 @@ internal static class FormGuard
     {
         var context = invocation.HttpContext;
         if (!context.Request.HasFormContentType || !await context.RequestServices.GetRequiredService<IAntiforgery>().IsRequestValidAsync(context))
-            return Page.Of<ErrorPage>(await OpenedByAnotherAsync(context) is { } other ? ErrorModel.OpenedAs(other, context.Person().Self) : ErrorModel.FormExpired, StatusCodes.Status400BadRequest);
+            return Page.Of<ErrorPage>(await DescribeRefusalAsync(context), StatusCodes.Status400BadRequest);
         return await next(invocation);
     }
 
@@ -35,6 +35,13 @@ internal static class FormGuard
 
     /// <summary>The fields of votes and comments, which the user should not have to type again.</summary>
     private static bool IsFreeText(string field) => field is "comment" or "reason" or "text" || field.StartsWith(InputField.Prefix, StringComparison.Ordinal);
+
+    private static async Task<ErrorModel> DescribeRefusalAsync(HttpContext context)
+    {
+        if (await OpenedByAnotherAsync(context) is { } other)
+            return ErrorModel.OpenedAs(other, context.Person().Self);
+        return FormCookie.DescribeIfMissing(context) is { } cause ? ErrorModel.NotSubmitted(cause) : ErrorModel.FormExpired;
+    }
 
     /// <summary>The person who had opened the form, if somebody else is signed in now; otherwise null.</summary>
     private static async Task<Principal?> OpenedByAnotherAsync(HttpContext context) =>

@@ -18,6 +18,7 @@ internal static class PageGroups
     public static RouteGroupBuilder MapForms(this RouteGroupBuilder pages)
     {
         var forms = pages.MapGroup("");
+        forms.AddEndpointFilter(FormLimits.EnforceAsync);
         forms.AddEndpointFilter(FormGuard.RequireTokenAsync).AddEndpointFilter(FormGuard.RefuseRepeatedFieldsAsync);
         return forms;
     }

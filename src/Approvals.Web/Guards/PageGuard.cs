@@ -31,7 +31,7 @@ internal static class PageGuard
         if (Page.IsFragment(context))
             return Page.Of<ErrorPage>(ErrorModel.SignedOut, StatusCodes.Status401Unauthorized);
         if (HttpMethods.IsPost(context.Request.Method))
-            return Page.Of<ErrorPage>(await SignedOutOfFormAsync(context), StatusCodes.Status401Unauthorized);
+            return await SignedOutOfFormAsync(context);
         return Results.Redirect(context.Links().To(ReturnUrl.SignInFor(context, context.Request.Path + context.Request.QueryString)));
     }
 
@@ -42,15 +42,15 @@ internal static class PageGuard
     /// Keeps the fields of a form from one of our own pages, unless it has a password. They include the form's antiforgery token, so only
     /// the same user can submit them again.
     /// </summary>
-    private static async Task<ErrorModel> SignedOutOfFormAsync(HttpContext context)
+    private static async Task<IResult> SignedOutOfFormAsync(HttpContext context)
     {
         var request = context.Request;
         if (!request.HasFormContentType || !context.RequestServices.GetRequiredService<Origins>().IsFromOwnPage(request))
-            return ErrorModel.SignedOutOfForm;
-        var form = await BodyReader.ReadFormAsync(context);
-        if (form.ContainsKey("password"))
-            return ErrorModel.SignedOutOfForm;
-        var fields = form.SelectMany(field => field.Value.Select(value => (field.Key, value)));
-        return ErrorModel.SignedOutOf(new UnsentForm(request.Path + request.QueryString, [.. fields]));
+            return Page.Of<ErrorPage>(ErrorModel.SignedOutOfForm, StatusCodes.Status401Unauthorized);
+        if (await FormLimits.RefuseAsync(context) is { } tooLarge)
+            return tooLarge;
+        var unsent = UnsentForm.Of(request, await BodyReader.ReadFormAsync(context));
+        var error = unsent is null ? ErrorModel.SignedOutOfForm : ErrorModel.SignedOutOf(unsent);
+        return Page.Of<ErrorPage>(error, StatusCodes.Status401Unauthorized);
     }
 }

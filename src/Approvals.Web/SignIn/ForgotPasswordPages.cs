@@ -18,7 +18,7 @@ public static class ForgotPasswordPages
     internal static void MapForgotPassword(this RouteGroupBuilder pages)
     {
         var page = pages.MapGroup(Path).AddEndpointFilter(PageHeaders.AddAsync).AddEndpointFilter(PageFaults.CatchAsync);
-        page.AddEndpointFilter(RequireEmailAsync);
+        page.AddEndpointFilter(FormLimits.EnforceAsync).AddEndpointFilter(RequireEmailAsync);
         page.MapGet("", Show);
         page.MapPost("", Submit);
     }
@@ -38,7 +38,7 @@ public static class ForgotPasswordPages
     private static async Task<IResult> Submit(HttpContext context, AccountMailQueue mail, IAntiforgery antiforgery)
     {
         if (!context.Request.HasFormContentType || !await antiforgery.IsRequestValidAsync(context))
-            return Refuse("", "The form has expired. Please try again.", StatusCodes.Status400BadRequest);
+            return Refuse("", FormCookie.DescribeRefusal(context), StatusCodes.Status400BadRequest);
         var form = await BodyReader.ReadFormAsync(context);
         if (RepeatedFields.Find(form) is { } repeated)
             return Refuse("", RepeatedFields.Describe(repeated), StatusCodes.Status400BadRequest);

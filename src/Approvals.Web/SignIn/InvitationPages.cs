@@ -20,7 +20,7 @@ internal static class InvitationPages
     {
         var link = pages.MapGroup(Invitations.PathPrefix + "{token}").AddEndpointFilter(PageHeaders.AddAsync).AddEndpointFilter(PageFaults.CatchAsync);
         link.MapGet("", Show);
-        link.MapPost("", Accept);
+        link.MapPost("", Accept).AddEndpointFilter(FormLimits.EnforceAsync);
     }
 
     private static async Task<IResult> Show(HttpContext context, string token) => PageOf(await ReadAsync(context, token), StatusCodes.Status200OK);
@@ -29,7 +29,7 @@ internal static class InvitationPages
     {
         var model = await ReadAsync(context, token);
         if (model.Invitation is not { } invitation || !context.Request.HasFormContentType || !await antiforgery.IsRequestValidAsync(context))
-            return PageOf(model with { Error = "The form has expired. Please try again." }, StatusCodes.Status400BadRequest);
+            return PageOf(model with { Error = FormCookie.DescribeRefusal(context) }, StatusCodes.Status400BadRequest);
         var form = await BodyReader.ReadFormAsync(context);
         if (RepeatedFields.Find(form) is { } repeated)
             return PageOf(model with { Error = RepeatedFields.Describe(repeated) }, StatusCodes.Status400BadRequest);

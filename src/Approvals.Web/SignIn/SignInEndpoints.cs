@@ -19,9 +19,9 @@ public static class SignInEndpoints
     {
         var pages = app.MapGroup("").ExcludeFromDescription();
         pages.MapGet("/sign-in", Show);
-        pages.MapPost("/sign-in", SignInAsync).AddEndpointFilter(PageFaults.CatchAsync);
+        pages.MapPost("/sign-in", SignInAsync).AddEndpointFilter(PageFaults.CatchAsync).AddEndpointFilter(FormLimits.EnforceAsync);
         pages.MapGet(ProviderPath, AtProvider);
-        pages.MapPost("/sign-out", SignOutAsync);
+        pages.MapPost("/sign-out", SignOutAsync).AddEndpointFilter(FormLimits.EnforceAsync);
         pages.MapInvitationPages();
         pages.MapForgotPassword();
     }
@@ -66,7 +66,7 @@ public static class SignInEndpoints
         }
 
         if (!context.Request.HasFormContentType || !await antiforgery.IsRequestValidAsync(context))
-            return page.Refuse("The form has expired. Please try again.", StatusCodes.Status400BadRequest);
+            return page.Refuse(FormCookie.DescribeRefusal(context), StatusCodes.Status400BadRequest);
         page = page with
         {
             Name = fields["name"].ToString(),
@@ -84,8 +84,8 @@ public static class SignInEndpoints
     {
         if (!await antiforgery.IsRequestValidAsync(context))
         {
-            return SignInModel.For(context, ReturnUrl.Home)
-                .Refuse("You were not signed out because the page had expired. Please try again.", StatusCodes.Status400BadRequest);
+            var cause = FormCookie.DescribeIfMissing(context) ?? "The page had expired. Please try again.";
+            return SignInModel.For(context, ReturnUrl.Home).Refuse($"You were not signed out. {cause}", StatusCodes.Status400BadRequest);
         }
 
         await Session.EndAsync(context);

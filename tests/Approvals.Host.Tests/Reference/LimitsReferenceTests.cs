@@ -35,6 +35,8 @@ public sealed class LimitsReferenceTests
 
     private static string Http(KestrelServerLimits server) => Table(
         ["Request body size, including `description` and `context`", Size(Constant("BodyReader.MaxBytes"))],
+        ["Size of a form, as the browser encodes it", Size(Constant("BodyReader.MaxBytes"))],
+        ["Fields in a form", Count("FormLimits.MaxFields")],
         ["JSON nesting depth", Count("StrictJson.MaxDepth")],
         ["`Idempotency-Key` length", Length("IdempotencyKeyHeader.MaxLength")],
         ["Total header size", Size(server.MaxRequestHeadersTotalSize)],
