@@ -20,6 +20,8 @@ jobs:
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git libicu72
       - uses: actions/checkout@v5
+      # The runner's user owns the checkout, but the steps run as root. The checkout action trusts the folder only for its own step.
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json

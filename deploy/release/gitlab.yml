@@ -21,6 +21,8 @@ variables:
   before_script:
     - apt-get update -qq
     - apt-get install -y -qq --no-install-recommends ca-certificates curl git libicu72 buildah python3-setuptools python3-wheel
+    # The checkout can belong to the runner's user, but the job runs as root.
+    - git config --system --add safe.directory "$CI_PROJECT_DIR"
     - curl -fsSL https://dot.net/v1/dotnet-install.sh | bash -s -- --jsonfile global.json --install-dir "$DOTNET_ROOT"
     - export PATH="$DOTNET_ROOT:$PATH"
 
