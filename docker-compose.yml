@@ -1,10 +1,12 @@
-# PostgreSQL, three nodes and HAProxy before them; the same as ./cluster up 3, for Docker.
-# Write the secrets into .env once, because every command of docker compose needs them:
+# PostgreSQL, three nodes and HAProxy on one machine. See "Run a cluster with Docker Compose" in docs/install.md.
+# 1. Generate the secrets once. Every docker compose command reads them from .env:
 #   [ -e .env ] || (umask 077; for name in AUTH_SIGNING_KEY AUTH_API_KEY DATABASE_PASSWORD; do echo "$name=ak_$(openssl rand -hex 32)"; done >.env)
-#   docker compose up --build
-# To create the first operator, open the setup link. It works only until someone has signed in or used a token:
+# 2. Start the cluster, and wait until it is ready:
+#   docker compose up --build --detach
+#   curl -fs --retry 60 --retry-delay 1 --retry-all-errors http://localhost:8080/health/ready
+# 3. Open the setup link, and choose a name and a password. The link works only until someone has signed in or used a token:
 #   docker compose logs | grep -o 'http[^ ]*/invite/[[:alnum:]]*' | tail -n 1
-# A token for a person: docker compose exec node1 dotnet Approvals.Host.dll token --name ann@example.com --roles approver
+# To create a token for a user: docker compose exec node1 dotnet Approvals.Host.dll token --name NAME --roles approver
 name: approvals
 
 x-node: &node

@@ -23,6 +23,9 @@ secret:
   settings:
     - Database__ConnectionString
 
+# Additional environment variables in Kubernetes format, for example with valueFrom.
+extraEnv: []
+
 # Additional pod volumes and mounts, for example for Templates__Directory or Audit__RootsDirectory.
 # Every key in the Secret above is already mounted at /etc/approvals/secret/KEY.
 extraVolumes: []
@@ -51,7 +54,8 @@ networkPolicy:
 ingress:
   enabled: false
   className: ""
-  host: approvals.example.com
+  # Defaults to the host name in settings.PublicUrl.
+  host: ""
   tlsSecretName: approvals-tls
   # These ingress-nginx annotations allow long polls, WebSockets, server-sent events, and large response headers.
   annotations:
@@ -60,11 +64,43 @@ ingress:
     nginx.ingress.kubernetes.io/proxy-buffer-size: 16k
     nginx.ingress.kubernetes.io/proxy-busy-buffers-size: 32k
 
+# Creates a Gateway API HTTPRoute, as an alternative to the ingress. The Gateway terminates TLS.
+httpRoute:
+  enabled: false
+  # The Gateway, for example [{ name: public, namespace: gateways, sectionName: https }].
+  parentRefs: []
+  # Defaults to the host name in settings.PublicUrl.
+  hostnames: []
+  annotations: {}
+  # 0s turns off the timeout, which allows long polls and event streams. Set timeouts to null if your Gateway does not support them.
+  timeouts:
+    request: 0s
+
 # Creates a ServiceMonitor for the Prometheus Operator.
 serviceMonitor:
   enabled: false
   interval: 15s
   labels: {}
 
+serviceAccount:
+  create: false
+  # Defaults to the release name if create is true, and otherwise to the namespace's default account.
+  name: ""
+  annotations: {}
+  # The server does not call the Kubernetes API. Mount the token only if a sidecar needs it.
+  automount: false
+
+podAnnotations: {}
+
+# To let the platform assign an ID, as OpenShift does, set runAsUser, runAsGroup, and fsGroup to null.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 1654
+  runAsGroup: 1654
+  fsGroup: 1654
+  seccompProfile:
+    type: RuntimeDefault
+
 nodeSelector: {}
+affinity: {}
 tolerations: []

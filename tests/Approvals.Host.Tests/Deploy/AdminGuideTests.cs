@@ -45,6 +45,16 @@ public sealed class AdminGuideTests : IDisposable
         settings.Channels.Email.IsConfigured.ShouldBeTrue();
     }
 
+    [Theory]
+    [InlineData("deploy/systemd/environment")]
+    [InlineData("deploy/systemd/approvals.service")]
+    [InlineData("deploy/nginx.conf")]
+    [InlineData("deploy/kubernetes/approvals.yaml")]
+    [InlineData("deploy/helm/approvals/values.yaml")]
+    [InlineData("docker-compose.yml")]
+    public void Deployment_file_has_example_hosts_only_in_comments(string file) =>
+        Repository.Read(file).Split('\n').ShouldAllBe(line => !line.Split('#', 2)[0].Contains("example.", StringComparison.Ordinal));
+
     /// <summary>A file that the guide names has to be where it says.</summary>
     [Fact]
     public void Files_that_the_commands_use_exist()

@@ -13,6 +13,17 @@ internal static class HelmChart
         return KubernetesObjects.Parse(output);
     }
 
+    /// <summary>The notes that an installation prints. Helm runs without a network, so that it cannot reach a cluster.</summary>
+    public static async Task<string> NotesAsync(string values)
+    {
+        using var command = new Command();
+        command.Environment["KUBECONFIG"] = Path.Combine(command.Directory, "no-kubeconfig");
+        var output = await command.SucceedAsync(
+            "unshare", "--net", CondaPrograms.PathOf("helm"), "install", "gate", Repository.PathOf("deploy/helm/approvals"),
+            "--dry-run=client", "--namespace", "tools", "--values", command.Write("values.yaml", values));
+        return output.Split("NOTES:")[1];
+    }
+
     public static async Task<(int ExitCode, string Output)> TemplateAsync(string values)
     {
         using var command = new Command();

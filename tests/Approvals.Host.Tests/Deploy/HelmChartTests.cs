@@ -112,10 +112,89 @@ public sealed class HelmChartTests
         all.One<V1NetworkPolicy>().Spec.Ingress[0].FromProperty.Single().NamespaceSelector.MatchLabels["name"].ShouldBe("ingress");
     }
 
+    [Fact]
+    public async Task Pod_values_reach_the_pod()
+    {
+        var objects = await HelmChart.RenderAsync("""
+            podAnnotations: { team: platform }
+            serviceAccount: { create: true, annotations: { role: approvals } }
+            affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: rack }] } }
+            extraEnv: [{ name: HTTPS_PROXY, valueFrom: { configMapKeyRef: { name: proxy, key: url } } }]
+            podSecurityContext: { runAsUser: null, fsGroup: 1000680000 }
+            """);
+
+        objects.Deployment.Spec.Template.Metadata.Annotations["team"].ShouldBe("platform");
+        objects.One<V1ServiceAccount>().Metadata.Annotations["role"].ShouldBe("approvals");
+        objects.Pod.ServiceAccountName.ShouldBe(objects.One<V1ServiceAccount>().Metadata.Name);
+        objects.Pod.AutomountServiceAccountToken.ShouldBe(false);
+        objects.Pod.Affinity.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution.Single().TopologyKey.ShouldBe("rack");
+        objects.Container.Env[^1].ValueFrom.ConfigMapKeyRef.Name.ShouldBe("proxy");
+        objects.Pod.SecurityContext.RunAsUser.ShouldBeNull();
+        objects.Pod.SecurityContext.FsGroup.ShouldBe(1000680000);
+        objects.Pod.SecurityContext.RunAsNonRoot.ShouldBe(true);
+    }
+
+    [Fact]
+    public async Task Existing_service_account_is_used_and_not_created()
+    {
+        var objects = await HelmChart.RenderAsync("serviceAccount: { name: shared, automount: true }");
+
+        objects.Count.ShouldBe((await HelmChart.RenderAsync()).Count);
+        objects.Pod.ServiceAccountName.ShouldBe("shared");
+        objects.Pod.AutomountServiceAccountToken.ShouldBe(true);
+    }
+
+    /// <summary>With <c>--reuse-values</c>, Helm does not add the defaults of a newer chart.</summary>
+    [Fact]
+    public async Task Values_of_an_earlier_chart_render_the_same_deployment()
+    {
+        var earlier = await HelmChart.RenderAsync(
+            "{ podAnnotations: null, serviceAccount: null, affinity: null, extraEnv: null, podSecurityContext: null, httpRoute: null }");
+
+        Text(earlier.Deployment).ShouldBe(Text((await HelmChart.RenderAsync()).Deployment));
+    }
+
+    [Fact]
+    public async Task HTTPRoute_leads_from_the_public_host_to_the_HTTP_port()
+    {
+        var objects = await HelmChart.RenderAsync("""
+            settings: { PublicUrl: "https://gate.example.org:8443/approvals" }
+            httpRoute: { enabled: true, parentRefs: [{ name: public }] }
+            """);
+
+        var route = Text(objects.One<Dictionary<string, object>>()["spec"]).Replace("\"", "", StringComparison.Ordinal);
+        route.ShouldContain("parentRefs:\n- name: public\n");
+        route.ShouldContain("hostnames:\n- gate.example.org\n");
+        route.ShouldMatch(@"backendRefs:\s+- name: approvals\s+port: 80\s+timeouts:\s+request: 0s");
+    }
+
+    [Theory]
+    [InlineData("ingress: { enabled: true }", "ingress.host")]
+    [InlineData("httpRoute: { enabled: true, parentRefs: [{ name: public }] }", "httpRoute.hostnames")]
+    [InlineData("httpRoute: { enabled: true, hostnames: [gate.example.org] }", "httpRoute.parentRefs")]
+    public async Task Route_without_a_required_value_names_that_value(string values, string missing)
+    {
+        var (code, output) = await HelmChart.TemplateAsync(values);
+
+        code.ShouldNotBe(0);
+        output.ShouldContain(missing);
+    }
+
+    [Theory]
+    [InlineData("{}", "kubectl --namespace tools port-forward service/gate 8080:80")]
+    [InlineData("{}", "instance=gate --tail=-1 | grep -o 'http[^ ]*/invite/[[:alnum:]]*' | tail -n 1")]
+    [InlineData("settings: { PublicUrl: 'https://gate.example.org' }", "Route https://gate.example.org to port 80")]
+    [InlineData(Everything, "Check that https://approvals.example.com opens")]
+    [InlineData("settings: { Auth__Oidc__Authority: 'https://login.example.org' }", "sign in through your identity provider")]
+    public async Task Notes_lead_to_the_first_sign_in(string values, string step) =>
+        (await HelmChart.NotesAsync(values)).ShouldContain(step);
+
     [Theory]
     [InlineData("{}", true)]
     [InlineData(Everything, true)]
     [InlineData("replicaCount: 5", false)]
+    [InlineData("serviceAccount: { enabled: true }", false)]
+    [InlineData("extraEnv: { HTTPS_PROXY: proxy }", false)]
     [InlineData("image: { tag: 1.10 }", false)]
     [InlineData("settings: { Auth: { Jwt: { Audience: approvals } } }", false)]
     public async Task Values_that_are_misspelt_or_of_another_type_are_refused(string values, bool areValid)

@@ -10,6 +10,7 @@ internal sealed class KubernetesObjects
     private static readonly Dictionary<string, Type> Custom = new(StringComparer.Ordinal)
     {
         ["cert-manager.io/v1/Certificate"] = typeof(Dictionary<string, object>),
+        ["gateway.networking.k8s.io/v1/HTTPRoute"] = typeof(Dictionary<string, object>),
         ["monitoring.coreos.com/v1/ServiceMonitor"] = typeof(Dictionary<string, object>),
     };
 

@@ -19,19 +19,21 @@ spec:
     metadata:
       labels:
         {{- include "approvals.labels" . | nindent 8 }}
+      {{- with .Values.podAnnotations }}
+      annotations:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
     spec:
-      automountServiceAccountToken: false
+      {{- with include "approvals.serviceAccountName" . }}
+      serviceAccountName: {{ . }}
+      {{- end }}
+      automountServiceAccountToken: {{ (.Values.serviceAccount).automount | default false }}
       enableServiceLinks: false
       # After SIGTERM, a node keeps serving for the drain delay, so no preStop hook is needed.
       # It then takes up to 70 seconds to finish requests and hand over shards (see cluster.hocon).
       terminationGracePeriodSeconds: {{ add .Values.drainSeconds 70 }}
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 1654
-        runAsGroup: 1654
-        fsGroup: 1654
-        seccompProfile:
-          type: RuntimeDefault
+        {{- include "approvals.podSecurityContext" . | nindent 8 }}
       {{- with .Values.image.pullSecrets }}
       imagePullSecrets:
         {{- toYaml . | nindent 8 }}
@@ -90,6 +92,9 @@ spec:
             {{- range $name, $value := .Values.settings }}
             - name: {{ $name }}
               value: {{ if kindIs "float64" $value }}{{ $value | int64 | quote }}{{ else }}{{ $value | quote }}{{ end }}
+            {{- end }}
+            {{- with .Values.extraEnv }}
+            {{- toYaml . | nindent 12 }}
             {{- end }}
           # A node is not ready until its migrations finish, which can include building an index.
           readinessProbe:
@@ -152,6 +157,10 @@ spec:
         {{- end }}
       {{- with .Values.nodeSelector }}
       nodeSelector:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- with .Values.affinity }}
+      affinity:
         {{- toYaml . | nindent 8 }}
       {{- end }}
       {{- with .Values.tolerations }}

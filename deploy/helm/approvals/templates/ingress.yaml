@@ -1,4 +1,5 @@
 {{- if .Values.ingress.enabled }}
+{{- $host := required "Set settings.PublicUrl or ingress.host." (.Values.ingress.host | default (include "approvals.publicHost" .)) }}
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
@@ -13,10 +14,10 @@ spec:
   {{- end }}
   tls:
     - hosts:
-        - {{ .Values.ingress.host }}
+        - {{ $host }}
       secretName: {{ .Values.ingress.tlsSecretName }}
   rules:
-    - host: {{ .Values.ingress.host }}
+    - host: {{ $host }}
       http:
         paths:
           - path: /
