@@ -78,7 +78,7 @@ public sealed class RequestsReferenceTests
                 ("from", "The users, groups and services that can vote. Defaults to any user with the approver role."),
                 ("min", "The number of approvals required. Defaults to 1."))),
             ("escalation", Table<EscalationSpec>(
-                ("to", "The users, groups and services that join the current and later stages."),
+                ("to", "The users, groups and services that join the current and later stages that are not mandatory."),
                 ("afterMs", "The latest time at which they join, measured from the creation of the request."))),
             ("highlight", Table<HighlightSpec>(
                 ("path", "A JSON Pointer to the value in the context."),
