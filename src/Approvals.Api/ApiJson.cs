@@ -75,6 +75,7 @@ namespace Approvals.Api;
 [JsonSerializable(typeof(AllowanceList))]
 [JsonSerializable(typeof(AuditPage))]
 [JsonSerializable(typeof(BatchResults))]
+[JsonSerializable(typeof(VoteWarning))]
 [JsonSerializable(typeof(StatisticsReport))]
 [JsonSerializable(typeof(NotificationPage))]
 [JsonSerializable(typeof(UnreadCount))]

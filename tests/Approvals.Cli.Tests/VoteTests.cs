@@ -22,6 +22,26 @@ public sealed class VoteTests
         service.Calls.Select(call => call.Body).ShouldBe(["", body]);
     }
 
+    [Theory]
+    [InlineData(true, "Warning: A later stage needs you.\n")]
+    [InlineData(false, "")]
+    public async Task Warning_about_a_later_stage_is_shown_if_the_server_has_one(bool hasRoute, string expected)
+    {
+        const string Stage = """{"name":null,"rules":[{"from":["group:ops"],"min":1}]}""";
+        const string Members = $"\"votes\":[],\"stages\":[{Stage},{Stage}]";
+        var approval = FakeService.Approval().Replace("\"votes\":[]", Members, StringComparison.Ordinal);
+        var service = new FakeService().On($"GET {Path}", approval).On($"POST {Path}/approve", approval);
+        if (hasRoute)
+            service.On($"GET {Path}/vote-warning", """{"warning":"A later stage needs you."}""");
+        else
+            service.Refuse($"GET {Path}/vote-warning", System.Net.HttpStatusCode.NotFound, "not-found", "No such route.");
+
+        var run = await Run.Async(service, "approve", FakeService.Id);
+
+        run.Error.ShouldBe(expected);
+        service.Calls.Select(call => call.Line).ShouldBe([$"GET {Path}", $"GET {Path}/vote-warning", $"POST {Path}/approve"]);
+    }
+
     [Fact]
     public async Task Unchecked_rejection_rule_is_shown_with_the_request_and_before_an_approval()
     {

@@ -1,11 +1,14 @@
 using Approvals.Api.Commands;
 using Approvals.Application.Commands;
+using Approvals.Application.Reading;
+using Approvals.Application.Stranding;
 using Approvals.Domain;
 using Approvals.Http.Answers;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
 using Approvals.Http.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Approvals.Api.Voting;
 
@@ -18,6 +21,8 @@ internal static class VotingEndpoints
         approvals.MapPost("/{id}/reject", Reject).WithName("Reject").WithSummary("Votes to reject a request. A reason is required.").ProducesProblem(Refusals);
         approvals.MapDelete("/{id}/vote", Retract).WithName("RetractVote").WithSummary("Retracts your vote while its stage is still open.")
             .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.NotAnApprover, ErrorKind.StageNotOpen, ErrorKind.TooMany);
+        approvals.MapGet("/{id}/vote-warning", WarningAsync).WithName("VoteWarning")
+            .WithSummary("Returns a warning if your approval would leave a later stage with too few voters.");
         approvals.MapPost("/batch", Batch).WithName("Batch")
             .WithSummary("Votes on up to 100 requests in one call. Each result has its own status code and, if the vote failed, its own error.");
     }
@@ -27,6 +32,16 @@ internal static class VotingEndpoints
         .. HttpCommands.Refusals, ErrorKind.NotAnApprover, ErrorKind.SelfApproval, ErrorKind.AlreadyVoted, ErrorKind.StageNotOpen,
         ErrorKind.CommentRequired, ErrorKind.InvalidInputs,
     ];
+
+    private static async Task<Results<JsonAnswer<VoteWarning>, Problem>> WarningAsync(
+        ReadRequest request, IApprovalReader reader, [FromServices] StrandedRequests stranded)
+    {
+        if (await request.FindAsync(reader) is not { } approval)
+            return Problems.NotFound;
+        var actions = AvailableActions.Of(approval, request.Caller, request.Context.DatabaseClock().Now);
+        var warned = await stranded.WithWarningAsync(approval, actions, request.Context.RequestAborted);
+        return JsonAnswer.Of(new VoteWarning(warned.Approve.Warning));
+    }
 
     private static Task<Results<ApprovalAnswer, Problem>> Approve(CommandRequest<ApproveBody> request, HttpCommands commands) =>
         commands.SendAsync(request, request.Body.CommandOf(request.Caller));

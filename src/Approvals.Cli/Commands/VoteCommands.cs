@@ -6,7 +6,6 @@ using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
 using Approvals.Client;
 using Approvals.Client.Contracts;
-using Spectre.Console;
 
 namespace Approvals.Cli.Commands;
 
@@ -34,7 +33,7 @@ internal static class VoteCommands
             {
                 Allowance = uses is null ? null : new AllowanceGrant(uses.Value, (long)span!.Value.TotalMilliseconds),
             };
-            if (!await ConfirmUncheckedRulesAsync(session.Terminal, approval, cancellationToken))
+            if (!await ApproveConfirmation.AskAsync(session.Terminal, session.Api(parsed), approval, cancellationToken))
             {
                 session.Terminal.Tell("No vote was recorded.");
                 return ExitCodes.Error;
@@ -61,18 +60,6 @@ internal static class VoteCommands
             return Print(session, parsed, await client.RejectAsync(parsed.GetValue(options.Id), body, cancellationToken));
         });
         return command;
-    }
-
-    /// <summary>Warns about unchecked rejection rules. A person at a terminal must then confirm, and a script continues.</summary>
-    private static async Task<bool> ConfirmUncheckedRulesAsync(Terminal terminal, Approval approval, CancellationToken cancellationToken)
-    {
-        if (approval.Status != ApprovalStatus.Pending || ApprovalView.UncheckedRules(approval.Unchecked) is not { } rules)
-            return true;
-        terminal.Tell(new Rows(rules));
-        if (!terminal.CanAsk)
-            return true;
-        var answer = await terminal.AskAsync("Approve anyway? [y/N]", cancellationToken);
-        return answer?.Trim().ToUpperInvariant() is "Y" or "YES";
     }
 
     private static int Print(Session session, ParseResult parsed, Approval approval)

@@ -16,6 +16,7 @@ namespace Approvals.Cli.Service;
 [JsonSerializable(typeof(IReadOnlyList<PolicyOutcome>))]
 [JsonSerializable(typeof(IReadOnlyList<PolicyWarning>))]
 [JsonSerializable(typeof(ReplayPage))]
+[JsonSerializable(typeof(VoteWarning))]
 [JsonSerializable(typeof(ReplayReport))]
 [JsonSerializable(typeof(RequestPreview))]
 [JsonSerializable(typeof(CallerIdentity))]

@@ -40,6 +40,8 @@ public sealed class LaterStageWarningTests
             (await dana.GetAsync(path)).Text.ShouldContain(Warning, customMessage: path);
         (await tom.GetAsync(page)).Text.ShouldSatisfyAllConditions(
             text => text.ShouldContain("Your approval opens the next stage"), text => text.ShouldNotContain(Warning));
+        (await dana.GetAsync($"/api{page}/vote-warning")).Json.GetProperty("warning").GetString()!.ShouldContain(Warning);
+        (await tom.GetAsync($"/api{page}/vote-warning")).Json.GetProperty("warning").GetString().ShouldBeNull();
 
         (string, string)[] bulk = [await dana.FormTokenAsync("/"), ("verdict", "approve"), ("ids", id + ":1")];
         (await dana.PostFormAsync("/approvals/batch", bulk)).Text.ShouldSatisfyAllConditions(

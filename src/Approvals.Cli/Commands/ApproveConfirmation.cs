@@ -1,0 +1,45 @@
+using System.Net;
+using Approvals.Cli.Output;
+using Approvals.Cli.Service;
+using Approvals.Client;
+using Approvals.Client.Contracts;
+using Spectre.Console;
+
+namespace Approvals.Cli.Commands;
+
+/// <summary>Shows the warnings before an approval. A person at a terminal must then confirm, and a script continues.</summary>
+internal static class ApproveConfirmation
+{
+    /// <returns>False if the person declined.</returns>
+    public static async Task<bool> AskAsync(Terminal terminal, ServiceApi api, Approval approval, CancellationToken cancellationToken)
+    {
+        if (approval.Status != ApprovalStatus.Pending)
+            return true;
+        var rules = ApprovalView.UncheckedRules(approval.Unchecked);
+        if (rules is not null)
+            terminal.Tell(new Rows(rules));
+        var warning = await LaterStageWarningAsync(api, approval, cancellationToken);
+        if (warning is not null)
+            terminal.Tell($"Warning: {warning}");
+        if ((rules is null && warning is null) || !terminal.CanAsk)
+            return true;
+        var answer = await terminal.AskAsync("Approve anyway? [y/N]", cancellationToken);
+        return answer?.Trim().ToUpperInvariant() is "Y" or "YES";
+    }
+
+    private static async Task<string?> LaterStageWarningAsync(ServiceApi api, Approval approval, CancellationToken cancellationToken)
+    {
+        if (approval.Stage + 1 >= approval.Stages.Count)
+            return null;
+        try
+        {
+            var path = $"api/approvals/{approval.Id}/vote-warning";
+            return (await api.GetAsync(path, AnswerJson.Default.VoteWarning, cancellationToken)).Warning;
+        }
+        catch (ApprovalsException refused) when (refused.Status == HttpStatusCode.NotFound)
+        {
+            // Servers before version 0.3.0 do not have the route.
+            return null;
+        }
+    }
+}
