@@ -1,0 +1,365 @@
+#!/usr/bin/env python3
+"""Measures an upgrade from a released server. See docs/upgrade.md."""
+import argparse
+import base64
+import contextlib
+import hmac
+import http.client
+import json
+import os
+import pathlib
+import shutil
+import socket
+import sqlite3
+import subprocess
+import tempfile
+import threading
+import time
+import uuid
+
+SIGNING_KEY = uuid.uuid4().hex
+ORIGINALS = 400
+TABLES = [
+    "approval_requests", "approval_audit_log", "approval_assignees",
+    "approval_votes", "approval_search", "approval_wakeups",
+    "approval_notifications",
+]
+SERVICES = ["payments-api", "checkout", "search", "billing-worker", "mail"]
+
+
+def free_port():
+    with socket.socket() as probe:
+        probe.bind(("127.0.0.1", 0))
+        return probe.getsockname()[1]
+
+
+def until(condition, pause=0.25):
+    deadline = time.monotonic() + 600
+    while not condition():
+        if time.monotonic() > deadline:
+            raise TimeoutError("The condition did not become true.")
+        time.sleep(pause)
+
+
+def token(name):
+    def encode(data):
+        return base64.urlsafe_b64encode(data).rstrip(b"=")
+
+    roles = ["requester", "approver", "auditor"]
+    claims = {"sub": name, "roles": roles, "exp": int(time.time()) + 3600}
+    signed = b".".join(
+        encode(json.dumps(part).encode())
+        for part in ({"alg": "HS256", "typ": "JWT"}, claims))
+    signature = hmac.digest(SIGNING_KEY.encode(), signed, "sha256")
+    return (signed + b"." + encode(signature)).decode()
+
+
+def copied(names, new_id):
+    """The SQL for the columns of copy number n."""
+    changed = {
+        "id": new_id, "approval_id": new_id, "idempotency_key": "{} || n"}
+    return [changed.get(name, "{}").format(name) for name in names]
+
+
+class Sqlite:
+    name = "sqlite"
+
+    def __init__(self, folder):
+        self.connection_string = str(folder / "approvals.db")
+
+    def connect(self):
+        return contextlib.closing(
+            sqlite3.connect(self.connection_string, isolation_level=None))
+
+    def column(self, sql):
+        with self.connect() as file:
+            return [row[0] for row in file.execute(sql)]
+
+    def multiply(self, table, copies):
+        """Builds the indexes afterward, which is much faster."""
+        names = self.column(
+            f"SELECT name FROM pragma_table_info('{table}') "
+            "WHERE name <> 'position'")
+        cells = copied(names, "printf('%08x', n) || substr({}, 9)")
+        # Sorted inserts are fastest, and the search key starts with the word.
+        order = "ORDER BY 1, 2" if table == "approval_search" else ""
+        with self.connect() as file:
+            indexes = file.execute(
+                "SELECT name, sql FROM sqlite_master WHERE type = 'index' "
+                "AND tbl_name = ? AND sql IS NOT NULL", [table]).fetchall()
+            file.executescript(f"""
+                PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF;
+                PRAGMA cache_size = -500000;
+                CREATE TEMP TABLE originals AS SELECT * FROM {table};
+                {"".join(f"DROP INDEX {name};" for name, _ in indexes)}
+                WITH RECURSIVE copy (n) AS (
+                  SELECT 1 UNION ALL SELECT n + 1 FROM copy WHERE n < {copies})
+                INSERT INTO {table} ({", ".join(names)})
+                SELECT {", ".join(cells)} FROM copy CROSS JOIN originals
+                {order};
+                {"".join(f"{sql};" for _, sql in indexes)}
+                PRAGMA journal_mode = WAL;""")
+
+    def wal_size(self):
+        with contextlib.suppress(FileNotFoundError):
+            return os.path.getsize(self.connection_string + "-wal")
+        return 0
+
+    def flush(self):
+        with open(self.connection_string, "rb") as file:
+            os.fsync(file)
+
+    def stop(self):
+        pass
+
+
+class Postgres:
+    name = "postgres"
+
+    def __init__(self, folder):
+        self.data = folder / "postgres"
+        self.port = free_port()
+        self.connection_string = (
+            f"Host=127.0.0.1;Port={self.port};Username=postgres")
+        self.data.mkdir()
+        if os.geteuid() == 0:
+            folder.chmod(0o755)
+            shutil.chown(self.data, "postgres")
+        self.run("initdb", "-U", "postgres", "-A", "trust", "-E", "UTF8",
+                 "--no-locale", "--no-sync")
+        self.run("pg_ctl", "-w", "-l", self.data / "log", "-o",
+                 f"-p {self.port} -k {self.data} -c max_wal_size=4GB", "start")
+
+    def run(self, program, *arguments):
+        subprocess.run(
+            [program, "-D", self.data, *arguments], check=True, cwd="/",
+            user="postgres" if os.geteuid() == 0 else None,
+            stdout=subprocess.DEVNULL)
+
+    def column(self, sql):
+        return subprocess.check_output(
+            ["psql", "-h", "127.0.0.1", "-p", str(self.port), "-U", "postgres",
+             "-XqAt", "-c", sql], text=True).splitlines()
+
+    def multiply(self, table, copies):
+        """Builds the indexes afterward, which is much faster."""
+        names = self.column(
+            "SELECT attname FROM pg_attribute WHERE attidentity = '' AND "
+            f"attrelid = '{table}'::regclass AND attnum > 0 "
+            "AND NOT attisdropped")
+        cells = copied(
+            names, "(lpad(to_hex(n), 8, '0') || substr({}::text, 9))::uuid")
+        indexes = (
+            f"FROM pg_index WHERE indrelid = '{table}'::regclass "
+            "AND NOT indisunique")
+        drops = self.column(
+            f"SELECT 'DROP INDEX ' || indexrelid::regclass {indexes}")
+        builds = self.column(f"SELECT pg_get_indexdef(indexrelid) {indexes}")
+        self.column(f"""
+            SET maintenance_work_mem = '500MB';
+            {";".join(drops)};
+            INSERT INTO {table} ({", ".join(names)}) SELECT {", ".join(cells)}
+            FROM generate_series(1, {copies}) n, {table};
+            {";".join(builds)}""")
+        self.column(f"VACUUM (ANALYZE) {table}")
+
+    def flush(self):
+        self.column("CHECKPOINT")
+
+    def stop(self):
+        self.run("pg_ctl", "-m", "immediate", "stop")
+
+
+class Server:
+    def __init__(self, assembly, database, folder, cleanup):
+        self.port = free_port()
+        self.log = folder / f"{self.port}.log"
+        settings = {
+            "Database__Provider": database.name,
+            "Database__ConnectionString": database.connection_string,
+            "Auth__Jwt__SigningKey": SIGNING_KEY,
+            "RateLimits__PermitsPerMinute": "10000000",
+            "Cluster__DrainDelay": "0",
+        }
+        self.started = time.monotonic()
+        with self.log.open("w") as log:
+            self.process = subprocess.Popen(
+                ["dotnet", os.path.abspath(assembly), "--urls",
+                 f"http://127.0.0.1:{self.port}"],
+                cwd=folder, env=os.environ | settings, stdout=log, stderr=log)
+        cleanup.callback(self.kill)
+        until(self.is_ready, pause=0.05)
+        self.ready_after = time.monotonic() - self.started
+
+    def is_ready(self):
+        if self.process.poll() is not None:
+            raise RuntimeError(self.log.read_text())
+        with contextlib.suppress(OSError):
+            return self.send("GET", "/health/ready")[0] == 200
+        return False
+
+    def send(self, method, path, body=None, user="ci@example.com", key=""):
+        headers = {
+            "Authorization": f"Bearer {token(user)}",
+            "Content-Type": "application/json",
+            "Idempotency-Key": key or uuid.uuid4().hex,
+        }
+        connection = http.client.HTTPConnection("127.0.0.1", self.port)
+        with contextlib.closing(connection):
+            text = None if body is None else json.dumps(body)
+            connection.request(method, path, text, headers)
+            response = connection.getresponse()
+            return response.status, json.loads(response.read() or "null")
+
+    def write(self, path, body, user, durations):
+        """Retries a refused write, and counts the retries in its duration."""
+        key = uuid.uuid4().hex
+        started = time.monotonic()
+        while True:
+            status, answer = self.send("POST", path, body, user, key)
+            if status != 503:
+                break
+            time.sleep(0.05)
+        if status >= 300:
+            raise RuntimeError(f"{path} returned {status}: {answer}")
+        durations.append(time.monotonic() - started)
+        return answer
+
+    def create(self, number, durations):
+        """Creates a request, and approves nine out of ten."""
+        service = SERVICES[number % len(SERVICES)]
+        approver = f"approver{number % 20}@example.com"
+        request = {
+            "title": f"Deploy {service} 2.{number}.0 to production",
+            "description": (
+                f"Release {number} fixes the retry of failed card payments "
+                "and updates the base image. All checks passed in staging."),
+            "workflowId": f"deploy-{service}",
+            "approvers": [f"user:{approver}"],
+            "tags": {"team": service, "region": "eu-west-1"},
+            "context": {"commit": uuid.uuid4().hex, "replicas": number % 9},
+            "timeoutMs": 30 * 24 * 3600 * 1000,
+        }
+        created = self.write(
+            "/api/approvals", request, f"dev{number % 50}@example.com",
+            durations)
+        if number % 10:
+            self.write(
+                f"/api/approvals/{created['id']}/approve",
+                {"comment": "Looks good."}, approver, durations)
+
+    def is_search_complete(self):
+        status, page = self.send("GET", "/api/approvals/history?q=zebra")
+        return status == 200 and not page.get("searchIncomplete")
+
+    def stop(self):
+        self.process.terminate()
+        self.process.wait()
+
+    def kill(self):
+        self.process.kill()
+        self.process.wait()
+
+
+@contextlib.contextmanager
+def writing(server, label):
+    """Writes in the background, and prints the longest write."""
+    durations = []
+    failures = []
+    stop = threading.Event()
+
+    def run():
+        try:
+            while not stop.wait(0.1):
+                server.create(len(durations), durations)
+        except Exception as failure:
+            failures.append(failure)
+
+    thread = threading.Thread(target=run)
+    thread.start()
+    try:
+        yield
+    finally:
+        stop.set()
+        thread.join()
+    if failures:
+        raise failures[0]
+    print(f"Longest of {len(durations)} writes {label}: "
+          f"{max(durations):.2f} s")
+
+
+def measure(options, folder, cleanup):
+    database = (Sqlite if options.database == "sqlite" else Postgres)(folder)
+    cleanup.callback(database.stop)
+
+    def start(assembly):
+        return Server(assembly, database, folder, cleanup)
+
+    def progress():
+        done = database.column("SELECT done FROM search_rebuild")
+        return int(done[0]) if done else 0
+
+    old = start(options.old)
+    for number in range(ORIGINALS):
+        old.create(number, [])
+    until(lambda: not database.column("SELECT 1 FROM approval_intents"))
+    old.stop()
+    for table in TABLES:
+        database.multiply(table, options.count // ORIGINALS - 1)
+    database.flush()
+    count = database.column("SELECT count(*) FROM approval_requests")[0]
+    print(f"{count} requests on {database.name}")
+
+    if database.name == "postgres":
+        old = start(options.old)
+        for number in range(20):
+            old.create(number, [])
+        with writing(old, "on the older node"):
+            new = start(options.new)
+            until(lambda: database.column(
+                "SELECT 1 FROM pg_index WHERE indisvalid AND indexrelid = "
+                "to_regclass('approval_audit_log_revoked')"))
+            time.sleep(3)
+        old.stop()
+    else:
+        new = start(options.new)
+    started = new.started
+    print(f"Ready after {new.ready_after:.1f} s")
+
+    if new.is_search_complete():
+        print("Search needed no rebuild")
+    else:
+        until(lambda: progress() >= options.count // 4)
+        new.kill()
+        print(f"Killed at {progress()} requests")
+        new = start(options.new)
+        with writing(new, "during the rebuild"):
+            until(new.is_search_complete, pause=0.5)
+        print(f"Search complete after {time.monotonic() - started:.0f} s")
+        for line in new.log.read_text().splitlines():
+            if "search index" in line:
+                print(line)
+    if database.name == "sqlite":
+        print(f"WAL file: {database.wal_size() / 2 ** 20:.0f} MiB")
+    new.stop()
+    if options.keep:
+        shutil.move(database.connection_string, options.keep)
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("database", choices=["sqlite", "postgres"])
+    parser.add_argument("old", help="Approvals.Host.dll of the old version")
+    parser.add_argument("new", help="Approvals.Host.dll of the new version")
+    parser.add_argument("--count", type=int, default=200_000)
+    parser.add_argument("--keep", help="where to keep the SQLite file")
+    options = parser.parse_args()
+    if options.keep and options.database != "sqlite":
+        parser.error("--keep requires sqlite")
+    with contextlib.ExitStack() as cleanup:
+        folder = cleanup.enter_context(tempfile.TemporaryDirectory())
+        measure(options, pathlib.Path(folder), cleanup)
+
+
+if __name__ == "__main__":
+    main()
