@@ -13,6 +13,8 @@ public sealed class DueQueue
     /// <summary>With up to this many approvals in the queue, timers are late by a few milliseconds only.</summary>
     private const int NormalCount = 16;
 
+    private const int MaxQuickRetries = 100;
+
     /// <summary>Longer than a scan takes.</summary>
     private static readonly TimeSpan Memory = TimeSpan.FromSeconds(30);
 
@@ -30,6 +32,16 @@ public sealed class DueQueue
 
     /// <summary>True when timers fall due faster than they run. Work that can wait should then wait.</summary>
     public bool HasBacklog => Count > NormalCount;
+
+    /// <summary>True if some timers could not run, but so few that another attempt costs little.</summary>
+    public bool HasFewFailed
+    {
+        get
+        {
+            lock (gate)
+                return failed.Count is > 0 and <= MaxQuickRetries;
+        }
+    }
 
     /// <summary>The number of timers that the last scan found and that are not due yet.</summary>
     public int Ahead { get; set; }

@@ -19,6 +19,9 @@ public sealed class DueScanner(
     /// <summary>How soon the scanner notices that this node hosts other shards, after a start or after the death of a node.</summary>
     private static readonly TimeSpan HostedShardsInterval = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>A timer that failed during a short interruption would miss its bound of one second if it waited for the next scan.</summary>
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(200);
+
     /// <summary>How long the timers of a shard may have waited for its next host. A shard moves in a few seconds.</summary>
     private static readonly TimeSpan Move = TimeSpan.FromMinutes(1);
 
@@ -39,9 +42,16 @@ public sealed class DueScanner(
             if (ahead.Count > 0)
                 EnqueueDue();
             var full = await ScanAsync(hosted, cancellationToken);
+            var retried = time.GetTimestamp();
             while (time.GetElapsedTime(started) < options.ScanInterval && ReferenceEquals(hosted, shards.Hosted))
             {
                 EnqueueDue();
+                if (time.GetElapsedTime(retried) >= RetryInterval && queue.HasFewFailed)
+                {
+                    queue.EnqueueFailed(hosted, clock.Now);
+                    retried = time.GetTimestamp();
+                }
+
                 // A full page ends before the horizon, so the timers after it must not wait for the next regular scan.
                 if (full && ahead.Count == 0 && queue.Count < options.ScanLimit / 2)
                     break;

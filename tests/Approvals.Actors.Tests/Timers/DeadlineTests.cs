@@ -81,6 +81,26 @@ public sealed class DeadlineTests
     }
 
     [Fact]
+    public async Task Deadline_that_fails_in_a_short_interruption_does_not_wait_for_the_next_scan()
+    {
+        Guid id;
+        await using (var before = new Node(journal, time))
+            id = await before.Created(Some.Create(Some.Request(timeoutMs: 300)));
+        await using var node = new Node(journal, time);
+        await node.StartTimers();
+        await time.Pass(TimeSpan.FromMilliseconds(200));
+        journal.Down = true;
+        await time.Pass(TimeSpan.FromMilliseconds(300));
+        await Eventually.Async(() => node.DueTimers.HasFewFailed);
+        journal.Down = false;
+
+        await time.PassUntil(TimeSpan.FromMilliseconds(10), () => IsDecided(id), "the database answers again");
+
+        var decided = (Approval.Decided)journal.Stored(id)!;
+        (decided.Decision.At - decided.CreatedAt).TotalMilliseconds.ShouldBeInRange(500, 1_300);
+    }
+
+    [Fact]
     public async Task Deadlines_of_a_new_shard_are_scanned_at_once()
     {
         Guid id;
