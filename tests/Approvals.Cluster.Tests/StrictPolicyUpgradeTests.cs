@@ -84,7 +84,11 @@ public sealed class StrictPolicyUpgradeTests : IDisposable
     private async Task<string> ApplyAsync(HostProcess node)
     {
         var command = $"dotnet '{Path.GetDirectoryName(released)}/cli/approvals.dll' policy apply '{policies}' 2>&1";
-        var start = new ProcessStartInfo("timeout", ["120", "sh", "-c", command]) { RedirectStandardOutput = true, UseShellExecute = false };
+        var start = new ProcessStartInfo("timeout", ["120", "sh", "-c", command])
+        {
+            RedirectStandardOutput = true,
+            UseShellExecute = false,
+        };
         start.Environment["APPROVALS_URL"] = node.Client.BaseAddress!.ToString();
         start.Environment["APPROVALS_TOKEN"] = Operator.Token;
         using var process = Process.Start(start)!;
