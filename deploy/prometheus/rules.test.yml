@@ -14,6 +14,8 @@ tests:
       - { series: 'approvals_cluster_members{job="approvals", instance="a"}', values: "2x60 _ _ 0 2x179" }
       - { series: 'approvals_cluster_members{job="approvals", instance="b"}', values: "2x60 1 1 2x180" }
       - { series: 'approvals_database_refusing{job="approvals", instance="a", calls="writes"}', values: "0x240" }
+      - { series: 'approvals_health_status{job="approvals", instance="a", code="slack-socket"}', values: "0x60 2 2 0x180" }
+      - { series: 'approvals_health_status{job="approvals", instance="a", code="pending-rebuilds"}', values: "0x60 1x60 0x120" }
       - { series: 'approvals_timers_overdue{job="approvals", instance="b"}', values: "0x60 3 1 0x180" }
       - { series: 'approvals_timers_lateness_seconds_bucket{job="approvals", instance="b", le="1"}', values: "0+10x240" }
       - { series: 'approvals_timers_lateness_seconds_bucket{job="approvals", instance="b", le="+Inf"}', values: "0+10x240" }
@@ -169,6 +171,24 @@ tests:
         exp_samples:
           - { labels: 'ALERTS{alertname="ApprovalsNearlyFull", alertstate="firing", severity="warning", job="approvals", instance="a"}', value: 1 }
           - { labels: 'ALERTS{alertname="ApprovalsErrors", alertstate="firing", severity="warning"}', value: 1 }
+
+  - name: A failing health check, and a warning that lasts
+    interval: 1m
+    input_series:
+      - { series: 'approvals_health_status{job="approvals", instance="a", code="slack-socket"}', values: "0 2x20 0x60" }
+      - { series: 'approvals_health_status{job="approvals", instance="b", code="slack-socket"}', values: "0x80" }
+      - { series: 'approvals_health_status{job="approvals", instance="a", code="locked-accounts"}', values: "1x80" }
+      - { series: 'approvals_health_status{job="approvals", instance="b", code="locked-accounts"}', values: "1x80" }
+    promql_expr_test:
+      - { expr: 'ALERTS{alertstate="firing"}', eval_time: 4m, exp_samples: [] }
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 7m
+        exp_samples:
+          - { labels: 'ALERTS{alertname="ApprovalsHealthCheckFailing", alertstate="firing", severity="critical", instance="a", code="slack-socket"}', value: 1 }
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 62m
+        exp_samples:
+          - { labels: 'ALERTS{alertname="ApprovalsHealthCheckWarning", alertstate="firing", severity="warning", code="locked-accounts"}', value: 1 }
 
   - name: A backup that takes hours
     interval: 1m

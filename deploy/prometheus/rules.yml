@@ -65,6 +65,24 @@ groups:
           summary: PostgreSQL is not responding to {{ $labels.calls }} from {{ $labels.instance }}. These calls return 503.
           runbook: docs/troubleshooting.md#the-database-is-unavailable
 
+      # The value 2 means that the check fails or cannot run.
+      - alert: ApprovalsHealthCheckFailing
+        expr: max by (instance, code) (approvals_health_status{job="approvals"}) == 2
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: The {{ $labels.code }} health check is failing on {{ $labels.instance }}.
+          runbook: docs/troubleshooting.md#a-health-check-fails
+
+      # Waits an hour, because rebuilds and delivery retries usually complete without help.
+      - alert: ApprovalsHealthCheckWarning
+        expr: max by (code) (approvals_health_status{job="approvals"} == 1)
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: The {{ $labels.code }} health check has reported a warning for an hour.
+          runbook: docs/troubleshooting.md#a-health-check-fails
+
       - alert: ApprovalsTimersLate
         expr: max(approvals_timers_overdue{job="approvals"}) > 0
         for: 1m

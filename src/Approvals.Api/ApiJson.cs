@@ -21,6 +21,7 @@ using Approvals.Api.Requests;
 using Approvals.Api.Voting;
 using Approvals.Application.Agents;
 using Approvals.Application.Creation;
+using Approvals.Application.Health;
 using Approvals.Application.Signing;
 using Approvals.Application.Statistics;
 using Approvals.Domain;
@@ -42,7 +43,8 @@ namespace Approvals.Api;
     UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
     NumberHandling = JsonNumberHandling.Strict,
     MaxDepth = StrictJson.MaxDepth,
-    Converters = [typeof(UtcJsonConverter), typeof(WholeInt32JsonConverter), typeof(WholeInt64JsonConverter), typeof(DeliveryStatusJsonConverter)])]
+    Converters = [typeof(UtcJsonConverter), typeof(WholeInt32JsonConverter), typeof(WholeInt64JsonConverter), typeof(DeliveryStatusJsonConverter),
+        typeof(CheckStatusJsonConverter)])]
 [JsonSerializable(typeof(CreateApprovalRequest))]
 [JsonSerializable(typeof(ApproveBody))]
 [JsonSerializable(typeof(RejectBody))]
@@ -108,5 +110,7 @@ public sealed partial class ApiJson : JsonSerializerContext
         public static readonly BodyTypes Instance = new(Default.Options);
     }
 }
+
+internal sealed class CheckStatusJsonConverter() : JsonStringEnumConverter<CheckStatus>(JsonNamingPolicy.CamelCase);
 
 internal sealed class DeliveryStatusJsonConverter() : JsonStringEnumConverter<DeliveryStatus>(JsonNamingPolicy.CamelCase);

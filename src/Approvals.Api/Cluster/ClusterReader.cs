@@ -1,5 +1,6 @@
 using Approvals.Application.Changes;
 using Approvals.Application.Cluster;
+using Approvals.Application.Health;
 using Approvals.Application.Keys;
 using Approvals.Channels.Deliveries;
 using Approvals.Domain;
@@ -13,7 +14,7 @@ namespace Approvals.Api.Cluster;
 /// </summary>
 public sealed class ClusterReader(
     INodeTable table, IBacklogReader backlogs, ILocalNode self, IEventStream reader, DeliveryMetrics deliveries, IIdempotencyKeyStore keys, ILogger<ClusterReader> log,
-    IReachability? cluster = null)
+    ICheckReports checks, IReachability? cluster = null)
 {
     /// <exception cref="ProblemException">The caller is neither auditor nor operator.</exception>
     public async Task<ClusterView> ReadAsync(Caller caller, CancellationToken cancellationToken)
@@ -32,6 +33,7 @@ public sealed class ClusterReader(
             IsExact = backlog.IsExact,
             Self = self.Id,
             Channels = deliveries.Channels,
+            Checks = checks.Latest,
         };
     }
 

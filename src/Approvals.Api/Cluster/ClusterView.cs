@@ -1,3 +1,4 @@
+using Approvals.Application.Health;
 using Approvals.Channels.Deliveries;
 
 namespace Approvals.Api.Cluster;
@@ -28,4 +29,7 @@ public sealed record ClusterView
 
     /// <summary>The status of the channels on that node.</summary>
     public required IReadOnlyList<ChannelStatus> Channels { get; init; }
+
+    /// <summary>The latest results of the health checks on that node.</summary>
+    public required IReadOnlyList<CheckReport> Checks { get; init; }
 }

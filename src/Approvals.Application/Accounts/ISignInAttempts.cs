@@ -11,4 +11,7 @@ public interface ISignInAttempts
 
     /// <summary>Clears the failures that apply to the browser, and records the sign-in. Call this after the session is stored.</summary>
     Task SucceedAsync(Principal name, Guid? browser, CancellationToken cancellationToken);
+
+    /// <summary>The names of the active accounts that are locked, in order.</summary>
+    Task<IReadOnlyList<string>> LockedAsync(CancellationToken cancellationToken);
 }

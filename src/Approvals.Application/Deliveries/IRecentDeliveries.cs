@@ -13,5 +13,9 @@ public interface IRecentDeliveries
     Task<IReadOnlyList<DeliveryRecord>> ListAsync(DeliveryStatus? status, string? channel, int limit, PageKey? after, CancellationToken cancellationToken);
 
     /// <summary>Summarizes the failed deliveries that were created within <see cref="DeliveryFailures.Window"/>.</summary>
-    Task<DeliveryFailures> FailuresAsync(CancellationToken cancellationToken);
+    /// <param name="channels">The configured channels. A group needs no address for any other.</param>
+    Task<DeliveryFailures> FailuresAsync(IEnumerable<string> channels, CancellationToken cancellationToken);
+
+    /// <summary>Summarizes the channels whose deliveries are not going out. It reads at most 10,000 pending deliveries.</summary>
+    Task<IReadOnlyList<StuckChannel>> StuckAsync(CancellationToken cancellationToken);
 }

@@ -92,7 +92,8 @@ public abstract class SigningKeys(SigningKeyUse use, ISigningKeyStore store, Tim
 
     private static SigningKey? Find(IEnumerable<SigningKey> keys, string keyId) => keys.FirstOrDefault(key => key.CanSign && key.Public.Kid == keyId);
 
-    private async Task<IReadOnlyList<SigningKey>> KnownAsync(CancellationToken cancellationToken)
+    /// <summary>Returns all keys, oldest first, including those whose private part this node cannot read.</summary>
+    public async Task<IReadOnlyList<SigningKey>> KnownAsync(CancellationToken cancellationToken)
     {
         if (current is { } known && time.GetElapsedTime(known.ReadAt) < MaxAge && known.Keys.Count > 0)
             return known.Keys;

@@ -48,7 +48,7 @@ internal sealed class SmtpSession : SmtpClient
             var name = options.HeloName ?? await FullNameAsync(cancellationToken);
             var socket = await SocketToAsync(options, cancellationToken);
             session.LocalDomain = name ?? AddressOf(socket);
-            await session.ConnectAsync(socket, options.Host!, options.Port, SocketOptionsOf(options.Security), cancellationToken);
+            await session.GreetAsync(socket, cancellationToken);
             await session.SignInAsync(tokens, cancellationToken);
             return session;
         }
@@ -173,6 +173,18 @@ internal sealed class SmtpSession : SmtpClient
         _ => SecureSocketOptions.StartTls,
     };
 
+    private async Task GreetAsync(Socket socket, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await ConnectAsync(socket, options.Host!, options.Port, SocketOptionsOf(options.Security), cancellationToken);
+        }
+        catch (NotSupportedException missing)
+        {
+            throw new NotSupportedException("the server does not support STARTTLS, which Channels:Email:Security requires.", missing);
+        }
+    }
+
     private async Task SignInAsync(AccessTokens? tokens, CancellationToken cancellationToken)
     {
         var isPrivate = IsSecure || options.Security == EmailSecurity.None;
@@ -204,7 +216,6 @@ internal sealed class SmtpSession : SmtpClient
         // cause.
         SslHandshakeException { ServerCertificate: not null } => SafeText.Line(fault.Message.Replace("\u2022", "", StringComparison.Ordinal)),
         SslHandshakeException => SafeText.Line(fault.GetBaseException().Message),
-        NotSupportedException when fault.Message.Contains("STARTTLS", StringComparison.Ordinal) => "the server does not support STARTTLS, which Channels:Email:Security requires.",
         _ => SafeText.Line(fault.Message),
     };
 }

@@ -15,6 +15,6 @@ public static class SlackServices
         if (!options.TakesDecisions)
             return services;
         services.AddSingleton<SlackMessageUpdater>().AddSingleton<SlackInteractionHandler>().AddHostedService<SlackInteractionProcessor>();
-        return options.AppToken is null ? services : services.AddHostedService<SlackSocketService>();
+        return options.AppToken is null ? services : services.AddSingleton<SlackSocketStatus>().AddHostedService<SlackSocketService>();
     }
 }

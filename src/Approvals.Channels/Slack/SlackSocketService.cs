@@ -7,7 +7,8 @@ namespace Approvals.Channels.Slack;
 
 /// <summary>Keeps one Socket Mode connection open on each node. Slack sends each interaction to one of an app's connections.</summary>
 public sealed class SlackSocketService(
-    SlackApi api, SlackIntake intake, Readiness readiness, DrainState drain, TimeProvider time, ILogger<SlackSocketService> log, TimeLimits? timeLimits = null)
+    SlackApi api, SlackIntake intake, SlackSocketStatus status, Readiness readiness, DrainState drain, TimeProvider time,
+    ILogger<SlackSocketService> log, TimeLimits? timeLimits = null)
     : BackgroundService
 {
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(15);
@@ -44,11 +45,13 @@ public sealed class SlackSocketService(
     private async Task<TimeSpan> ConnectAsync(CancellationToken stop)
     {
         var socket = new SlackSocket(intake, time, limits, log);
+        Uri? url = null;
         try
         {
             using var timeout = new CancellationTokenSource(limits.Scale(ConnectTimeout), time);
             using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, timeout.Token);
-            await socket.ConnectAsync(await api.OpenConnectionAsync(either.Token), either.Token);
+            url = await api.OpenConnectionAsync(either.Token);
+            await socket.ConnectAsync(url, either.Token);
         }
         catch (Exception failure)
         {
@@ -60,10 +63,13 @@ public sealed class SlackSocketService(
                 null or SendResult.TryLater { IsOutage: false } => NextPause(),
                 _ => RefusalPause,
             };
-            log.LogWarning("Could not connect to Slack in Socket Mode: {Reason} Retrying in {Seconds} s", failure.Message, pause.TotalSeconds);
+            var reason = SlackSocketProbe.Describe(url, failure);
+            status.Current = new(IsConnected: false, reason);
+            log.LogWarning("Could not connect to Slack in Socket Mode: {Reason}; retrying in {Seconds} s", reason, pause.TotalSeconds);
             return pause;
         }
 
+        status.Current = new(IsConnected: true, $"connected to {url.Authority}");
         var opened = time.GetTimestamp();
         connections.RemoveAll(connection => connection.IsCompleted);
         var running = RunAsync(socket, stop);
@@ -82,12 +88,15 @@ public sealed class SlackSocketService(
             case "warning" or "refresh_requested":
                 return TimeSpan.Zero;
             case "link_disabled":
+                status.Current = new(IsConnected: false, "Socket Mode is turned off in the settings of the Slack app");
                 log.LogWarning("Slack closed the connection because Socket Mode is turned off in the settings of the app");
                 return RefusalPause;
             case "too_many_websockets":
+                status.Current = new(IsConnected: false, "the Slack app has too many connections; the others receive clicks", IsRedundant: true);
                 log.LogWarning("Slack closed the connection because the app has more than 10. The other connections receive the interactions");
                 return RefusalPause;
             default:
+                status.Current = new(IsConnected: false, $"the connection to Slack closed ({reason ?? "connection lost"})");
                 log.LogInformation("The connection to Slack ended ({Reason}); reconnecting", reason ?? "connection lost");
                 return NextPause();
         }

@@ -82,6 +82,9 @@ public sealed class ServiceSettings
     /// <summary>Warnings for the log about settings that have no effect, or that are probably a mistake.</summary>
     public IReadOnlyList<string> Notices { get; private set; } = [];
 
+    /// <summary>The warning about <c>Testing:TimeLimitFactor</c> outside Development. It has its own health check.</summary>
+    public string? TimeLimitNotice { get; private init; }
+
     /// <summary>The options of the tokens for which approvals are redeemed.</summary>
     public TokenOptions Tokens => new(PublicUrl?.AbsoluteUri.TrimEnd('/') ?? "", Receipts.TokenLifetime, RedeemingObstacle);
 
@@ -121,6 +124,9 @@ public sealed class ServiceSettings
             MetricsPort = root.Section("Metrics").Integer("Port", 1, ushort.MaxValue),
             ClockOffsetFile = configuration["Testing:ClockOffsetFile"],
             TimeLimits = timeLimits,
+            TimeLimitNotice = development || timeLimits.Factor == 1
+                ? null
+                : $"Testing:TimeLimitFactor is {timeLimits.Factor}, which delays the detection of failures. It is only for tests.",
         };
         if (settings.Channels.Retention > TimeSpan.Zero && settings.Channels.Retention < settings.Auth.MembershipTrust)
             root.Section(nameof(Channels)).AddError(nameof(ChannelsOptions.Retention), "must be at least Auth:MembershipTrust, or 0 to keep data indefinitely. A shorter period would delete group memberships that are still valid");

@@ -1,9 +1,11 @@
 using System.Globalization;
 using Approvals.Actors.Cluster;
+using Approvals.Application.Health;
 using Approvals.Application.Lifecycle;
 using Approvals.Application.Maintenance;
 using Approvals.Host.Auth;
 using Approvals.Host.Configuration;
+using Approvals.Host.Health;
 
 namespace Approvals.Host.Operations;
 
@@ -28,7 +30,11 @@ public static class OperationsSetup
         builder.Services.AddHostedService(provider => provider.GetRequiredService<SchemaPreparation>());
         builder.Services.AddSingleton(provider => ActivatorUtilities.CreateInstance<SetupLink>(provider, settings, Console.Out));
         builder.Services.AddHostedService(provider => provider.GetRequiredService<SetupLink>());
-        builder.Services.AddHostedService(provider => ActivatorUtilities.CreateInstance<StartupLog>(provider, settings.Notices));
+        List<string> notices = [.. settings.Notices.Append(settings.TimeLimitNotice).OfType<string>()];
+        builder.Services.AddHostedService(provider => ActivatorUtilities.CreateInstance<StartupLog>(provider, notices));
+        builder.Services.AddSingleton(provider => ActivatorUtilities.CreateInstance<HealthMonitor>(provider, settings));
+        builder.Services.AddSingleton<ICheckReports>(provider => provider.GetRequiredService<HealthMonitor>());
+        builder.Services.AddHostedService(provider => provider.GetRequiredService<HealthMonitor>());
         builder.Services.AddSingleton<PipelineAccessor>();
         builder.Services.AddSingleton<IStartupFilter>(provider => provider.GetRequiredService<PipelineAccessor>());
         builder.Services.AddHostedService<WarmUp>();

@@ -32,6 +32,15 @@ internal sealed class SignInAttempts(SqlDatabase database) : ISignInAttempts
         """,
         new { name.Text, digest = KeyOf(name, browser) }, cancellationToken);
 
+    public Task<IReadOnlyList<string>> LockedAsync(CancellationToken cancellationToken) => database.Background.QueryAsync(
+        $"""
+        SELECT a.name FROM local_accounts a JOIN people p ON p.id = a.person_id
+        WHERE p.left_at IS NULL AND a.password_id IS NOT NULL
+          AND (a.failures >= {SignInThrottle.MaxFailures} OR a.known_browser_failures >= {SignInThrottle.MaxFailures})
+        ORDER BY a.name
+        """,
+        null, row => row.GetString(0)["user:".Length..], cancellationToken);
+
     private static string KeyOf(Principal name, Guid? browser) => SignOuts.DigestOf(name) + browser?.ToString("N");
 
     /// <summary>Known browsers share a permanent count too, so that a collection of device cookies allows no unlimited guessing.</summary>

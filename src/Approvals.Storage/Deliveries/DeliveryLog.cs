@@ -1,12 +1,13 @@
 using System.Data;
 using System.Data.Common;
+using Approvals.Application.Cluster;
 using Approvals.Application.Deliveries;
 using Approvals.Application.Reading;
 using Approvals.Domain.Notifications;
 
 namespace Approvals.Storage.Deliveries;
 
-internal sealed class DeliveryLog(SqlDatabase database, TimeProvider time) : IDeliveryLog, IRecentDeliveries
+internal sealed class DeliveryLog(SqlDatabase database, QueueStarts starts, TimeProvider time) : IDeliveryLog, IRecentDeliveries
 {
     private const string Columns = "id, approval_id, channel, recipient, event, template, status, attempts, last_error, history, created_at, sent_at, read_at";
 
@@ -31,16 +32,37 @@ internal sealed class DeliveryLog(SqlDatabase database, TimeProvider time) : IDe
         """,
         new { channel, limit, time = after?.Time, id = after?.Id }, Record, cancellationToken);
 
-    public async Task<DeliveryFailures> FailuresAsync(CancellationToken cancellationToken)
+    public async Task<DeliveryFailures> FailuresAsync(IEnumerable<string> channels, CancellationToken cancellationToken)
     {
+        // A delivery without an address fails before its first attempt, and has its recipient in place of a destination.
         var counts = await database.Lists.QueryAsync(
             """
-            SELECT CASE WHEN recipient LIKE 'group:%' AND last_error LIKE '% has no address for %' THEN recipient END, count(*) FROM approval_notifications
-            WHERE status = 'failed' AND created_at > @since GROUP BY 1 ORDER BY 1
+            SELECT CASE WHEN recipient LIKE 'group:%' AND destination = recipient AND attempts = 0 AND NOT EXISTS (
+                SELECT 1 FROM disabled_destinations d WHERE d.channel = n.channel AND d.destination = n.destination) THEN recipient END,
+              channel, count(*)
+            FROM approval_notifications n WHERE status = 'failed' AND created_at > @since GROUP BY 1, 2 ORDER BY 1
             """,
-            new { since = time.GetUtcNow() - DeliveryFailures.Window }, row => (Group: row.IsDBNull(0) ? null : row.GetString(0), Count: row.GetInt64(1)), cancellationToken);
-        return new DeliveryFailures(counts.Sum(found => found.Count), [.. counts.Select(found => found.Group).OfType<string>()]);
+            new { since = time.GetUtcNow() - DeliveryFailures.Window },
+            row => (Group: row.IsDBNull(0) ? null : row.GetString(0), Channel: row.GetString(1), Count: row.GetInt64(2)),
+            cancellationToken);
+        var configured = channels.ToHashSet(StringComparer.Ordinal);
+        var groups = counts.Where(found => configured.Contains(found.Channel)).Select(found => found.Group).OfType<string>();
+        return new DeliveryFailures(counts.Sum(found => found.Count), [.. groups.Distinct(StringComparer.Ordinal)]);
     }
+
+    public Task<IReadOnlyList<StuckChannel>> StuckAsync(CancellationToken cancellationToken) => database.Lists.QueryAsync(
+        """
+        SELECT channel, count(*), clock_timestamp() - min(stuck_since), max(last_error)
+        FROM (
+          SELECT channel, last_error,
+            CASE WHEN last_error IS NOT NULL OR next_attempt_at < clock_timestamp() - @OverdueAfter THEN created_at END AS stuck_since
+          FROM approval_notifications WHERE status = 'pending' AND next_attempt_at >= @Deliveries
+          ORDER BY next_attempt_at LIMIT @limit) waiting
+        GROUP BY channel HAVING count(stuck_since) > 0 ORDER BY channel
+        """,
+        new { StuckChannel.OverdueAfter, starts.Current.Deliveries, limit = BacklogCounts.MostCounted },
+        row => new StuckChannel(row.GetString(0), row.GetInt64(1), row.Span(2), row.IsDBNull(3) ? null : row.GetString(3)),
+        cancellationToken);
 
     public async Task<DeliveryRecord?> RetryAsync(Guid id, string? key, CancellationToken cancellationToken) => (await database.Requests.WriteAsync(
         // A leased delivery is being sent at this moment, so it is not changed. The lock makes a repeat, which changes nothing, wait for a synchronous standby too.

@@ -2,6 +2,7 @@ using System.Globalization;
 using Approvals.Api.Cluster;
 using Approvals.Application.Cluster;
 using Approvals.Application.Deliveries;
+using Approvals.Application.Health;
 using Approvals.Web.Components;
 using Approvals.Web.Deliveries;
 
@@ -26,12 +27,20 @@ public sealed record ClusterModel(ClusterView View, bool MayDrain, string? Leavi
     /// <summary>Null if they could not be read.</summary>
     public DeliveryFailures? Failures { get; init; }
 
-    /// <summary>The page in one sentence, when <see cref="Troubles"/> is empty.</summary>
-    public string Summary => $"Healthy: {DisplayText.Count(View.Nodes.Count(node => node.State == "up"), "node is", "nodes are")} up and nothing is overdue.";
+    /// <summary>The page in one sentence, when <see cref="Troubles"/> and <see cref="Warnings"/> are empty.</summary>
+    public string Summary => Unchecked > 0
+        ? $"No problems found so far. {DisplayText.Count(Unchecked, "health check has", "health checks have")} not run yet."
+        : $"Healthy: {DisplayText.Count(View.Nodes.Count(node => node.State == "up"), "node is", "nodes are")} up and nothing is overdue.";
+
+    public int Unchecked => View.Checks.Count(check => check.Status == CheckStatus.Pending);
+
+    /// <summary>The health checks that warn, one sentence each.</summary>
+    public IReadOnlyList<string> Warnings => ChecksWith(CheckStatus.Warning);
 
     /// <summary>What an operator has to look at, one sentence each.</summary>
     public IReadOnlyList<string> Troubles =>
     [
+        .. ChecksWith(CheckStatus.Failing),
         .. View.Nodes.Where(node => node.State == "up" && node.Reachable == false).Select(node => $"Node {node.Id} is up but unreachable from this node."),
         .. View.Nodes.Where(node => node.State == "up" && Math.Abs(node.ClockOffsetMs ?? 0) > LargestOffset.TotalMilliseconds).Select(node => $"The clock on node {node.Id} is off by {Offset(node.ClockOffsetMs)}."),
         .. If(Hosts.Any(host => host is null), $"{DisplayText.Count(Hosts.Count(host => host is null), "shard has", "shards have")} no node. Affected requests are still served, but more slowly."),
@@ -58,6 +67,9 @@ public sealed record ClusterModel(ClusterView View, bool MayDrain, string? Leavi
             return hosts;
         }
     }
+
+    private string[] ChecksWith(CheckStatus status) =>
+        [.. View.Checks.Where(check => check.Status == status).Select(check => $"{check.Title}: {check.Text}")];
 
     private static string[] If(bool isTrue, string trouble) => isTrue ? [trouble] : [];
 

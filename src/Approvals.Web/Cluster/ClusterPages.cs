@@ -1,5 +1,6 @@
 using Approvals.Api.Cluster;
 using Approvals.Application.Deliveries;
+using Approvals.Channels;
 using Approvals.Domain.Principals;
 using Approvals.Http.Addresses;
 using Approvals.Web.Errors;
@@ -17,9 +18,17 @@ internal static class ClusterPages
         pages.MapForms().MapPost("/cluster/drain", Drain);
     }
 
-    private static async Task<IResult> Show(HttpContext context, ClusterReader cluster, IRecentDeliveries deliveries, TimeProvider time) => Page.Of<ClusterPage>(new ClusterModel(
-        await cluster.ReadAsync(context.Person(), context.RequestAborted), context.Person().Is(Roles.Operator), context.Request.Query["leaving"])
-    { Now = time.GetUtcNow(), Failures = (await Part.TryAsync(deliveries.FailuresAsync(context.RequestAborted))).Value });
+    private static async Task<IResult> Show(
+        HttpContext context, ClusterReader cluster, IRecentDeliveries deliveries, IEnumerable<IChannel> channels, TimeProvider time)
+    {
+        var view = await cluster.ReadAsync(context.Person(), context.RequestAborted);
+        var failures = await Part.TryAsync(deliveries.FailuresAsync(channels.Select(channel => channel.Name), context.RequestAborted));
+        return Page.Of<ClusterPage>(new ClusterModel(view, context.Person().Is(Roles.Operator), context.Request.Query["leaving"])
+        {
+            Now = time.GetUtcNow(),
+            Failures = failures.Value,
+        });
+    }
 
     private static async Task<IResult> Drain(HttpContext context, ClusterReader cluster) =>
         await cluster.DrainAsync(context.Person(), context.Request.Form["node"].ToString(), key: null, context.RequestAborted) is { } node

@@ -8,4 +8,6 @@ public sealed record DeliveriesModel(DeliveryQuery Query, DeliveryList Found, IR
 {
     /// <summary>True after the operator has retried a delivery.</summary>
     public bool IsRetried { get; init; }
+
+    public IReadOnlyList<StuckChannel> Stuck { get; init; } = [];
 }

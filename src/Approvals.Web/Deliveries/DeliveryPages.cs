@@ -1,6 +1,7 @@
 using Approvals.Api.Deliveries;
 using Approvals.Application.Deliveries;
 using Approvals.Application.Reading;
+using Approvals.Channels;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Principals;
 using Approvals.Http.Addresses;
@@ -21,13 +22,19 @@ internal static class DeliveryPages
         operators.MapForms().MapPost("/deliveries/{id}/retry", Retry);
     }
 
-    private static async Task<IResult> Show(HttpContext context, IRecentDeliveries deliveries, IApprovalReader reader, TimeProvider time)
+    private static async Task<IResult> Show(
+        HttpContext context, IRecentDeliveries deliveries, IApprovalReader reader, IEnumerable<IChannel> channels, TimeProvider time)
     {
         var (query, aborted) = (DeliveryQuery.Read(context.Request, DeliveryStatus.Failed), context.RequestAborted);
         var found = await query.ListAsync(deliveries, aborted);
         var approvals = await Task.WhenAll(found.Items.Select(delivery => delivery.ApprovalId).Distinct().Select(id => Part.TryAsync(reader.FindAsync(id, context.Person(), aborted))));
         var titles = approvals.Where(approval => approval.Value is not null).ToDictionary(approval => approval.Value!.Id, approval => approval.Value!.Request.Title);
-        return Page.Of<DeliveriesPage>(new DeliveriesModel(query, found, titles, await deliveries.FailuresAsync(aborted), time.GetUtcNow()) { IsRetried = context.Request.Query.ContainsKey("retried") });
+        var failures = await deliveries.FailuresAsync(channels.Select(channel => channel.Name), aborted);
+        return Page.Of<DeliveriesPage>(new DeliveriesModel(query, found, titles, failures, time.GetUtcNow())
+        {
+            IsRetried = context.Request.Query.ContainsKey("retried"),
+            Stuck = await deliveries.StuckAsync(aborted),
+        });
     }
 
     private static async Task<IResult> Retry(HttpContext context, string id, IDeliveryLog log) =>

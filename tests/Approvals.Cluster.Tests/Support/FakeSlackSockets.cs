@@ -23,6 +23,11 @@ internal sealed class FakeSlackSockets : IAsyncDisposable
 
     public string Url => app.Urls.Single() + "/api/";
 
+    /// <summary>The host and port in connection URLs. By default, it is that of the Web API.</summary>
+    public string? SocketHost { get; set; }
+
+    public int ConnectionCount => connections.Count;
+
     /// <summary>Every acknowledgement, in order.</summary>
     public ConcurrentQueue<JsonElement> Acknowledgements { get; } = new();
 
@@ -72,7 +77,7 @@ internal sealed class FakeSlackSockets : IAsyncDisposable
         await context.Response.WriteAsJsonAsync<object>(method switch
         {
             _ when (method == "apps.connections.open") != token.StartsWith("xapp-", StringComparison.Ordinal) => new { ok = false, error = "not_allowed_token_type" },
-            "apps.connections.open" when tickets.TryAdd(ticket, token) => new { ok = true, url = $"ws://{context.Request.Host}/link?ticket={ticket}&app_id=A1" },
+            "apps.connections.open" when tickets.TryAdd(ticket, token) => new { ok = true, url = $"ws://{SocketHost ?? context.Request.Host.Value}/link?ticket={ticket}&app_id=A1" },
             "auth.test" => new { ok = true, team_id = "T1" },
             "users.info" => new { ok = true, user = new { id = user, team_id = "T1", is_email_confirmed = true, profile = new { email = user[1..] + "@example.com" } } },
             _ => new { ok = true },

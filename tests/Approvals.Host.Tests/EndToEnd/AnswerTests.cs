@@ -12,7 +12,8 @@ public sealed class AnswerTests : IAsyncLifetime
     private static readonly User Ann = User.Approver("ann@company.com");
 
     private readonly Transcript transcript = new(
-        "key", "prefix", "token", "x", "y", "kid", "position", "cursor", "durationMs", "heartbeatAgeMs", "clockOffsetMs", "journalLagMs", "armed", "active", "address", "shards", "state");
+        "key", "prefix", "token", "x", "y", "kid", "position", "cursor", "durationMs", "heartbeatAgeMs", "clockOffsetMs", "journalLagMs", "armed", "active", "address", "shards", "state",
+        "checks");
 
     private Receiver receiver = null!;
     private Service service = null!;

@@ -9,6 +9,7 @@ using Approvals.Application.Access;
 using Approvals.Application.Cluster;
 using Approvals.Application.Deliveries;
 using Approvals.Domain.Notifications;
+using Approvals.Host.Health;
 using Approvals.Host.Operations;
 using Approvals.Host.Tests.Operations;
 using Approvals.Host.Tests.Support;
@@ -58,7 +59,10 @@ public sealed class CostBudgetTests(ITestOutputHelper output) : IAsyncLifetime
 
     /// <summary>These services work on a schedule, whether or not requests arrive.</summary>
     private static readonly Type[] PeriodicServices =
-        [typeof(DueScanner), typeof(OverdueScanner), typeof(MovingShardScanner), typeof(Reconciliation), typeof(ServiceGauges)];
+    [
+        typeof(DueScanner), typeof(OverdueScanner), typeof(MovingShardScanner), typeof(Reconciliation), typeof(ServiceGauges),
+        typeof(HealthMonitor),
+    ];
 
     private readonly Channel<bool> notified = Channel.CreateUnbounded<bool>();
     private Service service = null!;

@@ -1,5 +1,6 @@
 using System.Net;
 using Approvals.Api.Cluster;
+using Approvals.Application.Health;
 using Approvals.Channels.Deliveries;
 using Approvals.Host.Tests.Browser.Support;
 using Approvals.Web.Cluster;
@@ -43,6 +44,22 @@ public sealed class OperatorPageTests(SharedBrowserTestHost shared)
     [Fact]
     public void Cluster_without_trouble_is_one_sentence() =>
         ModelOf(Up).ShouldSatisfyAllConditions(model => model.Troubles.ShouldBeEmpty(), model => model.Summary.ShouldBe("Healthy: 1 node is up and nothing is overdue."));
+
+    [Fact]
+    public void Cluster_is_healthy_only_if_every_check_has_passed()
+    {
+        With(CheckStatus.Ok).Summary.ShouldStartWith("Healthy");
+        With(CheckStatus.Pending).Summary.ShouldBe("No problems found so far. 1 health check has not run yet.");
+        With(CheckStatus.Warning).Warnings.ShouldBe(["Keys: lost"]);
+        With(CheckStatus.Failing).Troubles.ShouldBe(["Keys: lost"]);
+
+        static ClusterModel With(CheckStatus status)
+        {
+            var report = new CheckReport { Code = "keys", Title = "Keys", Status = status, Text = "lost", Remedy = null, CheckedAt = null };
+            var model = ModelOf(Up);
+            return model with { View = model.View with { Checks = [report] } };
+        }
+    }
 
     [Fact]
     public void Cluster_names_each_trouble()
@@ -97,6 +114,7 @@ public sealed class OperatorPageTests(SharedBrowserTestHost shared)
             IsExact = true,
             Self = node.Id,
             Channels = channels,
+            Checks = [],
         }, MayDrain: true, Leaving: null)
         { Now = Now };
 }

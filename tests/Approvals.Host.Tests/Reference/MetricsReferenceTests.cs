@@ -27,6 +27,7 @@ public sealed partial class MetricsReferenceTests
         ["approvals.deliveries.latency"] = ["channel"],
         ["approvals.deliveries.sent"] = ["channel"],
         ["approvals.escalations"] = ["trigger"],
+        ["approvals.health.status"] = ["code"],
         ["approvals.retention.removed"] = ["kind"],
     };
 

@@ -11,6 +11,8 @@ namespace Approvals.Host.Auth.Sessions;
 /// </summary>
 public sealed class KeyFileEncryption(ReadOnlyMemory<byte> secret) : IXmlEncryptor, IXmlDecryptor
 {
+    public const string ElementName = "encryptedKey";
+
     private const string NonceName = "nonce";
     private const string TagName = "tag";
 
@@ -26,7 +28,7 @@ public sealed class KeyFileEncryption(ReadOnlyMemory<byte> secret) : IXmlEncrypt
         using var aes = new AesGcm(key, tag.Length);
         aes.Encrypt(nonce, plain, cipher, tag);
         var element = new XElement(
-            "encryptedKey", new XAttribute(NonceName, Convert.ToBase64String(nonce)), new XAttribute(TagName, Convert.ToBase64String(tag)), Convert.ToBase64String(cipher));
+            ElementName, new XAttribute(NonceName, Convert.ToBase64String(nonce)), new XAttribute(TagName, Convert.ToBase64String(tag)), Convert.ToBase64String(cipher));
         return new EncryptedXmlInfo(element, typeof(Decryptor));
     }
 

@@ -18,6 +18,7 @@ internal static class DefaultChannelCheck
 
         var unused = string.Join(" or ", channels.Except(options.Default, StringComparer.Ordinal));
         var remedy = $"set Channels:Default to {string.Join(',', channels)}";
-        return [Finding.Notice("channels", $"requests that do not set notifyChannels are not sent by {unused}", remedy)];
+        var text = $"requests that do not set notifyChannels are not sent by {unused}";
+        return [Finding.Notice("channels", text, remedy) with { Code = "default-channels" }];
     }
 }

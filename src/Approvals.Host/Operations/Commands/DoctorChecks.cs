@@ -39,49 +39,47 @@ internal static class DoctorChecks
 
     public static IEnumerable<DoctorCheck> Of(ServiceSettings settings, string? sendTo)
     {
-        yield return new("templates", "fix the files in Templates:Directory; the server cannot start until you do", _ => Task.FromResult(Templates(settings.Templates.Directory)));
-        yield return new("sign-in", "set Auth:Oidc", _ => Task.FromResult(SignIn(settings.Auth)));
-        yield return new("policies", "set Approvals:Policies", _ => Task.FromResult(Policies(settings.Approvals)));
-        yield return new("allowances", "set Approvals:Policies", _ => Task.FromResult(Allowances(settings.Approvals)));
-        yield return new("tokens", "set PublicUrl", _ => Task.FromResult<IReadOnlyList<Finding>>([Tokens(settings)]));
-        yield return new("database", "check Database:Provider and Database:ConnectionString, and make sure that the database is running", token => DatabaseAsync(settings, token));
+        yield return new("templates", "templates", "fix the files in Templates:Directory; the server cannot start until you do", _ => Task.FromResult(Templates(settings.Templates.Directory)));
+        yield return new("sign-in", "sign-in", "set Auth:Oidc", _ => Task.FromResult(SignIn(settings.Auth)));
+        yield return new("minimum-policy", "policies", "set Approvals:Policies", _ => Task.FromResult(Policies(settings.Approvals)));
+        yield return new("allowances", "allowances", "set Approvals:Policies", _ => Task.FromResult(Allowances(settings.Approvals)));
+        yield return new("tokens", "tokens", "set PublicUrl", _ => Task.FromResult<IReadOnlyList<Finding>>([Tokens(settings)]));
+        yield return new("database", "database", "check Database:Provider and Database:ConnectionString, and make sure that the database is running", token => DatabaseAsync(settings, token));
         foreach (var directory in DirectoriesOf(settings))
-            yield return new("disk", "create the directory and give the server write access to it", token => Task.Run(() => Disk(directory), token));
+            yield return new("disk", "disk", "create the directory and give the server write access to it", token => Task.Run(() => Disk(directory), token));
         if (settings.Cluster.Remoting.ReadCertificateEnd() is { } end)
-            yield return new("certificate", "check Cluster:Remoting:Certificate", _ => Task.FromResult<IReadOnlyList<Finding>>([NodeCertificate(end)]));
+            yield return new("certificate", "certificate", "check Cluster:Remoting:Certificate", _ => Task.FromResult<IReadOnlyList<Finding>>([NodeCertificate(end)]));
         foreach (var authority in new[] { settings.Auth.Jwt.Authority, settings.Auth.Oidc?.Authority }.OfType<Uri>().Distinct())
-            yield return new("sign-in", "check Auth:Jwt:Authority and Auth:Oidc:Authority, and make sure that this machine can reach the identity provider", token => AuthorityAsync(authority, token));
+            yield return new("identity-provider", "sign-in", "check Auth:Jwt:Authority and Auth:Oidc:Authority, and make sure that this machine can reach the identity provider", token => AuthorityAsync(authority, token));
         if (settings.Channels.Email is { IsConfigured: true, AllowedDomains: null })
-            yield return new("email domains", "set Channels:Email:AllowedDomains", _ => Task.FromResult<IReadOnlyList<Finding>>([AnyDomain]));
+            yield return new("email-domains", "email domains", "set Channels:Email:AllowedDomains", _ => Task.FromResult<IReadOnlyList<Finding>>([AnyDomain]));
         if (settings.Channels.Email.IsConfigured)
-            yield return new("email", "check Channels:Email:Host, Port, Security, User, Password, FromEmail and HeloName", token => MailAsync(settings.Channels.Email, sendTo, token));
+            yield return new("email", "email", "check Channels:Email:Host, Port, Security, User, Password, FromEmail and HeloName", token => MailAsync(settings.Channels.Email, sendTo, token));
         if (settings.Channels.Slack.BotToken is not null)
-            yield return new("slack", "check Channels:Slack:BotToken and the scopes of the Slack app", token => SlackAsync(settings.Channels, sendTo, token));
+            yield return new("slack", "slack", "check Channels:Slack:BotToken and the scopes of the Slack app", token => SlackAsync(settings.Channels, sendTo, token));
         if (settings.Channels.Slack.WebhookUrl is not null)
-            yield return new("slack webhook", "create a new incoming webhook in Slack and update Channels:Slack:WebhookUrl", token => SlackWebhookAsync(settings.Channels.Slack, token));
-        if (settings.Channels.Slack.AppToken is not null)
-            yield return new("slack socket", "check Channels:Slack:AppToken, which needs the connections:write scope, and turn on Socket Mode", token => SlackSocketAsync(settings.Channels.Slack, token));
+            yield return new("slack-webhook", "slack webhook", "create a new incoming webhook in Slack and update Channels:Slack:WebhookUrl", token => SlackWebhookAsync(settings.Channels.Slack, token));
         foreach (var (channel, chats) in new[] { ("teams", settings.Channels.TeamsWebhooks), ("discord", settings.Channels.DiscordWebhooks) })
         {
             foreach (var (group, url) in chats.All)
             {
                 var part = group is null ? channel : $"{channel} {group.Name}";
-                yield return new(part, $"check the WebhookUrl setting for {part}, and make sure that this machine can reach the URL", token => ReachAsync(part, url, guarded: false, token));
+                yield return new(channel, part, $"check the WebhookUrl setting for {part}, and make sure that this machine can reach the URL", token => ReachAsync(part, url, guarded: false, token));
             }
         }
 
         var webhooks = settings.Channels.Webhook;
         foreach (var name in webhooks.Endpoints.Keys.Append(WebhookOptions.Default).Where(name => webhooks.Find(name)?.Url is not null).Distinct(StringComparer.OrdinalIgnoreCase))
         {
-            yield return new($"webhook {name}", "check the endpoint URL, and make sure that this machine can reach it", token =>
+            yield return new("webhook", $"webhook {name}", "check the endpoint URL, and make sure that this machine can reach it", token =>
                 ReachAsync($"webhook {name}", webhooks.Find(name)!.Url!, guarded: !webhooks.AllowPrivateNetworks, token));
         }
 
         if (settings.GitHub.IsConfigured)
-            yield return new("github", "check Integrations:GitHub:AppId and PrivateKey, and that this machine can reach GitHub", token => GitHubAsync(settings.GitHub, token));
+            yield return new("github", "github", "check Integrations:GitHub:AppId and PrivateKey, and that this machine can reach GitHub", token => GitHubAsync(settings.GitHub, token));
 
         if (sendTo is not null && !(IsMailAddress(sendTo) ? settings.Channels.Email.IsConfigured : settings.Channels.Slack.BotToken is not null))
-            yield return new("--send-to", "configure Channels:Email or Channels:Slack:BotToken", _ => throw new InvalidOperationException($"no channel is configured that can send to {sendTo}"));
+            yield return new("send-to", "--send-to", "configure Channels:Email or Channels:Slack:BotToken", _ => throw new InvalidOperationException($"no channel is configured that can send to {sendTo}"));
     }
 
     private static Finding AnyDomain => Finding.Notice(
@@ -158,12 +156,12 @@ internal static class DoctorChecks
             [
                 Finding.Wrong(
                     "database", $"an operating system update changed the collation order, so these indexes may miss rows or allow duplicates: {string.Join(", ", outdated)}",
-                    "run REINDEX DATABASE, then ALTER DATABASE … REFRESH COLLATION VERSION"),
+                    "run REINDEX DATABASE, then ALTER DATABASE … REFRESH COLLATION VERSION") with { Code = "collation" },
             ];
         }
 
         if (schema.Missing.Count > 0)
-            return [Finding.Notice("database", $"connected; pending migrations: {string.Join(", ", schema.Missing)}", "start the server to apply them, or run 'db migrate'")];
+            return [Finding.Notice("database", $"connected; pending migrations: {string.Join(", ", schema.Missing)}", "start the server to apply them, or run 'db migrate'") with { Code = "pending-migrations" }];
         var time = TimeProvider.System;
         var (asked, began) = (time.GetUtcNow(), time.GetTimestamp());
         var databaseTime = (await services.GetRequiredService<IJournal>().LoadAsync([], cancellationToken)).DatabaseTime;
@@ -172,14 +170,15 @@ internal static class DoctorChecks
         return
         [
             Finding.Ok("database", $"{options.Provider}, schema {(schema.Newer.Count > 0 ? "newer but compatible" : "up to date")}, responded in {Text(took.TotalMilliseconds)} ms"),
-            offset.Duration() < MostClockOffset + took
+            (offset.Duration() < MostClockOffset + took
                 ? Finding.Ok("clock", $"{Text(offset.TotalMilliseconds)} ms offset from the database clock")
                 : Finding.Wrong(
                     "clock", $"the database clock differs from this machine's clock by {Text(offset.TotalSeconds)} s",
-                    "synchronize both machines with NTP; deadlines use the database clock, and tokens use this machine's clock"),
-            .. await SetupCheck.RunAsync(services, settings.Auth, cancellationToken),
+                    "synchronize both machines with NTP; deadlines use the database clock, and tokens use this machine's clock"))
+                with { Code = "clock" },
             .. (await PolicyWarningCheck.RunAsync(services, settings.Auth, cancellationToken))
-                .Select(warning => Finding.Notice("policies", $"{warning.Policy}: {warning.Problem}", warning.Remedy)),
+                .Select(warning => Finding.Notice("policies", $"{warning.Policy}: {warning.Problem}", warning.Remedy))
+                .Select(finding => finding with { Code = "policy-warning" }),
             .. await DefaultChannelCheck.RunAsync(services, settings.Channels, cancellationToken),
             .. await UnboundRequestersAsync(services, settings.Auth.ApiKeys, databaseTime, cancellationToken),
         ];
@@ -196,7 +195,7 @@ internal static class DoctorChecks
             .Where(caller => !policies.IsBound(caller)).Select(caller => caller.Self.Text).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToList();
         return unbound.Count == 0
             ? []
-            : [Finding.Notice("policies", $"no named policy lists {string.Join(", ", unbound)}, so anyone with those API keys can choose their own approvers", "add them to a policy's requesters; see /docs/guide/policies")];
+            : [Finding.Notice("policies", $"no named policy lists {string.Join(", ", unbound)}, so anyone with those API keys can choose their own approvers", "add them to a policy's requesters; see /docs/guide/policies") with { Code = "unbound-requesters" }];
     }
 
     private static IEnumerable<string> DirectoriesOf(ServiceSettings settings)
@@ -265,13 +264,6 @@ internal static class DoctorChecks
             return [ready];
         await slack.PostAsync("chat.postMessage", new JsonObject { ["channel"] = sendTo, ["text"] = TestText, ["parse"] = "none", ["link_names"] = false }, cancellationToken);
         return [ready, Finding.Ok("slack", $"sent to {sendTo}")];
-    }
-
-    /// <summary>Requests a connection URL but does not connect, because a connection would receive users' clicks.</summary>
-    private static async Task<IReadOnlyList<Finding>> SlackSocketAsync(SlackOptions options, CancellationToken cancellationToken)
-    {
-        await new SlackApi(options, Http).OpenConnectionAsync(cancellationToken);
-        return [Finding.Ok("slack socket", "the app-level token is valid")];
     }
 
     /// <summary>Makes the calls of the service about nobody and nothing. Slack looks at the scope first, so every other refusal means that the app has it.</summary>

@@ -33,9 +33,19 @@ internal static class DoctorCommand
     {
         var wrong = findings.Count(finding => finding.Severity == Severity.Wrong);
         return string.Join('\n', findings
-            .Select(finding => $"{Mark(finding.Severity)} {finding.Part,-14} {finding.Text}{(finding.Remedy is null ? "" : " → " + finding.Remedy)}")
+            .Select(LineOf)
             .Append(wrong == 0 ? "No problems found." : $"{wrong} problem(s) found."));
     }
+
+    private static string LineOf(Finding finding)
+    {
+        var remedy = finding.Remedy is null ? "" : " → " + finding.Remedy;
+        var code = finding.Severity == Severity.Ok ? "" : $" [{finding.Code}]";
+        return $"{Mark(finding.Severity)} {finding.Part,-14} {finding.Text}{remedy}{code}";
+    }
+
+    private static IReadOnlyList<Finding> WithCode(string code, IEnumerable<Finding> findings) =>
+        [.. findings.Select(finding => finding with { Code = finding.Code ?? code })];
 
     private static async Task<IReadOnlyList<Finding>> FindAsync(CommandContext context, string? sendTo, CancellationToken cancellationToken)
     {
@@ -46,12 +56,17 @@ internal static class DoctorCommand
         }
         catch (ConfigurationException wrong)
         {
-            return [.. wrong.Errors.Select(error => Finding.Wrong("settings", error, "fix the setting and run doctor again; the other checks were skipped"))];
+            const string remedy = "fix the setting and run doctor again; the other checks were skipped";
+            return WithCode("settings", wrong.Errors.Select(error => Finding.Wrong("settings", error, remedy)));
         }
 
         // All at the same time, because each of them may wait for something that does not answer.
-        var checks = DoctorChecks.Of(settings, sendTo).Select(check => RunAsync(check, settings.TimeLimits.Scale(Limit), cancellationToken)).ToList();
-        return [.. settings.Notices.Select(notice => Finding.Notice("settings", notice)), .. (await Task.WhenAll(checks)).SelectMany(found => found)];
+        var checks = DoctorChecks.Of(settings, sendTo)
+            .Select(async check => WithCode(check.Code, await RunAsync(check, settings.TimeLimits.Scale(Limit), cancellationToken)))
+            .Append(DoctorHealthChecks.RunAsync(settings, cancellationToken))
+            .ToList();
+        var notices = WithCode("settings", settings.Notices.Select(notice => Finding.Notice("settings", notice)));
+        return [.. notices, .. (await Task.WhenAll(checks)).SelectMany(found => found)];
     }
 
     private static async Task<IReadOnlyList<Finding>> RunAsync(DoctorCheck check, TimeSpan timeout, CancellationToken cancellationToken)

@@ -3,6 +3,9 @@ namespace Approvals.Host.Operations.Commands;
 /// <param name="Remedy">What an operator can do; null if nothing has to be done.</param>
 internal sealed record Finding(Severity Severity, string Part, string Text, string? Remedy)
 {
+    /// <summary>The stable identifier for programs. A finding without one gets the code of its check.</summary>
+    public string? Code { get; init; }
+
     public static Finding Ok(string part, string text) => new(Severity.Ok, part, text, null);
 
     public static Finding Notice(string part, string text, string? remedy = null) => new(Severity.Notice, part, text, remedy);

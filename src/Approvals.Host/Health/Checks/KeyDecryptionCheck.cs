@@ -1,0 +1,67 @@
+using System.Security.Cryptography;
+using System.Xml.Linq;
+using Approvals.Api.Redeeming;
+using Approvals.Application.Keys;
+using Approvals.Application.Signing;
+using Approvals.Host.Auth.Sessions;
+using Approvals.Host.Configuration;
+using Microsoft.AspNetCore.DataProtection.XmlEncryption;
+
+namespace Approvals.Host.Health.Checks;
+
+/// <summary>Decrypts every stored key, because the server hides a wrong key file by creating new keys.</summary>
+internal sealed class KeyDecryptionCheck() : ServerCheck("key-decryption", "Key decryption", "keys")
+{
+    private static readonly XName EncryptedSecret = XName.Get("encryptedSecret", "http://schemas.asp.net/2015/03/dataProtection");
+
+    protected override string Remedy =>
+        "restore the original DataProtection:KeyFile or DataProtection:Certificate on every node; "
+        + "if it is lost, see /docs/guide/troubleshooting#a-health-check-fails";
+
+    public override CheckSchedule ScheduleFor(ServiceSettings settings) =>
+        CheckSchedule.Occasional with { RetryInterval = TimeSpan.FromMinutes(1) };
+
+    protected override async Task<CheckResult> InspectAsync(IServiceProvider services, ServiceSettings settings, CancellationToken token)
+    {
+        var stored = await services.GetRequiredService<IProtectionKeys>().AllAsync(token);
+        var unreadable = stored.Select(xml => XElement.Parse(xml)).Where(key => !CanDecrypt(key, services)).Select(Describe).ToList();
+        var isFailing = unreadable.Count > 0;
+        foreach (var use in services.GetServices<SigningKeys>())
+        {
+            var keys = await use.KnownAsync(token);
+            var kind = use is TokenKeys ? "token" : "receipt";
+            unreadable.AddRange(keys.Where(key => !key.CanSign).Select(key => $"{kind} signing key {key.Public.Kid}"));
+            // A replaced signing key is kept permanently, because its public part still verifies signatures.
+            isFailing |= keys is [.., { CanSign: false }];
+        }
+
+        var names = string.Join(", ", unreadable);
+        if (isFailing)
+            return CheckResult.Failing($"these keys cannot be decrypted with the current DataProtection settings: {names}");
+        return CheckResult.Ok(unreadable.Count == 0
+            ? "all stored keys can be read"
+            : $"the keys in use can be read; these replaced keys can only verify signatures: {names}");
+    }
+
+    private static bool CanDecrypt(XElement key, IServiceProvider services)
+    {
+        try
+        {
+            foreach (var secret in key.Descendants(EncryptedSecret).Elements())
+                DecryptorOf(secret, services).Decrypt(new XElement(secret));
+            return true;
+        }
+        catch (Exception unreadable) when (unreadable is CryptographicException or FormatException or ArgumentException)
+        {
+            return false;
+        }
+    }
+
+    private static IXmlDecryptor DecryptorOf(XElement secret, IServiceProvider services) =>
+        secret.Name.LocalName == KeyFileEncryption.ElementName
+            ? new KeyFileEncryption.Decryptor(services)
+            : new EncryptedXmlDecryptor(services);
+
+    private static string Describe(XElement key) =>
+        $"session key {key.Attribute("id")?.Value} (created {key.Element("creationDate")?.Value.Split('T')[0]})";
+}

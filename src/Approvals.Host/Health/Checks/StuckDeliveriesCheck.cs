@@ -1,0 +1,24 @@
+using Approvals.Application.Deliveries;
+using Approvals.Host.Configuration;
+
+namespace Approvals.Host.Health.Checks;
+
+/// <summary>A few recent errors are a warning, because the next retry usually succeeds.</summary>
+internal sealed class StuckDeliveriesCheck() : ServerCheck("stuck-deliveries", "Deliveries", "deliveries")
+{
+    private const int OutageSize = 10;
+
+    protected override string Remedy => "fix the channel and make sure that a server is running; the deliveries are retried automatically";
+
+    protected override async Task<CheckResult> InspectAsync(IServiceProvider services, ServiceSettings settings, CancellationToken token)
+    {
+        var stuck = await services.GetRequiredService<IRecentDeliveries>().StuckAsync(token);
+        if (stuck.Count == 0)
+            return CheckResult.Ok("no delivery is stuck");
+        var text = string.Join(' ', stuck.Select(channel => channel.Describe()));
+        return stuck.Any(IsOutage) ? CheckResult.Failing(text) : CheckResult.Warning(text);
+    }
+
+    private static bool IsOutage(StuckChannel channel) =>
+        channel.Error is not null && (channel.Waiting >= OutageSize || channel.Age >= StuckChannel.OverdueAfter);
+}

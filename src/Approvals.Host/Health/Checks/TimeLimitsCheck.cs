@@ -1,0 +1,17 @@
+using Approvals.Host.Configuration;
+
+namespace Approvals.Host.Health.Checks;
+
+internal sealed class TimeLimitsCheck() : ServerCheck("time-limits", "Time limits", "time limits")
+{
+    public override bool NeedsSchema => false;
+
+    protected override string Remedy => "remove Testing:TimeLimitFactor and restart the server";
+
+    public override CheckSchedule ScheduleFor(ServiceSettings settings) => CheckSchedule.Occasional;
+
+    protected override Task<CheckResult> InspectAsync(IServiceProvider services, ServiceSettings settings, CancellationToken token) =>
+        Task.FromResult(settings.TimeLimitNotice is { } notice
+            ? CheckResult.Warning(notice)
+            : CheckResult.Ok("no test setting extends the time limits in production"));
+}

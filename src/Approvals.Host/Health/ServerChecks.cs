@@ -1,0 +1,24 @@
+using Approvals.Host.Configuration;
+using Approvals.Host.Health.Checks;
+
+namespace Approvals.Host.Health;
+
+/// <summary>The one list of health checks, for <c>doctor</c>, the Cluster page and the metrics.</summary>
+public static class ServerChecks
+{
+    public static IReadOnlyList<ServerCheck> All { get; } =
+    [
+        new DatabaseIntegrityCheck(),
+        new DatabaseWritableCheck(),
+        new SessionSettingsCheck(),
+        new KeyDecryptionCheck(),
+        new PendingRebuildsCheck(),
+        new SlackSocketCheck(),
+        new StuckDeliveriesCheck(),
+        new SetupLinkCheck(),
+        new LockedAccountsCheck(),
+        new TimeLimitsCheck(),
+    ];
+
+    public static IReadOnlyList<ServerCheck> For(ServiceSettings settings) => [.. All.Where(check => check.AppliesTo(settings))];
+}

@@ -1,0 +1,201 @@
+using System.Globalization;
+using Approvals.Application.Health;
+using Approvals.Application.Maintenance;
+using Approvals.Cluster.Tests.Support;
+using Approvals.Host.Health;
+using Approvals.Host.Tests.Accounts;
+using Approvals.Host.Tests.Support;
+using Approvals.Testing;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Npgsql;
+
+namespace Approvals.Host.Tests.Health;
+
+/// <summary>For each health check, a scenario that breaks the thing that the check names.</summary>
+internal static class CheckScenarios
+{
+    private const string Ann = "ann@example.com";
+
+    public static IReadOnlyDictionary<string, Func<CheckedSite, Task>> ByCode { get; } =
+        new Dictionary<string, Func<CheckedSite, Task>>(StringComparer.Ordinal)
+        {
+            ["database-integrity"] = ZeroPageAsync,
+            ["database-writable"] = MakeReadOnlyAsync,
+            ["session-settings"] = SwitchPoolerToTransactionModeAsync,
+            ["key-decryption"] = ReplaceKeyFileAsync,
+            ["pending-rebuilds"] = InterruptRebuildAsync,
+            ["slack-socket"] = RefuseWebSocketAsync,
+            ["stuck-deliveries"] = CloseSmtpPortAsync,
+            ["setup-link"] = LeaveSetupOpenAsync,
+            ["locked-accounts"] = LockAccountAsync,
+            ["time-limits"] = ExtendTimeLimitsAsync,
+        };
+
+    private static async Task ZeroPageAsync(CheckedSite server)
+    {
+        await server.StartAsync();
+        await server.ShouldPassAsync();
+        var page = (long)(await server.Site.SqlAsync("SELECT rootpage FROM sqlite_master WHERE name = 'user_preferences'"))!;
+        var size = (long)(await server.Site.SqlAsync("PRAGMA page_size"))!;
+        await server.StopAsync();
+        using (var file = File.OpenHandle(Path.Combine(server.Folder, "approvals.db"), FileMode.Open, FileAccess.Write))
+            await RandomAccess.WriteAsync(file, new byte[size], (page - 1) * size);
+
+        server.Time = new MovableTime();
+        await server.StartAsync();
+        await server.TextAsync("/cluster");
+        await server.TextAsync("/metrics");
+        Status().ShouldBe(CheckStatus.Pending, "neither startup, a page view nor a scrape runs the check");
+        await Eventually.Async(() =>
+        {
+            if (Status() == CheckStatus.Pending)
+                server.Time.Advance(TimeSpan.FromSeconds(20));
+            return Status() == CheckStatus.Failing;
+        });
+        await server.ShouldFailAsync("the database is damaged", "user_preferences");
+
+        CheckStatus Status() => server.Monitor.Latest.Single(report => report.Code == "database-integrity").Status;
+    }
+
+    private static async Task MakeReadOnlyAsync(CheckedSite server)
+    {
+        var database = await PreparedDatabase.OnPostgresAsync();
+        await using var link = TcpLink.ToDatabase(database);
+        await server.StartAsync(("Database:Provider", "postgres"), ("Database:ConnectionString", link.Over(database)));
+        await server.ShouldPassAsync();
+        foreach (var check in ServerChecks.All.Where(check => server.Monitor.Latest.Any(report => report.Code == check.Code)))
+            (await server.Monitor.RefreshAsync(check, default)).Status.ShouldNotBe(CheckStatus.Failing, check.Code);
+        var name = new NpgsqlConnectionStringBuilder(database).Database;
+        await server.Site.SqlAsync($"ALTER DATABASE \"{name}\" SET default_transaction_read_only = on");
+        link.Cut();
+        await server.ShouldFailAsync("default_transaction_read_only");
+
+        link.Refuses = true;
+        link.Cut();
+        var result = await server.Monitor.RefreshAsync(ServerChecks.All.Single(check => check.Code == "locked-accounts"), default);
+        result.Status.ShouldBe(CheckStatus.Failing, "a check that cannot run does not pass");
+        result.Text.ShouldStartWith("the check could not run: ");
+        link.Refuses = false;
+        await server.StopAsync();
+    }
+
+    private static async Task SwitchPoolerToTransactionModeAsync(CheckedSite server)
+    {
+        var database = await PreparedDatabase.OnPostgresAsync();
+        await using var bouncer = await PgBouncer.StartShippedAsync(database);
+        await server.StartAsync(("Database:Provider", "postgres"), ("Database:ConnectionString", bouncer.Over(database)));
+        await server.ShouldPassAsync();
+        await bouncer.SetPoolModeAsync("transaction");
+        await server.ShouldFailAsync("statement_timeout");
+        await server.StopAsync();
+    }
+
+    private static async Task ReplaceKeyFileAsync(CheckedSite server)
+    {
+        var file = Path.Combine(server.Folder, "key");
+        await File.WriteAllTextAsync(file, new string('a', 48));
+        await server.StartAsync(("DataProtection:KeyFile", file), ("PublicUrl", "https://approvals.example.com"));
+        await server.ShouldPassAsync();
+        var name = (string)(await server.Site.SqlAsync("SELECT friendly_name FROM data_protection_keys"))!;
+
+        await File.WriteAllTextAsync(file, new string('b', 48));
+        await server.StartAsync();
+        (await server.Site.SqlAsync("SELECT count(*) FROM data_protection_keys")).ShouldBe(2L, "the server has created a new key");
+        await server.ShouldFailAsync($"session key {name["key-".Length..]}", "receipt signing key", "token signing key");
+
+        // The manual's remedy for a lost key file.
+        await server.Site.SqlAsync($"DELETE FROM data_protection_keys WHERE friendly_name = '{name}'");
+        await server.StartAsync();
+        await server.ShouldPassAsync();
+    }
+
+    private static async Task InterruptRebuildAsync(CheckedSite server)
+    {
+        await server.StartAsync();
+        var services = server.Site.Host.Services;
+        await services.GetServices<IHostedService>().OfType<RebuildJob>().Single().StopAsync(default);
+        for (var count = 0; count < 3; count++)
+            await server.Site.AskAsync("user:" + Ann);
+        await server.Site.SqlAsync("UPDATE approval_search_version SET version = 0");
+        foreach (var rebuild in services.GetServices<IRebuild>())
+            await rebuild.AdvanceAsync(default);
+        await server.ShouldWarnAsync("search index (0 of 3 requests done)");
+
+        await server.StartAsync();
+        await server.ShouldPassAsync();
+    }
+
+    private static async Task RefuseWebSocketAsync(CheckedSite server)
+    {
+        await using var slack = await FakeSlackSockets.StartAsync();
+        await using var route = new TcpLink(new Uri(slack.Url).Port) { Refuses = true };
+        slack.SocketHost = $"127.0.0.1:{route.Port}";
+        await server.StartAsync(
+            ("Channels:Slack:BotToken", "xoxb-1"), ("Channels:Slack:AppToken", "xapp-1"), ("Channels:Slack:BaseUrl", slack.Url));
+        await server.ShouldFailAsync($"WebSocket host {slack.SocketHost}");
+        (await server.TextAsync("/cluster")).ShouldNotContain("ticket=");
+
+        route.Refuses = false;
+        await server.ShouldPassAsync();
+        slack.ConnectionCount.ShouldBe(1, "only the server may open a connection that receives clicks");
+        await server.StopAsync();
+    }
+
+    private static async Task CloseSmtpPortAsync(CheckedSite server)
+    {
+        await CloseSmtpPortAsync(server, "sqlite", PreparedDatabase.OnSqlite(server.Folder));
+        await CloseSmtpPortAsync(server, "postgres", await PreparedDatabase.OnPostgresAsync());
+    }
+
+    private static async Task CloseSmtpPortAsync(CheckedSite server, string provider, string database)
+    {
+        var port = Ports.Free().ToString(CultureInfo.InvariantCulture);
+        await server.StartAsync(
+            ("Database:Provider", provider), ("Database:ConnectionString", database),
+            ("Channels:Email:Host", "127.0.0.1"), ("Channels:Email:Port", port), ("Channels:Email:Security", "none"),
+            ("Channels:Email:FromEmail", "approvals@example.com"), ("Channels:Default", "email"));
+        await server.ShouldPassAsync();
+        (await server.TextAsync("/deliveries")).ShouldContain("No failed deliveries");
+        await server.Site.AskAsync([.. Enumerable.Range(1, 20).Select(number => $"user:approver{number}@example.com")]);
+        await server.ShouldFailAsync("20 email deliveries are waiting", $"127.0.0.1:{port}");
+
+        var page = await server.TextAsync("/deliveries");
+        page.ShouldContain("20 email deliveries are waiting after an error");
+        page.ShouldNotContain("No failed deliveries");
+    }
+
+    private static async Task LeaveSetupOpenAsync(CheckedSite server)
+    {
+        await server.StartAsync();
+        await server.ShouldWarnAsync("nobody has signed in yet");
+        using var browser = server.Site.Host.Visitor();
+        var link = await server.Site.Invitations.IssueSetupLinkAsync(default);
+        (await LocalSite.SubmitAsync(browser, link!.Path, ("name", Ann), ("password", LocalSite.Password))).Status.ShouldBe(303);
+        await server.ShouldPassAsync();
+    }
+
+    private static async Task LockAccountAsync(CheckedSite server)
+    {
+        await server.StartAsync();
+        (await server.Site.JoinAsync(Ann)).Dispose();
+        await server.Site.SqlAsync("UPDATE local_accounts SET failures = 99");
+        await server.ShouldPassAsync();
+        using var browser = server.Site.Host.Visitor();
+        await LocalSite.SignInAsync(browser, Ann, LocalSite.OtherPassword);
+        await server.ShouldWarnAsync($"failed sign-ins: {Ann}");
+    }
+
+    private static async Task ExtendTimeLimitsAsync(CheckedSite server)
+    {
+        await server.StartAsync(("Testing:TimeLimitFactor", "50"), ("Auth:Local:Enabled", "false"));
+        server.Site.Host.Log.ShouldContain(line => line.StartsWith("Testing:TimeLimitFactor is 50", StringComparison.Ordinal));
+        await server.ShouldWarnAsync("Testing:TimeLimitFactor is 50");
+
+        await server.StartAsync(("Testing:TimeLimitFactor", "1"));
+        await server.ShouldPassAsync();
+        foreach (var check in ServerChecks.All.Where(check => server.Monitor.Latest.Any(report => report.Code == check.Code)))
+            await server.Monitor.RefreshAsync(check, default);
+        (await server.TextAsync("/cluster")).ShouldContain("Healthy: 1 node is up");
+    }
+}
