@@ -16,6 +16,8 @@ import tempfile
 import threading
 import time
 import uuid
+from collections.abc import Callable, Iterator
+from typing import Any
 
 SIGNING_KEY = uuid.uuid4().hex
 ORIGINALS = 400
@@ -27,13 +29,13 @@ TABLES = [
 SERVICES = ["payments-api", "checkout", "search", "billing-worker", "mail"]
 
 
-def free_port():
+def free_port() -> int:
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
+        return int(probe.getsockname()[1])
 
 
-def until(condition, pause=0.25):
+def until(condition: Callable[[], object], pause: float = 0.25) -> None:
     deadline = time.monotonic() + 600
     while not condition():
         if time.monotonic() > deadline:
@@ -41,8 +43,8 @@ def until(condition, pause=0.25):
         time.sleep(pause)
 
 
-def token(name):
-    def encode(data):
+def token(name: str) -> str:
+    def encode(data: bytes) -> bytes:
         return base64.urlsafe_b64encode(data).rstrip(b"=")
 
     roles = ["requester", "approver", "auditor"]
@@ -54,7 +56,7 @@ def token(name):
     return (signed + b"." + encode(signature)).decode()
 
 
-def copied(names, new_id):
+def copied(names: list[str], new_id: str) -> list[str]:
     """The SQL for the columns of copy number n."""
     changed = {
         "id": new_id, "approval_id": new_id, "idempotency_key": "{} || n"}
@@ -64,18 +66,18 @@ def copied(names, new_id):
 class Sqlite:
     name = "sqlite"
 
-    def __init__(self, folder):
+    def __init__(self, folder: pathlib.Path) -> None:
         self.connection_string = str(folder / "approvals.db")
 
-    def connect(self):
+    def connect(self) -> contextlib.closing[sqlite3.Connection]:
         return contextlib.closing(
             sqlite3.connect(self.connection_string, isolation_level=None))
 
-    def column(self, sql):
+    def column(self, sql: str) -> list[str]:
         with self.connect() as file:
-            return [row[0] for row in file.execute(sql)]
+            return [str(row[0]) for row in file.execute(sql)]
 
-    def multiply(self, table, copies):
+    def multiply(self, table: str, copies: int) -> None:
         """Builds the indexes afterward, which is much faster."""
         names = self.column(
             f"SELECT name FROM pragma_table_info('{table}') "
@@ -100,23 +102,23 @@ class Sqlite:
                 {"".join(f"{sql};" for _, sql in indexes)}
                 PRAGMA journal_mode = WAL;""")
 
-    def wal_size(self):
+    def wal_size(self) -> int:
         with contextlib.suppress(FileNotFoundError):
             return os.path.getsize(self.connection_string + "-wal")
         return 0
 
-    def flush(self):
+    def flush(self) -> None:
         with open(self.connection_string, "rb") as file:
             os.fsync(file)
 
-    def stop(self):
+    def stop(self) -> None:
         pass
 
 
 class Postgres:
     name = "postgres"
 
-    def __init__(self, folder):
+    def __init__(self, folder: pathlib.Path) -> None:
         self.data = folder / "postgres"
         self.port = free_port()
         self.connection_string = (
@@ -130,18 +132,18 @@ class Postgres:
         self.run("pg_ctl", "-w", "-l", self.data / "log", "-o",
                  f"-p {self.port} -k {self.data} -c max_wal_size=4GB", "start")
 
-    def run(self, program, *arguments):
+    def run(self, program: str, *arguments: str | pathlib.Path) -> None:
         subprocess.run(
             [program, "-D", self.data, *arguments], check=True, cwd="/",
             user="postgres" if os.geteuid() == 0 else None,
             stdout=subprocess.DEVNULL)
 
-    def column(self, sql):
+    def column(self, sql: str) -> list[str]:
         return subprocess.check_output(
             ["psql", "-h", "127.0.0.1", "-p", str(self.port), "-U", "postgres",
              "-XqAt", "-c", sql], text=True).splitlines()
 
-    def multiply(self, table, copies):
+    def multiply(self, table: str, copies: int) -> None:
         """Builds the indexes afterward, which is much faster."""
         names = self.column(
             "SELECT attname FROM pg_attribute WHERE attidentity = '' AND "
@@ -163,15 +165,17 @@ class Postgres:
             {";".join(builds)}""")
         self.column(f"VACUUM (ANALYZE) {table}")
 
-    def flush(self):
+    def flush(self) -> None:
         self.column("CHECKPOINT")
 
-    def stop(self):
+    def stop(self) -> None:
         self.run("pg_ctl", "-m", "immediate", "stop")
 
 
 class Server:
-    def __init__(self, assembly, database, folder, cleanup):
+    def __init__(
+            self, assembly: str, database: Sqlite | Postgres,
+            folder: pathlib.Path, cleanup: contextlib.ExitStack) -> None:
         self.port = free_port()
         self.log = folder / f"{self.port}.log"
         settings = {
@@ -191,14 +195,16 @@ class Server:
         until(self.is_ready, pause=0.05)
         self.ready_after = time.monotonic() - self.started
 
-    def is_ready(self):
+    def is_ready(self) -> bool:
         if self.process.poll() is not None:
             raise RuntimeError(self.log.read_text())
         with contextlib.suppress(OSError):
             return self.send("GET", "/health/ready")[0] == 200
         return False
 
-    def send(self, method, path, body=None, user="ci@example.com", key=""):
+    def send(
+            self, method: str, path: str, body: object = None,
+            user: str = "ci@example.com", key: str = "") -> tuple[int, Any]:
         headers = {
             "Authorization": f"Bearer {token(user)}",
             "Content-Type": "application/json",
@@ -211,7 +217,9 @@ class Server:
             response = connection.getresponse()
             return response.status, json.loads(response.read() or "null")
 
-    def write(self, path, body, user, durations):
+    def write(
+            self, path: str, body: object, user: str,
+            durations: list[float]) -> Any:
         """Retries a refused write, and counts the retries in its duration."""
         key = uuid.uuid4().hex
         started = time.monotonic()
@@ -225,7 +233,7 @@ class Server:
         durations.append(time.monotonic() - started)
         return answer
 
-    def create(self, number, durations):
+    def create(self, number: int, durations: list[float]) -> None:
         """Creates a request, and approves nine out of ten."""
         service = SERVICES[number % len(SERVICES)]
         approver = f"approver{number % 20}@example.com"
@@ -248,27 +256,27 @@ class Server:
                 f"/api/approvals/{created['id']}/approve",
                 {"comment": "Looks good."}, approver, durations)
 
-    def is_search_complete(self):
+    def is_search_complete(self) -> bool:
         status, page = self.send("GET", "/api/approvals/history?q=zebra")
         return status == 200 and not page.get("searchIncomplete")
 
-    def stop(self):
+    def stop(self) -> None:
         self.process.terminate()
         self.process.wait()
 
-    def kill(self):
+    def kill(self) -> None:
         self.process.kill()
         self.process.wait()
 
 
 @contextlib.contextmanager
-def writing(server, label):
+def writing(server: Server, label: str) -> Iterator[None]:
     """Writes in the background, and prints the longest write."""
-    durations = []
-    failures = []
+    durations: list[float] = []
+    failures: list[Exception] = []
     stop = threading.Event()
 
-    def run():
+    def run() -> None:
         try:
             while not stop.wait(0.1):
                 server.create(len(durations), durations)
@@ -288,14 +296,17 @@ def writing(server, label):
           f"{max(durations):.2f} s")
 
 
-def measure(options, folder, cleanup):
-    database = (Sqlite if options.database == "sqlite" else Postgres)(folder)
+def measure(
+        options: argparse.Namespace, folder: pathlib.Path,
+        cleanup: contextlib.ExitStack) -> None:
+    database: Sqlite | Postgres = (
+        Sqlite(folder) if options.database == "sqlite" else Postgres(folder))
     cleanup.callback(database.stop)
 
-    def start(assembly):
+    def start(assembly: str) -> Server:
         return Server(assembly, database, folder, cleanup)
 
-    def progress():
+    def progress() -> int:
         done = database.column("SELECT done FROM search_rebuild")
         return int(done[0]) if done else 0
 
@@ -339,14 +350,14 @@ def measure(options, folder, cleanup):
         for line in new.log.read_text().splitlines():
             if "search index" in line:
                 print(line)
-    if database.name == "sqlite":
+    if isinstance(database, Sqlite):
         print(f"WAL file: {database.wal_size() / 2 ** 20:.0f} MiB")
     new.stop()
     if options.keep:
         shutil.move(database.connection_string, options.keep)
 
 
-def main():
+def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("database", choices=["sqlite", "postgres"])
     parser.add_argument("old", help="Approvals.Host.dll of the old version")

@@ -19,7 +19,7 @@ public sealed class DueScanner(
     /// <summary>How soon the scanner notices that this node hosts other shards, after a start or after the death of a node.</summary>
     private static readonly TimeSpan HostedShardsInterval = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>A timer that failed during a short interruption would miss its bound of one second if it waited for the next scan.</summary>
+    /// <summary>A timer that failed during a short interruption would miss its bound if it waited for the next scan.</summary>
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>How long the timers of a shard may have waited for its next host. A shard moves in a few seconds.</summary>

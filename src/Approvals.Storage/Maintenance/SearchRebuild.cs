@@ -43,7 +43,7 @@ internal sealed class SearchRebuild(SqlDatabase database, IOlderVersions olderVe
             connection => CommitAsync(connection, pass, batch, isOlderNodeUp, cancellationToken), cancellationToken);
     }
 
-    private async Task<RebuildStep> CommitAsync(
+    private static async Task<RebuildStep> CommitAsync(
         DbConnection connection, Pass pass, SearchBatch batch, bool isOlderNodeUp, CancellationToken cancellationToken)
     {
         var moved = await connection.ExecuteAsync(
