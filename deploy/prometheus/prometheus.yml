@@ -24,8 +24,9 @@ scrape_configs:
     # Prometheus treats a sample as stale after 5 minutes.
     scrape_interval: 2m
     static_configs:
-      - targets: ["approvals.example.com:443"]
-        labels: { __param_module: tls }
+      # To check the public certificate too, enter the host of PublicUrl and uncomment these lines.
+      # - targets: ["approvals.example.com:443"]
+      #   labels: { __param_module: tls }
       - targets: ["10.0.0.11:4053", "10.0.0.12:4053", "10.0.0.13:4053"]
         labels: { __param_module: tls_node }
     relabel_configs:
