@@ -10,7 +10,7 @@ internal sealed class PostgresSessionCheck(PostgresDatabase database) : ISession
     public static async Task RefuseSharedSessionsAsync(PostgresDatabase database, CancellationToken cancellationToken)
     {
         var plain = new PostgresPool(database.Plain);
-        if (await SharesSessionsAsync(plain, plain, cancellationToken))
+        if (await SharesSessionsAsync(plain, cancellationToken))
         {
             throw new SchemaException(
                 "A connection pooler shares PostgreSQL sessions between connections, which drops the server's timeouts and locks. "
@@ -20,10 +20,11 @@ internal sealed class PostgresSessionCheck(PostgresDatabase database) : ISession
 
     public async Task<IReadOnlyList<string>> FindDroppedAsync(CancellationToken cancellationToken)
     {
+        // A shared session can have the right values by chance. Sharing also breaks prepared statements, so this test uses none.
+        var plain = new PostgresPool(database.Plain);
+        if (await SharesSessionsAsync(plain, cancellationToken))
+            return [.. ((PostgresPool)database.Requests).Settings.Names.Order(StringComparer.Ordinal)];
         var dropped = new SortedSet<string>(StringComparer.Ordinal);
-        // A shared session can have the right values by chance, but the next statement may run in a different session.
-        if (await SharesSessionsAsync(database.Requests, database.Background, cancellationToken))
-            dropped.UnionWith(((PostgresPool)database.Requests).Settings.Names);
         foreach (var pool in new[] { database.Requests, database.Background, database.Deliveries, database.Lists }.Cast<PostgresPool>())
         {
             var names = await pool.ReadAsync(session => pool.Settings.FindDroppedAsync(session, cancellationToken), cancellationToken);
@@ -37,11 +38,11 @@ internal sealed class PostgresSessionCheck(PostgresDatabase database) : ISession
     /// In transaction mode, a pooler gives the idle session of the first connection to the transaction of the second, or moves the first
     /// connection to a different session.
     /// </summary>
-    private static Task<bool> SharesSessionsAsync(ISqlPool one, ISqlPool other, CancellationToken cancellationToken) => one.ReadAsync(
+    private static Task<bool> SharesSessionsAsync(PostgresPool pool, CancellationToken cancellationToken) => pool.ReadAsync(
         async first =>
         {
             var backend = await BackendOfAsync(first, cancellationToken);
-            var second = await other.TransactionAsync(connection => BackendOfAsync(connection, cancellationToken), cancellationToken);
+            var second = await pool.TransactionAsync(connection => BackendOfAsync(connection, cancellationToken), cancellationToken);
             return second == backend || await BackendOfAsync(first, cancellationToken) != backend;
         },
         cancellationToken);

@@ -1,5 +1,7 @@
 using Approvals.Api.Cluster;
 using Approvals.Application.Deliveries;
+using Approvals.Application.Health;
+using Approvals.Application.Journal;
 using Approvals.Channels;
 using Approvals.Domain.Principals;
 using Approvals.Http.Addresses;
@@ -19,9 +21,24 @@ internal static class ClusterPages
     }
 
     private static async Task<IResult> Show(
-        HttpContext context, ClusterReader cluster, IRecentDeliveries deliveries, IEnumerable<IChannel> channels, TimeProvider time)
+        HttpContext context,
+        ClusterReader cluster,
+        ICheckReports checks,
+        IRecentDeliveries deliveries,
+        IEnumerable<IChannel> channels,
+        TimeProvider time)
     {
-        var view = await cluster.ReadAsync(context.Person(), context.RequestAborted);
+        ClusterView view;
+        try
+        {
+            view = await cluster.ReadAsync(context.Person(), context.RequestAborted);
+        }
+        catch (JournalException) when (checks.Latest.Any(check => check.Status == CheckStatus.Failing))
+        {
+            // The reader checks the caller's role before it queries. The failing check probably explains why the query failed.
+            return Page.Of<ChecksOnlyPage>(new ChecksOnlyModel(checks.Latest, time.GetUtcNow()));
+        }
+
         var failures = await Part.TryAsync(deliveries.FailuresAsync(channels.Select(channel => channel.Name), context.RequestAborted));
         return Page.Of<ClusterPage>(new ClusterModel(view, context.Person().Is(Roles.Operator), context.Request.Query["leaving"])
         {
