@@ -17,7 +17,7 @@ public static class SlackSocketProbe
         {
             await socket.ConnectAsync(new Uri(url, "/"), cancellationToken);
         }
-        catch (WebSocketException) when (socket.HttpStatusCode != 0)
+        catch (WebSocketException) when (socket.HttpStatusCode != default)
         {
             // A refusal is expected, because the handshake has no ticket.
         }

@@ -18,7 +18,7 @@ public sealed class PostgresUpgradeTests : JournalContract
 
     private ISchema Schema => Services.GetRequiredService<ISchema>();
 
-    private IRebuild Index => Services.GetServices<IRebuild>().OfType<RevocationIndex>().Single();
+    private RevocationIndex Index => Services.GetServices<IRebuild>().OfType<RevocationIndex>().Single();
 
     protected override async Task<Database> NewDatabaseAsync() => await PostgresDatabaseOf.NewAsync();
 
