@@ -47,9 +47,7 @@ internal sealed class SearchBatch(SqlDialect dialect)
             batch.LastId = id;
             if (words is null)
                 continue;
-            // PostgreSQL refuses U+0000, which a highlighted value can contain.
-            var storable = dialect.Either(words.Where(word => !word.Contains('\0', StringComparison.Ordinal)), words.AsEnumerable());
-            batch.written.Add(new ApprovalWords(id, [.. storable]));
+            batch.written.Add(new ApprovalWords(id, [.. words]));
             wordCount += words.Count;
             if (wordCount >= MaxWords)
                 break;

@@ -2,6 +2,8 @@ using Approvals.Application.Access;
 using Approvals.Application.Journal;
 using Approvals.Application.Preferences;
 using Approvals.Application.Reading;
+using Approvals.Domain.Highlights;
+using Approvals.Domain.Json;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -134,6 +136,21 @@ public abstract class SearchContract : JournalContract
             (await FindAsync(search)).ShouldBe(["Labelled"], $"looking for {search}");
         foreach (var search in new[] { Guid.CreateVersion7().ToString(), $"another {id}", $"{id} {Guid.CreateVersion7()}" })
             (await FindAsync(search)).ShouldBeEmpty($"looking for {search}");
+    }
+
+    [Fact]
+    public async Task Highlighted_value_with_a_null_character_is_stored_and_found()
+    {
+        var request = Bare with
+        {
+            Title = "Plain",
+            Context = new RawJson("""{"files":"first\u0000second"}"""),
+            Highlights = [new Highlight { Path = "/files", Label = "Files", Kind = HighlightKind.Text }],
+        };
+
+        await CreatedAsync(CommandSteps.Create(Guid.CreateVersion7(), await NowAsync(), Some.Create(request)));
+
+        (await FindAsync("first second")).ShouldBe(["Plain"]);
     }
 
     [Fact]
