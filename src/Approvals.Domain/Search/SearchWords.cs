@@ -199,7 +199,8 @@ public static class SearchWords
     };
 
     /// <summary>U+0000 separates words too, because PostgreSQL cannot store it. A highlighted value can contain it.</summary>
-    private static string[] ChunksOf(string folded) => folded.Replace('\0', ' ').Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
+    private static string[] ChunksOf(string folded) =>
+        folded.Replace('\0', ' ').Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 
     private static List<int> StartsIn(string chunk)
     {
