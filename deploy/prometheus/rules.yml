@@ -77,7 +77,7 @@ groups:
       # Waits an hour, because rebuilds and delivery retries usually complete without help.
       - alert: ApprovalsHealthCheckWarning
         expr: max by (code) (approvals_health_status{job="approvals"} == 1)
-        for: 1h
+        for: 60m
         labels: { severity: warning }
         annotations:
           summary: The {{ $labels.code }} health check has reported a warning for an hour.
