@@ -16,7 +16,7 @@ public sealed class RoleTests(RoleTestSite site) : IClassFixture<RoleTestSite>
     {
         await site.PutPolicyAsync("database-access", new
         {
-            stages = new[] { new { name = "Manager", rules = new[] { new { from = new[] { "user:bob@example.com" } } } }, new { name = "Security", rules = new[] { new { from = new[] { "group:security" } } } } },
+            stages = new[] { new { name = "Manager", rules = new[] { new { from = new[] { "user:bob@example.com" } } } }, new { name = "Security", rules = new[] { new { from = new[] { "user:sam@example.com" } } } } },
             form = new object[] { new { name = "database", label = "Database", type = "choice", choices = new[] { "orders", "payments" }, required = true }, new { name = "hours", label = "Hours", type = "number" } },
             notifyChannels = InApp,
         });
