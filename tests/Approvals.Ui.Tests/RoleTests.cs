@@ -16,7 +16,7 @@ public sealed class RoleTests(RoleTestSite site) : IClassFixture<RoleTestSite>
     {
         await site.PutPolicyAsync("database-access", new
         {
-            stages = new[] { new { name = "Manager", rules = new[] { new { from = new[] { "user:bob@example.com" } } } }, new { name = "Security", rules = new[] { new { from = new[] { "user:sam@example.com" } } } } },
+            stages = new[] { new { name = "Manager", rules = new[] { new { from = new[] { "user:bob@example.com" } } } }, new { name = "Security", rules = new[] { new { from = new[] { "group:reviewers" } } } } },
             form = new object[] { new { name = "database", label = "Database", type = "choice", choices = new[] { "orders", "payments" }, required = true }, new { name = "hours", label = "Hours", type = "number" } },
             notifyChannels = InApp,
         });
@@ -40,7 +40,7 @@ public sealed class RoleTests(RoleTestSite site) : IClassFixture<RoleTestSite>
         await rita.GoAsync(rita.Link("My requests"));
         await rita.WaitForStreamAsync();
         await site.ApproveAsync(id, "bob@example.com");
-        await Expect(rita.Page.Locator(".stepper li")).ToHaveTextAsync(["Manager: approved by bob", "Security: waiting for security (group)"]);
+        await Expect(rita.Page.Locator(".stepper li")).ToHaveTextAsync(["Manager: approved by bob", "Security: waiting for reviewers (group)"]);
         (await rita.ViolationsAsync("my requests")).ShouldBeEmpty();
         await rita.GoAsync(rita.Button("Remind approvers: Read the payments database"));
         await Expect(rita.Page.Locator("main")).ToContainTextAsync("Reminder sent");
