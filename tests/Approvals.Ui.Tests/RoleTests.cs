@@ -7,16 +7,23 @@ using static Microsoft.Playwright.Assertions;
 namespace Approvals.Ui.Tests;
 
 /// <summary>Each role does its whole job through the pages, by keyboard alone.</summary>
-public sealed class RoleTests(RoleTestSite site) : IClassFixture<RoleTestSite>
+public sealed class RoleTests : IAsyncLifetime
 {
+    /// <summary>Each test has its own server, because the operator sees the failed deliveries of all requests.</summary>
+    private readonly RoleTestSite site = new();
+
     private static readonly string[] InApp = ["in-app"];
+
+    public Task InitializeAsync() => site.InitializeAsync();
+
+    public Task DisposeAsync() => site.DisposeAsync();
 
     [Fact]
     public async Task Requester_creates_follows_cancels_and_repeats_a_request()
     {
         await site.PutPolicyAsync("database-access", new
         {
-            stages = new[] { new { name = "Manager", rules = new[] { new { from = new[] { "user:bob@example.com" } } } }, new { name = "Security", rules = new[] { new { from = new[] { "group:reviewers" } } } } },
+            stages = new[] { new { name = "Manager", rules = new[] { new { from = new[] { "user:bob@example.com" } } } }, new { name = "Security", rules = new[] { new { from = new[] { "group:security" } } } } },
             form = new object[] { new { name = "database", label = "Database", type = "choice", choices = new[] { "orders", "payments" }, required = true }, new { name = "hours", label = "Hours", type = "number" } },
             notifyChannels = InApp,
         });
@@ -40,7 +47,7 @@ public sealed class RoleTests(RoleTestSite site) : IClassFixture<RoleTestSite>
         await rita.GoAsync(rita.Link("My requests"));
         await rita.WaitForStreamAsync();
         await site.ApproveAsync(id, "bob@example.com");
-        await Expect(rita.Page.Locator(".stepper li")).ToHaveTextAsync(["Manager: approved by bob", "Security: waiting for reviewers (group)"]);
+        await Expect(rita.Page.Locator(".stepper li")).ToHaveTextAsync(["Manager: approved by bob", "Security: waiting for security (group)"]);
         (await rita.ViolationsAsync("my requests")).ShouldBeEmpty();
         await rita.GoAsync(rita.Button("Remind approvers: Read the payments database"));
         await Expect(rita.Page.Locator("main")).ToContainTextAsync("Reminder sent");

@@ -9,7 +9,6 @@ public sealed class RoleTestSite : BrowserTestSite
     [
         .. await base.NewDatabaseAsync(),
         ("Channels__Default", "in-app"),
-        ("Channels__Groups__reviewers__Users__0", "user:sam@example.com"),
         ("Channels__Email__Host", "127.0.0.1"), ("Channels__Email__Port", $"{Ports.Free()}"), ("Channels__Email__FromEmail", "approvals@example.com"), ("Channels__Email__Security", "none"),
         ("PublicUrl", "http://127.0.0.1"),
     ];
