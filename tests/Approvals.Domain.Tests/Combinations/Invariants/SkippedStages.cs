@@ -6,7 +6,7 @@ using Approvals.Domain.Tests.Combinations.Simulation;
 namespace Approvals.Domain.Tests.Combinations.Invariants;
 
 /// <summary>
-/// Only an override approves a request without the own voters of a stage that applies, if the stage is mandatory, or if it is conditional
+/// Only an override approves a request without votes in a stage that applies, if the stage is mandatory, or if it is conditional
 /// and the policy has no warning that it can be skipped.
 /// </summary>
 internal static class SkippedStages
@@ -16,7 +16,7 @@ internal static class SkippedStages
         if (request.Ledger.Decision is not { Outcome: Outcome.Approved, Cause: not Cause.Override } decision)
             yield break;
         if (!Quorum.IsMetByOwnVoters(request, stage => stage.Mandatory == true))
-            yield return $"The request was approved with the cause {decision.Cause}, without the own voters of a mandatory stage.";
+            yield return $"The request was approved with the cause {decision.Cause}, without the votes of a mandatory stage.";
         if (request.Stages.Any(stage => IsSkipped(request, stage) && IsConditionalWithoutWarning(request, stage)))
             yield return $"The request was approved with the cause {decision.Cause}, and skipped a conditional stage without a warning.";
     }
