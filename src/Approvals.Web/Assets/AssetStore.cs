@@ -1,18 +1,18 @@
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.StaticFiles;
 
 namespace Approvals.Web.Assets;
 
 /// <summary>
-/// The style sheet, the scripts and the icon, embedded in the assembly. The URL of each file contains a digest of its content, so that
+/// The style sheet, scripts, fonts and icon, embedded in the assembly. The URL of each file contains a digest of its content, so that
 /// browsers may cache the file for ever. Not the framework's static assets, because their import map is a script inside the page, which the
 /// Content-Security-Policy forbids, and their addresses depend on the path below which the service is served.
 /// </summary>
-public sealed partial class AssetStore
+public sealed class AssetStore
 {
     private const string Prefix = "ui/";
+    private const string FontPrefix = "fonts/";
 
     private static readonly FileExtensionContentTypeProvider Types = new();
 
@@ -27,9 +27,18 @@ public sealed partial class AssetStore
             using var reader = new StreamReader(assembly.GetManifestResourceStream(name)!);
             return reader.ReadToEnd();
         }, StringComparer.Ordinal);
-        // All style sheets are joined into one file, because a page then needs only one request for them. Comments are a tenth of it, so they are left out.
+        // All style sheets are joined into one file, because a page then needs only one request for them. Comments are left out.
         var styles = string.Concat(sources.Where(source => IsStyle(source.Key)).OrderBy(source => source.Key, StringComparer.Ordinal).Select(source => source.Value));
-        Add("app.css", StyleComment().Replace(styles, ""));
+        foreach (var resource in assembly.GetManifestResourceNames().Where(name => name.StartsWith(FontPrefix, StringComparison.Ordinal)))
+        {
+            var font = resource[FontPrefix.Length..];
+            using var stream = assembly.GetManifestResourceStream(resource)!;
+            using var reader = new BinaryReader(stream);
+            Add(font, new Asset(reader.ReadBytes((int)stream.Length), "font/woff2"));
+            styles = WithDigestOf(font, styles);
+        }
+
+        Add("app.css", StyleText.Compact(styles));
         foreach (var (name, text) in sources.Where(source => !IsStyle(source.Key)))
             AddAfterImports(name, text, sources);
         var imported = sources.Keys
@@ -58,22 +67,25 @@ public sealed partial class AssetStore
         foreach (var import in sources.Keys.Where(other => text.Contains($"\"./{other}\"", StringComparison.Ordinal)))
         {
             AddAfterImports(import, sources[import], sources);
-            text = text.Replace($"\"./{import}\"", $"\"./{Path.GetFileName(Url(import))}\"", StringComparison.Ordinal);
+            text = WithDigestOf(import, text);
         }
 
         Add(name, text);
     }
 
-    private void Add(string name, string text)
-    {
-        var content = Encoding.UTF8.GetBytes(text);
-        var path = $"/assets/{Path.GetFileNameWithoutExtension(name)}.{Convert.ToHexStringLower(SHA256.HashData(content))[..12]}{Path.GetExtension(name)}";
-        pathByName[name] = path;
-        byPath[path] = new(content, Types.Mappings[Path.GetExtension(name)] + "; charset=utf-8");
-    }
+    private string WithDigestOf(string name, string text) =>
+        text.Replace($"\"./{name}\"", $"\"./{Path.GetFileName(Url(name))}\"", StringComparison.Ordinal);
 
-    [GeneratedRegex(@"/\*.*?\*/", RegexOptions.Singleline, Timeout.Infinite)]
-    private static partial Regex StyleComment();
+    private void Add(string name, string text) =>
+        Add(name, new Asset(Encoding.UTF8.GetBytes(text), Types.Mappings[Path.GetExtension(name)] + "; charset=utf-8"));
+
+    private void Add(string name, Asset asset)
+    {
+        var digest = Convert.ToHexStringLower(SHA256.HashData(asset.Content))[..12];
+        var path = $"/assets/{Path.GetFileNameWithoutExtension(name)}.{digest}{Path.GetExtension(name)}";
+        pathByName[name] = path;
+        byPath[path] = asset;
+    }
 
     private static bool IsStyle(string name) => name.EndsWith(".css", StringComparison.Ordinal);
 }

@@ -1,3 +1,5 @@
+using Approvals.Web.Assets;
+
 namespace Approvals.Web.Facts;
 
 /// <summary>The style of <see cref="Brief"/> and <see cref="Changes"/> for pages without the style sheet of the service.</summary>
@@ -23,6 +25,6 @@ public static class FactsStyle
     private static string Read(string name)
     {
         using var reader = new StreamReader(typeof(FactsStyle).Assembly.GetManifestResourceStream("ui/" + name)!);
-        return reader.ReadToEnd();
+        return StyleText.Compact(reader.ReadToEnd());
     }
 }

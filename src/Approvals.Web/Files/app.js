@@ -28,7 +28,7 @@ document.addEventListener("click", (event) => {
   if (target?.matches("[data-retry]")) {
     event.preventDefault();
     refresh(undefined, location.href);
-  } else if (target?.matches("[data-open]")) document.getElementById(target.dataset.open).showModal();
+  } else if (target?.matches("[commandfor]")) command(target);
   else if (target?.matches("[data-copy]")) copy(document.getElementById(target.dataset.copy));
   else if (target?.matches("[data-reveal]")) reveal(target);
   else if (event.target instanceof HTMLDialogElement && isOutside(event)) event.target.close();
@@ -39,16 +39,35 @@ document.addEventListener("click", ({ target }) => {
 });
 // A click outside an open menu closes it.
 document.addEventListener("click", (event) => {
+  if (event.target.closest("dialog")) return;
   // A click on another field of the filter form keeps the menu open, because a phone shows these fields together with the menu.
-  for (const menu of document.querySelectorAll("details.menu[open]")) if (!(menu.closest("form.filters") ?? menu).contains(event.target)) menu.open = false;
+  for (const menu of document.querySelectorAll("details.menu[open]")) {
+    const area = (menu.matches(".more-filters") && menu.closest("form.filters")) || menu;
+    if (!area.contains(event.target) || isInAnotherMenu(event.target, menu)) menu.open = false;
+  }
 });
 document.addEventListener("keydown", (event) => {
-  if (event.key !== "Escape") return;
+  // Escape closes only a dialog, so that the focus can return to the menu item that opened it.
+  if (event.key !== "Escape" || document.querySelector("dialog[open]")) return;
   for (const menu of document.querySelectorAll("details.menu[open]")) {
     menu.open = false;
     menu.querySelector("summary").focus();
   }
 });
+
+// A dialog that the server has opened becomes modal, so that it keeps the focus.
+for (const dialog of document.querySelectorAll("dialog[open]")) {
+  dialog.close();
+  dialog.showModal();
+}
+
+/** Opens or closes a dialog in a browser that does not support the command attribute. */
+function command(button) {
+  if ("commandForElement" in button) return;
+  const dialog = document.getElementById(button.getAttribute("commandfor"));
+  if (button.getAttribute("command") === "close") dialog.close();
+  else dialog.showModal();
+}
 
 async function copy(source) {
   try {
@@ -65,6 +84,10 @@ function reveal(button) {
   const field = document.getElementById(button.dataset.reveal);
   button.ariaPressed = field.type === "password";
   field.type = field.type === "password" ? "text" : "password";
+}
+
+function isInAnotherMenu(target, menu) {
+  return (target.closest("details.menu") ?? menu) !== menu;
 }
 
 function isOutside({ target, clientX, clientY }) {

@@ -1,0 +1,11 @@
+namespace Approvals.Web.Components;
+
+/// <summary>Links from a list to a request, which then leads back to the list with its filters.</summary>
+internal static class ListLink
+{
+    public const string Parameter = "back";
+
+    /// <summary>The path of a request that is opened from the current page. Pass it to <c>Links.To</c>.</summary>
+    public static string To<TId>(HttpContext context, TId approvalId) =>
+        $"/approvals/{approvalId}{QueryString.Create(Parameter, context.Request.Path + context.Request.QueryString)}";
+}

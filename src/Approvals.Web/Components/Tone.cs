@@ -1,0 +1,11 @@
+namespace Approvals.Web.Components;
+
+/// <summary>The meaning that the color of a badge or notice conveys.</summary>
+public enum Tone
+{
+    Neutral,
+    Info,
+    Good,
+    Warning,
+    Bad,
+}
