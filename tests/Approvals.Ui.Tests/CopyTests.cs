@@ -10,7 +10,8 @@ public sealed class CopyTests(SqliteTestSite site)
     [Fact]
     public async Task Copy_works_without_the_clipboard_API_and_says_when_it_cannot()
     {
-        await using var ada = await Person.SignInAsync(site, "ada@example.com", roles: "operator", browser: site.Browser, path: "/keys");
+        await using var ada = await Person.SignInAsync(
+            site, "ada@example.com", roles: "operator", browser: site.Browser, path: "/keys/new");
         await ada.Page.Locator("#key-name").FillAsync("copied");
         await ada.Button("Create key").ClickAsync();
         var key = await ada.Page.Locator("#new-key").InnerTextAsync();
@@ -20,8 +21,9 @@ public sealed class CopyTests(SqliteTestSite site)
         await ada.Button("Copy").ClickAsync();
 
         await Expect(ada.Page.Locator("[data-announce]")).ToHaveTextAsync("Copied");
-        await ada.Page.Locator("#key-name").PressAsync("ControlOrMeta+V");
-        await Expect(ada.Page.Locator("#key-name")).ToHaveValueAsync(key);
+        await ada.Page.EvaluateAsync("document.querySelector('main').append(Object.assign(document.createElement('input'), { id: 'to' }))");
+        await ada.Page.Locator("#to").PressAsync("ControlOrMeta+V");
+        await Expect(ada.Page.Locator("#to")).ToHaveValueAsync(key);
 
         await ada.Page.EvaluateAsync("() => { document.execCommand = () => false; }");
         await ada.Button("Copy").ClickAsync();

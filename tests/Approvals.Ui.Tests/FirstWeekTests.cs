@@ -132,13 +132,15 @@ public sealed class FirstWeekTests(SqliteTestSite site) : IAsyncLifetime
     private async Task FormGroupAsync(IPage admin, string name, params string[] members)
     {
         await admin.GotoAsync(server.Url + "/groups");
+        await ClickAsync(admin, "New group");
         await admin.GetByLabel("Group name").FillAsync(name);
         await ClickAsync(admin, "Create group");
         foreach (var member in members)
         {
-            await admin.GetByLabel("Add a member").FillAsync(member);
-            await ClickAsync(admin, "Add");
-            await Expect(admin.Locator(".members")).ToContainTextAsync(member);
+            await ClickAsync(admin, "Add a member");
+            await admin.GetByLabel("Name or email address").FillAsync(member);
+            await admin.Keyboard.PressAsync("Enter");
+            await Expect(admin.Locator("#members")).ToContainTextAsync(member);
         }
 
         await SaveScreenshotAsync(admin, "group");
@@ -191,11 +193,11 @@ public sealed class FirstWeekTests(SqliteTestSite site) : IAsyncLifetime
         await admin.GotoAsync(server.Url + "/people");
         await admin.GetByRole(AriaRole.Row, new() { Name = address }).GetByRole(AriaRole.Link).First.ClickAsync();
         await admin.GetByRole(AriaRole.Link, new() { Name = "Deactivate" }).ClickAsync();
-        await Expect(admin.GetByRole(AriaRole.List, new() { Name = "Affected requests" })).ToContainTextAsync(Title);
+        await Expect(admin.GetByRole(AriaRole.Table, new() { Name = "Affected requests" })).ToContainTextAsync(Title);
         await admin.GetByLabel("Replace with").FillAsync(replacement);
         await SaveScreenshotAsync(admin, "deactivate");
         await ClickAsync(admin, "Deactivate");
-        await Expect(admin.Locator(".affected")).ToContainTextAsync(Pattern("Replaced by Lena Fischer"));
+        await Expect(admin.Locator("#replaced")).ToContainTextAsync(Pattern("Replaced by Lena Fischer"));
     }
 
     private static async Task ApproveAsync(IPage approver, string request)

@@ -23,10 +23,12 @@ public sealed class GroupTests(SqliteTestSite site) : IClassFixture<SqliteTestSi
         await site.InviteAsync("maya@example.com", "Maya Okafor");
         await using var owen = await Person.SignInAsync(site, "owen@example.com", roles: AllRoles, path: "/groups");
         var page = owen.Page;
+        await owen.PressOnAsync(owen.Button("New group"));
         await owen.TypeAsync(page.GetByLabel("Group name"), "security");
         await owen.GoAsync(owen.Button("Create group"));
 
-        var member = page.GetByRole(AriaRole.Combobox, new() { Name = "Add a member" });
+        await owen.PressOnAsync(owen.Button("Add a member"));
+        var member = page.GetByRole(AriaRole.Combobox, new() { Name = "Name or email address" });
         await owen.TypeAsync(member, "oka");
         await Expect(page.GetByRole(AriaRole.Option)).ToContainTextAsync(["Maya Okafor"]);
         await page.Keyboard.PressAsync("ArrowDown");
@@ -37,7 +39,7 @@ public sealed class GroupTests(SqliteTestSite site) : IClassFixture<SqliteTestSi
         await Expect(member).ToHaveValueAsync("maya@example.com");
         await Expect(member).ToHaveAttributeAsync("aria-expanded", "false");
         await owen.GoAsync(owen.Button("Add"));
-        await Expect(page.Locator(".members")).ToContainTextAsync("Maya Okafor (maya@example.com)");
+        await Expect(page.Locator("#members")).ToContainTextAsync("Maya Okafor (maya@example.com)");
 
         await owen.OpenAsync("/new-policy");
         var approvers = page.GetByLabel("Approvers");

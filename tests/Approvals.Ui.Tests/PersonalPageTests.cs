@@ -10,7 +10,8 @@ namespace Approvals.Ui.Tests;
 [Collection(OnAnotherSite.Name)]
 public sealed class PersonalPageTests(SqliteTestSite site)
 {
-    private static readonly string[] Paths = ["/sign-in", "/settings", "/notifications", "/cluster", "/keys", "/people"];
+    private static readonly string[] Paths =
+        ["/sign-in", "/settings", "/notifications", "/cluster", "/keys", "/people", "/people/data"];
 
     [Fact]
     public async Task Pages_do_not_scroll_sideways_and_have_no_accessibility_errors()
@@ -38,6 +39,7 @@ public sealed class PersonalPageTests(SqliteTestSite site)
         await site.CommentAsync(decided, "zoe@example.com");
         await site.ApproveAsync(decided, "zoe@example.com");
         await using var olf = await Person.SignInAsync(site, "olf@example.com", new() { JavaScriptEnabled = false }, roles: "operator", path: "/people");
+        await olf.Link("Personal data").ClickAsync();
         await AskToEraseAsync(olf, "zoe@example.com");
         foreach (var row in new[] { "Decided requests All text in these requests is erased, regardless of who wrote it. 1", "Comments 1", "Votes Votes still count, but are anonymized. 1" })
             await Expect(olf.Page.GetByRole(AriaRole.Row, new() { Name = row })).ToBeVisibleAsync();
@@ -152,7 +154,7 @@ public sealed class PersonalPageTests(SqliteTestSite site)
         faults.AddRange(await person.ViolationsAsync(where));
     }
 
-    /// <summary>Names the person on the page of people, which leads to the confirmation.</summary>
+    /// <summary>Names the person on the Personal data page, which leads to the confirmation.</summary>
     private static async Task AskToEraseAsync(Person person, string name)
     {
         await person.Page.GetByLabel("Person", new() { Exact = true }).FillAsync(name);

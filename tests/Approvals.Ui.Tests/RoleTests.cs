@@ -109,6 +109,7 @@ public sealed class RoleTests : IAsyncLifetime
         await Expect(owen.Page.Locator("main")).ToContainTextAsync("Requires approval from two of");
 
         await owen.GoAsync(owen.Link("API keys"));
+        await owen.GoAsync(owen.Link("New key"));
         await owen.TypeAsync(owen.Page.Locator("#key-name"), "release-ci");
         await owen.ChooseAsync(owen.Page.Locator("#key-policy"), "releases");
         await owen.GoAsync(owen.Button("Create key"));
@@ -127,7 +128,9 @@ public sealed class RoleTests : IAsyncLifetime
 
         await owen.GoAsync(owen.Link("Agents"));
         await Expect(owen.Link("Drop a table")).ToBeVisibleAsync();
-        await owen.PressOnAsync(owen.Page.GetByLabel("Stop night-bot"));
+        await owen.PressOnAsync(owen.Page.GetByLabel("Actions for night-bot"));
+        await owen.PressOnAsync(owen.Button("Stop agent"));
+        await Expect(owen.Page.GetByRole(AriaRole.Dialog, new() { Name = "Stop night-bot?" })).ToBeVisibleAsync();
         (await owen.ViolationsAsync("the agents")).ShouldBeEmpty();
         await owen.GoAsync(owen.Button("Stop permanently"));
         await Expect(owen.Page.Locator(".notice.done")).ToContainTextAsync("The agent was stopped.");

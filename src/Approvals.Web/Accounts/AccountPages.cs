@@ -59,7 +59,7 @@ internal static class AccountPages
 
     private static string? ConfirmationOf(string? done) => done switch
     {
-        "saved" => "Saved. The change applies to open sessions too.",
+        "saved" => "Changes saved. They also apply to open sessions.",
         "deactivated" => "The account has been deactivated.",
         "emailed" => "The link has been emailed.",
         "unlocked" => "The account has been unlocked.",

@@ -1,16 +1,40 @@
 using Approvals.Application.Accounts;
+using Approvals.Application.People;
 using Approvals.Domain.Principals;
 using Approvals.Http.Authentication.Tokens;
+using Approvals.Web.Components;
 
 namespace Approvals.Web.Accounts;
 
 internal static class AccountText
 {
+    public const string SignOutEffect = "All of this person's sessions and tokens are revoked. "
+        + "They can sign in again unless you first deactivate their account, here or in your identity provider.";
+
     public static string PathOf(Principal name) => "/people/account" + QueryString.Create("name", name.Text);
 
-    public static string Of(Roles roles) => roles == Roles.None ? "none" : string.Join(", ", RoleNames.Of(roles));
+    public static string DataPathOf(Principal name) => "/people/data" + QueryString.Create("name", name.Text);
 
-    public static string Of(IReadOnlyCollection<Principal> groups) => groups.Count == 0 ? "none" : string.Join(", ", groups.Select(group => group.Name).Order(StringComparer.Ordinal));
+    public static string Of(Roles roles) => OfRoles(RoleNames.Of(roles));
+
+    public static string OfRoles(IReadOnlyCollection<string> roles) => string.Join(", ", roles) switch
+    {
+        "" => "None",
+        var list => char.ToUpperInvariant(list[0]) + list[1..],
+    };
+
+    public static List<Principal> Sorted(IEnumerable<Principal> groups) => [.. groups.OrderBy(group => group.Name, StringComparer.Ordinal)];
+
+    public static string Of(PersonSource source) =>
+        source is PersonSource.Sso or PersonSource.Scim ? source.ToString().ToUpperInvariant() : source.ToString();
+
+    public static Tone ToneOf(AccountStatus status) => status switch
+    {
+        AccountStatus.Active => Tone.Good,
+        AccountStatus.Invited => Tone.Info,
+        AccountStatus.Locked => Tone.Bad,
+        _ => Tone.Neutral,
+    };
 
     public static string Of(AccountChangeType type) => type switch
     {
@@ -20,10 +44,10 @@ internal static class AccountText
         AccountChangeType.Reset => "Password reset",
         AccountChangeType.PasswordChanged => "Password changed",
         AccountChangeType.Edited => "Account edited",
-        AccountChangeType.InvitedByEmail => "Invitation by email",
-        AccountChangeType.ResetRequestedByEmail => "Reset link by email",
+        AccountChangeType.InvitedByEmail => "Invitation emailed",
+        AccountChangeType.ResetRequestedByEmail => "Reset link emailed",
         AccountChangeType.EmailFailed => "Email failed, link revoked",
-        AccountChangeType.Recovered => "Password reset with Forgot password",
+        AccountChangeType.Recovered => "Forgotten password reset",
         AccountChangeType.Unlocked => "Unlocked",
         AccountChangeType.Deactivated => "Deactivated",
         _ => "Merged into an SSO or SCIM user",

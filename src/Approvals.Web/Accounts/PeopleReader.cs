@@ -22,7 +22,8 @@ internal sealed class PeopleReader(IPeopleList list, PersonDirectory directory, 
         foreach (var person in found.Take(PageSize))
             rows.Add(await RowOfAsync(person, context.RequestAborted));
         var next = found.Count > PageSize ? "/people" + QueryString.Create("after", rows[^1].Person.Name.Text).Add("q", search) : null;
-        return new PeopleTableModel(rows, search, next, time.GetUtcNow());
+        var first = after.Length == 0 ? null : "/people" + QueryString.Create("q", search);
+        return new PeopleTableModel(rows, search, next, time.GetUtcNow()) { First = first };
     }
 
     private async Task<PersonRow> RowOfAsync(ListedPerson person, CancellationToken cancellationToken)

@@ -12,7 +12,6 @@ namespace Approvals.Web.Agents;
 internal static class AgentListPages
 {
     private const int PageSize = 30;
-    private const int RecentRequests = 3;
 
     public static void MapAgentList(this RouteGroupBuilder pages) => pages.For(Roles.Operator | Roles.Auditor, "operator").MapGet("/agents", Show);
 
@@ -25,12 +24,18 @@ internal static class AgentListPages
         foreach (var key in agents.Skip((page - 1) * PageSize).Take(PageSize))
         {
             var agent = Principal.Service(key.Name);
-            var pending = await reader.PendingAsync(caller, new PendingFilter { Requester = agent, Sort = PendingSort.Deadline, Limit = RecentRequests }, aborted);
-            var decided = await reader.HistoryAsync(caller, new HistoryFilter { Requester = agent, Limit = RecentRequests }, aborted);
-            rows.Add(new AgentRow(agent, key.Agent!, [.. pending.Items.Concat(decided.Items).DistinctBy(approval => approval.Id)], [.. active[agent]]));
+            var dueFirst = new PendingFilter { Requester = agent, Sort = PendingSort.Deadline, Limit = 1 };
+            var found = await reader.PendingAsync(caller, dueFirst, aborted) is { Items.Count: > 0 } pending
+                ? pending.Items
+                : (await reader.HistoryAsync(caller, new HistoryFilter { Requester = agent, Limit = 1 }, aborted)).Items;
+            rows.Add(new AgentRow(agent, key.Agent!, found is [var request, ..] ? request : null, active[agent].Count()));
         }
 
-        var model = new AgentsModel(rows, agents.Count > page * PageSize ? page + 1 : null, caller.Is(Roles.Operator), time.GetUtcNow());
-        return Page.Of<AgentsPage>(model with { IsStopped = context.Request.Query.ContainsKey("stopped") });
+        return Page.Of<AgentsPage>(new AgentsModel(rows, agents.Count, caller.Is(Roles.Operator), time.GetUtcNow())
+        {
+            First = page > 1 ? "/agents" : null,
+            Next = agents.Count > page * PageSize ? $"/agents?page={page + 1}" : null,
+            IsStopped = context.Request.Query.ContainsKey("stopped"),
+        });
     }
 }

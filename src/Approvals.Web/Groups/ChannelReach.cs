@@ -12,7 +12,7 @@ public sealed record ChannelReach(string Channel, string Text, bool IsProblem)
     public bool IsOptional { get; init; }
 
     public static ChannelReach InApp(string channel, int members) => members == 0
-        ? new ChannelReach(channel, "Nobody, because the group has no known members.", IsProblem: true)
+        ? new ChannelReach(channel, "No one is notified, because the group has no known members.", IsProblem: true)
         : new ChannelReach(channel, "Members see requests in their inbox and notifications.", IsProblem: false);
 
     /// <param name="route">Null if the channel is not configured.</param>
@@ -20,7 +20,7 @@ public sealed record ChannelReach(string Channel, string Text, bool IsProblem)
     public static ChannelReach Of(string channel, GroupRoute? route, int? approvers, int limit)
     {
         if (route is null)
-            return new ChannelReach(channel, "Nobody, because this channel isn't configured.", IsProblem: false);
+            return new ChannelReach(channel, "Not configured.", IsProblem: false);
         var targets = new List<string>();
         if (route.Destinations.Count > 0)
             targets.Add($"the shared destination {DisplayText.List(route.Destinations)}");
@@ -39,6 +39,6 @@ public sealed record ChannelReach(string Channel, string Text, bool IsProblem)
         var reason = isTooLarge ? $"{tooLarge}. Raise the limit, or add an address under Channels:Groups"
             : route.AsksMembers ? "no known member can vote"
             : "this channel doesn't notify members individually. Add an address under Channels:Groups";
-        return new ChannelReach(channel, $"Nobody, because {reason}.", IsProblem: true);
+        return new ChannelReach(channel, $"No one is notified, because {reason}.", IsProblem: true);
     }
 }

@@ -16,4 +16,7 @@ public sealed record GroupForm
     public string? Error { get; init; }
 
     public string? Confirmation { get; init; }
+
+    /// <summary>True if the page offers its forms now.</summary>
+    public bool IsOpen => IsOffered && !NeedsSignIn;
 }

@@ -9,6 +9,9 @@ namespace Approvals.Web.Groups;
 public sealed record GroupListModel(
     IReadOnlyList<KnownGroup> Groups, IReadOnlyList<PolicyUse> Uses, IReadOnlyList<Principal> Empty, string Search, string? Next)
 {
+    /// <summary>The path of the first page, or null on that page.</summary>
+    public string? First { get; init; }
+
     public GroupForm Form { get; init; } = new();
 
     public IEnumerable<string> PoliciesOf(Principal group) =>

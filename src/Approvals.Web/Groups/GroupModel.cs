@@ -12,7 +12,12 @@ public sealed record GroupModel(Principal Name, KnownGroup? Known, IReadOnlyList
 
     public required IReadOnlyList<ChannelReach> Reach { get; init; }
 
+    /// <summary>The path of the first page, or null on that page.</summary>
+    public string? First { get; init; }
+
     public GroupForm Form { get; init; } = new();
 
     public bool IsEditable => Form.IsOffered && Known is null or { Source: GroupSource.Local };
+
+    public bool MayChange => IsEditable && Form.IsOpen;
 }

@@ -43,15 +43,15 @@ internal static class GroupPages
     }
 
     private static Task<IResult> ShowList(HttpContext context, string? done) =>
-        ListAsync(context, FormOf(context) with { Confirmation = done == "deleted" ? "The group has been deleted." : null });
+        ListAsync(context, FormOf(context) with { Confirmation = done == "deleted" ? "Group deleted." : null });
 
     private static async Task<IResult> ShowGroup(HttpContext context, string? group, string? done)
     {
         var confirmation = done switch
         {
-            "created" => "The group has been created.",
-            "added" => "The member has been added. The change applies to open sessions too.",
-            "removed" => "The member has been removed. Votes that they have already cast remain valid.",
+            "created" => "Group created.",
+            "added" => "Member added. The change also applies to open sessions.",
+            "removed" => "Member removed. Their past votes still count.",
             _ => null,
         };
         return Parse(group) is { } name ? await GroupAsync(context, name, FormOf(context) with { Confirmation = confirmation }) : NoGroup;

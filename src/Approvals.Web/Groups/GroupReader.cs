@@ -30,7 +30,10 @@ internal sealed class GroupReader(
         }
 
         var next = found.Count > PageSize ? "/groups" + QueryString.Create("after", found[PageSize - 1].Name.Text).Add("q", search) : null;
-        return new GroupListModel([.. found.Take(PageSize)], uses, empty, search, next);
+        return new GroupListModel([.. found.Take(PageSize)], uses, empty, search, next)
+        {
+            First = after is null ? null : "/groups" + QueryString.Create("q", search),
+        };
     }
 
     public async Task<GroupModel> ReadAsync(Principal name, Principal? after, CancellationToken cancellationToken)
@@ -43,6 +46,7 @@ internal sealed class GroupReader(
             : null;
         return new GroupModel(group, known, [.. members.Take(PageSize)], next)
         {
+            First = after is null ? null : GroupText.PathOf(group),
             Uses = [.. (await UsesAsync(cancellationToken)).Where(use => use.Matches(group))],
             Reach = await ReachAsync(group, known?.MemberCount ?? 0, cancellationToken),
         };

@@ -8,6 +8,7 @@ using Approvals.Domain.Requests;
 using Approvals.Http.Addresses;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
+using Approvals.Http.Queries;
 using Approvals.Web.Components;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
@@ -16,14 +17,16 @@ using Approvals.Web.Rendering;
 
 namespace Approvals.Web.Keys;
 
-/// <summary>The page on which operators make and revoke the API keys of programs.</summary>
+/// <summary>The pages on which operators list, create and revoke API keys.</summary>
 internal static class KeyPages
 {
     private const string Address = "/keys";
+    private const int PageSize = 50;
 
     public static void MapKeyPages(this RouteGroupBuilder pages)
     {
         pages.MapGet(Address, Show);
+        pages.MapGet(Address + "/new", (Delegate)ShowForm);
         var forms = pages.MapForms();
         forms.MapPost(Address, Create).WithListFields(field => field == "roles");
         forms.MapPost(Address + "/{id}/revoke", Revoke);
@@ -33,29 +36,40 @@ internal static class KeyPages
     {
         if (ForOperators(context) is { } refusal)
             return refusal;
-        return Page.Of<KeysPage>(await ReadAsync(context, store, time, KeyForm.Empty) with { IsRevoked = context.Request.Query.ContainsKey("revoked") });
+        return Page.Of<KeysPage>(await ReadAsync(context, store, time) with { IsRevoked = context.Request.Query.ContainsKey("revoked") });
     }
 
-    private static async Task<IResult> Create(HttpContext context, IApiKeyStore store, ApiKeyService keys, PolicyChanges policies, TimeProvider time)
+    private static async Task<IResult> ShowForm(HttpContext context) =>
+        ForOperators(context) ?? Page.Of<NewKeyPage>(await ReadFormAsync(context, KeyForm.Empty));
+
+    private static async Task<IResult> Create(
+        HttpContext context, IApiKeyStore store, ApiKeyService keys, PolicyChanges policies, TimeProvider time)
     {
         if (ForOperators(context) is { } refusal)
             return refusal;
         var form = KeyForm.Read(await BodyReader.ReadFormAsync(context));
+        var errors = new ValidationErrors();
         if (!CallerFilters.HasRecentSignIn(context))
-            return Page.Of<KeysPage>(await ReadAsync(context, store, time, form) with { Fault = "The key wasn't created. Sign in again to continue." }, StatusCodes.Status403Forbidden);
-        var (body, errors) = (form.ToBody(time.GetUtcNow()), new ValidationErrors());
+            return await RefuseAsync("Sign in again to continue.", StatusCodes.Status403Forbidden);
+        var body = form.ToBody(time.GetUtcNow());
         body.Check(errors, time.GetUtcNow());
         if (errors.Any)
-            return Page.Of<KeysPage>(await ReadAsync(context, store, time, form) with { Fault = "The key wasn't created. Fix the errors below.", Errors = errors.ToErrors() }, StatusCodes.Status422UnprocessableEntity);
+            return await RefuseAsync("Fix the errors below.", StatusCodes.Status422UnprocessableEntity);
+        var spec = body.ToSpec();
         // The binding comes first, so that the key never works without it.
-        if (form.Policy.Length > 0 && await policies.BindAsync(form.Policy, Principal.Service(body.ToSpec().Name), context.Person(), context.RequestAborted) is { } reason)
-            return Page.Of<KeysPage>(await ReadAsync(context, store, time, form) with { Fault = $"The key wasn't created. {reason}" }, StatusCodes.Status409Conflict);
-        if (await keys.CreateAsync(body.ToSpec(), context.Person(), IdempotencyKeyOf(form, context.Person()), context.RequestAborted) is not { } made)
+        if (form.Policy.Length > 0
+            && await policies.BindAsync(form.Policy, Principal.Service(spec.Name), context.Person(), context.RequestAborted) is { } reason)
+            return await RefuseAsync(reason, StatusCodes.Status409Conflict);
+        var idempotencyKey = IdempotencyKeyOf(form, context.Person());
+        if (await keys.CreateAsync(spec, context.Person(), idempotencyKey, context.RequestAborted) is not { } made)
             return Page.Of<ErrorPage>(ErrorModel.Of(Problems.KeyReused, context), Problems.KeyReused.Status);
         context.KeepOutOfCaches();
-        var model = await ReadAsync(context, store, time, KeyForm.Empty);
+        var model = await ReadAsync(context, store, time);
         var warnings = await WarningsAsync(context, form);
         return Page.Of<KeysPage>(model with { Made = CreatedKeyView.Of(made.Key, made.Secret), Warnings = warnings });
+
+        async Task<IResult> RefuseAsync(string advice, int status) => Page.Of<NewKeyPage>(
+            await ReadFormAsync(context, form) with { Fault = $"The key wasn't created. {advice}", Errors = errors.ToErrors() }, status);
     }
 
     private static async Task<IResult> Revoke(HttpContext context, string id, IApiKeyStore store, ApiKeyService keys, TimeProvider time)
@@ -63,17 +77,35 @@ internal static class KeyPages
         if (ForOperators(context) is { } refusal)
             return refusal;
         if (!CallerFilters.HasRecentSignIn(context))
-            return Page.Of<KeysPage>(await ReadAsync(context, store, time, KeyForm.Empty) with { Fault = "The key wasn't revoked. Sign in again to continue." }, StatusCodes.Status403Forbidden);
+        {
+            var model = await ReadAsync(context, store, time) with { Fault = "The key wasn't revoked. Sign in again to continue." };
+            return Page.Of<KeysPage>(model, StatusCodes.Status403Forbidden);
+        }
+
         return Guid.TryParseExact(id, "D", out var key) && await keys.RevokeAsync(key, context.Person(), context.RequestAborted)
             ? new SeeOther(Address + "?revoked=true")
             : Page.Of<ErrorPage>(ErrorModel.Unknown, StatusCodes.Status404NotFound);
     }
 
-    private static async Task<KeysModel> ReadAsync(HttpContext context, IApiKeyStore store, TimeProvider time, KeyForm form) => new(
-        [.. (await store.AllAsync(context.RequestAborted)).Select(KeyView.Of)], form, CallerFilters.HasRecentSignIn(context), time.GetUtcNow())
+    private static async Task<KeysModel> ReadAsync(HttpContext context, IApiKeyStore store, TimeProvider time)
     {
-        Policies = [.. (await context.RequestServices.GetRequiredService<NamedPolicyService>().CurrentAsync()).InForce],
-    };
+        var all = await store.AllAsync(context.RequestAborted);
+        var lastPage = Math.Max(1, (all.Count + PageSize - 1) / PageSize);
+        var page = Math.Min(new QueryReader(context.Request).Number("page", 1, int.MaxValue, 1), lastPage);
+        var keys = all.OrderBy(key => key.Name, StringComparer.Ordinal).Skip((page - 1) * PageSize).Take(PageSize);
+        return new KeysModel([.. keys.Select(KeyView.Of)], CallerFilters.HasRecentSignIn(context), time.GetUtcNow())
+        {
+            Total = all.Count,
+            First = page > 1 ? Address : null,
+            Next = page < lastPage ? $"{Address}?page={page + 1}" : null,
+        };
+    }
+
+    private static async Task<NewKeyModel> ReadFormAsync(HttpContext context, KeyForm form)
+    {
+        var policies = await context.RequestServices.GetRequiredService<NamedPolicyService>().CurrentAsync();
+        return new NewKeyModel(form, [.. policies.InForce], CallerFilters.HasRecentSignIn(context));
+    }
 
     private static async Task<IReadOnlyList<string>> WarningsAsync(HttpContext context, KeyForm form)
     {

@@ -12,13 +12,14 @@ using Approvals.Web.Rendering;
 
 namespace Approvals.Web.PersonalData;
 
-/// <summary>The page that lists everyone, and on which operators export, sign out or erase a person.</summary>
+/// <summary>The list of everyone, and the pages on which operators export, sign out or erase a person.</summary>
 internal static class PersonalDataPages
 {
     public static void MapPersonalDataPages(this RouteGroupBuilder pages)
     {
         // Without a cast, a handler that takes only the context is a RequestDelegate, whose result is ignored.
         pages.MapGet("/people", (Delegate)Show);
+        pages.MapGet("/people/data", ShowForm);
         pages.MapGet("/people/export", (HttpContext context) => ForOperators(context) ?? Results.Redirect(context.Links().To(ExportOf(context.Request.Query["name"].ToString()))));
         var forms = pages.MapForms();
         forms.MapPost("/people/export", (Delegate)Export);
@@ -27,7 +28,10 @@ internal static class PersonalDataPages
     }
 
     private static async Task<IResult> Show(HttpContext context) =>
-        ForOperators(context) ?? await ShowAsync(context, new PersonalDataModel(""));
+        ForOperators(context) ?? await ShowAsync(context, new PeopleModel(""));
+
+    private static IResult ShowForm(HttpContext context, string? name) =>
+        ForOperators(context) ?? Page.Of<PersonalDataPage>(new PersonalDataModel(name ?? "", Error: null));
 
     private static async Task<IResult> Export(HttpContext context)
     {
@@ -41,7 +45,7 @@ internal static class PersonalDataPages
         }
         catch (ProblemException refused)
         {
-            return await RefuseAsync(context, name, refused);
+            return Refuse(name, refused);
         }
     }
 
@@ -55,7 +59,7 @@ internal static class PersonalDataPages
             var person = PersonRequest.Read(name, cursor: null).Person;
             var text = PickerText.Read(PickerKind.Person, person.Text);
             var warnings = await check.WarningsAsync(context.Person(), text, context.RequestAborted);
-            return await ShowAsync(context, new PersonalDataModel("")
+            return await ShowAsync(context, new PeopleModel("")
             {
                 SignOut = await signOut.RunAsync(person, context.Person(), key: null, context.RequestAborted),
                 SignOutWarning = warnings is [var warning] ? $"No one with this name has signed in. {warning.RemedyIn(text)}" : null,
@@ -63,7 +67,7 @@ internal static class PersonalDataPages
         }
         catch (ProblemException refused)
         {
-            return await RefuseAsync(context, name, refused);
+            return Refuse(name, refused);
         }
     }
 
@@ -80,14 +84,14 @@ internal static class PersonalDataPages
             var body = new ErasePersonBody(reason);
             var fault = FaultOf(request, context.Person(), body);
             if (isConfirmed && fault is null)
-                return await ShowAsync(context, new PersonalDataModel(name) { Reason = reason, Erasure = await request.EraseAsync(data, context.Person(), body, context.RequestAborted) });
+                return await ShowAsync(context, new PeopleModel(name) { Reason = reason, Erasure = await request.EraseAsync(data, context.Person(), body, context.RequestAborted) });
             // The first form has no field for the reason, so its fault is said only on the page that has one.
             var model = new ErasePersonModel(request.Person, await data.SummarizeAsync(request.Person, context.RequestAborted), reason, isConfirmed ? fault : null);
             return Page.Of<ErasePersonPage>(model, isConfirmed ? StatusCodes.Status422UnprocessableEntity : StatusCodes.Status200OK);
         }
         catch (ProblemException refused)
         {
-            return await RefuseAsync(context, name, refused);
+            return Refuse(name, refused);
         }
     }
 
@@ -110,15 +114,17 @@ internal static class PersonalDataPages
 
     private static string ExportOf(string name) => $"/api/people/{Uri.EscapeDataString(name)}/export";
 
-    private static async Task<IResult> ShowAsync(HttpContext context, PersonalDataModel model, int status = StatusCodes.Status200OK)
+    private static async Task<IResult> ShowAsync(HttpContext context, PeopleModel model)
     {
         var everyone = await Part.TryAsync(context.RequestServices.GetRequiredService<PeopleReader>().ReadAsync(context));
-        return Page.Of<PersonalDataPage>(model with { Everyone = everyone }, status);
+        return Page.Of<PeoplePage>(model with { Everyone = everyone });
     }
 
-    private static Task<IResult> RefuseAsync(HttpContext context, string name, ProblemException refused) => ShowAsync(
-        context, new PersonalDataModel(name) { Error = string.Join(' ', refused.Problem.Errors?.Values.SelectMany(messages => messages) ?? [refused.Problem.Detail]) },
-        StatusCodes.Status422UnprocessableEntity);
+    private static IResult Refuse(string name, ProblemException refused)
+    {
+        var error = string.Join(' ', refused.Problem.Errors?.Values.SelectMany(messages => messages) ?? [refused.Problem.Detail]);
+        return Page.Of<PersonalDataPage>(new PersonalDataModel(name, error), StatusCodes.Status422UnprocessableEntity);
+    }
 
     private static IResult? ForOperators(HttpContext context) =>
         context.Person().Is(Roles.Operator) ? null : Page.Of<ErrorPage>(ErrorModel.NotAllowed("operator"), StatusCodes.Status403Forbidden);

@@ -1,3 +1,4 @@
+using Approvals.Host.Tests.Browser.Support;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Accounts;
@@ -96,6 +97,24 @@ public sealed class PeoplePageTests
         (await bob.SendAsync(HttpMethod.Head, link, null)).Status.ShouldBe(200);
         (await bob.GetAsync(link, ("Sec-Purpose", "prefetch"))).Status.ShouldBe(200);
         (await SubmitAsync(bob, link, ("password", Password))).Status.ShouldBe(303);
+    }
+
+    [Fact]
+    public async Task Row_lists_every_group_and_its_menu_acts_on_that_person()
+    {
+        await using var site = await StartAsync("sqlite");
+        using var zoe = await site.JoinAsync("zoe@example.com", ["operator"]);
+        using var bob = await site.JoinAsync(Bob, ["approver"], ["ops", "legal", "finance"]);
+
+        var list = await zoe.GetAsync("/people");
+        list.VisibleText().ShouldContain($"finance and 2 more Groups of {Bob} finance legal ops");
+        list.Text.ShouldContain("href=\"/people/data?name=user%3Abob@example.com\"");
+        var data = await zoe.GetAsync("/people/data?name=user%3Abob@example.com");
+        data.Text.ShouldNotContain("nextCursor");
+        (await zoe.SubmitAsync(data, "/people/export")).Header("Location").ShouldBe("/api/people/user%3Abob%40example.com/export");
+
+        (await zoe.SubmitAsync(list, "/people/sign-out")).VisibleText().ShouldContain($"{Bob} has been signed out.");
+        (await bob.GetAsync("/api/me")).Status.ShouldBe(401);
     }
 
     [Fact]

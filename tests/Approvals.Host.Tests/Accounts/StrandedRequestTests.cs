@@ -71,7 +71,7 @@ public sealed class StrandedRequestTests
         var question = await ann.GetAsync("/people/reset?name=" + Bob);
         question.VisibleText().ShouldSatisfyAllConditions(
             page => page.ShouldContain("First strict"),
-            page => page.ShouldContain("A link that is sent by email affects none of them."),
+            page => page.ShouldContain("An emailed link doesn't affect them."),
             page => page.ShouldNotContain("Plain"));
         var report = await ann.SubmitAsync(question, "/people/reset", ("to", Carl), ("requests", replaced.Split('/')[^1]));
         report.VisibleText().ShouldContain("First strict Replaced by carl");

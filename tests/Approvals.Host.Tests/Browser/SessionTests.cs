@@ -260,7 +260,7 @@ public sealed class SessionTests(SharedBrowserTestHost shared)
         (await laptop.GetAsync("/api/approvals/pending")).Status.ShouldBe(401);
 
         async Task<BrowserResponse> SignOutAsync(string name) =>
-            await root.PostFormAsync("/people/sign-out", [await root.FormTokenAsync("/people"), ("name", name)], ("Sec-Fetch-Site", "same-origin"));
+            await root.PostFormAsync("/people/sign-out", [await root.FormTokenAsync("/people/data"), ("name", name)], ("Sec-Fetch-Site", "same-origin"));
     }
 
     /// <summary>Another browser with the same cookies.</summary>

@@ -24,16 +24,18 @@ public sealed partial class GroupPageTests
         using var ann = await site.JoinAsync(Ann, ["operator"]);
         using var bob = await site.JoinAsync(Bob, ["approver"], ["ops"]);
         await site.CallAsync(Operator, HttpMethod.Put, "/api/policies/deploy", new { approvers = new[] { "group:security" } });
-        (await ann.TextAsync("/groups")).ShouldMatch("Policies name groups that have no known members.* security .*in deploy");
+        (await ann.TextAsync("/groups")).ShouldMatch("these groups have no known members: security in deploy");
 
-        (await SubmitAsync(ann, "/groups", ("name", "a\u200bb"))).Status.ShouldBe(422);
+        var invalid = await SubmitAsync(ann, "/groups", ("name", "a\u200bb"));
+        invalid.Status.ShouldBe(422);
+        invalid.Text.ShouldMatch("<dialog id=\"new-group\"[^>]* open");
         (await SubmitAsync(ann, "/groups", ("name", "group:Security"))).Status.ShouldBe(303);
         (await GroupsAsync(ann)).ShouldBe(["group:ops local 1", "group:security local 0"]);
 
         (await ChangeAsync(ann, "add", "security", "bbo@example.com")).VisibleText().ShouldContain($"Did you mean {Bob}?");
         (await ChangeAsync(ann, "add", "security", Bob)).Status.ShouldBe(303);
         (await bob.GetAsync("/api/me")).Text.ShouldContain("group:security");
-        (await ann.TextAsync(Security)).ShouldMatch($@"Members \(1\).* {Bob} .*Policies deploy approvers");
+        (await ann.TextAsync(Security)).ShouldMatch($@"Members \(1\).* {Bob} .*Policies deploy Listed under approvers");
         (await ann.TextAsync("/groups")).ShouldNotContain("no known members");
         (await ann.TextAsync("/people/account?name=" + Bob)).ShouldMatch("Account edited.* ops, security");
         (await ChangeAsync(ann, "delete", "security")).VisibleText().ShouldContain("Remove all members");
@@ -66,11 +68,17 @@ public sealed partial class GroupPageTests
         first.Text.ShouldNotContain("user150@");
         first.Text.ShouldNotContain("/groups/add");
         var second = await bob.TextAsync(WebUtility.HtmlDecode(NextLink().Match(first.Text).Groups["path"].Value));
-        second.ShouldContain("user150@");
+        second.ShouldMatch("user150@.*First page");
         second.ShouldNotContain("user149@");
         (await bob.GetAsync("/groups/members?group=ops")).Text.ShouldNotContain("/groups/add");
         (await ChangeAsync(ann, "add", "security", Bob)).Status.ShouldBe(409);
         (await SubmitAsync(ann, "/groups", ("name", "security"))).Status.ShouldBe(409);
+
+        var everyone = await ann.GetAsync("/people");
+        everyone.Text.ShouldNotContain("user150@");
+        var rest = await ann.TextAsync(WebUtility.HtmlDecode(NextLink().Match(everyone.Text).Groups["path"].Value));
+        rest.ShouldMatch("user150@.*First page");
+        rest.ShouldNotContain(Bob);
 
         (await GroupsAsync(bob)).ShouldBe(["group:ops local 1", "group:security scim 51"]);
         var people = await ListAsync(bob, "/api/people?limit=20", "name", "source", "status");
@@ -93,9 +101,10 @@ public sealed partial class GroupPageTests
         using var bob = await site.JoinAsync(Bob, ["approver"], ["large", "security", "shared"]);
 
         (await ann.TextAsync(Security)).ShouldMatch(
-            @"Email Nobody, because this channel isn't configured. Slack Sent to each member who can vote \(1\)");
-        (await ann.TextAsync("/groups/members?group=large")).ShouldContain("Slack Nobody, because the group has more than 1 member");
-        (await ann.TextAsync("/groups/members?group=idle")).ShouldContain("Slack Nobody, because no known member can vote.");
+            @"Email Not configured. Slack Sent to each member who can vote \(1\)");
+        (await ann.TextAsync("/groups/members?group=large"))
+            .ShouldContain("Slack No one is notified, because the group has more than 1 member");
+        (await ann.TextAsync("/groups/members?group=idle")).ShouldContain("Slack No one is notified, because no known member can vote.");
         (await ann.TextAsync("/groups/members?group=shared")).ShouldMatch(@"Slack Sent to the shared destination \S*C0123456\.");
 
         await site.SqlAsync(

@@ -67,8 +67,9 @@ public sealed class PickerTests(PickerSite team) : IClassFixture<PickerSite>
     [Fact]
     public async Task Account_page_points_out_a_group_that_no_one_else_is_in()
     {
-        var page = await team.Olga.TextAsync("/people/account?name=ann@example.com&done=saved");
-        page.ShouldContain("No one else is in group:cn=legal,dc=example. If you expected");
+        var page = await team.Olga.GetAsync("/people/account?name=ann@example.com&done=saved");
+        page.VisibleText().ShouldContain("No one else is in “cn=legal,dc=example”. If you expected");
+        page.Text.ShouldMatch("No one else is in <span class=\"chip\"><span [^>]*aria-label=\"group\"");
     }
 
     [Fact]

@@ -40,12 +40,12 @@ public sealed class AllowancePageTests(SharedBrowserTestHost shared)
         var page = await ann.GetAsync($"/approvals/{first}");
         page.Text.ShouldContain($"/approvals/{second}");
         (await TextAsync(ann, $"/approvals/{first}")).ShouldContain("1 of 3 requests approved automatically. 2 remaining until");
-        (await TextAsync(ann, "/allowances")).ShouldMatch("Write.*1 of 3 requests used, expires .*Must match: ");
-        (await TextAsync(agent, "/allowances")).ShouldContain("1 of 3 requests used");
-        (await TextAsync(root, "/allowances")).ShouldContain("1 of 3 requests used");
+        (await TextAsync(ann, "/allowances")).ShouldMatch("Used Expires .*Write.*1 of 3 requests .* UTC .*Must match: ");
+        (await TextAsync(agent, "/allowances")).ShouldMatch("Used .*1 of 3 requests");
+        (await TextAsync(root, "/allowances")).ShouldMatch("Used .*1 of 3 requests");
 
         (await SendAsync(ann, first, "end-allowance")).Status.ShouldBe(303);
-        (await TextAsync(ann, "/allowances")).ShouldContain("No active allowances.");
+        (await TextAsync(ann, "/allowances")).ShouldContain("No active allowances");
         (await TextAsync(ann, $"/approvals/{first}")).ShouldContain("The allowance ended");
         (await TextAsync(ann, $"/approvals/{await AskAsync(agent, "three")}")).ShouldContain("Approve and allow 10 more like this for 2 h");
     }

@@ -178,7 +178,7 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
         none.Text.ShouldNotContain("<script>xyz");
         var some = await visitor.GetAsync($"{Root}?q=idempotency-key");
         some.Text.ShouldContain("<mark>Idempotency-Key</mark>");
-        (await visitor.GetAsync($"{Root}?q=%20")).Text.ShouldContain("<h1>Documentation</h1>");
+        (await visitor.GetAsync($"{Root}?q=%20")).Text.ShouldContain(">Documentation</h1>");
     }
 
     [GeneratedRegex("^# (?<title>.+)$", RegexOptions.ExplicitCapture | RegexOptions.Multiline, matchTimeoutMilliseconds: 60_000)]

@@ -10,6 +10,7 @@ namespace Approvals.Host.Tests.Pages;
 public sealed partial class KeyPageTests(SharedBrowserTestHost shared)
 {
     private const string Page = "/keys";
+    private const string NewKey = "/keys/new";
 
     private readonly BrowserTestHost site = shared.Site;
 
@@ -17,7 +18,7 @@ public sealed partial class KeyPageTests(SharedBrowserTestHost shared)
     public async Task Key_is_shown_once_and_works_until_it_is_revoked()
     {
         using var root = await site.SignedInAsync("root-keys@company.com", "operator");
-        var form = FormFields.Of((await root.GetAsync(Page)).Text, Page).With(("name", "page-bot"), ("days", "30"));
+        var form = FormFields.Of((await root.GetAsync(NewKey)).Text, Page).With(("name", "page-bot"), ("days", "30"));
         var made = await SendAsync(root, Page, form);
         made.Status.ShouldBe(200, made.Text);
         made.Header("Cache-Control").ShouldBe("no-store");
@@ -30,6 +31,7 @@ public sealed partial class KeyPageTests(SharedBrowserTestHost shared)
         Secret().IsMatch(again.Text).ShouldBeFalse();
         var list = (await root.GetAsync(Page)).Text;
         Secret().IsMatch(list).ShouldBeFalse();
+        list.ShouldContain("Revoke this key for page-bot?");
         var revoke = Revoke().Match(list[list.IndexOf("page-bot", StringComparison.Ordinal)..]).Groups["path"].Value;
         (await SendAsync(root, revoke, [.. FormFields.Of(list, revoke)])).Status.ShouldBe(303);
         (await CallAsync(secret)).ShouldBe(HttpStatusCode.Unauthorized);
@@ -40,7 +42,8 @@ public sealed partial class KeyPageTests(SharedBrowserTestHost shared)
     public async Task Invalid_name_is_marked_and_what_was_typed_stays()
     {
         using var root = await site.SignedInAsync("root-keys@company.com", "operator");
-        var refused = await SendAsync(root, Page, FormFields.Of((await root.GetAsync(Page)).Text, Page).With(("name", "ann@company.com")));
+        var form = FormFields.Of((await root.GetAsync(NewKey)).Text, Page).With(("name", "ann@company.com"));
+        var refused = await SendAsync(root, Page, form);
         refused.Status.ShouldBe(422);
         refused.Text.ShouldContain("Must be a valid service name that does not contain @.");
         FormFields.Of(refused.Text, Page).ShouldContain(("name", "ann@company.com"));
@@ -51,7 +54,30 @@ public sealed partial class KeyPageTests(SharedBrowserTestHost shared)
     {
         using var amy = await site.SignedInAsync("amy-keys@company.com", "approver, auditor");
         (await amy.GetAsync(Page)).Status.ShouldBe(403);
+        (await amy.GetAsync(NewKey)).Status.ShouldBe(403);
         (await SendAsync(amy, Page, [await amy.FormTokenAsync(), ("name", "bot")])).Status.ShouldBe(403);
+    }
+
+    [Fact]
+    public async Task Keys_are_paged_by_service_name()
+    {
+        await using var own = BrowserTestHost.Start();
+        using var root = await own.SignedInAsync("root@company.com", "operator");
+        string[] roles = ["requester"];
+        foreach (var number in Enumerable.Range(100, 51).Reverse())
+            (await root.CallAsync(HttpMethod.Post, "/api/keys", new { name = $"bot-{number}", roles })).Status.ShouldBe(201);
+
+        var first = await root.GetAsync(Page);
+        first.VisibleText().ShouldMatch("bot-100.*bot-149.*51 keys");
+        first.Text.ShouldNotContain("bot-150");
+        first.Text.ShouldContain("href=\"/keys?page=2\" rel=\"next\"");
+        foreach (var last in (string[])["/keys?page=2", "/keys?page=9"])
+        {
+            var text = await root.TextAsync(last);
+            text.ShouldMatch("bot-150.*First page");
+            text.ShouldNotContain("bot-149");
+            text.ShouldNotContain("Next page");
+        }
     }
 
     /// <summary>With a host of its own, because the test changes its clock.</summary>
@@ -60,13 +86,16 @@ public sealed partial class KeyPageTests(SharedBrowserTestHost shared)
     {
         await using var own = BrowserTestHost.Start();
         using var root = await own.SignedInAsync("root@company.com", "operator");
-        var form = FormFields.Of((await root.GetAsync(Page)).Text, Page).With(("name", "late"));
+        var form = FormFields.Of((await root.GetAsync(NewKey)).Text, Page).With(("name", "late"));
         var id = (await root.CallAsync(HttpMethod.Post, "/api/keys", new { name = "early", roles = new[] { "requester" } })).Json.GetProperty("id").GetString();
         own.AdvanceClock(TimeSpan.FromMinutes(11));
         var refused = await SendAsync(root, Page, form);
         refused.Status.ShouldBe(403);
         refused.Text.ShouldContain("The key wasn&#x27;t created. Sign in again to continue.");
-        refused.Text.ShouldContain("/sign-in?returnUrl=%2Fkeys");
+        refused.Text.ShouldContain("/sign-in?returnUrl=%2Fkeys%2Fnew");
+        var list = (await root.GetAsync(Page)).Text;
+        list.ShouldContain("href=\"/sign-in?returnUrl=%2Fkeys\">Sign in again to revoke");
+        list.ShouldNotContain("/revoke");
         (await SendAsync(root, $"{Page}/{id}/revoke", [form.First(field => field.Name == BrowserClient.TokenField)])).Status.ShouldBe(403);
         (await root.GetAsync("/api/keys")).Json.GetProperty("items").EnumerateArray().Select(key => key.GetProperty("name").GetString()).ShouldBe(["early"]);
     }

@@ -87,7 +87,7 @@ public sealed class OperatorPageTests(SharedBrowserTestHost shared)
     public async Task One_field_names_the_person_for_all_three_actions()
     {
         using var root = await site.SignedInAsync("root-people@company.com", "operator");
-        var token = await root.FormTokenAsync("/people");
+        var token = await root.FormTokenAsync("/people/data");
         var exported = await SendAsync("/people/export", "zed-people@company.com");
         (exported.Status, exported.Header("Location")).ShouldBe((303, "/api/people/zed-people%40company.com/export"));
         var signedOut = WebUtility.HtmlDecode((await SendAsync("/people/sign-out", "zed-people@company.com")).Text);
