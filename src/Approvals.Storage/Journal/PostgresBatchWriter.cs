@@ -39,6 +39,7 @@ internal sealed class PostgresBatchWriter(PostgresDatabase database, TimeSpan? r
     private PostgresBatchStatements statements = new();
     private NpgsqlBatch? prepared;
     private StandbyMonitor? standby;
+    private bool wasShared;
     private TimeSpan planAge;
     private long plannedAt;
     private long answeredAt;
@@ -111,6 +112,8 @@ internal sealed class PostgresBatchWriter(PostgresDatabase database, TimeSpan? r
     /// </summary>
     private async Task<T> CallAsync<T>(Func<NpgsqlBatch, Task<T>> call)
     {
+        if (wasShared != database.Sharing.IsDetected)
+            await DisposeAsync();
         if (prepared is null || !await IsAliveAsync(prepared.Connection!))
             return await call(await ConnectAsync());
         try
@@ -159,11 +162,13 @@ internal sealed class PostgresBatchWriter(PostgresDatabase database, TimeSpan? r
     {
         // A command belongs to the connection on which it was prepared, so a new connection needs new commands.
         statements = new PostgresBatchStatements();
+        wasShared = database.Sharing.IsDetected;
         prepared = new NpgsqlBatch(await database.Writer.OpenConnectionAsync());
         standby = new StandbyMonitor(prepared.Connection!);
         foreach (var statement in statements.All)
             prepared.BatchCommands.Add(statement.Command);
-        await prepared.PrepareAsync();
+        if (!wasShared)
+            await prepared.PrepareAsync();
         planAge = firstPlanAge;
         plannedAt = Stopwatch.GetTimestamp();
         return prepared;

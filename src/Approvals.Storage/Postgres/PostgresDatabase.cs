@@ -85,34 +85,35 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
         var factor = TimeLimits.Factor;
         this.connectionString = connectionString;
         (writes, checks, reads) = (new DatabaseBreaker("writes", time, log), new DatabaseBreaker("checks", time, log), new DatabaseBreaker("reads", time, log));
-        var requests = Open(Settings(connectionString, factor, connections: 8), KeptPlans(factor));
+        var requests = Open(Settings(connectionString, factor, connections: 8), KeptPlans(factor), Sharing);
         Requests = new PostgresPool(requests);
         States = new PostgresPool(requests, reads) { CallLimit = (TimeLimits.Scale(TimeSpan.FromSeconds(AnswerSeconds + 1.5)), time) };
-        Lists = OpenLists(connectionString, reads, factor: factor);
+        Lists = OpenLists(connectionString, reads, factor: factor, sharing: Sharing);
         // Without the breaker, because it may choose a report to test the server, and would refuse all other reads until the report ends. The time is
         // shorter than that after which proxies usually give up a request.
-        Reports = OpenLists(connectionString, breaker: null, maxConnections: 2, seconds: 20, factor);
+        Reports = OpenLists(connectionString, breaker: null, maxConnections: 2, seconds: 20, factor, Sharing);
         // Heartbeats reveal an outage even when no call reaches a breaker, because the node is idle or every call fails during authentication.
         backgroundGauge = new RefusingGauge("background", () => isBackgroundFailing);
         // A database that has accepted a write answers checks and reads too.
         Background = new PostgresPool(
-            Open(Settings(connectionString, factor, connections: 3), ServerLimits(factor)),
+            Open(Settings(connectionString, factor, connections: 3), ServerLimits(factor), Sharing),
             afterWrite: () =>
             {
                 isBackgroundFailing = false;
                 return Task.WhenAll(writes.RecordAnswerAsync(), checks.RecordAnswerAsync(), reads.RecordAnswerAsync());
             },
             afterNoAnswer: () => isBackgroundFailing = true);
-        Deliveries = new PostgresPool(Open(Settings(connectionString, factor, connections: 8), FreshPlans(factor)));
+        Deliveries = new PostgresPool(Open(Settings(connectionString, factor, connections: 8), FreshPlans(factor), Sharing));
         var writer = Settings(connectionString, factor, connections: 1);
         writer.Pooling = false;
         // Large enough to send a batch in one piece. The server begins with the first statement as soon as it arrives, and would keep its locks if this
         // process hung before it sent the last one.
         writer.WriteBufferSize = 1024 * 1024;
         writer.ApplicationName = WriterName;
-        Writer = Open(writer, PinnedPlans(factor));
+        Writer = Open(writer, PinnedPlans(factor), Sharing);
         var plain = Settings(connectionString, factor, connections: 1);
         plain.Pooling = false;
+        plain.MaxAutoPrepare = 0;
         Plain = Open(plain, WithTimeouts(SessionSettings.None, factor));
         var unlimited = Settings(connectionString, factor, connections: 1);
         unlimited.Pooling = false;
@@ -124,6 +125,8 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
     public TimeProvider Time { get; }
 
     public TimeLimits TimeLimits { get; }
+
+    public SessionSharing Sharing { get; } = new();
 
     /// <summary>For the sessions that commit. They are not pooled, because each has one user, who opens another one when it has ended.</summary>
     public PostgresSource Writer { get; }
@@ -137,15 +140,32 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
     /// <summary>The circuit breaker for an entry of the journal.</summary>
     public DatabaseBreaker BreakerOf(JournalEntry entry) => entry.IsCheck ? checks : writes;
 
+    /// <summary>Records the result of a test for shared sessions. After a change, the idle connections are closed.</summary>
+    public void RecordSharing(bool isShared)
+    {
+        if (Sharing.IsDetected == isShared)
+            return;
+        Sharing.IsDetected = isShared;
+        foreach (var pool in new[] { Requests, Lists, Reports, Deliveries, Background })
+            ((PostgresPool)pool).Renew();
+    }
+
     /// <summary>Opens the pool for lists. It only reads and is separate, so that a slow list cannot delay a commit.</summary>
     /// <param name="seconds">How long one statement may take.</param>
     /// <param name="factor">See <see cref="Application.TimeLimits"/>.</param>
-    public static PostgresPool OpenLists(string connectionString, DatabaseBreaker? breaker, int maxConnections = 16, int seconds = AnswerSeconds, int factor = 1)
+    public static PostgresPool OpenLists(
+        string connectionString,
+        DatabaseBreaker? breaker,
+        int maxConnections = 16,
+        int seconds = AnswerSeconds,
+        int factor = 1,
+        SessionSharing? sharing = null)
     {
         var settings = Settings(connectionString, factor, maxConnections);
         (settings.CommandTimeout, settings.Timeout) = ((seconds + 1) * factor, seconds * factor);
         settings.ApplicationName = "approvals-reader";
-        return new PostgresPool(OpenReadOnly(settings, ListPlans(factor).With("statement_timeout", seconds * 1000 * factor)), breaker);
+        var session = ListPlans(factor).With("statement_timeout", seconds * 1000 * factor);
+        return new PostgresPool(OpenReadOnly(settings, session, sharing), breaker);
     }
 
     /// <summary>Opens the pool for Akka's read journal. The caller disposes it.</summary>
@@ -214,23 +234,28 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
 
     private static bool HasSeveralHosts(NpgsqlConnectionStringBuilder settings) => settings.Host?.Contains(',', StringComparison.Ordinal) ?? false;
 
-    private static PostgresSource OpenReadOnly(NpgsqlConnectionStringBuilder settings, SessionSettings session)
+    private static PostgresSource OpenReadOnly(
+        NpgsqlConnectionStringBuilder settings, SessionSettings session, SessionSharing? sharing = null)
     {
         // A session that is read-only by its own setting never counts as "read-write", on any host.
         if (HasSeveralHosts(settings) && TargetOf(settings) == TargetSessionAttributes.ReadWrite)
             settings.TargetSessionAttributes = "primary";
-        return Open(settings, session);
+        return Open(settings, session, sharing);
     }
 
-    private static PostgresSource Open(NpgsqlConnectionStringBuilder settings, SessionSettings session)
+    private static PostgresSource Open(NpgsqlConnectionStringBuilder settings, SessionSettings session, SessionSharing? sharing = null)
     {
+        var plain = new NpgsqlConnectionStringBuilder(settings.ConnectionString) { MaxAutoPrepare = 0 };
+        (SessionSharing, Lazy<PostgresSource>)? unprepared = sharing is null
+            ? null
+            : (sharing, new Lazy<PostgresSource>(() => Open(plain, session)));
         if (!HasSeveralHosts(settings))
-            return new PostgresSource(BuilderOf(settings, session).Build(), session);
+            return new PostgresSource(BuilderOf(settings, session).Build(), session) { Unprepared = unprepared };
         // For several hosts the driver takes the target as an argument, and not from the connection string. It remembers for 2 s that a host did not
         // answer or was no primary, which is half of the time in which a failover has to be noticed.
         var several = new NpgsqlConnectionStringBuilder(settings.ConnectionString) { TargetSessionAttributes = null, HostRecheckSeconds = 2 };
         var hosts = BuilderOf(several, session).BuildMultiHost();
-        return new PostgresSource(hosts.WithTargetSession(TargetOf(settings)), session, hosts);
+        return new PostgresSource(hosts.WithTargetSession(TargetOf(settings)), session, hosts) { Unprepared = unprepared };
     }
 
     // The schema has no types of its own, and the driver knows those of PostgreSQL. Otherwise the first connection of every pool reads all types from the catalog.

@@ -39,6 +39,9 @@ internal sealed class PostgresPool(PostgresSource source, DatabaseBreaker? break
         },
         cancellationToken);
 
+    /// <inheritdoc cref="PostgresSource.Renew"/>
+    public void Renew() => source.Renew();
+
     public ValueTask DisposeAsync() => source.DisposeAsync();
 
     /// <summary>

@@ -22,7 +22,9 @@ internal sealed class PostgresSessionCheck(PostgresDatabase database) : ISession
     {
         // A shared session can have the right values by chance. Sharing also breaks prepared statements, so this test uses none.
         var plain = new PostgresPool(database.Plain);
-        if (await SharesSessionsAsync(plain, cancellationToken))
+        var isShared = await SharesSessionsAsync(plain, cancellationToken);
+        database.RecordSharing(isShared);
+        if (isShared)
             return [.. ((PostgresPool)database.Requests).Settings.Names.Order(StringComparer.Ordinal)];
         var dropped = new SortedSet<string>(StringComparer.Ordinal);
         foreach (var pool in new[] { database.Requests, database.Background, database.Deliveries, database.Lists }.Cast<PostgresPool>())

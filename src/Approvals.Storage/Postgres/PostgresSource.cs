@@ -9,11 +9,18 @@ internal sealed class PostgresSource(NpgsqlDataSource sessions, SessionSettings 
 {
     public SessionSettings Settings => settings;
 
+    /// <summary>The source to use instead while a pooler shares sessions. Null if this source never prepares statements.</summary>
+    public (SessionSharing Sharing, Lazy<PostgresSource> Source)? Unprepared { get; init; }
+
     /// <summary>Creates a closed connection, for a library that opens connections itself.</summary>
     public NpgsqlConnection CreateConnection() => sessions.CreateConnection();
 
-    public ValueTask<NpgsqlConnection> OpenConnectionAsync(CancellationToken cancellationToken = default) =>
-        hosts is null ? sessions.OpenConnectionAsync(cancellationToken) : OpenAtAnyHostAsync(hosts, cancellationToken);
+    public ValueTask<NpgsqlConnection> OpenConnectionAsync(CancellationToken cancellationToken = default)
+    {
+        if (Unprepared is { Sharing.IsDetected: true, Source: var unprepared })
+            return unprepared.Value.OpenConnectionAsync(cancellationToken);
+        return hosts is null ? sessions.OpenConnectionAsync(cancellationToken) : OpenAtAnyHostAsync(hosts, cancellationToken);
+    }
 
     /// <summary>
     /// Has to be called when a session has ended. The idle ones have probably ended too. And of several hosts the driver takes one that ends a session for
@@ -23,9 +30,16 @@ internal sealed class PostgresSource(NpgsqlDataSource sessions, SessionSettings 
     {
         sessions.Clear();
         hosts?.ClearDatabaseStates();
+        if (Unprepared is { Source: { IsValueCreated: true } unprepared })
+            unprepared.Value.Renew();
     }
 
-    public ValueTask DisposeAsync() => (hosts ?? sessions).DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        await (hosts ?? sessions).DisposeAsync();
+        if (Unprepared is { Source: { IsValueCreated: true } unprepared })
+            await unprepared.Value.DisposeAsync();
+    }
 
     private async ValueTask<NpgsqlConnection> OpenAtAnyHostAsync(NpgsqlMultiHostDataSource candidates, CancellationToken cancellationToken)
     {

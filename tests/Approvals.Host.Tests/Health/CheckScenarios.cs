@@ -83,12 +83,10 @@ internal static class CheckScenarios
     private static async Task SwitchPoolerToTransactionModeAsync(CheckedSite server)
     {
         var database = await PreparedDatabase.OnPostgresAsync();
-        // Without the reset, one connection would run the prepared statements of another, with unpredictable results.
-        await using var bouncer = await PgBouncer.StartShippedAsync(database, "server_reset_query_always = 1");
+        await using var bouncer = await PgBouncer.StartShippedAsync(database);
         await server.StartAsync(("Database:Provider", "postgres"), ("Database:ConnectionString", bouncer.Over(database)));
         await server.ShouldPassAsync();
         await bouncer.SetPoolModeAsync("transaction");
-        server.AreQueriesFailing = true;
         await server.ShouldFailAsync("statement_timeout");
         await server.StopAsync();
     }

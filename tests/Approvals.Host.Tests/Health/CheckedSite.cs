@@ -77,9 +77,6 @@ internal sealed class CheckedSite(ServerCheck check, ITestOutputHelper output) :
         return WebUtility.HtmlDecode(response.Text);
     }
 
-    /// <summary>True if the fault makes queries fail, so that the API may return 503. The page must still show the check.</summary>
-    public bool AreQueriesFailing { get; set; }
-
     public async ValueTask DisposeAsync()
     {
         await StopAsync();
@@ -107,13 +104,10 @@ internal sealed class CheckedSite(ServerCheck check, ITestOutputHelper output) :
             return result.Status.ToString().Equals(expected.Status, StringComparison.OrdinalIgnoreCase)
                 && phrases.All(phrase => text.Contains(phrase, StringComparison.Ordinal));
         });
-        if (!AreQueriesFailing)
-        {
-            var report = FindIn((await Site.CallAsync(Key, HttpMethod.Get, "/api/cluster")).Json.GetProperty("checks"));
-            report.GetProperty("status").GetString().ShouldBe(expected.Status);
-            foreach (var phrase in phrases)
-                report.GetProperty("text").GetString().ShouldNotBeNull().ShouldContain(phrase);
-        }
+        var report = FindIn((await Site.CallAsync(Key, HttpMethod.Get, "/api/cluster")).Json.GetProperty("checks"));
+        report.GetProperty("status").GetString().ShouldBe(expected.Status);
+        foreach (var phrase in phrases)
+            report.GetProperty("text").GetString().ShouldNotBeNull().ShouldContain(phrase);
 
         var page = await TextAsync("/cluster");
         page.ShouldMatch($"""{check.Code}</small></th>\s*<td[^>]*>\s*<span class="node-state check-{expected.Status}">""");
