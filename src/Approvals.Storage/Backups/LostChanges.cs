@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Approvals.Domain.Audit;
 using Approvals.Storage.Sqlite;
 using Dapper;
@@ -6,7 +7,7 @@ using Microsoft.Data.Sqlite;
 namespace Approvals.Storage.Backups;
 
 /// <summary>Finds what a restore has undone, by comparing the previous database with the restored one.</summary>
-internal static class LostChanges
+internal static partial class LostChanges
 {
     private static readonly Comparison[] Comparisons =
     [
@@ -30,7 +31,8 @@ internal static class LostChanges
             "SELECT name FROM {restored} WHERE id NOT IN (SELECT id FROM directory_users)"),
         new("removed group members", "directory_members", "Have your identity provider remove these SCIM group members again:", """
             SELECT u.name || ' in ' || g.name
-            FROM {restored} r JOIN restored.directory_users u ON u.id = r.user_id JOIN restored.directory_groups g ON g.id = r.group_id
+            FROM {restored} r JOIN {restored:directory_users} u ON u.id = r.user_id
+            JOIN {restored:directory_groups} g ON g.id = r.group_id
             WHERE r.removed_at IS NULL AND NOT EXISTS (
               SELECT 1 FROM main.directory_members p WHERE p.group_id = r.group_id AND p.user_id = r.user_id AND p.removed_at IS NULL)
             """),
@@ -103,12 +105,11 @@ internal static class LostChanges
         var unknown = new List<string>();
         foreach (var (subject, table, instruction, sql) in Comparisons.Where(one => HasTable(connection, "main", one.Table)))
         {
-            // A backup from an older version may lack the table.
-            var restored = HasTable(connection, "restored", table) ? "restored." + table : $"(SELECT * FROM main.{table} WHERE 0)";
             var items = new SortedSet<string>(StringComparer.Ordinal);
             try
             {
-                var query = sql.Replace("{restored}", restored, StringComparison.Ordinal);
+                var query = RestoredTable().Replace(
+                    sql, match => Restored(connection, match.Groups["table"].Value is [_, ..] other ? other : table));
                 foreach (var item in connection.Query<string>(query, buffered: false))
                     items.Add(item);
             }
@@ -123,6 +124,13 @@ internal static class LostChanges
 
         return new RedoList(tasks, unknown);
     }
+
+    /// <summary>A backup from an older version may lack the table, which then counts as empty.</summary>
+    private static string Restored(SqliteConnection connection, string table) =>
+        HasTable(connection, "restored", table) ? "restored." + table : $"(SELECT * FROM main.{table} WHERE 0)";
+
+    [GeneratedRegex(@"\{restored(:(?<table>\w+))?\}", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex RestoredTable();
 
     private static bool HasTable(SqliteConnection connection, string schema, string table) =>
         connection.ExecuteScalar<bool>($"SELECT count(*) FROM {schema}.sqlite_master WHERE name = @table", new { table });

@@ -166,6 +166,16 @@ public sealed class SqliteBackupTests : IAsyncLifetime
         ]);
     }
 
+    [Fact]
+    public async Task Backup_without_the_directory_tables_is_compared_in_full()
+    {
+        WriteBackup();
+        await file.QueryAsync(
+            $"ATTACH '{Backup}' AS b; DROP TABLE b.directory_members; DROP TABLE b.directory_users; DROP TABLE b.directory_groups");
+
+        (await RestoreAsync(Backup)).Redo!.Unknown.ShouldBeEmpty();
+    }
+
     private async Task<string> MakeUnusableAsync(string kind)
     {
         WriteBackup();
