@@ -11,6 +11,7 @@ from pathlib import Path
 
 assets_file, packages, source, out, *bom_files = map(Path, sys.argv[1:])
 texts = Path(__file__).parent / "licences"
+font_folder = source / "src" / "Approvals.Web" / "Fonts"
 
 
 def folder(component: dict) -> Path:
@@ -36,6 +37,22 @@ def runtime() -> list[dict]:
     return list(found.values())
 
 
+def fonts() -> list[dict[str, object]]:
+    """The fonts in the server, which come from npm packages."""
+    listed = json.loads((font_folder / "fonts.json").read_text())
+    return [
+        {
+            "type": "file",
+            "bom-ref": font["purl"],
+            "name": font["name"],
+            "version": font["purl"].rsplit("@", 1)[1],
+            "purl": font["purl"],
+            "licenses": [{"license": {"id": "OFL-1.1"}}],
+        }
+        for font in listed
+    ]
+
+
 def licence(component: dict) -> str:
     """The identifier of SPDX; empty where the package has a text of its own."""
     for entry in component.get("licenses", []):
@@ -53,7 +70,7 @@ boms = [json.loads(file.read_text(encoding="utf-8-sig")) for file in bom_files]
 bom = boms[0]
 components = {component["bom-ref"]: component for part in boms for component in part["components"]} | {component["bom-ref"]: component for component in runtime()}
 components = sorted(components.values(), key=lambda component: component["name"].lower())
-bom["components"] = components
+bom["components"] = components + fonts()
 # Both programs have the name of the product there, so what they need is joined.
 needs = {}
 for dependency in (dependency for part in boms for dependency in part["dependencies"]):
@@ -78,6 +95,11 @@ for component in components:
         shared[identifier] = file.read_text(encoding="utf-8").strip()
     elif not given:
         sys.exit(f"error: no licence of {name}")
+for font in fonts():
+    name = f"{font['name']} {font['version']}"
+    lines += [f"{name}: OFL-1.1"]
+    file = font_folder / f"{font['name']}-LICENSE.txt".replace(" ", "-")
+    own[file.read_text(encoding="utf-8").strip()] = [name]
 for title, text in [*sorted(shared.items()), *((", ".join(names), text) for text, names in own.items())]:
     lines += ["", "=" * 80, title, "=" * 80, "", text]
 (out / "THIRD-PARTY-NOTICES.txt").write_text("\n".join(lines) + "\n", encoding="utf-8")
