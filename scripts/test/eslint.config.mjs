@@ -6,6 +6,6 @@ const globals = require("globals");
 
 export default [
   require("@eslint/js").configs.recommended,
-  { files: ["src/**", "samples/embed/**"], languageOptions: { globals: globals.browser } },
+  { files: ["src/**", "samples/embed/**", "tests/Approvals.Ui.Tests/**"], languageOptions: { globals: globals.browser } },
   { ignores: ["src/**"], languageOptions: { globals: globals.node } },
 ];

@@ -54,7 +54,7 @@ public sealed class LongPageTests(SqliteTestSite site, ITestOutputHelper output)
                     faults.Add($"{path} at {width} is {wide} pixels too wide");
             }
 
-            // Checked as it opens, because axe needs half a minute for all that can be unfolded here, and LookTests check the same parts on another page.
+            // Checked as it opens, because axe needs half a minute for all that can be unfolded here, and EveryPageTests check the same parts on another page.
             // What is folded is emptied unless it can be referred to, because axe reads it again and again without checking it.
             await ada.Page.EvaluateAsync(
                 """

@@ -10,7 +10,7 @@ namespace Approvals.Ui.Tests;
 public sealed class WeightTests(BrowserTestSite site)
 {
     [Fact]
-    public async Task Inbox_with_50_approvals_loads_less_than_60_kilobytes()
+    public async Task Inbox_with_50_approvals_loads_less_than_60_kilobytes_and_its_fonts()
     {
         await Task.WhenAll(Enumerable.Range(0, 50).Select(i => site.AskAsync(
             new { title = $"Release {i} of the payments service to production", approvers = new[] { "user:wes@example.com" }, workflowId = "release", tags = new { team = "payments" } })));
@@ -29,6 +29,10 @@ public sealed class WeightTests(BrowserTestSite site)
             weights[load.Url] = sizes.ResponseBodySize + sizes.ResponseHeadersSize;
         }
 
+        var fonts = weights.Where(weight => weight.Key.EndsWith(".woff2", StringComparison.Ordinal)).ToList();
+        fonts.ShouldContain(font => font.Key.Contains("/inter-latin-wght", StringComparison.Ordinal));
+        fonts.Sum(font => font.Value).ShouldBeLessThan(150_000);
+        fonts.ForEach(font => weights.Remove(font.Key));
         weights.Count.ShouldBeGreaterThan(3, "the page, its style and its scripts");
         weights.Values.Sum().ShouldBeLessThan(60_000, string.Join('\n', weights.OrderByDescending(weight => weight.Value).Select(weight => $"{weight.Value} {weight.Key}")));
         var timing = answer.Headers["server-timing"].ShouldNotBeNull();

@@ -39,7 +39,7 @@ public class BrowserTestSite : IAsyncLifetime
     /// <remarks>Uses the normal Chromium, because the headless shell has no back/forward cache.</remarks>
     public Task<IBrowser> StartKeepingBrowserAsync() => LaunchAsync("/usr/bin/chromium", added: [], ignored: ["--disable-back-forward-cache"]);
 
-    public async Task InitializeAsync()
+    public virtual async Task InitializeAsync()
     {
         ProcessReaper.EnsureStarted();
         database = await NewDatabaseAsync();
@@ -114,6 +114,9 @@ public class BrowserTestSite : IAsyncLifetime
     /// <summary>Creates a local account whose invitation stays open.</summary>
     public Task InviteAsync(string name, string displayName) =>
         CallAsync("op@example.com", ["operator"], First.Url + "/api/invitations", new { name, displayName });
+
+    /// <summary>Posts to the API as an operator.</summary>
+    public Task<JsonElement> OperateAsync(string path, object body) => CallAsync("op@example.com", ["operator"], First.Url + path, body);
 
     /// <summary>Writes a version of a named policy.</summary>
     public Task PutPolicyAsync(string name, object policy) => SendAsync(HttpMethod.Put, $"{First.Url}/api/policies/{name}", "op@example.com", ["operator"], policy);
