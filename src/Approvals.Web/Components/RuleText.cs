@@ -1,0 +1,29 @@
+using Approvals.Domain.Policy;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Web.Components;
+
+/// <summary>The wording of a rule, on request pages and policy pages.</summary>
+public static class RuleText
+{
+    /// <summary>The approvers that a rule requires, as part of a sentence: <c>2 people from finance</c>.</summary>
+    /// <param name="most">The longest list of names. By default, every name is listed.</param>
+    public static Sentence Of(Rule rule, int most = int.MaxValue)
+    {
+        if (rule.IsAnyone)
+            return rule.Min == 1 ? Sentence.Plain("any approver") : Sentence.Of($"any {rule.Min} approvers");
+        var anyOf = Sentence.List(rule.From, "or", most);
+        if (rule.From.Any(principal => principal.Kind == PrincipalKind.Group))
+            return Sentence.Of($"{DisplayText.Count(rule.Min, "person", "people")} from {anyOf}");
+        var allOf = Sentence.List(rule.From, "and", most);
+        return (rule.Min, rule.From.Count) switch
+        {
+            (1, 1) => anyOf,
+            (1, 2) => Sentence.Of($"either {anyOf}"),
+            (1, _) => Sentence.Of($"one of {anyOf}"),
+            (2, 2) => Sentence.Of($"both {allOf}"),
+            _ when rule.Min == rule.From.Count => Sentence.Of($"all of {allOf}"),
+            _ => Sentence.Of($"any {rule.Min} of {allOf}"),
+        };
+    }
+}
