@@ -100,6 +100,7 @@ public sealed class ListTests(BrowserTestSite site)
         await sid.Page.GetByLabel("Search titles").FillAsync("sight");
         await Expect(sid.Page.GetByRole(AriaRole.Alert)).ToHaveCountAsync(0);
         await sid.OpenAsync("/history");
+        await sid.Page.Locator(".date-range > summary").ClickAsync();
         await sid.Page.GetByLabel("From").FillAsync("2027-01-02");
         await sid.Page.GetByLabel("To", new() { Exact = true }).FillAsync("2027-01-01");
         await Expect(sid.Page.GetByLabel("To", new() { Exact = true })).ToHaveAttributeAsync("aria-invalid", "true");
@@ -131,6 +132,17 @@ public sealed class ListTests(BrowserTestSite site)
     {
         await using var tia = await Person.SignInAsync(site, "tia@example.com", new() { ViewportSize = new() { Width = width, Height = 800 } }, path: "/history");
         (await tia.Page.Locator(".filters").BoundingBoxAsync())!.Height.ShouldBeLessThan(50);
+    }
+
+    [Fact]
+    public async Task History_shows_14_rows_with_long_titles_without_scrolling()
+    {
+        var title = string.Join(' ', Enumerable.Repeat("A long title", 12));
+        var request = new { title, approvers = new[] { "user:rowan@example.com" }, workflowId = "dense-rows" };
+        await Task.WhenAll(Enumerable.Range(0, 14).Select(async _ => await site.CancelAsync(await site.AskAsync(request))));
+        var desktop = new BrowserNewContextOptions { ViewportSize = new() { Width = 1280, Height = 800 } };
+        await using var rowan = await Person.SignInAsync(site, "rowan@example.com", desktop, path: "/history?workflow=dense-rows");
+        await Expect(rowan.Page.Locator("tbody tr").Nth(13)).ToBeInViewportAsync(new() { Ratio = 0.99f });
     }
 
     [Fact]

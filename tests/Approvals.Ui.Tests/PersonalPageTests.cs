@@ -138,8 +138,8 @@ public sealed class PersonalPageTests(SqliteTestSite site)
         await using var xan = await Person.SignInAsync(site, "xan@example.com", path: null);
         (await xan.Page.GotoAsync(xan.Url + "/cluster"))!.Status.ShouldBe(403);
         await using var yul = await Person.SignInAsync(site, "yul@example.com", roles: "operator", path: "/cluster");
-        await Expect(yul.Page.Locator(".shards rect")).ToHaveCountAsync(30);
-        await Expect(yul.Page.GetByText("(this node)")).ToBeVisibleAsync();
+        await Expect(yul.Page.Locator("#nodes tbody .pill")).ToHaveTextAsync(["Up"]);
+        await Expect(yul.Page.Locator(".shards")).ToHaveCountAsync(0);
     }
 
     private static async Task CheckAsync(Person person, string where, List<string> faults)

@@ -41,7 +41,8 @@ public sealed class PolicyEditorTests(SqliteTestSite site) : IClassFixture<Sqlit
         await page.GetByLabel("Keep my change").CheckAsync();
         await owen.GoAsync(owen.Button("Merge and review"));
         await owen.GoAsync(owen.Button("Save policy"));
-        await Expect(page.Locator(".policy-decides")).ToContainTextAsync("if amount is greater than 2000, then ann@example.com");
+        await Expect(page.Locator(".policy-stages li"))
+            .ToHaveTextAsync(["cfo@example.com (mandatory) if amount is greater than 2000", "ann@example.com"]);
         await Expect(page.Locator(".policy-facts")).Not.ToContainTextAsync("request form");
     }
 }

@@ -106,7 +106,7 @@ public sealed class RoleTests : IAsyncLifetime
         await Expect(owen.Page.Locator(".policy-changes")).ToContainTextAsync("requireMinApprovers");
         (await owen.ViolationsAsync("the review of a policy")).ShouldBeEmpty();
         await owen.GoAsync(owen.Button("Save policy"));
-        await Expect(owen.Page.Locator("main")).ToContainTextAsync("Requires approval from two of");
+        await Expect(owen.Page.Locator(".policy-stages")).ToHaveTextAsync("Both ann@example.com and bob@example.com");
 
         await owen.GoAsync(owen.Link("API keys"));
         await owen.GoAsync(owen.Link("New key"));
@@ -114,15 +114,16 @@ public sealed class RoleTests : IAsyncLifetime
         await owen.ChooseAsync(owen.Page.Locator("#key-policy"), "releases");
         await owen.GoAsync(owen.Button("Create key"));
         await owen.GoAsync(owen.Link("Policies"));
-        await Expect(owen.Page.Locator("main")).ToContainTextAsync("service:release-ci");
+        await Expect(owen.Page.Locator("tbody").GetByTitle("service:release-ci")).ToHaveTextAsync("release-ci");
 
         await Eventually.Async(
             async () => (await (await owen.Page.APIRequest.GetAsync(owen.Url + "/api/deliveries?status=failed")).TextAsync()).Contains("group:nobody", StringComparison.Ordinal),
             TimeSpan.FromSeconds(60), "the email did not fail");
-        await owen.GoAsync(owen.Link("Cluster"));
+        await owen.GoAsync(owen.Link("System status"));
         await Expect(owen.Page.Locator("main")).ToContainTextAsync("group:nobody has no address");
         await owen.GoAsync(owen.Link("View failed deliveries"));
         (await owen.ViolationsAsync("the deliveries")).ShouldBeEmpty();
+        await owen.PressOnAsync(owen.Page.GetByLabel("Actions for Email to group:nobody"));
         await owen.GoAsync(owen.Button("Retry Email to group:nobody"));
         await Expect(owen.Page.Locator(".notice.done")).ToContainTextAsync("queued again");
 
@@ -148,6 +149,7 @@ public sealed class RoleTests : IAsyncLifetime
         await using var aldo = await Person.SignInAsync(site, "aldo@example.com", roles: "auditor");
 
         await aldo.GoAsync(aldo.Link("Statistics"));
+        await aldo.PressOnAsync(aldo.Page.Locator(".date-range > summary"));
         await aldo.GoAsync(aldo.Link("This quarter"));
         (await aldo.ViolationsAsync("the statistics")).ShouldBeEmpty();
         await aldo.GoAsync(aldo.Page.Locator(".tiles a").First);
@@ -158,11 +160,13 @@ public sealed class RoleTests : IAsyncLifetime
         await aldo.PressOnAsync(aldo.Page.Locator("input[name=q]"));
         await Expect(aldo.Page.Locator("tbody tr")).ToHaveCountAsync(1);
         (await aldo.ViolationsAsync("the history")).ShouldBeEmpty();
-        var receipt = await aldo.Page.RunAndWaitForDownloadAsync(() => aldo.PressOnAsync(aldo.Link("Signed receipt")));
+        await aldo.PressOnAsync(aldo.Page.GetByLabel("Actions for Pay the supplier"));
+        var receipt = await aldo.Page.RunAndWaitForDownloadAsync(() => aldo.PressOnAsync(aldo.Link("Download signed receipt")));
         (await File.ReadAllTextAsync(await receipt.PathAsync())).Split('.').Length.ShouldBe(3);
 
         await aldo.GoAsync(aldo.Link("Audit"));
-        await aldo.GoAsync(aldo.Link("Last 30 days"));
+        await aldo.PressOnAsync(aldo.Page.Locator(".date-range > summary"));
+        await aldo.GoAsync(aldo.Link("Last 7 days"));
         (await aldo.ViolationsAsync("the audit page")).ShouldBeEmpty();
         var evidence = await aldo.Page.RunAndWaitForDownloadAsync(() => aldo.PressOnAsync(aldo.Button("Download evidence")));
         await using var archive = await ZipFile.OpenReadAsync(await evidence.PathAsync());

@@ -22,6 +22,16 @@ public sealed class TwoNodesTests(BrowserTestSite site, ITestOutputHelper output
         """;
 
     [Fact]
+    public async Task System_status_of_several_nodes_shows_the_shards()
+    {
+        await site.SecondAsync();
+        await using var opal = await Person.SignInAsync(site, "opal@example.com", roles: "operator", path: "/cluster");
+        await Expect(opal.Page.Locator(".shards rect")).ToHaveCountAsync(30);
+        await Expect(opal.Page.GetByText("(this node)")).ToBeVisibleAsync();
+        (await opal.ViolationsAsync("the status of several nodes")).ShouldBeEmpty();
+    }
+
+    [Fact]
     [Trait("Gate", "CI")]
     public Task Vote_on_one_node_is_shown_on_a_page_of_another_node() => ShowVotesAsync("gus@example.com", votes: 3);
 

@@ -6,7 +6,7 @@ using Approvals.Host.Configuration;
 
 namespace Approvals.Host.Health;
 
-/// <summary>Runs each health check on its own schedule, and caches the results for the Cluster page and the metric.</summary>
+/// <summary>Runs each health check on its own schedule, and caches the results for the System status page and the metric.</summary>
 public sealed class HealthMonitor(
     ServiceSettings settings, IServiceProvider services, Readiness readiness, TimeProvider time, ILogger<HealthMonitor> log)
     : BackgroundService, ICheckReports

@@ -5,7 +5,7 @@ namespace Approvals.Host.Health;
 
 /// <summary>A health check that both <c>doctor</c> and the running server perform.</summary>
 /// <param name="code">The stable identifier in JSON, metrics and the manual. It never changes.</param>
-/// <param name="title">The name on the Cluster page.</param>
+/// <param name="title">The name on the System status page.</param>
 /// <param name="part">The name in the output of <c>doctor</c>.</param>
 public abstract class ServerCheck(string code, string title, string part)
 {

@@ -3,7 +3,7 @@ using Approvals.Host.Health.Checks;
 
 namespace Approvals.Host.Health;
 
-/// <summary>The one list of health checks, for <c>doctor</c>, the Cluster page and the metrics.</summary>
+/// <summary>The one list of health checks, for <c>doctor</c>, the System status page and the metrics.</summary>
 public static class ServerChecks
 {
     public static IReadOnlyList<ServerCheck> All { get; } =

@@ -1,4 +1,5 @@
 using Approvals.Application.Audit;
+using Approvals.Http.Queries;
 
 namespace Approvals.Web.Audit;
 
@@ -6,7 +7,12 @@ namespace Approvals.Web.Audit;
 /// <param name="Faults">What is wrong with the stored roots.</param>
 public sealed record AuditModel(int Count, IReadOnlyList<AuditRoot> Roots, IReadOnlyList<string> Faults)
 {
-    public DateOnly Today { get; init; }
+    public required DateTimeOffset Now { get; init; }
+
+    public DateOnly Today => DateOnly.FromDateTime(Now.UtcDateTime);
+
+    /// <summary>The invalid values in the URL.</summary>
+    public IReadOnlyList<InvalidQueryValue> Unread { get; init; } = [];
 
     /// <summary>The first day in the export form.</summary>
     public DateOnly From { get; init; }

@@ -28,12 +28,23 @@ internal static class AuditPages
             return Page.Of<ErrorPage>(ErrorModel.NotAllowed("auditor"), StatusCodes.Status403Forbidden);
         var stored = await store.AllAsync(context.RequestAborted);
         var book = RootComparison.Read(stored, [], await keys.PublicAsync(context.RequestAborted));
-        var (query, today) = (new QueryReader(context.Request), DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime));
+        var query = new QueryReader(context.Request);
+        var now = time.GetUtcNow();
+        var today = DateOnly.FromDateTime(now.UtcDateTime);
+        var from = DayOf(query.Time("from")) ?? today.AddDays(-29);
+        var to = DayOf(query.Time("to")) ?? today;
+        if (to < from)
+        {
+            query.Fail("from", "The start date is after the end date.");
+            from = to;
+        }
+
         return Page.Of<AuditPage>(new AuditModel(stored.Count, [.. book.Roots.Reverse().Take(Shown)], book.Faults)
         {
-            Today = today,
-            From = DayOf(query.Time("from")) ?? today.AddDays(-29),
-            To = DayOf(query.Time("to")) ?? today,
+            Now = now,
+            From = from,
+            To = to,
+            Unread = query.InvalidValues,
         });
     }
 

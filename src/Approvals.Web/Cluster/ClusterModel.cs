@@ -32,6 +32,9 @@ public sealed record ClusterModel(ClusterView View, bool MayDrain, string? Leavi
         ? $"No problems found so far. {DisplayText.Count(Unchecked, "health check has", "health checks have")} not run yet."
         : $"Healthy: {DisplayText.Count(View.Nodes.Count(node => node.State == "up"), "node is", "nodes are")} up and nothing is overdue.";
 
+    /// <summary>False for a single server, whose page omits shards, heartbeats and clock offsets.</summary>
+    public bool HasSeveralNodes => View.Nodes.Count > 1;
+
     public int Unchecked => View.Checks.Count(check => check.Status == CheckStatus.Pending);
 
     /// <summary>The health checks that warn, one sentence each.</summary>

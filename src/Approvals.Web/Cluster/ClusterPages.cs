@@ -11,7 +11,7 @@ using Approvals.Web.Rendering;
 
 namespace Approvals.Web.Cluster;
 
-/// <summary>The cluster page: the nodes and how much work waits. Auditors and operators may read it; only operators may drain a node.</summary>
+/// <summary>The System status page. Auditors and operators may read it, and only operators may drain a node.</summary>
 internal static class ClusterPages
 {
     public static void MapClusterPages(this RouteGroupBuilder pages)

@@ -13,8 +13,13 @@ public sealed record DateRange(string Name, DateOnly From, DateOnly To)
         var (quarter, year) = (month.AddMonths(-((today.Month - 1) % 3)), new DateOnly(today.Year, 1, 1));
         return
         [
-            new("Last 30 days", today.AddDays(-29), today), new("Last month", month.AddMonths(-1), month.AddDays(-1)), new("This quarter", quarter, today),
-            new("Last quarter", quarter.AddMonths(-3), quarter.AddDays(-1)), new("Last year", year.AddYears(-1), year.AddDays(-1)),
+            new("Last 7 days", today.AddDays(-6), today),
+            new("Last 30 days", today.AddDays(-29), today),
+            new("Last 90 days", today.AddDays(-89), today),
+            new("Last month", month.AddMonths(-1), month.AddDays(-1)),
+            new("This quarter", quarter, today),
+            new("Last quarter", quarter.AddMonths(-3), quarter.AddDays(-1)),
+            new("Last year", year.AddYears(-1), year.AddDays(-1)),
         ];
     }
 }

@@ -7,5 +7,9 @@ internal static class ListLink
 
     /// <summary>The path of a request that is opened from the current page. Pass it to <c>Links.To</c>.</summary>
     public static string To<TId>(HttpContext context, TId approvalId) =>
-        $"/approvals/{approvalId}{QueryString.Create(Parameter, context.Request.Path + context.Request.QueryString)}";
+        $"/approvals/{approvalId}{QueryString.Create(Parameter, context.Request.Path + FiltersOf(context.Request))}";
+
+    /// <summary>A script that updates single rows adds their IDs to the list's query.</summary>
+    private static QueryString FiltersOf(HttpRequest request) =>
+        request.Query.ContainsKey("ids") ? QueryString.Create(request.Query.Where(part => part.Key != "ids")) : request.QueryString;
 }

@@ -25,3 +25,7 @@ document.addEventListener("change", ({ target }) => {
   // A date field changes with every digit of the year.
   waiting = setTimeout(() => target.form?.requestSubmit(), target.type === "date" ? 700 : 0);
 });
+
+document.addEventListener("click", ({ target }) => {
+  if (target.matches(".custom-range button")) target.closest(".date-range").open = false;
+});

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
+using Approvals.Web.Components;
 
 namespace Approvals.Web.NamedPolicies;
 
@@ -9,7 +10,7 @@ namespace Approvals.Web.NamedPolicies;
 /// <param name="Field">As in the JSON of the API.</param>
 /// <param name="Now">The new value; of a list what was added and removed, one below the other, because a name can have a comma.</param>
 /// <param name="Before">The value before; null where <paramref name="Now"/> says it.</param>
-public sealed record PolicyDifference(string Field, string Now, string? Before)
+public sealed record PolicyDifference(string Field, Sentence Now, Sentence? Before)
 {
     private const string NoValue = "not set";
 
@@ -22,12 +23,8 @@ public sealed record PolicyDifference(string Field, string Now, string? Before)
             .Where(field => !JsonElement.DeepEquals(ValueOf(now, field), ValueOf(old, field)))
             .Select(field => Between(
                 field, WithFullNames(old, field, names), WithFullNames(now, field, names),
-                PolicyText.Field(field, oldTerms, names), PolicyText.Field(field, terms, names)))];
+                PolicyText.Field(field, oldTerms), PolicyText.Field(field, terms)))];
     }
-
-    /// <summary>The approvers and requesters that a version names.</summary>
-    public static IEnumerable<Principal> PeopleIn(NamedPolicy policy) => policy.Terms().Listed()
-        .Concat((policy.Document.Requesters ?? []).Select(UserOf).OfType<Principal>());
 
     private static Principal? UserOf(string? text) => Principal.TryParse(text, out var name) && name.IsUser ? name : null;
 
@@ -43,9 +40,13 @@ public sealed record PolicyDifference(string Field, string Now, string? Before)
     private static JsonElement ValueOf(JsonElement policy, string field) => policy.TryGetProperty(field, out var value) ? value : JsonElement.Parse("null");
 
     /// <summary>In words where both values have some that differ. Otherwise the JSON shows what is different, such as the name of a stage.</summary>
-    private static PolicyDifference Between(string field, JsonElement before, JsonElement after, string? oldWords, string? words) => oldWords == words
-        ? Between(field, before, after)
-        : new PolicyDifference(field, IsSet(after) ? words ?? TextOf(field, after) : NoValue, IsSet(before) ? oldWords ?? TextOf(field, before) : NoValue);
+    private static PolicyDifference Between(string field, JsonElement before, JsonElement after, Sentence? oldWords, Sentence? words) =>
+        (oldWords?.Parts ?? []).SequenceEqual(words?.Parts ?? [])
+            ? Between(field, before, after)
+            : new PolicyDifference(field, Describe(field, after, words), Describe(field, before, oldWords));
+
+    private static Sentence Describe(string field, JsonElement value, Sentence? words) =>
+        IsSet(value) ? words ?? Sentence.Plain(TextOf(field, value)) : Sentence.Plain(NoValue);
 
     private static PolicyDifference Between(string field, JsonElement before, JsonElement after)
     {
@@ -54,10 +55,10 @@ public sealed record PolicyDifference(string Field, string Now, string? Before)
             string[] changes = [.. now.Except(old, StringComparer.Ordinal).Select(item => $"{item} added"), .. old.Except(now, StringComparer.Ordinal).Select(item => $"{item} removed")];
             // Without any, the same items have another order.
             if (changes.Length > 0)
-                return new PolicyDifference(field, string.Join('\n', changes), null);
+                return new PolicyDifference(field, Sentence.Plain(string.Join('\n', changes)), null);
         }
 
-        return new PolicyDifference(field, TextOf(field, after), TextOf(field, before));
+        return new PolicyDifference(field, Sentence.Plain(TextOf(field, after)), Sentence.Plain(TextOf(field, before)));
     }
 
     private static JsonElement JsonOf(NamedPolicy policy) => JsonSerializer.SerializeToElement(policy.Document, DomainJson.Compact.PolicyDocument);

@@ -3,7 +3,7 @@ using Approvals.Domain.NamedPolicies;
 namespace Approvals.Web.NamedPolicies;
 
 /// <param name="ReadsEverything">False if the reader sees only the policies under which they may ask.</param>
-public sealed record PolicyListModel(IReadOnlyList<NamedPolicy> Policies, bool ReadsEverything)
+public sealed record PolicyListModel(IReadOnlyList<NamedPolicy> Policies, bool ReadsEverything, DateTimeOffset Now)
 {
     public bool CanEdit { get; init; }
 }

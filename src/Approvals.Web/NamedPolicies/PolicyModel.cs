@@ -4,7 +4,7 @@ namespace Approvals.Web.NamedPolicies;
 
 /// <param name="Policy">The version that is shown.</param>
 /// <param name="Changes">All changes of the policy, newest first.</param>
-public sealed record PolicyModel(NamedPolicy Policy, IReadOnlyList<NamedPolicy> Changes)
+public sealed record PolicyModel(NamedPolicy Policy, IReadOnlyList<NamedPolicy> Changes, DateTimeOffset Now)
 {
     /// <summary>The warnings about the version that is shown.</summary>
     public IReadOnlyList<PolicyWarning> Warnings { get; init; } = [];

@@ -13,12 +13,19 @@ internal static class PolicyPages
 {
     public static void MapPolicyPages(this RouteGroupBuilder pages)
     {
-        pages.MapGet("/policies", async (HttpContext context, NamedPolicyService policies) =>
-            Page.Of<PolicyListPage>(new PolicyListModel([.. await policies.VisibleAsync(context.Person())], context.Person().ReadsEverything) { CanEdit = context.Person().Is(Roles.Operator) }));
+        pages.MapGet("/policies", List);
         pages.MapGet("/policies/{name}", Show);
     }
 
-    private static async Task<IResult> Show(string name, HttpContext context, NamedPolicyService policies, PolicyChanges changes)
+    private static async Task<IResult> List(HttpContext context, NamedPolicyService policies, TimeProvider time)
+    {
+        var person = context.Person();
+        var model = new PolicyListModel([.. await policies.VisibleAsync(person)], person.ReadsEverything, time.GetUtcNow());
+        return Page.Of<PolicyListPage>(model with { CanEdit = person.Is(Roles.Operator) });
+    }
+
+    private static async Task<IResult> Show(
+        string name, HttpContext context, NamedPolicyService policies, PolicyChanges changes, TimeProvider time)
     {
         var history = PolicyValidator.IsName(name) ? await policies.HistoryAsync(name, context.Person(), context.RequestAborted) : [];
         var version = int.TryParse(context.Request.Query["version"], NumberStyles.None, CultureInfo.InvariantCulture, out var asked) ? asked : (int?)null;
@@ -27,6 +34,11 @@ internal static class PolicyPages
             return Page.Of<ErrorPage>(ErrorModel.Unknown, StatusCodes.Status404NotFound);
         // Requesters do not see the warnings, because a warning describes a way around the policy.
         var warnings = context.Person().ReadsEverything && !policy.IsDeleted ? await changes.WarningsAsync(policy, context.RequestAborted) : [];
-        return Page.Of<PolicyPage>(new PolicyModel(policy, history) { Warnings = warnings, CanEdit = context.Person().Is(Roles.Operator), IsSaved = context.Request.Query.ContainsKey("saved") });
+        return Page.Of<PolicyPage>(new PolicyModel(policy, history, time.GetUtcNow())
+        {
+            Warnings = warnings,
+            CanEdit = context.Person().Is(Roles.Operator),
+            IsSaved = context.Request.Query.ContainsKey("saved"),
+        });
     }
 }

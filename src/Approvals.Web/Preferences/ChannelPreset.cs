@@ -13,7 +13,7 @@ public sealed record ChannelPreset(string Key, string Name, string Description, 
 
     public static IReadOnlyList<ChannelPreset> All { get; } =
     [
-        new("asked", "Everything", "Use the channels specified by each request.", Of([], [])),
+        new("asked", "Everything", "Get every notification, on the channels that each request uses.", Of([], [])),
         new("needed", "Important only", "Requests, reminders and decisions, but not other people's votes and comments.", Of(["voteCast", "voteRetracted", "commented", "delegationRevoked"], [])),
         new("here", "In-app only", "Notifications appear only in Approvals.", Of(PersonalPreferences.Events.Keys, [ChannelNames.InApp])),
     ];

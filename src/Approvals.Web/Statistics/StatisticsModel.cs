@@ -19,8 +19,6 @@ public sealed record StatisticsModel(int Days, DateTimeOffset Now)
     /// <summary>Values in the address that cannot be read.</summary>
     public IReadOnlyList<InvalidQueryValue> Unread { get; init; } = [];
 
-    public static IReadOnlyList<int> Spans { get; } = [7, 30, 90];
-
     public DateOnly Today => DateOnly.FromDateTime(Now.UtcDateTime);
 
     public DateOnly Last { get; init; } = DateOnly.FromDateTime(Now.UtcDateTime);

@@ -28,7 +28,7 @@ public sealed class FullNameTests
         var history = (await ann.GetAsync("/policies/deploy")).Text;
         history.ShouldContain($"{Shown} added");
         history.ShouldContain("user:carl added");
-        history.ShouldContain($">1: {Shown} after");
+        history.ShouldMatch($"Level 1 goes to (<[^>]*>)+{System.Text.RegularExpressions.Regex.Escape(Shown)}(<[^>]*>)+ after");
 
         async Task SaveAsync(object policy)
         {

@@ -124,9 +124,9 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
         ];
         var answer = await SaveAsync(zoe, [.. good.Where(other => other.Name != field), (field, value)]);
         answer.Status.ShouldBe(422);
-        answer.Text.ShouldContain($"aria-describedby=\"{field}-error\"");
+        answer.Text.ShouldMatch($"aria-describedby=\"{field}-error( {field}-hint)?\"");
         WebUtility.HtmlDecode(answer.Text).ShouldContain(message);
-        answer.Text.ShouldContain("Your settings weren't saved");
+        answer.VisibleText().ShouldContain("Your settings weren't saved");
         FormFields.Of(answer.Text, "/settings").ShouldContain((field, value), "what was typed stays");
         (await zoe.GetAsync("/api/preferences")).Text.ShouldBe(before);
     }

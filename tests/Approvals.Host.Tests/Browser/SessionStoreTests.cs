@@ -129,14 +129,14 @@ public sealed class SessionStoreTests
 
         var page = (await here.GetAsync("/settings")).Text;
         page.ShouldContain("Firefox, Windows");
-        page.ShouldContain("this browser");
+        page.ShouldContain("This browser</span>", Case.Sensitive);
         SessionsOn(page).Count.ShouldBe(2);
         var other = SessionsOn((await bob.GetAsync("/settings")).Text).ShouldHaveSingleItem();
         var token = await here.FormTokenAsync("/settings");
         (await here.PostFormAsync("/settings/sessions/end", [token, ("id", other)], ("Sec-Fetch-Site", "same-origin"))).Status.ShouldBe(303);
         (await bob.GetAsync("/api/approvals/pending")).Status.ShouldBe(200, "the session is Bob's");
 
-        var wanted = SessionsOn(page.Split("<li>").Single(item => item.Contains("Firefox, Windows", StringComparison.Ordinal))).Single();
+        var wanted = SessionsOn(page.Split("<tr").Single(item => item.Contains("Firefox, Windows", StringComparison.Ordinal))).Single();
         (await here.PostFormAsync("/settings/sessions/end", [token, ("id", wanted)], ("Sec-Fetch-Site", "same-origin"))).Status.ShouldBe(303);
         (await there.GetAsync("/api/approvals/pending")).Status.ShouldBe(401);
         (await here.GetAsync("/api/approvals/pending")).Status.ShouldBe(200);

@@ -110,7 +110,7 @@ internal sealed class CheckedSite(ServerCheck check, ITestOutputHelper output) :
             report.GetProperty("text").GetString().ShouldNotBeNull().ShouldContain(phrase);
 
         var page = await TextAsync("/cluster");
-        page.ShouldMatch($"""{check.Code}</small></th>\s*<td[^>]*>\s*<span class="node-state check-{expected.Status}">""");
+        page.ShouldMatch($"""{check.Code}</small></th>\s*<td[^>]*>\s*<span class="pill pill-\w+">(?i:{expected.Status})</span>""");
         (await TextAsync("/metrics")).ShouldContain($"approvals_health_status{{code=\"{check.Code}\"}} {expected.Metric}");
 
         using var printed = new StringWriter();

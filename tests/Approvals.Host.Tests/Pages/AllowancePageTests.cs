@@ -25,7 +25,9 @@ public sealed class AllowancePageTests(SharedBrowserTestHost shared)
             approvers = new[] { "user:ann-allow@company.com" },
             allowance = new { sameAs = new[] { "/tool", "/path" }, uses = 10, forMs = 7_200_000 },
         })).Status.ShouldBe(201);
-        (await TextAsync(root, "/policies/allow-pages")).ShouldContain("Approvers can allow up to ten more requests for up to 2 h from the same requester and workflow, where");
+        (await TextAsync(root, "/policies/allow-pages")).ShouldContain(
+            "Approvers can allow up to 10 more requests within 2 h, "
+            + "if they have the same requester, workflow, server, sandbox setting and");
         var first = await AskAsync(agent, "one");
 
         (await TextAsync(ann, $"/approvals/{first}")).ShouldContain("Approve and allow 10 more like this for 2 h");

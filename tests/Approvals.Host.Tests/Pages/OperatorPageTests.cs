@@ -38,7 +38,7 @@ public sealed class OperatorPageTests(SharedBrowserTestHost shared)
         (await ria.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Waits for kay", approvers = new[] { "user:kay-waits@company.com" } })).Status.ShouldBe(201);
         var page = WebUtility.HtmlDecode((await aud.GetAsync("/statistics")).Text);
         page.ShouldContain("for a decision");
-        page.IndexOf("Waiting on", StringComparison.Ordinal).ShouldBeInRange(1, page.IndexOf("Median time", StringComparison.Ordinal));
+        page.IndexOf("Waiting for<", StringComparison.Ordinal).ShouldBeInRange(1, page.IndexOf("Median time", StringComparison.Ordinal));
     }
 
     [Fact]

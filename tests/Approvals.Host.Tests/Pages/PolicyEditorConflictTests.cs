@@ -33,7 +33,9 @@ public sealed class PolicyEditorConflictTests(SharedBrowserTestHost shared)
         await editor.PutAsync($"'description':'Theirs',{theirs}");
 
         await editor.ClickAsync("review", ("description", "Mine"), ("min-0", "2"));
-        editor.Text.ShouldMatch("Keep their change 1. one of a .*2. one of b.*Keep my change 1. two of a.*Keep their change Theirs");
+        editor.Text.ShouldMatch(
+            "Keep their change Stage 1: 1 person from a Stage 2: 1 person from b .*"
+            + "Keep my change Stage 1: 2 people from a .*Keep their change Theirs");
         await editor.ClickAsync("review", ("keep-stages", "theirs"));
         editor.Page.Status.ShouldBe(409);
         await editor.PutAsync($"'description':'Theirs again',{theirs}");

@@ -30,7 +30,7 @@ public sealed class PolicyEditorFormTests(SharedBrowserTestHost shared)
     public async Task Moved_stage_keeps_its_complex_condition_and_further_rules()
     {
         using var editor = await OpenAsync("form-move", $"'stages':[{Support},{Cfo},{Legal}]");
-        editor.Text.ShouldContain("also requires 2 of group:risk");
+        editor.Text.ShouldContain("also requires 2 people from risk");
         editor.Text.ShouldContain("Applies when a is present or b is one of [1,\"x\"]");
 
         await editor.ClickAsync("up-stage:2");

@@ -41,7 +41,7 @@ public sealed class PolicyEditorTests(SharedBrowserTestHost shared)
 
         var review = await root.SubmitAsync(json, editor, ("json", """{"approvers":["user:sue@company.com"],"autoApprove":{"path":"/amount","op":"lt","value":100}}"""), ("action", "review"));
 
-        review.VisibleText().ShouldMatch("Requires approval from sue@company.com.*Changes.*autoApprove.*would automatically approve 1 request that people rejected.*Refund 40");
+        review.VisibleText().ShouldMatch("Who approves sue@company.com.*Changes.*autoApprove.*would automatically approve 1 request that people rejected.*Refund 40");
         (await root.SubmitAsync(review, editor, ("json", "{}"), ("action", "save"))).VisibleText().ShouldContain("you changed it after the review");
         ((int)(await PolicyAsync(root, "edit-review"))["version"]!).ShouldBe(1);
     }
@@ -76,7 +76,7 @@ public sealed class PolicyEditorTests(SharedBrowserTestHost shared)
         var page = await root.SubmitAsync(await root.GetAsync("/new-policy"), "/new-policy", ("name", "edit-invalid"), ("view", "json"), ("json", json), ("action", "review"));
 
         page.Status.ShouldBe(422);
-        page.Text.ShouldMatch($"role=\"alert\">.*<li>[^<]*{named}");
+        page.Text.ShouldMatch($"role=\"alert\">.*\\s*<div><ul>.*<li>[^<]*{named}");
         FormFields.AllOf(page.Text, "/new-policy").ShouldContain(("json", json));
     }
 

@@ -20,7 +20,7 @@ public sealed class PolicyEditorTrialTests(SharedBrowserTestHost shared)
         using var editor = await EditorSession.OpenAsync(shared.Site, "try-context", Refunds);
         (string Context, string Result)[] cases =
         [
-            ("""{"amount":500,"country":"DE"}""", "approval from sam, within.*Support Asked.*CFO Doesn't apply.*country \\(\"DE\"\\)"),
+            ("""{"amount":500,"country":"DE"}""", "approval from sam\\. If .*Support Asked.*CFO Doesn't apply.*country \\(\"DE\"\\)"),
             ("""{"amount":50,"country":"DE"}""", "approved automatically.*amount \\(50\\) is under 100.*Support Skipped"),
             ("""{"amount":50,"country":"KP"}""", "approval from sam, then cfo.*prevents automatic approval.*CFO Asked"),
             ("""{"amount":-1}""", "rejected automatically Reason: Negative amount"),

@@ -34,19 +34,23 @@ public sealed class PolicyPageTests(SharedBrowserTestHost shared)
         (await PutAsync(root, new { requesters = new[] { "service:words" }, approvers = new[] { "user:ann@company.com" }, timeoutMs = (long?)null })).Status.ShouldBe(200);
 
         var first = await root.TextAsync("/policies/words?version=1");
-        first.ShouldContain("Requires approval from two of security (group) and one of legal (group), within 30 min, otherwise rejected.");
-        first.ShouldContain("Required for service:words and group:words-*.");
+        first.ShouldContain("Who approves 2 people from security and 1 person from legal");
+        first.ShouldContain("If there's no decision within 30 min, the request is rejected.");
+        first.ShouldContain("Only words and group:words-*. A requester listed here can use only the policies that list it.");
+        var chips = (await root.GetAsync("/policies/words?version=1")).Text;
+        foreach (var (kind, name) in new[] { ("group", "security"), ("group", "legal"), ("service", "words") })
+            chips.ShouldContain($"aria-label=\"{kind}\"></span><bdi class=\"who\" title=\"{kind}:{name}\">{name}</bdi>");
         first.ShouldContain("An approval can be redeemed for vault.");
         first.ShouldContain("An approval can be redeemed only if its cause is votes or override.");
         first.ShouldContain("This isn't the latest version.");
         var newest = await root.TextAsync("/policies/words");
-        newest.ShouldContain("Requires approval from ann@company.com, with no deadline.");
-        newest.ShouldMatch(@"timeoutMs\s*never\s*before:\s*30 min");
-        newest.ShouldMatch(@"stages\s*not set\s*before:\s*two of security \(group\) and one of legal \(group\)");
-        newest.ShouldMatch(@"audiences\s*not set\s*before:\s*vault");
+        newest.ShouldMatch("Who approves ann@company.com Who can request Only words. [^.]*. Deadline There is no deadline.");
+        newest.ShouldMatch(@"Time to decide timeoutMs\s*never\s*Before:\s*30 min");
+        newest.ShouldMatch(@"stages\s*not set\s*Before:\s*2 people from security and 1 person from legal");
+        newest.ShouldMatch(@"audiences\s*not set\s*Before:\s*vault");
         newest.ShouldMatch(@"requesters\s*group:words-\* removed");
         newest.ShouldMatch("Version 2 by root-words");
-        (await root.TextAsync("/policies")).ShouldContain("Requires approval from ann@company.com, with no deadline.");
+        (await root.TextAsync("/policies")).ShouldMatch(@"words (user:)?ann(@company\.com)? words No deadline");
 
         (await root.CallAsync(HttpMethod.Delete, "/api/policies/words")).Status.ShouldBe(204);
         (await root.TextAsync("/policies/words")).ShouldContain("This policy has been deleted and can't be used for new requests.");
@@ -86,7 +90,8 @@ public sealed class PolicyPageTests(SharedBrowserTestHost shared)
         page.ShouldContain("Cancelled because a newer request replaced it,");
         page.ShouldContain($"<a class=\"button\" href=\"/approvals/{newer}\">Open the newer request</a>");
         page.ShouldNotContain("data-vote");
-        (await ann.GetAsync("/history?requester=service%3Aci-policy")).Text.ShouldContain($"<a href=\"/approvals/{newer}\">a newer request</a>");
+        var history = (await ann.GetAsync("/history?requester=service%3Aci-policy")).Text;
+        history.ShouldMatch($"<a href=\"/approvals/{newer}\\?back=[^\"]+\">A newer request</a>");
     }
 
     [Fact]

@@ -52,7 +52,7 @@ internal sealed class SlackSocketCheck() : ServerCheck("slack-socket", "Slack So
             return status switch
             {
                 HttpStatusCode.ProxyAuthenticationRequired or >= HttpStatusCode.InternalServerError => CheckResult.Failing(answer),
-                HttpStatusCode.Forbidden => CheckResult.Warning($"{answer}, so a proxy may be blocking it; see the Cluster page"),
+                HttpStatusCode.Forbidden => CheckResult.Warning($"{answer}, so a proxy may be blocking it; see the System status page"),
                 _ => CheckResult.Ok($"the app-level token is valid, and {url.Authority} is reachable"),
             };
         }
