@@ -81,7 +81,7 @@ public sealed class DecisionTests(BrowserTestSite site)
         var id = await site.AskAsync(new { title = "Two are needed", approvers = new[] { "user:finn@example.com", "user:lea@example.com" }, requireMinApprovers = 2 });
         await using var finn = await Person.SignInAsync(site, "finn@example.com", path: null);
         await AskToApproveAsync(finn, id);
-        await Expect(finn.Consequence).ToContainTextAsync("After your approval, 1 more approval is needed");
+        await Expect(finn.Consequence).ToContainTextAsync("After yours, 1 more approval is needed");
         await finn.Comment.FillAsync("half a remark");
         await site.ApproveAsync(id, "lea@example.com");
         await Expect(finn.Page.Locator("[data-announce]")).ToContainTextAsync("the last one needed");
@@ -209,12 +209,12 @@ public sealed class DecisionTests(BrowserTestSite site)
         await Expect(ugo.Page.Locator("html.js")).ToBeAttachedAsync();
         await ugo.MoreActions.ClickAsync();
         await ugo.Page.GetByRole(AriaRole.Link, new() { Name = "Delegate my vote" }).ClickAsync();
-        await ugo.Page.GetByLabel("To a user").FillAsync("wera@example.com");
+        await ugo.Page.GetByLabel("Delegate to").FillAsync("wera@example.com");
         await ugo.Button("Delegate my vote").ClickAsync();
         await Expect(ugo.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("No one has signed in as wera@example.com");
         (await site.ReadAsync(id)).GetProperty("delegations").GetArrayLength().ShouldBe(0);
         await Expect(ugo.Button("Did you mean vera@example.com?")).ToBeVisibleAsync();
-        await ugo.Page.GetByLabel("To a user").FillAsync("new@example.com");
+        await ugo.Page.GetByLabel("Delegate to").FillAsync("new@example.com");
         await ugo.Button("Delegate my vote").ClickAsync();
         await Expect(ugo.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("as new@example.com");
         await ugo.Button("Delegate my vote").ClickAsync();

@@ -47,7 +47,8 @@ public sealed class RoleTests : IAsyncLifetime
         await rita.GoAsync(rita.Link("My requests"));
         await rita.WaitForStreamAsync();
         await site.ApproveAsync(id, "bob@example.com");
-        await Expect(rita.Page.Locator(".stepper li")).ToHaveTextAsync(["Manager: approved by bob", "Security: waiting for security (group)"]);
+        await Expect(rita.Page.Locator(".stepper li")).ToHaveTextAsync(["Manager: approved by bob", "Waiting for security"]);
+        await Expect(rita.Page.Locator(".step-open").GetByRole(AriaRole.Img, new() { Name = "group" })).ToBeVisibleAsync();
         (await rita.ViolationsAsync("my requests")).ShouldBeEmpty();
         await rita.GoAsync(rita.Button("Remind approvers: Read the payments database"));
         await Expect(rita.Page.Locator("main")).ToContainTextAsync("Reminder sent");

@@ -3,26 +3,36 @@ using Approvals.Domain.Principals;
 
 namespace Approvals.Web.Components;
 
-/// <summary>How a decision was made, as the beginning of a sentence that ends with the time of the decision.</summary>
+/// <summary>How a decision was made, as a sentence without its final period.</summary>
 internal static class DecisionText
 {
-    public static string Of(Decision decision, ShownNames names) => decision.Cause switch
+    public static Sentence Of(Decision decision)
     {
-        Cause.Votes => $"{Capital(decision.Outcome)} by {Names(decision, names)},",
-        Cause.Timeout => $"{Capital(decision.Outcome)} because the deadline passed,",
-        Cause.Auto => $"{Capital(decision.Outcome)} automatically by an {RuleOf(decision.Outcome)} rule,",
-        Cause.Cancel => $"Cancelled by {Names(decision, names)},",
-        Cause.Override => $"{Capital(decision.Outcome)} in an override by {Names(decision, names)},",
-        Cause.Unreachable => $"{Capital(decision.Outcome)} because too few eligible approvers remained,",
-        Cause.Superseded => $"{Capital(decision.Outcome)} because a newer request replaced it,",
-        Cause.Allowance => $"{Capital(decision.Outcome)} under an allowance granted by {Names(decision, names)},",
-        _ => $"{Capital(decision.Outcome)},",
+        var outcome = decision.Outcome.ToString();
+        var by = Sentence.ShortList(decision.By);
+        return decision.Cause switch
+        {
+            Cause.Votes or Cause.Cancel => Sentence.Of($"{outcome} by {by}"),
+            Cause.Override => Sentence.Of($"{outcome} in an override by {by}"),
+            Cause.Allowance => Sentence.Of($"{outcome} under an allowance granted by {by}"),
+            _ => Sentence.Plain(WithoutNames(decision.Outcome, decision.Cause)),
+        };
+    }
+
+    /// <summary>For places without markup.</summary>
+    public static string Of(Decision decision, ShownNames names) => Of(decision).ToText(names);
+
+    /// <summary>The outcome and its cause, without the people who decided.</summary>
+    public static string WithoutNames(Outcome outcome, Cause cause) => outcome + cause switch
+    {
+        Cause.Timeout => " because the deadline passed",
+        Cause.Auto => $" by an {RuleOf(outcome)} rule",
+        Cause.Unreachable => " because too few approvers were left",
+        Cause.Superseded => " because a newer request replaced it",
+        Cause.Allowance => " under an allowance",
+        _ => "",
     };
 
     /// <summary>The kind of rule that decides a request automatically with this outcome.</summary>
     public static string RuleOf(Outcome outcome) => outcome == Outcome.Approved ? "auto-approval" : "auto-rejection";
-
-    private static string Capital(Outcome outcome) => outcome.ToString();
-
-    private static string Names(Decision decision, ShownNames names) => DisplayText.List(decision.By.Select(names.Text));
 }

@@ -53,6 +53,9 @@ public sealed class Sentence
         return List(named.Count == all.Count ? items : items.Append(Of($"{all.Count - named.Count} more")), conjunction);
     }
 
+    /// <summary>Lists a few principals, and counts the rest.</summary>
+    public static Sentence ShortList(IEnumerable<Principal> principals) => List(principals, most: DisplayText.MaxListed);
+
     /// <summary>Capitalizes the first word, unless it is the name of a principal.</summary>
     public Sentence Capitalized() => Parts is [{ Text: { } start }, ..]
         ? new Sentence([new Part(char.ToUpperInvariant(start[0]) + start[1..], null), .. Parts.Skip(1)])

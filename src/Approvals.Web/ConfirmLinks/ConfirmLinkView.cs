@@ -33,7 +33,7 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
     public string? Warning { get; init; }
 
     /// <summary>What follows from an approval, and until when it counts; null where the page does not ask.</summary>
-    public string? Consequence { get; init; }
+    public Sentence? Consequence { get; init; }
 
     /// <summary>Whether Reject is the highlighted button instead of Approve.</summary>
     public bool HighlightsReject { get; init; }
@@ -63,7 +63,9 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
         Approval approval, Caller caller, AvailableAction approve, ShownNames names, DateTimeOffset now, bool leansToReject)
     {
         var view = ApprovalView.Of(approval, now);
-        var deadline = approval.Deadline is { } end ? $" It will be {OutcomePreview.AtDeadline(view, names)} in {DisplayText.Left(end, now)} if no decision is made." : "";
+        var deadline = approval.Deadline is { } end
+            ? Sentence.Of($" If nobody decides within {DisplayText.Left(end, now)}, the request is {OutcomePreview.AtDeadline(view)}.")
+            : null;
         return new(200, Credentials.Mask(approval.Request.Title), $"You're voting as {names.Text(caller.Name)}. Your vote isn't recorded until you click a button on this page.")
         {
             Approval = approval,
@@ -71,7 +73,7 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
             ShowsForm = true,
             Names = names,
             Warning = approve.Warning,
-            Consequence = approve.IsOpen ? OutcomePreview.Of(approve, view, names) + deadline : null,
+            Consequence = approve.IsOpen ? Sentence.Of($"{OutcomePreview.Of(approve, view)}{deadline}") : null,
             HighlightsReject = leansToReject,
         };
     }
@@ -89,7 +91,7 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
     public static ConfirmLinkView Done(Approval approval, bool rejected) => new(
         200,
         rejected ? "You rejected this request" : "You approved this request",
-        approval is Approval.Decided decided ? $"The request was {decided.Decision.Outcome.ToString().ToLowerInvariant()}." : "Your vote was recorded. The request is waiting on other approvers.")
+        approval is Approval.Decided decided ? $"The request was {decided.Decision.Outcome.ToString().ToLowerInvariant()}." : "Your vote was recorded. The request is waiting for other approvers.")
     {
         Address = AddressOf(approval),
     };

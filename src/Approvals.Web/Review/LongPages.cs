@@ -2,13 +2,11 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using Approvals.Application.Facts.Secrets;
-using Approvals.Application.People;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Conditions;
 using Approvals.Domain.Context;
 using Approvals.Domain.Json;
-using Approvals.Domain.Principals;
 using Approvals.Web.Components;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
@@ -83,16 +81,13 @@ internal static class LongPages
         ? Results.File(Encoding.UTF8.GetBytes(approval.Request.Context.Text), "application/json", $"context-{approval.Id}.json")
         : NotFound;
 
-    private static async Task<IResult> ShowTimeline(
-        HttpContext context, ReviewReader reader, IApprovalReader approvals, IDisplayNames displayNames)
+    private static async Task<IResult> ShowTimeline(HttpContext context, ReviewReader reader, IApprovalReader approvals)
     {
         if (await reader.FindAsync(context) is not { } approval)
             return NotFound;
         var (rows, fault) = await CheckedJournal.ReadAsync(approvals, approval, context.RequestAborted);
         var number = Math.Clamp(Number(context.Request.Query["page"]), 1, TimelineModel.PagesOf(rows.Count));
-        var people = ShownNames.In(approval).ToList();
-        var names = ShownNames.Of(people, await displayNames.TryFindAsync(people, approval.CreatedAt, context.RequestAborted));
-        var stories = rows.Skip((number - 1) * TimelineModel.PageSize).Take(TimelineModel.PageSize).Select(row => TimelineText.Of(approval, row, names));
+        var stories = rows.Skip((number - 1) * TimelineModel.PageSize).Take(TimelineModel.PageSize).Select(row => TimelineText.Of(approval, row));
         return Page.Of<TimelinePage>(new TimelineModel(approval, [.. stories]) { Count = rows.Count, Number = number, Fault = fault, Now = reader.Now });
     }
 

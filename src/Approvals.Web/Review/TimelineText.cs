@@ -24,7 +24,10 @@ public sealed record TimelineText
     /// <summary>Who acted; null when nobody did, for example at a timeout.</summary>
     public Principal? Actor { get; init; }
 
-    public required string What { get; init; }
+    public required Sentence What { get; init; }
+
+    /// <summary>The actor, followed by what happened.</summary>
+    public Sentence Whole => Actor is null ? What : Sentence.Of($"{Actor} {What}");
 
     /// <summary>The person's comment or reason; null when there is none.</summary>
     public string? Quote { get; init; }
@@ -38,17 +41,17 @@ public sealed record TimelineText
     /// <summary>What the person filled in with a vote; null when that is nothing.</summary>
     public string? Inputs { get; init; }
 
-    public static TimelineText Of(Approval approval, JournalRow row, ShownNames names)
+    public static TimelineText Of(Approval approval, JournalRow row)
     {
         if (row.Payload is null)
-            return new TimelineText { Icon = "lock", Kind = "plain", What = "This text was erased.", At = row.At, Version = row.Version };
+            return Placeholder(row, "lock", "plain", "This entry was erased.");
         try
         {
             var recorded = EventCodec.Read(approval.Id, row.Version, row.At, row.Payload);
             // An API client can send an allowance with such a vote, but nothing is granted.
             if (approval.Request.HasMandatoryStage && recorded.Event is ApprovalEvent.VoteCast cast)
                 recorded = recorded with { Event = cast with { Allowance = null } };
-            var (icon, kind, what, said) = Describe(recorded, names);
+            var (icon, kind, what, said) = Describe(recorded, approval.Request);
             return new TimelineText
             {
                 Icon = icon,
@@ -65,83 +68,109 @@ public sealed record TimelineText
         catch (Exception unreadable) when (unreadable is System.Text.Json.JsonException or FormatException)
         {
             // Somebody changed the row in the database. The page also shows that the check of the journal failed.
-            return new TimelineText { Icon = "cross", Kind = "bad", What = "This entry cannot be read.", At = row.At, Version = row.Version };
+            return Placeholder(row, "cross", "bad", "This entry cannot be read.");
         }
     }
 
-    private static (string Icon, string Kind, string What, string? Said) Describe(RecordedEvent recorded, ShownNames names) => recorded.Event switch
+    private static TimelineText Placeholder(JournalRow row, string icon, string kind, string text) =>
+        new() { Icon = icon, Kind = kind, What = Sentence.Plain(text), At = row.At, Version = row.Version };
+
+    private static (string Icon, string Kind, Sentence What, string? Said) Describe(RecordedEvent recorded, ApprovalRequest request) =>
+        recorded.Event switch
+        {
+            ApprovalEvent.Requested asked => ("plus", "plain", Asked(asked.Request), null),
+            ApprovalEvent.VoteCast { Verdict: Verdict.Approve } vote =>
+                ("check", "good", Sentence.Of($"approved{For(vote)}{Allowed(vote.Allowance)}"), vote.Comment),
+            ApprovalEvent.VoteCast vote => ("cross", "bad", Sentence.Of($"rejected{For(vote)}"), Join(vote.Reason, vote.Comment)),
+            ApprovalEvent.VoteRetracted => ("undo", "plain", Sentence.Plain("retracted their vote"), null),
+            ApprovalEvent.Delegated handed => ("hand", "plain", Delegated(handed), handed.Reason),
+            ApprovalEvent.DelegationRevoked back when recorded.Actor is null =>
+                ("undo", "plain", Sentence.Of($"{back.From} got their vote back, because the request can't be approved without it"), null),
+            ApprovalEvent.DelegationRevoked revoked => ("undo", "plain", Sentence.Of($"revoked the delegation to {revoked.To}"), null),
+            ApprovalEvent.Commented comment => ("comment", "plain", Sentence.Plain("commented"), comment.Text),
+            ApprovalEvent.Reminded reminded => ("bell", "plain", Reminded(reminded), null),
+            ApprovalEvent.StageOpened opened => ("stage", "plain", Opened(opened.Stage, request), null),
+            ApprovalEvent.Escalated { RemindsOnly: true } up => ("bell", "warn", RemindedInstead(up), null),
+            ApprovalEvent.Escalated up =>
+                ("up", "warn", Sentence.Of($"Escalated to {Sentence.ShortList(up.To)}{Because(up.Trigger)}"), null),
+            ApprovalEvent.Decided { Outcome: Outcome.Approved } decided => ("check", "good", Decided(decided), ReasonOf(decided)),
+            ApprovalEvent.Decided decided => ("cross", "bad", Decided(decided), ReasonOf(decided)),
+            ApprovalEvent.Redeemed redeemed =>
+                ("lock", "plain", Sentence.Of($"redeemed this approval for {redeemed.Redemption.Audience}"), null),
+            ApprovalEvent.Revoked revoked => ("undo", "bad", Sentence.Plain("revoked this approval"), revoked.Reason),
+            ApprovalEvent.AllowanceUsed => ("check", "plain", Sentence.Plain("used the allowance for a similar request"), null),
+            ApprovalEvent.AllowanceEnded { Reason: AllowanceEnd.Person } => ("undo", "plain", Sentence.Plain("ended the allowance"), null),
+            ApprovalEvent.AllowanceEnded ended => ("lock", "plain", Sentence.Of($"The allowance {HowItEnded(ended.Reason)}"), null),
+            ApprovalEvent.Erased erased => ("lock", "plain", Sentence.Plain("erased personal data"), erased.Reason),
+            _ => (FallbackIcon, "plain", Sentence.Plain(EventTypes.NameOf(recorded.Event)), null),
+        };
+
+    private static Sentence Asked(ApprovalRequest request)
     {
-        ApprovalEvent.Requested asked => ("plus", "plain", Asked(asked.Request, names), null),
-        ApprovalEvent.VoteCast { Verdict: Verdict.Approve } vote => ("check", "good", "approved" + For(vote, names) + Allowed(vote.Allowance), vote.Comment),
-        ApprovalEvent.VoteCast vote => ("cross", "bad", "rejected" + For(vote, names), Join(vote.Reason, vote.Comment)),
-        ApprovalEvent.VoteRetracted => ("undo", "plain", "retracted their vote", null),
-        ApprovalEvent.Delegated handed => ("hand", "plain", $"delegated their vote to {names.Text(handed.To)}" + (handed.Automatic ? " while out of office" : "")
-            + AfterReset(handed.ResetBy), handed.Reason),
-        ApprovalEvent.DelegationRevoked back when recorded.Actor is null =>
-            ("undo", "plain", $"The vote was returned to {names.Text(back.From)} because the request could not be approved without it", null),
-        ApprovalEvent.DelegationRevoked revoked => ("undo", "plain", $"revoked the delegation to {names.Text(revoked.To)}", null),
-        ApprovalEvent.Commented comment => ("comment", "plain", "commented", comment.Text),
-        ApprovalEvent.Reminded reminded => ("bell", "plain", $"{(reminded.Scheduled ? "Reminder sent to" : "reminded")} {Names(reminded.To, names)}", null),
-        ApprovalEvent.StageOpened opened => ("stage", "plain", $"Stage {opened.Stage + 1} opened", null),
-        ApprovalEvent.Escalated { RemindsOnly: true } up => ("bell", "warn", RemindedInstead(up, names), null),
-        ApprovalEvent.Escalated up => ("up", "warn", $"Escalated to {Names(up.To, names)}{Because(up.Trigger)}", null),
-        ApprovalEvent.Decided decided => (decided.Outcome == Outcome.Approved ? "check" : "cross", decided.Outcome == Outcome.Approved ? "good" : "bad",
-            $"{decided.Outcome}{CauseOf(decided)}", decided.Cause == Cause.Votes ? null : decided.Reason),
-        ApprovalEvent.Redeemed redeemed => ("lock", "plain", $"redeemed this approval for {redeemed.Redemption.Audience}", null),
-        ApprovalEvent.Revoked revoked => ("undo", "bad", "revoked this approval", revoked.Reason),
-        ApprovalEvent.AllowanceUsed => ("check", "plain", "used the allowance for a similar request", null),
-        ApprovalEvent.AllowanceEnded { Reason: AllowanceEnd.Person } => ("undo", "plain", "ended the allowance", null),
-        ApprovalEvent.AllowanceEnded ended => ("lock", "plain", $"Allowance ended{Because(ended.Reason)}", null),
-        ApprovalEvent.Erased erased => ("lock", "plain", "erased personal data", erased.Reason),
-        _ => (FallbackIcon, "plain", EventTypes.NameOf(recorded.Event), null),
+        var policy = OriginText.Of(request.Policy) is { } name ? $" under policy {name}" : null;
+        var starter = request.Initiator is { } person ? Sentence.Of($" and reported that {person} started the run") : null;
+        return Sentence.Of($"created the request{policy}{starter}");
+    }
+
+    private static Sentence Delegated(ApprovalEvent.Delegated handed) =>
+        Sentence.Of($"delegated their vote to {handed.To}{(handed.Automatic ? " while out of office" : "")}{AfterReset(handed.ResetBy)}");
+
+    private static Sentence Reminded(ApprovalEvent.Reminded reminded)
+    {
+        var recipients = reminded.To.Count > 0 ? Sentence.ShortList(reminded.To) : Sentence.Plain("the approvers");
+        return Sentence.Of($"{(reminded.Scheduled ? "Reminder sent to" : "reminded")} {recipients}");
+    }
+
+    private static Sentence Opened(int stage, ApprovalRequest request) => request.Stages.ElementAtOrDefault(stage)?.Name is { } name
+        ? Sentence.Of($"Moved on to stage {stage + 1}, “{name}”")
+        : Sentence.Of($"Moved on to stage {stage + 1}");
+
+    private static Sentence RemindedInstead(ApprovalEvent.Escalated escalated)
+    {
+        var later = escalated.To.Count == 0
+            ? null
+            : Sentence.Of($". {Sentence.ShortList(escalated.To)} can vote in later stages that aren't mandatory");
+        return Sentence.Of($"Escalated{Because(escalated.Trigger)}. This stage is mandatory, so its approvers were only reminded{later}");
+    }
+
+    /// <summary>Only a cancellation and an override have an actor.</summary>
+    private static Sentence Decided(ApprovalEvent.Decided decided) => decided.Cause switch
+    {
+        Cause.Cancel => Sentence.Plain("cancelled the request"),
+        Cause.Override => Sentence.Of($"overrode the approvers and {DisplayText.Lower(decided.Outcome)} the request"),
+        Cause.Votes => Sentence.Of($"The request was {DisplayText.Lower(decided.Outcome)}"),
+        _ => Sentence.Plain(DecisionText.WithoutNames(decided.Outcome, decided.Cause)),
     };
 
-    private static string Asked(ApprovalRequest request, ShownNames names) =>
-        "created the request" + (OriginText.Of(request.Policy) is { } policy ? $" under policy {policy}" : "")
-        + (request.Initiator is { } person ? $" and reported that {names.Text(person)} started the run" : "");
+    /// <summary>The reason of a decision by votes is already shown with the last vote.</summary>
+    private static string? ReasonOf(ApprovalEvent.Decided decided) => decided.Cause == Cause.Votes ? null : decided.Reason;
 
-    private static string RemindedInstead(ApprovalEvent.Escalated escalated, ShownNames names) =>
-        $"Escalated{Because(escalated.Trigger)}: the stage is mandatory, so its approvers were only reminded"
-        + (escalated.To.Count == 0 ? "" : $", and {Names(escalated.To, names)} can vote in later stages that are not mandatory");
-
-    private static string For(ApprovalEvent.VoteCast vote, ShownNames names) =>
-        (vote.OnBehalfOf is { } other ? $" on behalf of {names.Text(other)}" : "")
-        + (AfterReset(vote.ResetBy) ?? (vote.InvitedBy is { } issuer ? $" (account invited by {ShownNames.Alone.Text(issuer)})" : ""));
+    private static Sentence For(ApprovalEvent.VoteCast vote)
+    {
+        var behalf = vote.OnBehalfOf is { } other ? Sentence.Of($" on behalf of {other}") : null;
+        var invitation = vote.InvitedBy is { } issuer ? $" (account invited by {ShownNames.Alone.Text(issuer)})" : null;
+        return Sentence.Of($"{behalf}{AfterReset(vote.ResetBy) ?? invitation}");
+    }
 
     private static string? AfterReset(Principal? by) => by is null ? null : $" (after a password reset by {ShownNames.Alone.Text(by)})";
 
     private static string? Join(string? reason, string? comment) => comment is null ? reason : $"{reason}\n{comment}";
 
-    private static string Names(IReadOnlyList<Principal> people, ShownNames names) => DisplayText.List(people.Select(names.Text));
-
     private static string Allowed(AllowanceGrant? allowance) => allowance is null ? "" : $" and allowed {AllowanceText.More(allowance)}";
 
-    private static string Because(AllowanceEnd reason) => reason switch
+    private static string HowItEnded(AllowanceEnd reason) => reason switch
     {
-        AllowanceEnd.Time => ": it expired",
-        AllowanceEnd.Rights => ": an approver is no longer eligible",
-        AllowanceEnd.Revocation => ": the approval was revoked",
-        AllowanceEnd.Policy => ": the policy changed",
-        _ => "",
+        AllowanceEnd.Time => "expired",
+        AllowanceEnd.Rights => "ended because an approver is no longer eligible",
+        AllowanceEnd.Revocation => "ended because the approval was revoked",
+        AllowanceEnd.Policy => "ended because the policy changed",
+        _ => "ended",
     };
 
     private static string Because(EscalationTrigger trigger) => trigger switch
     {
         EscalationTrigger.Timeout => " because the deadline passed",
-        EscalationTrigger.Unreachable => " because too few approvers remained",
-        _ => "",
-    };
-
-    private static string CauseOf(ApprovalEvent.Decided decided) => decided.Cause switch
-    {
-        Cause.Votes => "",
-        Cause.Timeout => ": the deadline passed",
-        Cause.Auto => $": an {DecisionText.RuleOf(decided.Outcome)} rule matched",
-        Cause.Cancel => "",
-        Cause.Override => ": override",
-        Cause.Unreachable => ": too few approvers remained",
-        Cause.Superseded => ": a newer request replaced it",
-        Cause.Allowance => ": covered by an allowance",
+        EscalationTrigger.Unreachable => " because too few approvers were left",
         _ => "",
     };
 }

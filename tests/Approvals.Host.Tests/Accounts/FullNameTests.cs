@@ -17,7 +17,8 @@ public sealed class FullNameTests
         (await site.CallAsync(Operator, HttpMethod.Post, "/api/invitations", invitation)).Status.ShouldBe(201);
         var page = (await site.AskAsync("group:ops"))["/api".Length..];
 
-        await Eventually.Async(async () => (await ann.GetAsync(page)).Text.Contains("Bob Stone</bdi> could not be notified by email."));
+        await Eventually.Async(async () =>
+            (await ann.GetAsync(page)).Text.Contains("Bob Stone</bdi></span> could not be notified by email."));
         (await ann.GetAsync("/deliveries")).Text.ShouldContain(Shown);
         (await ann.GetAsync(page + "/delegate")).Text.ShouldContain("class=\"button primary sure\"");
 

@@ -105,7 +105,7 @@ public sealed class StrandedRequestTests
 
         (await RequestTextAsync(rita, request)).ShouldSatisfyAllConditions(
             page => page.ShouldContain("It needs 1 more person"),
-            page => page.ShouldContain("The group security has too few known members"),
+            page => page.ShouldContain("[group] security has too few known members"),
             page => page.ShouldContain("ask an operator to add an approver to the group"));
         (await rita.TextAsync("/requests")).ShouldContain(Mark);
         (await ann.GetAsync("/?tab=all", ("X-Fragment", "1"))).Text.ShouldContain(Mark);
@@ -149,7 +149,7 @@ public sealed class StrandedRequestTests
         var anyone = await AskAsync(ann, new { title = "Deploy" });
 
         (await RequestTextAsync(ann, user)).ShouldContain("has no account.");
-        (await RequestTextAsync(ann, group)).ShouldContain("The group securty has too few");
+        (await RequestTextAsync(ann, group)).ShouldContain("[group] securty has too few known members");
         (await RequestTextAsync(ann, anyone)).ShouldContain("To continue, invite another approver.");
     }
 
@@ -170,7 +170,7 @@ public sealed class StrandedRequestTests
         await directory.SetActiveAsync(bob, isActive: false);
 
         (await RequestTextAsync(rita, named)).ShouldContain("To continue, replace the approver.");
-        (await RequestTextAsync(rita, group)).ShouldContain("The group security has too few");
+        (await RequestTextAsync(rita, group)).ShouldContain("[group] security has too few known members");
         (await RequestTextAsync(rita, unknown)).ShouldNotContain(Mark);
     }
 
@@ -179,7 +179,7 @@ public sealed class StrandedRequestTests
     {
         var page = await reader.GetAsync(path, ("X-Fragment", "1"));
         page.Status.ShouldBe(200);
-        return page.VisibleText();
+        return page.TextWithIcons();
     }
 
     private static Task<string> AskAsync(BrowserClient requester, string title, string approver) =>

@@ -19,15 +19,15 @@ public sealed class EventCompletenessTests
         var example = EventExamples.All[name];
         var row = RowOf(example);
 
-        var text = TimelineText.Of(EventExamples.Approved, row, ShownNames.Alone);
+        var text = TimelineText.Of(EventExamples.Approved, row);
 
         var advice = $"{name} has no timeline text. Add one in src/Approvals.Web/Review/TimelineText.cs.";
         text.Actor.ShouldBe(Markers.Person, $"The timeline cannot read {name}. Check its JSON form in DomainJson.cs.");
-        text.What.ShouldNotBeNullOrWhiteSpace(advice);
+        text.What.ToString().ShouldNotBeNullOrWhiteSpace(advice);
         text.Icon.ShouldNotBe(TimelineText.FallbackIcon, advice);
         // The outcome is enough for these two causes: the votes are listed above it, and "Cancelled" is its own explanation.
         if (example is ApprovalEvent.Decided { Cause: not (Cause.Votes or Cause.Cancel) } decided)
-            text.What.ShouldNotBe(decided.Outcome.ToString(), advice);
+            text.What.ToString().ShouldNotBe(decided.Outcome.ToString(), advice);
     }
 
     [Theory]

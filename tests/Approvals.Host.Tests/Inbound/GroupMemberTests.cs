@@ -10,6 +10,7 @@ using Approvals.Channels.Slack;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Host.Configuration;
 using Approvals.Host.Operations.Commands;
+using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
 using Approvals.Storage;
@@ -57,10 +58,10 @@ public sealed partial class GroupMemberTests(GroupMemberTests.Site site) : IClas
 
         (await SentencesAsync(Auditor, approval)).ShouldBe(
             "Notifications finn could not be notified in Slack. eve and finn were notified by email. eve was notified in Slack. "
-            + "legal group was notified in the app.");
+            + "[group] legal was notified in the app.");
         (await SentencesAsync(Rita, approval)).ShouldBe(
             "Notifications 1 person could not be notified in Slack. 2 people were notified by email. 1 person was notified in Slack. "
-            + "legal group was notified in the app.");
+            + "[group] legal was notified in the app.");
         (await approval.Get(Rita, "/notifications")).Text.ShouldNotContain("example.com");
     }
 
@@ -150,7 +151,7 @@ public sealed partial class GroupMemberTests(GroupMemberTests.Site site) : IClas
 
     private async Task<string> SentencesAsync(User reader, Approval approval)
     {
-        var page = (await site.Service.GetAsync(reader, "/approvals/" + approval.Id)).Expect(200).Text;
+        var page = PageUse.IconsAsWords((await site.Service.GetAsync(reader, "/approvals/" + approval.Id)).Expect(200).Text);
         var text = Tag().Replace(Section().Match(page).Value.Replace("<p", " <p", StringComparison.Ordinal), "");
         return string.Join(' ', text.Split((char[])[' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
     }

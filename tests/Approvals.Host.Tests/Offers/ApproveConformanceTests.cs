@@ -22,6 +22,7 @@ public sealed partial class ApproveConformanceTests(ApprovePlaces places) : ICla
         ["Approvals.Web/Inbox/BatchModel.cs"] = ApprovePlaces.Bulk,
         ["Approvals.Web/Inbox/Queue.razor"] = "a button that only opens the bulk confirmation",
         ["Approvals.Web/Review/DecisionBar.razor"] = RequestPage,
+        ["Approvals.Web/Review/ActionQuestion.razor"] = RequestPage,
         ["Approvals.Web/Review/ActionText.cs"] = RequestPage,
         ["Approvals.Web/Allowances/AllowQuestion.razor"] = RequestPage,
         ["Approvals.Api/Voting/VotingEndpoints.cs"] = "the API, which is not affected",

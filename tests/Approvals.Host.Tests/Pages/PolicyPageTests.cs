@@ -63,19 +63,19 @@ public sealed class PolicyPageTests(SharedBrowserTestHost shared)
     {
         var id = await AskAsync(validForMs: 3_600_000);
         using var ann = await site.SignedInAsync(Ann.Self.Name, "approver");
-        const string Starter = "started by eva, according to ci-policy (service)";
-        (await ann.TextAsync($"/approvals/{id}")).ShouldContain(Starter);
+        const string Starter = "Started by eva, according to [service] ci-policy";
+        (await ann.GetAsync($"/approvals/{id}")).TextWithIcons().ShouldContain(Starter);
         (await ann.TextAsync($"/approvals/{id}")).ShouldContain("Set by policy production-deploy, version 3.");
-        (await ann.TextAsync($"/approvals/{id}/approve")).ShouldContain(Starter);
+        (await ann.GetAsync($"/approvals/{id}/approve")).TextWithIcons().ShouldContain(Starter);
         (await ann.TextAsync($"/approvals/{id}/context")).ShouldContain("under policy production-deploy, version 3");
         (await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/approve")).Status.ShouldBe(200);
         (await SendAsync(id, new ApprovalCommand.Redeem(Ci, "vault") { IsAudienceAllowed = true, TokenId = Guid.NewGuid(), KeyId = "key", LifetimeMs = 60_000 })).Refusal.ShouldBeNull();
 
-        var page = await ann.TextAsync($"/approvals/{id}");
+        var page = (await ann.GetAsync($"/approvals/{id}")).TextWithIcons();
         page.ShouldContain("Valid until");
-        page.ShouldContain("ci-policy service redeemed this approval for vault just now.");
-        var timeline = await ann.TextAsync($"/approvals/{id}/timeline");
-        foreach (var said in new[] { "ci-policy service created the request under policy production-deploy, version 3 and reported that eva started the run", "ann-policy approved", "Approved", "redeemed this approval for vault" })
+        page.ShouldContain("[service] ci-policy redeemed this approval for vault just now.");
+        var timeline = (await ann.GetAsync($"/approvals/{id}/timeline")).TextWithIcons();
+        foreach (var said in new[] { "[service] ci-policy created the request under policy production-deploy, version 3 and reported that eva started the run", "ann-policy approved", "was approved", "redeemed this approval for vault" })
             timeline.ShouldContain(said);
         (await ann.TextAsync("/history?requester=service%3Aci-policy")).ShouldContain("Policy production-deploy, version 3");
     }

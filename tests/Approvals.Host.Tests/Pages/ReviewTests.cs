@@ -91,8 +91,8 @@ public sealed class ReviewTests(SharedBrowserTestHost shared)
         var id = await AskAsync(new { title = "Deploy", approvers = new[] { $"user:{Sara}@company.com" } });
         (await sara.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/approve")).Status.ShouldBe(200);
         var page = WebUtility.HtmlDecode((await sara.GetAsync("/approvals/" + id)).Text);
-        page.ShouldContain($"<bdi>Approved by {Sara},</bdi> <time");
-        page.ShouldMatch(@"<bdi>\s*approved\s*</bdi> <span");
+        page.ShouldMatch($"Approved by <span[^>]*><bdi[^>]*>{Sara}</bdi></span>, <time");
+        page.ShouldMatch($@"<bdi[^>]*>{Sara}</bdi></span> approved\s*<span");
     }
 
     [Fact]
@@ -186,12 +186,69 @@ public sealed class ReviewTests(SharedBrowserTestHost shared)
             },
         });
         (await VoteAsync(bob, id)).Status.ShouldBe(303);
-        (await bob.GetAsync("/approvals/" + id)).Text.ShouldContain("<bdi>Stage 2 of 2 (release): 0 of 2</bdi>, waiting on");
+        (await bob.GetAsync("/approvals/" + id)).Text.ShouldContain("<bdi>Stage 2 of 2 (release): 0 of 2</bdi> approvals, waiting for");
         foreach (var path in new[] { $"/approvals/{id}", $"/embed/cards/{id}", "/embed/inbox" })
             (await ann.GetAsync(path)).Text.ShouldContain("Stage 2 of 2 (release): 0 of 2", customMessage: path);
         var inbox = (await ann.GetAsync("/")).Text;
         inbox.ShouldContain(">Stage 2: 0 of 2<");
         inbox.ShouldContain("1 more approval is needed in stage 2 of 2 (release)");
+    }
+
+    [Fact]
+    public async Task Stage_that_is_named_after_its_group_shows_the_group_once_and_as_a_chip()
+    {
+        using var olga = await site.SignedInAsync("olga-chip@company.com", "operator");
+        var rules = new[] { new { from = new[] { "group:treasury" }, min = 2 } };
+        var id = await AskAsync(new { title = "Pay", stages = new[] { new { name = "Treasury", rules } } });
+
+        var page = await olga.GetAsync("/approvals/" + id);
+
+        const string Chip = """<span class="chip"><span class="who-kind" role="img" aria-label="group"></span><bdi[^>]*>treasury<""";
+        page.Text.ShouldMatch("<span>Waiting for " + Chip);
+        page.Text.ShouldMatch("2 people from " + Chip);
+        page.Text.ShouldNotContain("(group)");
+    }
+
+    [Theory]
+    [InlineData(1, "Waiting for ann-either or bob-either")]
+    [InlineData(2, "Waiting for ann-either and bob-either")]
+    public async Task Page_says_whether_one_of_the_remaining_approvers_is_enough(int needed, string expected)
+    {
+        using var ann = await site.SignedInAsync("ann-either@company.com", "approver");
+        string[] approvers = ["user:ann-either@company.com", "user:bob-either@company.com"];
+        var id = await AskAsync(new { title = "Deploy", approvers, requireMinApprovers = needed });
+
+        (await ann.TextAsync("/approvals/" + id)).ShouldContain(expected);
+    }
+
+    [Fact]
+    public async Task Automatically_approved_request_shows_no_outstanding_approvals()
+    {
+        using var ann = await site.SignedInAsync("ann-auto@company.com", "approver");
+        var id = await AskAsync(new
+        {
+            title = "Refund",
+            approvers = new[] { "user:ann-auto@company.com" },
+            context = new { amount = 5 },
+            autoApprove = new { path = "/amount", op = "lt", value = 10 },
+        });
+
+        var page = await ann.TextAsync("/approvals/" + id);
+
+        page.ShouldContain("Approved by an auto-approval rule");
+        page.ShouldContain("Approvers No votes were needed");
+        page.ShouldNotContain("0 of 1");
+    }
+
+    [Fact]
+    public async Task Timeline_names_the_person_who_cancelled_and_the_channel()
+    {
+        using var olga = await site.SignedInAsync("olga-cancel@company.com", "operator");
+        var id = await AskAsync(new { title = "Deploy", approvers = new[] { "user:ann-cancel@company.com" } });
+        (await olga.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/cancel", new { reason = "Not today." })).Status.ShouldBe(200);
+
+        var timeline = await olga.TextAsync($"/approvals/{id}/timeline");
+        timeline.ShouldMatch("olga-cancel cancelled the request · [^·]+ via (API|web) Not today");
     }
 
     private static object TwoStages(string both, string first) => new

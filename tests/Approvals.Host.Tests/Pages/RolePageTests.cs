@@ -65,7 +65,7 @@ public sealed class RolePageTests
         await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/comments", new { text = "Is this **tested**?" });
 
         var page = await ann.GetAsync($"/approvals/{id}");
-        page.VisibleText().ShouldMatch($"ci.example.com .*Review : approved by {shown}; waiting for ann");
+        page.VisibleText().ShouldMatch($"ci.example.com .*Approved by {shown} ; waiting for ann");
         page.Text.ShouldContain("<strong>tested</strong>");
         (await ann.GetAsync("/waiting")).Text.ShouldBe("1");
         await Eventually.Async(async () => (await rita.TextAsync("/notifications")).Contains("ann commented", StringComparison.Ordinal));

@@ -39,7 +39,7 @@ public sealed class LaterStageWarningTests
         foreach (var path in new[] { page, page + "/approve", "/embed/cards/" + id, await LinkAsync(site, id) })
             (await dana.GetAsync(path)).Text.ShouldContain(Warning, customMessage: path);
         (await tom.GetAsync(page)).Text.ShouldSatisfyAllConditions(
-            text => text.ShouldContain("Your approval opens the next stage"), text => text.ShouldNotContain(Warning));
+            text => text.ShouldContain("After your approval, it goes to"), text => text.ShouldNotContain(Warning));
         (await dana.GetAsync($"/api{page}/vote-warning")).Json.GetProperty("warning").GetString()!.ShouldContain(Warning);
         (await tom.GetAsync($"/api{page}/vote-warning")).Json.GetProperty("warning").GetString().ShouldBeNull();
 

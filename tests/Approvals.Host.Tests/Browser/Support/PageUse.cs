@@ -16,12 +16,20 @@ public static class PageUse
         return page.VisibleText();
     }
 
-    public static string VisibleText(this BrowserResponse page)
+    public static string VisibleText(this BrowserResponse page) => VisibleText(page.Text);
+
+    private static string VisibleText(string html)
     {
-        var text = Regex.Replace(page.Text, "<[^>]*>", " ", RegexOptions.None, Limit);
+        var text = Regex.Replace(html, "<[^>]*>", " ", RegexOptions.None, Limit);
         text = Regex.Replace(WebUtility.HtmlDecode(text), @"\s+", " ", RegexOptions.None, Limit);
         return text.Replace(" ,", ",", StringComparison.Ordinal).Replace(" .", ".", StringComparison.Ordinal);
     }
+
+    /// <summary>The visible text, with the icon of each chip as a word: <c>[group] security</c>.</summary>
+    public static string TextWithIcons(this BrowserResponse page) => VisibleText(IconsAsWords(page.Text));
+
+    public static string IconsAsWords(string html) =>
+        Regex.Replace(html, """<span class="who-kind" role="img" aria-label="(?<kind>\w+)">""", "[${kind}] ", RegexOptions.None, Limit);
 
     public static Task<BrowserResponse> SubmitAsync(this BrowserClient person, BrowserResponse page, string action, params (string Name, string Value)[] changed) =>
         person.PostFormAsync(action, FormFields.AllOf(page.Text, action).With(changed), ("Sec-Fetch-Site", "same-origin"));

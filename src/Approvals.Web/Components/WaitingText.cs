@@ -1,0 +1,14 @@
+using Approvals.Domain;
+
+namespace Approvals.Web.Components;
+
+/// <summary>The approvers that the open stage of a request is waiting for.</summary>
+internal static class WaitingText
+{
+    public static Sentence Of(ApprovalView view, int most = DisplayText.MaxListed)
+    {
+        var progress = view.Progress;
+        var conjunction = progress.Required - progress.Approved == 1 ? "or" : "and";
+        return progress.WaitingOn.Count > 0 ? Sentence.List(progress.WaitingOn, conjunction, most) : Sentence.Plain("any approver");
+    }
+}
