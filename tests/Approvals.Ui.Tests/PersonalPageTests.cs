@@ -43,7 +43,7 @@ public sealed class PersonalPageTests(SqliteTestSite site)
         await AskToEraseAsync(olf, "zoe@example.com");
         foreach (var row in new[] { "Decided requests All text in these requests is erased, regardless of who wrote it. 1", "Comments 1", "Votes Votes still count, but are anonymized. 1" })
             await Expect(olf.Page.GetByRole(AriaRole.Row, new() { Name = row })).ToBeVisibleAsync();
-        await Expect(olf.Page.GetByText("Pending requests won't be erased: 1.")).ToBeVisibleAsync();
+        await Expect(olf.Page.GetByText("This person is in 1 pending request, which won't be erased.")).ToBeVisibleAsync();
         (await site.ReadAsync(decided)).GetProperty("title").GetString().ShouldBe("Ask Zoe");
 
         await EraseAsync(olf, "zoe@example.com has left");

@@ -11,15 +11,20 @@ internal static class AccountText
     public const string SignOutEffect = "All of this person's sessions and tokens are revoked. "
         + "They can sign in again unless you first deactivate their account, here or in your identity provider.";
 
+    private const Roles AllRoles = Roles.Requester | Roles.Approver | Roles.Auditor | Roles.Operator;
+
     public static string PathOf(Principal name) => "/people/account" + QueryString.Create("name", name.Text);
 
-    public static string DataPathOf(Principal name) => "/people/data" + QueryString.Create("name", name.Text);
+    /// <summary>The name keeps its prefix only if it could otherwise be read as another principal.</summary>
+    public static string DataPathOf(Principal name) =>
+        "/people/data" + QueryString.Create("name", name.Name.Contains(':', StringComparison.Ordinal) ? name.Text : name.Name);
 
     public static string Of(Roles roles) => OfRoles(RoleNames.Of(roles));
 
     public static string OfRoles(IReadOnlyCollection<string> roles) => string.Join(", ", roles) switch
     {
         "" => "None",
+        _ when roles.Distinct(StringComparer.Ordinal).Count() == RoleNames.Of(AllRoles).Count => "All roles",
         var list => char.ToUpperInvariant(list[0]) + list[1..],
     };
 

@@ -108,10 +108,10 @@ public sealed class PeoplePageTests
 
         var list = await zoe.GetAsync("/people");
         list.VisibleText().ShouldContain($"finance and 2 more Groups of {Bob} finance legal ops");
-        list.Text.ShouldContain("href=\"/people/data?name=user%3Abob@example.com\"");
-        var data = await zoe.GetAsync("/people/data?name=user%3Abob@example.com");
+        list.Text.ShouldContain("href=\"/people/data?name=bob@example.com\"");
+        var data = await zoe.GetAsync("/people/data?name=bob@example.com");
         data.Text.ShouldNotContain("nextCursor");
-        (await zoe.SubmitAsync(data, "/people/export")).Header("Location").ShouldBe("/api/people/user%3Abob%40example.com/export");
+        (await zoe.SubmitAsync(data, "/people/export")).Header("Location").ShouldBe("/api/people/bob%40example.com/export");
 
         (await zoe.SubmitAsync(list, "/people/sign-out")).VisibleText().ShouldContain($"{Bob} has been signed out.");
         (await bob.GetAsync("/api/me")).Status.ShouldBe(401);

@@ -10,7 +10,7 @@ public sealed class PickerTests(PickerSite team) : IClassFixture<PickerSite>
 {
     [Theory]
     [InlineData("person", "lee", "Ann Lee ann@example.com", "ann@example.com")]
-    [InlineData("principals", "service:ci\nSEC", "security group 2 members", "service:ci\ngroup:security")]
+    [InlineData("principals", "service:ci\nSEC", "security 2 members", "service:ci\ngroup:security")]
     [InlineData("groups", "security, cn", "1 member", "security, \"cn=legal,dc=example\"")]
     [InlineData("groups", "securty", "securty isn't a known group. Did you mean security?", "security")]
     [InlineData("principals", "securty", "securty isn't a known user. Did you mean group:security?", "group:security")]
@@ -25,6 +25,11 @@ public sealed class PickerTests(PickerSite team) : IClassFixture<PickerSite>
         WebUtility.HtmlDecode(answer.Text).ShouldContain(offered is null ? "field-note" : $"data-value=\"{offered}\"");
         answer.Text.Contains("data-value", StringComparison.Ordinal).ShouldBe(offered is not null);
     }
+
+    [Fact]
+    public async Task Suggested_group_has_the_group_icon() =>
+        (await SuggestAsync(team.Olga, "principals", "service:ci\nSEC")).Text
+            .ShouldMatch("aria-label=\"group\"></span><bdi[^>]*>security<");
 
     [Theory]
     [InlineData("principals", "")]
