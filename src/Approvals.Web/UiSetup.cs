@@ -85,8 +85,9 @@ public static class UiSetup
         pages.MapAgentList();
         pages.MapDeliveryPages();
         pages.MapViews();
-        pages.MapReview();
-        pages.MapLong();
+        var requestPages = pages.MapGroup("").AddEndpointFilter(ListOrigin.KeepAsync);
+        requestPages.MapReview();
+        requestPages.MapLong();
         pages.MapHistory();
         pages.MapStatisticsPage();
         pages.MapNotificationPages();

@@ -12,10 +12,11 @@ public sealed class AgentTests(BrowserTestSite site)
     {
         await AskAsync("builder", "user:nora@example.com");
         await using var nora = await Person.SignInAsync(site, "nora@example.com");
-        await Expect(nora.Page.Locator(".agent-words > p")).ToHaveTextAsync(["builder (service) 3", "nora@example.comnightlybuild-7"]);
+        await Expect(nora.Page.Locator(".agent-words > p")).ToHaveTextAsync(["builder 3", "Owned by nora@example.comnightlybuild-7"]);
+        await Expect(nora.Page.Locator(".agent-words .who-kind")).ToHaveAttributeAsync("aria-label", "service");
         await Expect(nora.Page.Locator(".group")).ToHaveCountAsync(2);
         (await nora.ViolationsAsync("the queue with an agent")).ShouldBeEmpty();
-        var all = nora.Page.GetByLabel("Select all from builder (service)");
+        var all = nora.Page.GetByLabel("Select all from builder");
         await all.CheckAsync();
         await Expect(nora.Page.Locator("[data-selected]")).ToHaveTextAsync("3 selected");
         await nora.Page.GetByLabel("Select builder 2").UncheckAsync();
@@ -51,7 +52,7 @@ public sealed class AgentTests(BrowserTestSite site)
     {
         await AskAsync("looper", "user:petra@example.com");
         await using var petra = await Person.SignInAsync(site, "petra@example.com");
-        await petra.Page.GetByLabel("Stop looper").ClickAsync();
+        await petra.Button("Stop looper").ClickAsync();
         await petra.Button("Stop permanently").ClickAsync();
         await Expect(petra.Page.Locator("[data-list] [data-title]")).ToHaveTextAsync(["By hand"]);
     }

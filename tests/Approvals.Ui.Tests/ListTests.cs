@@ -43,8 +43,13 @@ public sealed class ListTests(BrowserTestSite site)
     {
         await Task.WhenAll(Enumerable.Range(1, 60).Select(i => site.AskAsync(new { title = $"Item {i:00}", approvers = new[] { "user:moe@example.com" }, timeoutMs = 600_000 + i * 1000 })));
         await using var moe = await Person.SignInAsync(site, "moe@example.com");
-        await Expect(moe.Page.Locator("[data-count]")).ToHaveTextAsync("50+");
-        await moe.Page.GetByRole(AriaRole.Link, new() { Name = "Next 50" }).ClickAsync();
+        await Expect(moe.Page.Locator("[data-count]")).ToHaveTextAsync("60");
+        await Expect(moe.Page.Locator("[data-waiting]")).ToHaveTextAsync("60");
+        await Expect(moe.Page).ToHaveTitleAsync("(60) Inbox · Approvals");
+        await moe.ApproveAsync();
+        await Expect(moe.Page.Locator("[data-tally]")).ToHaveTextAsync("1 of 60 done");
+        await Expect(moe.Page.Locator("[data-count], [data-waiting]")).ToHaveTextAsync(["59", "59"]);
+        await moe.Page.GetByRole(AriaRole.Link, new() { Name = "Next page" }).ClickAsync();
         await Expect(moe.Page.Locator("[data-list] [data-title]")).ToHaveCountAsync(10);
     }
 
@@ -54,7 +59,7 @@ public sealed class ListTests(BrowserTestSite site)
         await Task.WhenAll(Enumerable.Range(1, 20).Select(i => site.AskAsync(new { title = $"Row {i:00}", approvers = new[] { "user:tab@example.com" } })));
         await using var tab = await Person.SignInAsync(site, "tab@example.com");
         (await tab.Page.Locator("#queue").EvaluateAsync<bool>("queue => queue.scrollHeight > queue.clientHeight")).ShouldBeTrue("the list scrolls");
-        await Expect(tab.Page.Locator("#queue").GetByRole(AriaRole.Link, new() { Name = "My requests" })).ToBeInViewportAsync(new() { Ratio = 0.9f });
+        await Expect(tab.Page.Locator("#queue").GetByRole(AriaRole.Link, new() { Name = "For me" })).ToBeInViewportAsync(new() { Ratio = 0.9f });
     }
 
     [Fact]
@@ -77,7 +82,7 @@ public sealed class ListTests(BrowserTestSite site)
         string[] approvers = ["user:nic@example.com"];
         await Task.WhenAll(Enumerable.Range(1, 51).Select(i => site.AskAsync(new { title = $"Many {i:00}", approvers, timeoutMs = 600_000 + i * 60_000 })));
         await using var nic = await Person.SignInAsync(site, "nic@example.com");
-        await nic.Page.GetByRole(AriaRole.Link, new() { Name = "Next 50" }).ClickAsync();
+        await nic.Page.GetByRole(AriaRole.Link, new() { Name = "Next page" }).ClickAsync();
         await nic.Card("Many 51").GetByRole(AriaRole.Checkbox).CheckAsync();
         await nic.WaitForStreamAsync();
         await nic.Button("Approve selected").ClickAsync();

@@ -44,16 +44,20 @@ public sealed class RoleTests : IAsyncLifetime
         var id = new Uri(rita.Page.Url).Segments[^1];
         (await site.ReadAsync(id)).GetProperty("context").GetRawText().ShouldBe("""{"database":"payments","hours":4}""");
 
-        await rita.GoAsync(rita.Link("My requests"));
+        var backToList = rita.Page.Locator("[data-origin]");
+        await rita.GoAsync(backToList);
         await rita.WaitForStreamAsync();
         await site.ApproveAsync(id, "bob@example.com");
         await Expect(rita.Page.Locator(".stepper li")).ToHaveTextAsync(["Manager: approved by bob", "Waiting for security"]);
         await Expect(rita.Page.Locator(".step-open").GetByRole(AriaRole.Img, new() { Name = "group" })).ToBeVisibleAsync();
         (await rita.ViolationsAsync("my requests")).ShouldBeEmpty();
-        await rita.GoAsync(rita.Button("Remind approvers: Read the payments database"));
+        var menu = rita.Page.GetByLabel("Actions for Read the payments database");
+        await rita.PressOnAsync(menu);
+        await rita.GoAsync(rita.Button("Remind approvers"));
         await Expect(rita.Page.Locator("main")).ToContainTextAsync("Reminder sent");
-        await rita.GoAsync(rita.Link("My requests"));
-        await rita.GoAsync(rita.Link("Cancel request: Read the payments database"));
+        await rita.GoAsync(backToList);
+        await rita.PressOnAsync(menu);
+        await rita.GoAsync(rita.Link("Cancel request"));
         await rita.PressOnAsync(rita.Button("Cancel request"));
         await rita.GoAsync(rita.Link("Request again"));
         await Expect(rita.Page.GetByLabel("Title")).ToHaveValueAsync("Read the payments database");

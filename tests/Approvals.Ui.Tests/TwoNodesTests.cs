@@ -92,7 +92,7 @@ public sealed class TwoNodesTests(BrowserTestSite site, ITestOutputHelper output
         // The page of the requester is on another node, and it was open all the time.
         await Expect(asks.Page.Locator("#unread")).ToBeVisibleAsync();
         await asks.OpenAsync("/notifications");
-        var told = asks.Page.Locator(".told-list li", new() { HasText = "Approved by mia" });
+        var told = asks.Page.Locator(".told-list tr", new() { HasText = "Approved by mia" });
         await Expect(told).ToHaveCountAsync(1);
         await told.GetByRole(AriaRole.Link, new() { Name = "Deploy build 501" }).ClickAsync();
         await Expect(asks.Title).ToHaveTextAsync("Deploy build 501");

@@ -10,7 +10,6 @@ using Approvals.Http.Answers;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
 using Approvals.Web.Errors;
-using Approvals.Web.Facts;
 using Approvals.Web.Guards;
 using Approvals.Web.Inbox;
 using Approvals.Web.Offers;
@@ -110,7 +109,7 @@ internal static class BatchForms
                 found.Add(new BatchItem(view, $"{entry.Id}:{entry.Revision}", warning)
                 {
                     Shown = shown,
-                    Facts = shown is { Offer.IsOffered: true } ? null : BriefLine.Of(approval.Request, context.RequestAborted),
+                    Summary = shown is { Offer.IsOffered: true } ? null : RowSummary.Of(approval.Request, context.RequestAborted),
                     Obstacle = isRejection ? null : tooLong ?? BatchItem.ObstacleOf(view) ?? (warning is null ? null : ReviewIndividually),
                 });
             }

@@ -7,10 +7,13 @@ using Approvals.Web.Setup;
 namespace Approvals.Web.Desk;
 
 /// <summary>The content of the desk: the queue of the person, and beside it one request, or several that are decided together.</summary>
-/// <param name="Queue">Null in the review view, and when a script asks only for what stands beside the queue.</param>
+/// <param name="Queue">Null in the review view, for a request that was opened from another list, and in a fragment.</param>
 public sealed record DeskModel(Part<InboxModel>? Queue)
 {
     public ReviewModel? Request { get; init; }
+
+    /// <summary>The list to which the request leads back; null if the request is shown beside the queue.</summary>
+    public ListOrigin? Origin { get; init; }
 
     /// <summary>The first-run checklist, which an operator sees while the inbox is empty.</summary>
     public ChecklistModel? Checklist { get; init; }

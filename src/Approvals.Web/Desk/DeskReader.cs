@@ -1,4 +1,5 @@
 using Approvals.Application.Reading;
+using Approvals.Domain.Principals;
 using Approvals.Web.Guards;
 using Approvals.Web.Inbox;
 using Approvals.Web.Rendering;
@@ -24,6 +25,8 @@ internal sealed class DeskReader(IApprovalReader approvals, ReviewReader review,
 
     public async Task<IResult> ShowAsync(HttpContext context, Task<ReviewModel> request, int status = StatusCodes.Status200OK)
     {
+        if (OriginOf(context) is { } origin)
+            return Page.Of<DeskPage>(new DeskModel(Queue: null) { Request = await request, Origin = origin }, status);
         var queue = QueueAsync(context);
         return Page.Of<DeskPage>(new DeskModel(await queue) { Request = await request }, status);
     }
@@ -34,6 +37,14 @@ internal sealed class DeskReader(IApprovalReader approvals, ReviewReader review,
     /// <param name="view">The query of the list in which the requests were selected.</param>
     public async Task<IResult> ShowAsync(HttpContext context, IReadOnlyList<BatchEntryResult> results, string view) =>
         Page.Of<DeskPage>(new DeskModel(await Part.TryAsync(InboxPages.ReadAsync(context, approvals, time, view))) { Results = results });
+
+    /// <summary>A user who is only a requester has no inbox, so a link from an email leads back to My requests.</summary>
+    private static ListOrigin? OriginOf(HttpContext context)
+    {
+        var caller = context.Person();
+        var hasQueue = caller.Is(Roles.Approver) || caller.ReadsEverything || context.Request.Query.ContainsKey("tab");
+        return ListOrigin.Of(context) ?? (hasQueue ? null : new ListOrigin("/requests", "My requests", "requests"));
+    }
 
     private async Task<Part<InboxModel>?> QueueAsync(HttpContext context, string? view = null) =>
         Page.IsFragment(context) ? null : await Part.TryAsync(InboxPages.ReadAsync(context, approvals, time, view));

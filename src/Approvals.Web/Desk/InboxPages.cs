@@ -9,7 +9,6 @@ using Approvals.Http.Queries;
 using Approvals.Web.Guards;
 using Approvals.Web.Inbox;
 using Approvals.Web.Rendering;
-using Approvals.Web.Requests;
 
 namespace Approvals.Web.Desk;
 
@@ -22,9 +21,14 @@ internal static class InboxPages
         pages.MapGet("/waiting", CountWaiting);
     }
 
-    private static async Task<IResult> Show(HttpContext context, IApprovalReader reader, DeskReader desk, TimeProvider time) => NamedRows.Ids(context.Request) is { } ids
-        ? Page.Of<NamedCards>(await NamedAsync(context, ids, reader, time))
-        : context.Person().Is(Roles.Approver) || context.Request.QueryString.HasValue ? await desk.ShowQueueAsync(context) : await MyRequestsPages.ShowAsync(context, reader, time);
+    private static async Task<IResult> Show(HttpContext context, IApprovalReader reader, DeskReader desk, TimeProvider time)
+    {
+        if (NamedRows.Ids(context.Request) is { } ids)
+            return Page.Of<NamedCards>(await NamedAsync(context, ids, reader, time));
+        return context.Person().Is(Roles.Approver) || context.Request.QueryString.HasValue
+            ? await desk.ShowQueueAsync(context)
+            : await HomePage.ShowAsync(context, reader, time);
+    }
 
     /// <summary>The number for the tab title and the Inbox item.</summary>
     private static async Task<IResult> CountWaiting(HttpContext context, IWaitingCount waiting) =>
@@ -47,9 +51,20 @@ internal static class InboxPages
         return new InboxModel(query, found with { Items = [.. groups.SelectMany(group => group.Items)] }, next, now)
         {
             Groups = groups,
+            Waiting = query.IsWholeInbox ? await WaitingAsync(context, found) : null,
             Unread = await UnreadAsync(context, found),
             Stranded = await StrandedRows.FindAsync(context, person, found.Items),
         };
+    }
+
+    /// <summary>Only an inbox with more than one page needs another query.</summary>
+    private static async Task<int?> WaitingAsync(HttpContext context, ApprovalList firstPage)
+    {
+        if (firstPage.Next is null)
+            return firstPage.Items.Count + firstPage.Unreadable.Count;
+        var waiting = context.RequestServices.GetRequiredService<IWaitingCount>();
+        var count = await Part.TryAsync(waiting.CountAsync(context.Person(), context.RequestAborted));
+        return count.IsThere ? count.Value : null;
     }
 
     private static async Task<NamedCardsModel> NamedAsync(HttpContext context, IReadOnlyList<Guid> ids, IApprovalReader reader, TimeProvider time)

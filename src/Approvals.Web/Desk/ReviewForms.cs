@@ -27,9 +27,10 @@ internal static class ReviewForms
         var errors = new ValidationErrors();
         if (form.Read(text, context.Person(), approval, errors) is not { } command)
             return await AnswerAsync(approval, new ReviewModel.Outcome("Check the highlighted fields.", IsFault: true) { Errors = errors.ToErrors() }, StatusCodes.Status422UnprocessableEntity);
+        var back = ListOrigin.Of(context)?.Query ?? QueryString.Empty;
         var result = await approvals.SendAsync(approval.Id, command, context.RequestAborted);
         if (result.Refusal is not { } refusal)
-            return new SeeOther($"/approvals/{approval.Id}?done={text.Key}");
+            return new SeeOther($"/approvals/{approval.Id}{QueryString.Create("done", text.Key).Add(back)}");
         // Read again, because the page compares what it shows with the journal, and the state in a reply lacks the hash of its newest row.
         if (await reader.FindAsync(context) is not { } now)
             return Page.Of<ErrorPage>(ErrorModel.NoApproval, StatusCodes.Status404NotFound);

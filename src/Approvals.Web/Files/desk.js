@@ -1,6 +1,6 @@
 // The desk: one request beside the queue. Shows requests, asks before a vote, sends the forms, and goes on to the next request after a decision.
 import { announce, at, fetchLong, fetchNow, isReviewView, setTitle } from "./page.js";
-import { morphChildren, texts } from "./morph.js";
+import { isWritten, morphChildren, texts } from "./morph.js";
 import { clearSelection, current, hasSelection, more, next, remaining, renew, select } from "./list.js";
 
 const main = () => document.getElementById("main");
@@ -17,7 +17,22 @@ const isBusy = () => Boolean(pane()?.getAttribute("aria-busy") || document.query
 /** Whether the queue and the request stand side by side. */
 export const isWide = () => matchMedia("(min-width: 60rem)").matches;
 const isPaneVisible = () => isWide() || isAtRequest();
-const isQueueVisible = () => isWide() || !isAtRequest();
+const listSwitch = () => document.querySelector("[data-collapse]");
+const isCollapsed = () => Boolean(isWide() && listSwitch()?.checked && shown());
+const isQueueVisible = () => (isWide() ? !isCollapsed() : !isAtRequest());
+/** The link to the list from which the request was opened. Such a page has no queue. */
+const origin = () => document.querySelector("[data-origin]");
+
+export function expandList() {
+  if (isCollapsed()) listSwitch().click();
+}
+
+/** Returns to the list from which the request was opened, unless that would lose text that the user has typed. */
+export function leave() {
+  if (!origin() || isBusy() || isWritten(slot()) || document.querySelector("dialog[open], details.menu[open]")) return false;
+  origin().click();
+  return true;
+}
 
 /** Texts that the person typed and did not send, by form and field. They return with their form. */
 const drafts = new Map();
@@ -112,13 +127,13 @@ function cancelLoad() {
 function showQueue() {
   cancelLoad();
   main().classList.remove("at-request");
-  setTitle(document.querySelector("#queue :is(h1, h2)")?.textContent.trim() + " · Approvals");
+  setTitle(document.querySelector("#queue :is(h1, h2)")?.firstChild.textContent.trim() + " · Approvals");
   if (current() && !isWide()) current().scrollIntoView({ block: "center" });
 }
 
 /** Shows a request beside the queue when the pane is empty, or when the user has left the bulk confirmation. */
 async function fill() {
-  const isFree = slot().querySelector(":scope > :is(.empty, .checklist)") || (batchForm() && !isAtRequest());
+  const isFree = slot().querySelector(":scope > :is(.empty-state, [data-checklist])") || (batchForm() && !isAtRequest());
   const card = isFree && isWide() && ((batchForm() && current()) || next());
   const part = card && (await load(card.querySelector("[data-title]").href));
   if (!part) return;
@@ -256,7 +271,7 @@ async function settle(form, part, hasLeft) {
     after().replaceChildren();
     decided.delete(id);
     show(part);
-    history.replaceState(history.state, "", at("/approvals/" + id));
+    if (!origin()) history.replaceState(history.state, "", at("/approvals/" + id));
     select(document.getElementById("c-" + id));
     focusHeading();
   } else if (!id) {
@@ -290,6 +305,7 @@ async function goOn(id, part, hasLeft) {
   const result = part.main.querySelector("[data-result]");
   result?.querySelector(".next")?.remove();
   decided.add(id);
+  document.dispatchEvent(new CustomEvent("approval:voted"));
   const renewed = renew(id)?.catch(() => {});
   const card = next(id) ?? (await more().catch(() => {})) ?? next(id);
   if (card && !hasLeft()) await open(card.querySelector("[data-title]").href);
@@ -307,7 +323,10 @@ async function goOn(id, part, hasLeft) {
 
 function tally() {
   const place = after()?.querySelector("[data-tally]");
-  if (place) place.textContent = `${decided.size} of ${decided.size + remaining(decided)}${document.querySelector("[data-count]")?.textContent.endsWith("+") ? "+" : ""} done`;
+  const list = document.querySelector("[data-list]");
+  if (!place || !list) return;
+  const { later } = list.dataset;
+  place.textContent = `${decided.size} of ${decided.size + remaining(decided) + Number(later ?? 0)}${later ? "" : "+"} done`;
 }
 
 /** Reads the result of the last vote again when its request has changed, because a vote counts for good once the request is decided. */
@@ -358,7 +377,7 @@ export function wire() {
         history.replaceState(null, "", document.querySelector("[data-address]")?.dataset.address ?? at("/"));
         showQueue();
       }
-    } else if (target.matches("a") && !target.target && isRequest(target) && !isReviewView) {
+    } else if (target.matches("a") && !target.target && isRequest(target) && !isReviewView && !origin()) {
       event.preventDefault();
       open(target.href);
     }
@@ -375,6 +394,10 @@ export function wire() {
       if (form.dataset.asks === "reject" && !comment.value.trim()) return comment.focus(), comment.reportValidity();
     }
     send(form, submitter);
+  });
+  document.addEventListener("change", ({ target }) => {
+    if (target !== listSwitch()) return;
+    document.cookie = `approvals-list=hidden; path=${at("/")}; samesite=lax; max-age=${target.checked ? 365 * 86400 : 0}`;
   });
   addEventListener("popstate", () => {
     if (!location.pathname.slice(at("").length).startsWith("/approvals/")) {

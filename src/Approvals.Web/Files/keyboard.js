@@ -1,5 +1,5 @@
 // Keyboard shortcuts for frequent actions. No single key decides: "a" and "r" ask, and Ctrl+Enter confirms.
-import { askAboutTarget, confirm, isWide, open, stepBack, undo } from "./desk.js";
+import { askAboutTarget, confirm, expandList, isWide, leave, open, stepBack, undo } from "./desk.js";
 import { at } from "./page.js";
 import { current, move, tick } from "./list.js";
 
@@ -47,6 +47,8 @@ function press(key) {
     case "a":
     case "r":
       return askAboutTarget(key === "a" ? "approve" : "reject");
+    case "Escape":
+      return leave();
     case "u":
       return undo();
     case "x":
@@ -70,6 +72,7 @@ function step(by) {
 }
 
 function focusSearch() {
+  expandList();
   const field = document.querySelector("main input[type=search]");
   field?.focus();
   field?.select();

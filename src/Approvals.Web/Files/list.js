@@ -53,7 +53,8 @@ export function clearSelection() {
 }
 
 function count() {
-  const total = document.querySelector("[data-count]");
+  // live.js sets the number of the whole inbox, together with the badge and the tab title.
+  const total = document.querySelector("[data-count=page]");
   // Rows that no longer belong to the list stay in sight until it is loaded again. The plus sign says that there is another page.
   if (total) total.textContent = cards().filter((card) => card.dataset.belongs).length + (total.textContent.endsWith("+") ? "+" : "");
   for (const head of document.querySelectorAll("[data-select-group]")) {
@@ -163,7 +164,7 @@ function showEntering() {
 
 /** Reads the list again when all of its cards are decided and others wait on the next page, or have arrived. */
 export async function more() {
-  if (entering.size || document.querySelector("[data-count]")?.textContent.endsWith("+")) await letIn();
+  if (entering.size || document.querySelector("#queue [rel=next]")) await letIn();
 }
 
 async function letIn() {

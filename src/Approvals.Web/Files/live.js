@@ -33,6 +33,8 @@ export function start() {
     else showUnread();
   });
   document.addEventListener("approval:stale", catchUp);
+  document.addEventListener("approval:moved", showWaiting);
+  document.addEventListener("approval:voted", showWaiting);
   document.addEventListener("part:shown", recheck);
   document.addEventListener("unread:counted", ({ detail }) => showCount(detail));
   // The signal for a new notification can be lost between nodes, so the number of unread notifications is also read every minute.
@@ -262,6 +264,8 @@ async function showWaiting() {
   badge.hidden = !text;
   badge.querySelector("[data-waiting]").textContent = text;
   setTitle(null, text);
+  const heading = document.querySelector("[data-count=waiting]");
+  if (heading) heading.textContent = text || "0";
 }
 
 function showCount({ unread }) {

@@ -54,7 +54,7 @@ export function tellTimes() {
     write(time, age < 60000 ? "just now" : `${span(age)} ago`);
   }
   for (const node of document.querySelectorAll("[data-deadline]")) {
-    const rest = Date.parse(node.dataset.deadline) - now;
+    const rest = Date.parse(node.querySelector("time").dateTime) - now;
     const share = Number(node.dataset.lasts) > 0 ? rest / Number(node.dataset.lasts) : 1;
     write(node.querySelector("time"), rest <= 0 ? "overdue" : left(rest));
     node.dataset.urgency = rest <= 0 ? "over" : rest < 300000 || share < 0.1 ? "short" : share < 0.3 ? "soon" : "calm";

@@ -8,8 +8,8 @@ namespace Approvals.Web.Inbox;
 /// <param name="Warning">The warning for an approver whom a later stage needs; otherwise null.</param>
 public sealed record BatchItem(ApprovalView View, string Ticket, string? Warning)
 {
-    /// <summary>The most important facts in one line, for a request whose content is not shown; otherwise null.</summary>
-    public string? Facts { get; init; }
+    /// <summary>The warning and one fact of a request whose content is not shown; otherwise null.</summary>
+    public RowSummary? Summary { get; init; }
 
     /// <summary>The content of the request; null in a bulk rejection.</summary>
     public ShownRequest? Shown { get; init; }

@@ -15,9 +15,27 @@ public sealed record InboxModel(InboxQuery Query, ApprovalList Found, string? Ne
     /// <summary>The requests that too few people can vote on.</summary>
     public IReadOnlyList<Guid> Stranded { get; init; } = [];
 
+    /// <summary>The result of <see cref="IWaitingCount"/> if the list is the whole inbox; otherwise null.</summary>
+    public int? Waiting { get; init; }
+
+    /// <summary>The number beside the heading. A plus sign means that there are more.</summary>
+    public string Count => Waiting switch
+    {
+        >= IWaitingCount.Max => $"{IWaitingCount.Max - 1}+",
+        { } waiting => $"{waiting}",
+        null => $"{OnPage}{(Next is null ? "" : "+")}",
+    };
+
+    public int OnPage => Found.Items.Count + Found.Unreadable.Count;
+
+    /// <summary>The number of requests on later pages; null if it is not known.</summary>
+    public int? OnLaterPages => Next is null ? 0 : Waiting < IWaitingCount.Max ? Math.Max(0, Waiting.Value - OnPage) : null;
+
+    /// <summary>A filtered list is not called Inbox, because its number differs from the badge's.</summary>
     public string Heading => Query.Tab switch
     {
-        InboxTab.Mine => "Waiting for you",
+        _ when Query.IsFiltered || Query.Status != ApprovalStatus.Pending => "Results",
+        InboxTab.Mine => "Inbox",
         InboxTab.Asked => "Requested by you",
         _ => "All requests",
     };

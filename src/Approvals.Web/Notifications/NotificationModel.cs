@@ -28,21 +28,17 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
 
     public bool AnyUnread => Items.Any(notification => notification.ReadAt is null);
 
+    /// <summary>The subject of the sentence that <see cref="TextOf(InAppNotification, ShownNames)"/> completes, or null.</summary>
+    public Principal? ActorOf(InAppNotification notification, ShownNames names) =>
+        Events.GetValueOrDefault(notification.Id) is { } recorded && ActionOf(recorded.Event, names) is not null ? recorded.Actor : null;
+
     /// <summary>What happened, with the outcome and who decided where the notification is about a decision.</summary>
     public string TextOf(InAppNotification notification, ShownNames names) =>
-        DecisionOf(notification) is { } decision ? DecisionText.Of(decision, names).TrimEnd(',') + RuleReasonOf(decision)
-        : Events.GetValueOrDefault(notification.Id) is { Actor: { } actor } recorded && ActionOf(recorded.Event, names) is { } action ? $"{names.Text(actor)} {action}"
+        DecisionOf(notification) is { } decision ? DecisionText.Of(decision, names) + RuleReasonOf(decision)
+        : Events.GetValueOrDefault(notification.Id) is { Actor: not null } cause && ActionOf(cause.Event, names) is { } action ? action
         : TextOf(notification.Event);
 
-    /// <summary>The name of the icon for a notification.</summary>
-    public string Icon(InAppNotification notification) => DecisionOf(notification)?.Outcome switch
-    {
-        Outcome.Rejected => "cross",
-        Outcome.Cancelled => "undo",
-        _ => Icon(notification.Event),
-    };
-
-    /// <summary>The outcome in lower case, by which the style sheet colours the icon; null for other notifications.</summary>
+    /// <summary>The outcome in lower case, by which the style sheet colors the text; null for other notifications.</summary>
     public string? OutcomeOf(InAppNotification notification) => DecisionOf(notification)?.Outcome.ToString().ToLowerInvariant();
 
     /// <summary>The display text for the kind of an event; the kind itself when it is unknown.</summary>
@@ -81,18 +77,4 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
     };
 
     private Decision? DecisionOf(InAppNotification notification) => notification.Event == "decided" ? Decisions.GetValueOrDefault(notification.ApprovalId) : null;
-
-    private static string Icon(string kind) => kind switch
-    {
-        "commented" => "comment",
-        "escalated" => "up",
-        "decided" => "check",
-        "reminder" => "clock",
-        "stageOpened" => "stage",
-        "delegated" or "delegationRevoked" => "hand",
-        "voteCast" or "voteRetracted" => "people",
-        "revoked" => "undo",
-        "undelivered" => "cross",
-        _ => "bell",
-    };
 }

@@ -1,15 +1,11 @@
 using Approvals.Application.Reading;
 using Approvals.Domain.Principals;
-using Approvals.Web.Setup;
 
 namespace Approvals.Web.Requests;
 
 /// <summary>The newest requests that a user created or initiated.</summary>
 public sealed record MyRequestsModel(Caller Caller, ApprovalList Pending, ApprovalList Decided, DateTimeOffset Now)
 {
-    /// <summary>The first-run checklist of an operator; otherwise null.</summary>
-    public ChecklistModel? Checklist { get; init; }
-
     /// <summary>The pending requests that too few people can vote on.</summary>
     public IReadOnlyList<Guid> Stranded { get; init; } = [];
 

@@ -1,15 +1,18 @@
 using Approvals.Application.Reading;
+using Approvals.Web.Components;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
-using Approvals.Web.Setup;
 
 namespace Approvals.Web.Requests;
 
-/// <summary>The My requests page, which is the home page of users who are not approvers.</summary>
+/// <summary>The My requests page, which is also the home page of requesters who are not approvers.</summary>
 internal static class MyRequestsPages
 {
     private const int MaxPending = 50;
     private const int MaxDecided = 20;
+
+    /// <summary>The query with which a request leads back to this page.</summary>
+    public static QueryString Back { get; } = QueryString.Create(ListLink.Parameter, "/requests");
 
     public static void MapMyRequests(this RouteGroupBuilder pages) => pages.MapGet("/requests", ShowAsync);
 
@@ -21,6 +24,6 @@ internal static class MyRequestsPages
         var decided = await reader.HistoryAsync(caller, new HistoryFilter { IsOwn = true, Limit = MaxDecided }, aborted);
         var model = new MyRequestsModel(caller, pending with { Items = [.. pending.Items.ExceptBy(decided.Items.Select(item => item.Id), item => item.Id)] }, decided, time.GetUtcNow());
         model = model with { Stranded = await StrandedRows.FindAsync(context, caller, model.Pending.Items) };
-        return Page.Of<MyRequestsPage>(model with { Checklist = context.Request.Path == "/" ? await ChecklistPages.ReadAsync(context) : null });
+        return Page.Of<MyRequestsPage>(model);
     }
 }

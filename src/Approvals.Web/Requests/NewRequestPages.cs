@@ -64,7 +64,9 @@ internal static class NewRequestPages
 
         var command = new CreateApprovalCommand(caller, form.ToDraft()) { Key = IdempotencyKeyHeader.Scope(form.Key + form.Digest, caller, "web requests", form.Digest), Quota = new CreateQuota() };
         var result = await creates.HandleAsync(command, context.RequestAborted);
-        return result.Refusal is null ? new SeeOther($"/approvals/{result.Approval!.Id}?tab=asked") : Refuse(model, result.Refusal);
+        return result.Refusal is null
+            ? new SeeOther($"/approvals/{result.Approval!.Id}{MyRequestsPages.Back}")
+            : Refuse(model, result.Refusal);
     }
 
     private static async Task<List<NamedPolicy>> AvailableAsync(HttpContext context, NamedPolicyService policies) => [.. (await policies.CurrentAsync()).For(context.Person())];

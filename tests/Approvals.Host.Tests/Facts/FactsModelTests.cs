@@ -9,6 +9,7 @@ using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Web.Facts;
+using Approvals.Web.Inbox;
 using Approvals.Web.Rendering;
 
 namespace Approvals.Host.Tests.Facts;
@@ -108,18 +109,26 @@ public sealed class FactsModelTests
     }
 
     [Theory]
-    [InlineData("""{"amount":2340,"refunds":4,"reason":"Late"}""", "2,340 EUR · refunds: 4 · 1 more value")]
+    [InlineData("""{"amount":2340,"refunds":4,"reason":"Late"}""", "2,340 EUR · 2 more values")]
     [InlineData("""{"amount":{"a":1},"refunds":4}""", "refunds: 4 · 1 more value")]
     [InlineData("{}", null)]
-    public void Line_of_a_list_has_the_two_most_important_facts(string context, string? line) =>
-        BriefLine.Of(Request(context, [Mark("/amount", HighlightKind.Money, "EUR"), Mark("/refunds", HighlightKind.Number)])).ShouldBe(line);
+    public void Row_has_the_most_important_fact_and_counts_the_others(string context, string? fact) =>
+        RowSummary.Of(Request(context, [Mark("/amount", HighlightKind.Money, "EUR"), Mark("/refunds", HighlightKind.Number)]))
+            .ShouldBe(new RowSummary(null, fact));
 
     [Fact]
-    public void Line_of_a_list_without_highlights_takes_a_document_or_the_first_values()
+    public void Row_without_highlights_takes_a_document_or_the_first_value_that_fits_whole()
     {
-        BriefLine.Of(Request("""{"a":1,"b":{"c":"x"},"d":2}""", [])).ShouldBe("a: 1 · b.c: x · 1 more value");
-        BriefLine.Of(Request("""{"a":1,"sql":"DROP TABLE orders"}""", [])).ShouldBe("SQL: Contains 1 DROP statement · a: 1");
+        RowSummary.Of(Request("""{"a":1,"b":{"c":"x"},"d":2}""", [])).Fact.ShouldBe("a: 1 · 2 more values");
+        RowSummary.Of(Request($$"""{"a":"{{new string('x', 59)}}","d":2}""", [])).Fact.ShouldBe("d: 2 · 1 more value");
+        RowSummary.Of(Request("""{"a":1,"sql":"DROP TABLE orders"}""", []))
+            .ShouldBe(new RowSummary("SQL: Contains 1 DROP statement", "SQL, 1 line · 1 more value"));
     }
+
+    [Fact]
+    public void Warning_of_a_row_is_a_whole_sentence() =>
+        RowSummary.Of(Request("""{"plan":{"format_version":"1.2","terraform_version":"1.9","complete":false,"resource_changes":[]}}""", []))
+            .Warning.ShouldBe("Terraform plan: This plan is incomplete");
 
     private static Highlight Mark(string path, HighlightKind kind, string? currency = null) => new() { Path = path, Kind = kind, Currency = currency };
 

@@ -22,7 +22,7 @@ public sealed class NewRequestPageTests(SharedBrowserTestHost shared)
 
         large.VisibleText().ShouldContain("The request or its policy changed.");
         large.VisibleText().ShouldContain("amount (12,400) is over 10,000");
-        (await rita.TextAsync("/")).ShouldContain("You have no pending requests.");
+        (await rita.TextAsync("/")).ShouldContain("No requests yet");
         var (first, second) = (await rita.SubmitAsync(large, Address), await rita.SubmitAsync(large, Address));
         (first.Status, second.Header("Location")).ShouldBe((303, first.Header("Location")));
         (await rita.GetAsync("/api" + first.Header("Location")!.Split('?')[0])).Json.GetProperty("context").GetRawText().ShouldBe("""{"amount":12400}""");
@@ -87,7 +87,7 @@ public sealed class NewRequestPageTests(SharedBrowserTestHost shared)
         (await rita.TextAsync($"/approvals/{id}")).ShouldNotContain("role");
         (await sue.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/reject", new { reason = "No invoice" })).Status.ShouldBe(200);
 
-        (await rita.TextAsync("/")).ShouldMatch("rejected by sue.*No invoice.*Request again");
+        (await rita.TextAsync("/")).ShouldMatch("Rejected by sue.*No invoice.*Request again");
         var again = await rita.GetAsync($"{Address}?from={id}");
         FormFields.AllOf(again.Text, Address).ShouldContain(("input.amount", "500"));
         again.VisibleText().ShouldContain("No invoice");

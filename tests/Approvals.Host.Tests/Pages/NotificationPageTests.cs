@@ -53,7 +53,7 @@ public sealed class NotificationPageTests(SharedBrowserTestHost shared)
         await Eventually.Async(async () => (await lou.GetAsync("/notifications")).Text.Contains("data-outcome=\"approved\"", StringComparison.Ordinal), because: "the group is not told of the decision");
         (await UnreadAsync(lou)).ShouldBe(1, "the decision is news");
         (await UnreadAsync(kim)).ShouldBe(0, "it is her own");
-        (await kim.GetAsync("/notifications?unread=true")).Text.ShouldContain("No unread notifications.");
+        (await kim.GetAsync("/notifications?unread=true")).Text.ShouldContain("No unread notifications");
     }
 
     private static async Task<string> AskAsync(BrowserClient person, string title, string approver)

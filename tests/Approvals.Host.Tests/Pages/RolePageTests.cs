@@ -69,7 +69,7 @@ public sealed class RolePageTests
         page.Text.ShouldContain("<strong>tested</strong>");
         (await ann.GetAsync("/waiting")).Text.ShouldBe("1");
         await Eventually.Async(async () => (await rita.TextAsync("/notifications")).Contains("ann commented", StringComparison.Ordinal));
-        (await rita.TextAsync($"/approvals/{id}")).ShouldContain("Requested by you");
+        (await rita.GetAsync($"/approvals/{id}")).Text.ShouldContain("href=\"/requests\" data-origin");
     }
 
     private static void ShouldBeText(BrowserResponse page, string where)

@@ -52,11 +52,14 @@ public static class RequestWarnings
     private static string? Of(RequestFacts facts)
     {
         var warnings = facts.AllArtifacts
-            .SelectMany(fact => fact.Artifact.Warnings.Select(warning => $"{fact.Artifact.Format}: {warning.Split(": ")[0]}")).ToList();
+            .SelectMany(fact => fact.Artifact.Warnings.Select(warning => $"{fact.Artifact.Format}: {Headline(warning)}")).ToList();
         if (warnings is not [var first, ..])
             return null;
         if (first.Length > LongestWarning)
             first = first[..(char.IsLowSurrogate(first[LongestWarning]) ? LongestWarning - 1 : LongestWarning)] + "…";
         return warnings.Count == 1 ? first : $"{first} and {Quantity.Of(warnings.Count - 1, "more warning")}";
     }
+
+    /// <summary>The first sentence, without the list that follows a colon.</summary>
+    private static string Headline(string warning) => warning.Split(": ")[0].Split(". ")[0];
 }
