@@ -30,18 +30,22 @@ public sealed class PgBouncer : IAsyncDisposable
 
     /// <summary>Starts with PgBouncer's defaults, which include session mode.</summary>
     public static Task<PgBouncer> StartStockAsync(string connectionString, params string[] settings) =>
-        StartAsync("", connectionString, settings);
+        StartAsync("[pgbouncer]", connectionString, settings);
 
     /// <summary>The connection string that reaches the same database through this PgBouncer.</summary>
     public string Over(string connectionString) =>
         new NpgsqlConnectionStringBuilder(connectionString) { Host = "127.0.0.1", Port = port, Password = Password }.ConnectionString;
 
     /// <summary>Changes the mode of the running PgBouncer. A server refuses to start in transaction mode, so start it first.</summary>
-    public Task SetPoolModeAsync(string mode) => Tool.RunAsync(
+    public Task SetPoolModeAsync(string mode) => AdministerAsync($"SET pool_mode = {mode}");
+
+    /// <summary>Runs a command in the admin console. Returns one line per row, with a vertical bar between the columns.</summary>
+    public Task<string> AdministerAsync(string command) => Tool.RunAsync(
         Path.Combine(PostgresServer.Programs, "psql"),
         string.Create(CultureInfo.InvariantCulture, $"host=127.0.0.1 port={port} user=postgres password={Password} dbname=pgbouncer"),
+        "--no-align",
         "--command",
-        $"SET pool_mode = {mode}");
+        command);
 
     public async ValueTask DisposeAsync()
     {
@@ -73,12 +77,10 @@ public sealed class PgBouncer : IAsyncDisposable
     {
         await File.WriteAllTextAsync(Path.Combine(directory, "userlist.txt"), $"\"postgres\" \"{Password}\"\n");
         var file = Path.Combine(directory, "pgbouncer.ini");
-        // Of two values for one setting, PgBouncer uses the last.
+        // Of two values for one setting, PgBouncer uses the last. A second [pgbouncer] header would reset every setting to its default,
+        // so these lines continue the section with which the configuration ends.
         await File.WriteAllTextAsync(file, string.Create(CultureInfo.InvariantCulture, $"""
             {configuration}
-            [databases]
-            * = host=127.0.0.1 port={postgresPort}
-            [pgbouncer]
             listen_addr = 127.0.0.1
             listen_port = {port}
             unix_socket_dir =
@@ -86,6 +88,8 @@ public sealed class PgBouncer : IAsyncDisposable
             logfile = {directory}/log
             admin_users = postgres
             {string.Join('\n', settings)}
+            [databases]
+            * = host=127.0.0.1 port={postgresPort}
 
             """));
         return file;

@@ -12,7 +12,8 @@ internal static class Tool
     public static Task AsPostgresAsync(string file, params string[] arguments) =>
         Environment.IsPrivilegedProcess ? RunAsync("runuser", ["-u", PostgresUser, "--", file, .. arguments]) : RunAsync(file, arguments);
 
-    public static async Task RunAsync(string file, params string[] arguments)
+    /// <returns>The program's output.</returns>
+    public static async Task<string> RunAsync(string file, params string[] arguments)
     {
         // The output goes to a file, because a server that keeps running would keep a pipe open.
         var script = string.Join(' ', new[] { file }.Concat(arguments).Select(word => $"'{word}'"));
@@ -23,6 +24,7 @@ internal static class Tool
             await process.WaitForExitAsync();
             if (process.ExitCode != 0)
                 throw new InvalidOperationException($"{script} ended with {process.ExitCode}: {await File.ReadAllTextAsync(log)}");
+            return await File.ReadAllTextAsync(log);
         }
         finally
         {

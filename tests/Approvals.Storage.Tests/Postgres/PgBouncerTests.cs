@@ -12,6 +12,17 @@ namespace Approvals.Storage.Tests.Postgres;
 [Trait("Tier", "System")]
 public sealed class PgBouncerTests
 {
+    [Fact]
+    public async Task Tests_run_with_the_shipped_settings()
+    {
+        await using var bouncer = await PgBouncer.StartShippedAsync(await SharedPostgres.CreateDatabaseAsync());
+
+        var settings = await bouncer.AdministerAsync("SHOW CONFIG");
+
+        settings.ShouldContain("default_pool_size|180|");
+        settings.ShouldContain("auth_type|scram-sha-256|");
+    }
+
     [Theory]
     [InlineData(true, "")]
     [InlineData(false, "")]
