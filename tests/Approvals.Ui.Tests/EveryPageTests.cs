@@ -23,7 +23,8 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
         $"/approvals/{site.DecidedId}", $"/approvals/{site.DecidedId}/revoke-approval",
         "/history", "/history?q=%20&from=2027-01-02&to=2027-01-01&status=huge&tag=x", "/statistics", "/audit",
         "/policies", $"/policies/{TeamSite.Policy}", $"/policies/{TeamSite.Policy}/edit", "/new-policy",
-        "/people", "/people" + User, "/people/invite", "/people/account" + User, "/people/reset" + User, "/people/deactivate" + User,
+        "/people", "/people" + User, "/people/invite", "/people/account" + User, "/people/data" + User,
+        "/people/reset" + User, "/people/deactivate" + User,
         "/groups", "/groups/members?group=security", "/keys", "/keys/new", "/agents", "/deliveries", "/cluster", "/settings",
         "/nowhere", "/docs/guide", "/docs/guide/admin-guide", "/docs/guide?q=vote%20stage", "/sign-in", "/forgot-password", site.Invitation,
     ];

@@ -68,7 +68,7 @@ function isCut(node) {
 function cutWarnings() {
   return [...document.querySelectorAll("[class*=warning], .notice")]
     .flatMap((warning) => [warning, ...warning.querySelectorAll("*")])
-    .filter((node) => isShown(node) && isCut(node))
+    .filter((node) => node.textContent.trim() && isShown(node) && isCut(node))
     .map((node) => `the warning ${describe(node)} is cut`);
 }
 
