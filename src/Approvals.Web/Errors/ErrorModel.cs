@@ -17,6 +17,11 @@ public sealed record ErrorModel(int? Status, string Title, string Text, string? 
     /// <summary>The form that the page offers to submit again; null if there is none.</summary>
     public UnsentForm? Unsent { get; init; }
 
+    /// <summary>The target of the link that leaves the page.</summary>
+    public string ExitPath { get; init; } = "/";
+
+    public string ExitLabel { get; init; } = "Go to inbox";
+
     public static ErrorModel Unknown { get; } = new(404, "Page not found", "Check the URL for typos. The page may also have moved.");
 
     /// <summary>For a script, which shows it beside what the person typed.</summary>

@@ -15,10 +15,17 @@ internal static class GroupText
         _ => "Sign-in or token",
     };
 
+    /// <param name="roles">Values of <see cref="PolicyUse.Role"/>.</param>
+    public static string OfRoles(IEnumerable<string> roles)
+    {
+        var list = string.Join(", ", roles.Distinct(StringComparer.Ordinal).Select(role => role.TrimEnd('s')));
+        return char.ToUpperInvariant(list[0]) + list[1..];
+    }
+
     /// <summary>Why a member cannot vote or get full notifications; null if nothing is in the way.</summary>
     public static string? LimitOf(Member member) => member switch
     {
-        { IsInvited: true } => "Invitation not accepted",
+        { IsInvited: true } => "Invited",
         { CanApprove: false } => "No approver role",
         { IsStale: true } => "Must sign in again",
         _ => null,

@@ -18,4 +18,8 @@ internal static class PolicyFieldLabel
         _ => char.ToUpperInvariant(field[0])
             + string.Concat(field[1..].Select(letter => char.IsUpper(letter) ? $" {char.ToLowerInvariant(letter)}" : $"{letter}")),
     };
+
+    /// <summary>Whether the label is only the field's name, split into words.</summary>
+    public static bool RepeatsName(string field) =>
+        Of(field).Replace(" ", "", StringComparison.Ordinal).Equals(field, StringComparison.OrdinalIgnoreCase);
 }

@@ -36,16 +36,16 @@ internal static class PolicyText
     public static IEnumerable<Principal> PrincipalsIn(NamedPolicy policy) =>
         policy.Terms().Listed().Concat((policy.Document.Requesters ?? []).Select(PrincipalOf).OfType<Principal>());
 
-    /// <summary>Everything but the stages, by topic. Topics about which the policy says nothing are omitted.</summary>
+    /// <summary>Everything but the stages and highlights, by topic. Topics about which the policy says nothing are omitted.</summary>
     public static IEnumerable<(string Topic, List<Sentence> Sentences)> Topics(NamedPolicy policy, ApprovalRequest terms)
     {
         var requesters = policy.IsForAnyone
-            ? Sentence.Plain("Anyone who isn't bound to another policy.")
+            ? Sentence.Plain("Anyone without their own policy.")
             : Sentence.Of($"Only {Requesters(policy)}. A requester listed here can use only the policies that list it.");
         (string Topic, List<Sentence> Sentences)[] topics =
         [
             ("Who can request", [requesters]),
-            ("Deadline", [Sentence.Plain(Deadline(terms))]),
+            ("Time to decide", [Sentence.Plain(Deadline(terms))]),
             ("Escalation", [.. Escalation(terms)]),
             ("Automatic decisions", [.. AutomaticDecisions(terms).Select(Sentence.Plain)]),
             ("Requests", [.. Requests(policy, terms).Select(Sentence.Plain)]),
@@ -68,6 +68,20 @@ internal static class PolicyText
         "highlights" when terms.Highlights is { Count: > 0 } all => Sentence.Plain(string.Join('\n', all.Select(Highlighted))),
         _ => null,
     };
+
+    public static string NameOf(Highlight highlight) => highlight.Label ?? SourceOf(highlight);
+
+    /// <summary>The path and format of a highlight; null if its name says everything.</summary>
+    public static string? DetailsOf(Highlight highlight)
+    {
+        string?[] details =
+        [
+            highlight.Label is null ? null : SourceOf(highlight),
+            highlight.Kind == HighlightKind.Text ? null : $"shown as {highlight.Kind.ToString().ToLowerInvariant()}",
+            highlight.Currency,
+        ];
+        return string.Join("; ", details.OfType<string>()) is { Length: > 0 } text ? text : null;
+    }
 
     /// <summary>A length of time with all its parts: <c>1 h 30 min</c>.</summary>
     public static string Duration(long milliseconds)
@@ -107,8 +121,6 @@ internal static class PolicyText
             yield return "Every request must match the form, including requests from the API.";
         if (policy.Document.RequireInitiator == true)
             yield return "Every request must say who started it.";
-        if (terms.Highlights is { Count: > 0 } highlights)
-            yield return $"Approvers first see {All(highlights.Select(Highlighted))}.";
     }
 
     private static IEnumerable<string> Voting(ApprovalRequest terms)
@@ -162,15 +174,9 @@ internal static class PolicyText
         input.Pattern is null ? null : $"must match {input.Pattern}",
         input.Default is null ? null : $"default: {input.Default}");
 
-    private static string Highlighted(Highlight highlight)
-    {
-        var source = highlight.Path ?? $"{highlight.Before} → {highlight.After}";
-        return WithDetails(
-            highlight.Label ?? source,
-            highlight.Label is null ? null : source,
-            highlight.Kind == HighlightKind.Text ? null : $"shown as {highlight.Kind.ToString().ToLowerInvariant()}",
-            highlight.Currency);
-    }
+    private static string Highlighted(Highlight highlight) => WithDetails(NameOf(highlight), DetailsOf(highlight));
+
+    private static string SourceOf(Highlight highlight) => highlight.Path ?? $"{highlight.Before} → {highlight.After}";
 
     private static string WithDetails(string name, params string?[] details) =>
         string.Join("; ", details.OfType<string>()) is { Length: > 0 } text ? $"{name} ({text})" : name;

@@ -28,7 +28,11 @@ public static class ForgotPasswordPages
         var services = invocation.HttpContext.RequestServices;
         if (services.GetRequiredService<AuthOptions>().LocalAccounts && services.GetRequiredService<IAccountMailer>().IsConfigured)
             return next(invocation);
-        var error = new ErrorModel(404, "This server can't email reset links", "Ask an operator to reset your password.");
+        var error = new ErrorModel(404, "This server can't email reset links", "Ask an operator to reset your password.")
+        {
+            ExitPath = "/sign-in",
+            ExitLabel = "Back to sign-in",
+        };
         return ValueTask.FromResult<object?>(Page.Of<ErrorPage>(error, StatusCodes.Status404NotFound));
     }
 

@@ -9,12 +9,12 @@ internal static class NumberText
 
     public static string Number(long count) => count.ToString("N0", CultureInfo.InvariantCulture);
 
-    /// <summary>A share of 0 to 1 in percent. Only nothing is 0 %, and only all is 100 %.</summary>
+    /// <summary>A share of 0 to 1 in percent. Only nothing is 0%, and only all is 100%.</summary>
     public static string Share(double share) => share switch
     {
-        > 0 and < 0.001 => "under 0.1 %",
-        > 0.999 and < 1 => "over 99.9 %",
-        _ => share.ToString("0.0 %", CultureInfo.InvariantCulture),
+        > 0 and < 0.001 => "under 0.1%",
+        > 0.999 and < 1 => "over 99.9%",
+        _ => share.ToString("0.0%", CultureInfo.InvariantCulture),
     };
 
     /// <param name="ms">Milliseconds; null when there is no value.</param>

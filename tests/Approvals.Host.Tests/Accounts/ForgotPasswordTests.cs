@@ -113,7 +113,9 @@ public sealed class ForgotPasswordTests
     {
         await using var site = await StartAsync("sqlite", (key, value));
         using var browser = site.Host.Visitor();
-        (await browser.GetAsync("/forgot-password")).Status.ShouldBe(404);
+        var refusal = await browser.GetAsync("/forgot-password");
+        refusal.Status.ShouldBe(404);
+        refusal.Text.ShouldContain("href=\"/sign-in\">Back to sign-in</a>");
         (await ForgotAsync(browser, Bob)).Status.ShouldBe(404);
         var page = (await browser.GetAsync("/sign-in")).Text;
         page.ShouldContain("Ask an operator");

@@ -35,7 +35,7 @@ public sealed partial class GroupPageTests
         (await ChangeAsync(ann, "add", "security", "bbo@example.com")).VisibleText().ShouldContain($"Did you mean {Bob}?");
         (await ChangeAsync(ann, "add", "security", Bob)).Status.ShouldBe(303);
         (await bob.GetAsync("/api/me")).Text.ShouldContain("group:security");
-        (await ann.TextAsync(Security)).ShouldMatch($@"Members \(1\).* {Bob} .*Policies deploy Listed under approvers");
+        (await ann.TextAsync(Security)).ShouldMatch($@"Members \(1\).* {Bob} .*Policies deploy Approver");
         (await ann.TextAsync("/groups")).ShouldNotContain("no known members");
         (await ann.TextAsync("/people/account?name=" + Bob)).ShouldMatch("Account edited.* ops, security");
         (await ChangeAsync(ann, "delete", "security")).VisibleText().ShouldContain("Remove all members");

@@ -44,11 +44,11 @@ public sealed class PolicyPageTests(SharedBrowserTestHost shared)
         first.ShouldContain("An approval can be redeemed only if its cause is votes or override.");
         first.ShouldContain("This isn't the latest version.");
         var newest = await root.TextAsync("/policies/words");
-        newest.ShouldMatch("Who approves ann@company.com Who can request Only words. [^.]*. Deadline There is no deadline.");
-        newest.ShouldMatch(@"Time to decide timeoutMs\s*never\s*Before:\s*30 min");
-        newest.ShouldMatch(@"stages\s*not set\s*Before:\s*2 people from security and 1 person from legal");
-        newest.ShouldMatch(@"audiences\s*not set\s*Before:\s*vault");
-        newest.ShouldMatch(@"requesters\s*group:words-\* removed");
+        newest.ShouldMatch("Who approves ann@company.com Who can request Only words. [^.]*. Time to decide There is no deadline.");
+        newest.ShouldMatch(@"Time to decide\s+timeoutMs\s*30 min\s*→\s*never");
+        newest.ShouldMatch(@"Stages\s*not set\s*Before:\s*2 people from security and 1 person from legal");
+        newest.ShouldMatch(@"Audiences\s*vault\s*→\s*not set");
+        newest.ShouldMatch(@"Requesters\s*group:words-\* removed");
         newest.ShouldMatch("Version 2 by root-words");
         (await root.TextAsync("/policies")).ShouldMatch(@"words (user:)?ann(@company\.com)? words No deadline");
 

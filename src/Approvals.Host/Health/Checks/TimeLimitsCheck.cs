@@ -13,5 +13,5 @@ internal sealed class TimeLimitsCheck() : ServerCheck("time-limits", "Time limit
     protected override Task<CheckResult> InspectAsync(IServiceProvider services, ServiceSettings settings, CancellationToken token) =>
         Task.FromResult(settings.TimeLimitNotice is { } notice
             ? CheckResult.Warning(notice)
-            : CheckResult.Ok("no test setting extends the time limits in production"));
+            : CheckResult.Ok(settings.TimeLimits.Factor == 1 ? "the standard time limits apply" : "extended for development"));
 }
