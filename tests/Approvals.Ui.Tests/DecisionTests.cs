@@ -84,8 +84,8 @@ public sealed class DecisionTests(BrowserTestSite site)
         await Expect(finn.Consequence).ToContainTextAsync("After yours, 1 more approval is needed");
         await finn.Comment.FillAsync("half a remark");
         await site.ApproveAsync(id, "lea@example.com");
-        await Expect(finn.Page.Locator("[data-announce]")).ToContainTextAsync("the last one needed");
-        await Expect(finn.Consequence).ToContainTextAsync("Your approval is the last one needed.");
+        await Expect(finn.Page.Locator("[data-announce]")).ToContainTextAsync("the final approval");
+        await Expect(finn.Consequence).ToContainTextAsync("Yours is the final approval.");
         await Expect(finn.Comment).ToHaveValueAsync("half a remark");
         await finn.Button("Confirm").ClickAsync();
         await Expect(finn.Page.Locator("main [data-review]")).ToHaveAttributeAsync("data-status", "approved");

@@ -79,7 +79,7 @@ public sealed class TwoNodesTests(BrowserTestSite site, ITestOutputHelper output
         await Expect(mia.Card("Deploy build 501")).ToBeVisibleAsync();
         await Expect(mia.Page.Locator("html.js")).ToBeAttachedAsync();
         await Expect(mia.Title).ToHaveTextAsync("Deploy build 501");
-        await Expect(mia.Consequence).ToContainTextAsync("Your approval is the last one needed. asks can then go ahead.");
+        await Expect(mia.Consequence).ToContainTextAsync("Yours is the final approval. It lets asks go ahead.");
         await mia.Button("Approve").ClickAsync();
         await Expect(mia.Question).ToHaveTextAsync("Approve Deploy build 501?");
         (await site.ReadAsync(id)).GetProperty("status").GetString().ShouldBe("pending", "nothing is decided before the confirmation");

@@ -189,6 +189,7 @@ function ask(verdict) {
     return true;
   }
   form.dataset.asks = verdict;
+  comment.placeholder = verdict === "approve" && !comment.required ? "Comment (optional)" : comment.labels[0].textContent;
   if (verdict === "reject" && !comment.value.trim()) comment.focus({ preventScroll: true });
   else form.querySelector(verdict === "nothing" ? "[data-ask=approve]" : `[data-step=${verdict}] [data-confirm]`).focus({ preventScroll: true });
   return true;

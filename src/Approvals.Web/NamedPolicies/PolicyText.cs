@@ -14,10 +14,6 @@ namespace Approvals.Web.NamedPolicies;
 /// <summary>A named policy in sentences, each of which says one thing that holds.</summary>
 internal static class PolicyText
 {
-    /// <summary>Who decides and until when, as plain text: "2 people from security (group), within 30 min".</summary>
-    public static string Decides(ApprovalRequest terms, ShownNames names) =>
-        Stages(terms).ToText(names) + (terms.TimeoutMs is { } timeout ? $", within {Duration(timeout)}" : "");
-
     /// <summary>Who decides, and what happens at the deadline.</summary>
     public static Sentence Requirement(ApprovalRequest terms) => Sentence.Of($"Requires approval from {Stages(terms)}. {Deadline(terms)}");
 

@@ -65,7 +65,7 @@ internal static class OutcomePreview
 
     private static Sentence OfDecision(Decision decision, ApprovalView view) => decision switch
     {
-        { Outcome: Outcome.Approved } => Sentence.Of($"Your approval is the last one needed. {view.Requester} can then go ahead."),
+        { Outcome: Outcome.Approved } => Sentence.Of($"Yours is the final approval. It lets {view.Requester} go ahead."),
         { Outcome: Outcome.Rejected, Cause: Cause.Votes } =>
             Sentence.Of($"Your rejection is final. {view.Requester} would have to ask again."),
         _ => Sentence.Of($"The request will be {DisplayText.Lower(view.Status)}."),

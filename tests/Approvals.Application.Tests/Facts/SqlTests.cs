@@ -21,7 +21,7 @@ public sealed class SqlTests
     [InlineData("SELECT $$it's$$; DROP TABLE a; SELECT 'b'", OneDrop)]
     [InlineData("COPY a FROM stdin;\nit's\n\\.\nDROP TABLE a; SELECT 'b'", OneDrop)]
     [InlineData("-- 0042\r\nalter table orders drop column discount;\r\ngrant all on orders to web", OneDrop)]
-    [InlineData("DROP TABLE a; DROP TABLE b; TRUNCATE c; DELETE d", "Contains 2 DROP, 1 TRUNCATE and 1 DELETE statements")]
+    [InlineData("DROP TABLE a; DROP TABLE b; TRUNCATE c; DELETE d", "Contains 2 DROP, 1 TRUNCATE and 1 DELETE statement")]
     [InlineData("-- drop table a\n/* delete from b */\n# truncate c\nSELECT 'drop table d', \"delete\", `drop`, [drop], $$drop$$", null)]
     [InlineData("INSERT INTO a VALUES ('don\\'t delete it, it\\'s new')", null)]
     [InlineData("CREATE TRIGGER t AFTER INSERT OR DELETE ON a EXECUTE FUNCTION f(); GRANT DELETE, TRUNCATE ON a TO b", null)]

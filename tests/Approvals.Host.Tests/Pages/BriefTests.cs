@@ -77,7 +77,8 @@ public sealed partial class BriefTests(SharedBrowserTestHost shared)
         var page = PlainText((await ann.GetAsync($"/approvals/{await AskAsync(Refund("a", 2))}")).Text);
         page.ShouldContain("before: 1");
         page.ShouldNotContain("before: 7");
-        PlainText((await ann.GetAsync($"/approvals/{await AskAsync(Refund("c", 2))}")).Text).ShouldNotContain("the last approval");
+        var first = PlainText((await ann.GetAsync($"/approvals/{await AskAsync(Refund("c", 2))}")).Text);
+        first.ShouldNotContain("an earlier approval");
 
         object Refund(string customer, int count) => new { workflowId = workflow, concurrency = customer, context = new { count } };
     }

@@ -43,7 +43,7 @@ public sealed partial class ContextTests(ContextTests.SharedService service) : I
         var id = await AskTwiceAsync(new ContextPair(ContextPairs.Keys(8_000), ContextPairs.Keys(8_000, [.. Enumerable.Range(0, 100).Select(key => (key * 80, "\"EVIL\""))]), [], []));
         var page = await service.GetAsync(Ann, $"/approvals/{id}");
         RowsOf(page.Text).Count(row => row.IsChanged).ShouldBe(40);
-        PlainText(page.Text).ShouldContain("100 values changed since the last approval you can see, ");
+        PlainText(page.Text).ShouldContain("100 values changed since an earlier approval (");
         PlainText(page.Text).ShouldContain("and 7,960 more, 60 of them changed. View and search all 8,000");
         page.Text.Length.ShouldBeLessThan(150_000);
 
@@ -95,7 +95,7 @@ public sealed partial class ContextTests(ContextTests.SharedService service) : I
         page.Text.ShouldNotContain("since");
         RowsOf(page.Text).ShouldAllBe(row => !row.IsChanged);
         (await service.GetAsync(Ann, $"/embed/cards/{id}")).Text.ShouldNotContain("since");
-        PlainText((await service.GetAsync(Olga, $"/approvals/{id}")).Text).ShouldContain("1 value changed since the last approval, ");
+        PlainText((await service.GetAsync(Olga, $"/approvals/{id}")).Text).ShouldContain("1 value changed since the last approval (");
     }
 
     [Theory]
@@ -124,7 +124,7 @@ public sealed partial class ContextTests(ContextTests.SharedService service) : I
         foreach (var path in new[] { $"/approvals/{id}", $"/approvals/{id}/context", $"/embed/cards/{id}" })
         {
             var page = PlainText((await service.GetAsync(Ann, path)).Text);
-            page.ShouldContain("1 value changed since the last approval you can see, ");
+            page.ShouldContain("1 value changed since an earlier approval (");
             page.ShouldContain("before: the approved one");
         }
     }

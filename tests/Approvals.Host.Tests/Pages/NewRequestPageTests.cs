@@ -16,7 +16,8 @@ public sealed class NewRequestPageTests(SharedBrowserTestHost shared)
     {
         using var rita = await RequesterAsync("form-once");
         var small = await rita.SubmitAsync(await rita.GetAsync(Address), Address, ("title", "Refund"), ("input.amount", "500"));
-        small.VisibleText().ShouldContain("Requires approval from sue@company.com, within");
+        small.VisibleText().ShouldMatch(
+            @"Requires approval from sue@company\.com\. If there's no decision within [^,]+, the request is rejected\.");
 
         var large = await rita.SubmitAsync(small, Address, ("input.amount", "12400"));
 

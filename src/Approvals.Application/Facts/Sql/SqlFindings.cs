@@ -66,7 +66,7 @@ internal static class SqlFindings
     public static string[] NotesAbout(IEnumerable<string> keywords) =>
         Count(keywords.Where(word => !SqlStatement.IsDestructiveKeyword(word)));
 
-    /// <summary>Such as <c>Contains 2 DROP and 1 DELETE statements</c>.</summary>
+    /// <summary>Such as <c>Contains 2 DROP and 1 DELETE statement</c>.</summary>
     private static string[] Count(IEnumerable<string> keywords)
     {
         var counts = keywords.CountBy(keyword => keyword, StringComparer.Ordinal).ToList();
@@ -75,7 +75,7 @@ internal static class SqlFindings
         {
             [] => [],
             [var only] => [$"Contains {Quantity.Of(only.Value, only.Key + " statement")}"],
-            _ => [$"Contains {string.Join(", ", parts[..^1])} and {parts[^1]} statements"],
+            _ => [$"Contains {string.Join(", ", parts[..^1])} and {parts[^1]} {(counts[^1].Value == 1 ? "statement" : "statements")}"],
         };
     }
 
