@@ -25,7 +25,8 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
         "/policies", $"/policies/{TeamSite.Policy}", $"/policies/{TeamSite.Policy}/edit", "/new-policy",
         "/people", "/people" + User, "/people/invite", "/people/account" + User, "/people/data" + User,
         "/people/reset" + User, "/people/deactivate" + User,
-        "/groups", "/groups/members?group=security", "/keys", "/keys/new", "/agents", "/deliveries", "/cluster", "/settings",
+        "/groups", "/groups/members?group=security", "/keys", "/keys/new", "/agents", "/deliveries", "/deliveries?status=sent",
+        "/cluster", "/settings",
         "/nowhere", "/docs/guide", "/docs/guide/admin-guide", "/docs/guide?q=vote%20stage", "/sign-in", "/forgot-password", site.Invitation,
     ];
 
@@ -89,7 +90,7 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
         await using var ada = await Person.SignInAsync(site, TeamSite.Approver, roles: AllRoles, path: null);
         await ada.Page.SetViewportSizeAsync(1280, 800);
         var counts = new Dictionary<string, int>(StringComparer.Ordinal);
-        foreach (var path in (string[])["/policies", "/keys", "/people", "/groups", "/agents", "/deliveries", "/history"])
+        foreach (var path in (string[])["/policies", "/keys", "/people", "/groups", "/agents", "/history", "/deliveries?status=sent"])
         {
             await ada.OpenAsync(path);
             counts[path] = await CountAsync(ada, ".data-table tbody tr", "node.getBoundingClientRect().bottom <= innerHeight");

@@ -4,7 +4,7 @@ namespace Approvals.Web.Layout;
 
 /// <summary>One link in the main navigation.</summary>
 /// <param name="Key">The value of <c>PageLayout.Active</c> on the link's pages.</param>
-/// <param name="IsOnPhoneBar">True if a phone shows the link in its bottom bar. The account menu has the others.</param>
+/// <param name="IsOnPhoneBar">True if a phone shows the link in its bottom bar. Its More menu has the others.</param>
 internal sealed record NavigationLink(string Group, string Key, string Path, string Label, string Icon, bool IsOnPhoneBar = false)
 {
     private const string Work = "Your work";
