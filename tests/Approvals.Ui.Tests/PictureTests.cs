@@ -38,8 +38,14 @@ public sealed class PictureTests(BrowserTestSite site)
     {
         await person.OpenAsync(path);
         await Expect(person.Page.Locator("html.js")).ToBeAttachedAsync();
-        var picture = await person.Page.ScreenshotAsync(new() { Path = Path.Combine(Folder, $"{name}-desktop-light.png") });
-        picture.Length.ShouldBeGreaterThan(5_000);
+        await person.Page.EvaluateAsync("document.fonts.ready");
+        // The built-in guide shows the dark picture in the dark theme.
+        foreach (var (scheme, theme) in ((ColorScheme, string)[])[(ColorScheme.Dark, "dark"), (ColorScheme.Light, "light")])
+        {
+            await person.Page.EmulateMediaAsync(new() { ColorScheme = scheme });
+            var picture = await person.Page.ScreenshotAsync(new() { Path = Path.Combine(Folder, $"{name}-desktop-{theme}.png") });
+            picture.Length.ShouldBeGreaterThan(5_000);
+        }
     }
 
     private Task<Person> SignInAsync(string name, string roles, string groups)

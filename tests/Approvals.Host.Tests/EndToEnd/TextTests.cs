@@ -1,6 +1,7 @@
 using System.Net.Http.Headers;
 using System.Text.RegularExpressions;
 using Approvals.Domain.Text;
+using Approvals.Host.Tests.Browser.Support;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.EndToEnd;
@@ -103,7 +104,7 @@ public sealed partial class TextTests(TextTests.SharedService shared) : IClassFi
     {
         var approval = await service.CreateAsync(ci, new { title = "Kinds", approvers = new[] { "group:legal", "user:ann@example.com" } });
         var page = await ReadAsync(Operator, "/approvals/" + approval.Id);
-        TextOf(page).ShouldContain("legal group");
+        TextOf(PageUse.IconsAsWords(page)).ShouldContain("[group] legal");
     }
 
     /// <summary>Sends the text in the field that the test case names. The returned field is the one that an error response must name.</summary>
