@@ -14,7 +14,10 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
 
     /// <summary>Links that lead to a download or to the API reference.</summary>
     private static readonly string[] NotPages =
-        ["/history.csv", "/audit/export", "/people/export", "/approvals/*/context.json", "/docs", "/openapi/v1.json"];
+    [
+        "/history.csv", "/audit/export", "/people/export", "/approvals/*/context.json",
+        "/docs", "/openapi/v1.json", "/.well-known/jwks.json",
+    ];
 
     private string[] Pages =>
     [
@@ -27,7 +30,8 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
         "/people/reset" + User, "/people/deactivate" + User,
         "/groups", "/groups/members?group=security", "/keys", "/keys/new", "/agents", "/deliveries", "/deliveries?status=sent",
         "/cluster", "/settings",
-        "/nowhere", "/docs/guide", "/docs/guide/admin-guide", "/docs/guide?q=vote%20stage", "/sign-in", "/forgot-password", site.Invitation,
+        "/nowhere", "/docs/guide", "/docs/guide/admin-guide", "/docs/guide?q=vote%20stage", "/docs/errors",
+        "/sign-in", "/forgot-password", site.Invitation,
     ];
 
     private static string[] RequestPages =>

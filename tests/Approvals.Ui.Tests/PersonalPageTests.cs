@@ -98,7 +98,7 @@ public sealed class PersonalPageTests(SqliteTestSite site)
         await Expect(wim.Page.GetByRole(AriaRole.Link, new() { Name = "Tell wim" })).ToBeVisibleAsync();
         await wim.Page.ReloadAsync();
         await wim.Page.GetByRole(AriaRole.Button, new() { Name = "Mark as read: Tell wim" }).ClickAsync();
-        await Expect(wim.Page.GetByText("No unread notifications.")).ToBeVisibleAsync();
+        await Expect(wim.Page.GetByText("No unread notifications")).ToBeVisibleAsync();
         await Expect(wim.Page.Locator("#unread")).ToBeHiddenAsync();
     }
 

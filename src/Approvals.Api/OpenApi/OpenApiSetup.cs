@@ -32,7 +32,6 @@ internal static class OpenApiSetup
     {
         app.MapGet($"/openapi/{OpenApiText.Name}.json", async (OpenApiText text) => Results.Bytes(await text.Json, "application/json;charset=utf-8"))
             .ExcludeFromDescription().AllowAnonymous();
-        app.MapGet("/docs/errors", ErrorsPage.Show).ExcludeFromDescription().AllowAnonymous();
         // Calls of the API do not pass it, because it matches each path with regular expressions, which takes as long as the authentication.
         app.UseOutsideApi(pages => pages.UseSwaggerUI(page =>
         {

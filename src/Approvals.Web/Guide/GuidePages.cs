@@ -1,4 +1,5 @@
 using Approvals.Http.Addresses;
+using Approvals.Http.Errors;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
 
@@ -16,6 +17,7 @@ internal static class GuidePages
         var pages = guide.MapGroup("").AddEndpointFilter(PageHeaders.AddAsync).AddEndpointFilter(PageFaults.CatchAsync);
         pages.MapGet("", ShowContents);
         pages.MapGet("/{name}", ShowPage);
+        app.MapGet("/docs/errors", ShowErrorCodes).ExcludeFromDescription().AllowAnonymous().AddEndpointFilter(PageHeaders.AddAsync);
     }
 
     private static IResult ShowContents(string? q, GuideLibrary library) =>
@@ -28,6 +30,8 @@ internal static class GuidePages
             return Results.Redirect(context.Links().To($"{GuideAddresses.Root}/{successor}"), permanent: true);
         return Page.Of<DocumentPage>(new DocumentModel(library.Groups, page), page is null ? StatusCodes.Status404NotFound : StatusCodes.Status200OK);
     }
+
+    private static IResult ShowErrorCodes() => Page.Of<ErrorCodesPage>(ErrorKind.All.OrderBy(kind => kind.Status).ToList());
 
     private static IResult ShowPicture(string name, HttpContext context)
     {
