@@ -164,7 +164,6 @@ public sealed class DescriptionTests(ApiHost host) : IClassFixture<ApiHost>
 
     [Theory]
     [InlineData("/docs/index.html")]
-    [InlineData("/docs/errors")]
     public async Task Documentation_pages_need_no_credentials(string path)
     {
         using var response = await host.Anonymous().GetAsync(path);

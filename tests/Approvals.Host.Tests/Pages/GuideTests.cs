@@ -4,6 +4,7 @@ using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Deploy;
 using Approvals.Host.Tests.EndToEnd;
 using Approvals.Http.Addresses;
+using Approvals.Http.Errors;
 using Approvals.Storage;
 using Approvals.Testing;
 using Approvals.Web.Guide;
@@ -70,6 +71,16 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
         page.Sections.Select(section => section.Anchor).ShouldBeSubsetOf(new MarkdownPage("docs/command-line.md").Anchors);
         Library.Find("settings")!.Sections.ShouldContain(section => section.Anchor == "rate-limits-connections-and-proxies");
         Library.Find("metrics-reference")!.Sections.ShouldContain(section => section.Anchor == "net-runtime-metrics");
+    }
+
+    [Fact]
+    public async Task Error_codes_need_no_credentials_and_every_problem_type_has_one_anchor()
+    {
+        using var visitor = shared.Site.Visitor();
+        var page = await visitor.GetAsync("/docs/errors");
+        page.Status.ShouldBe(200);
+        foreach (var kind in ErrorKind.All)
+            page.Text.Split($"<tr id=\"{kind.Code}\"").Length.ShouldBe(2, kind.Code);
     }
 
     [Fact]
