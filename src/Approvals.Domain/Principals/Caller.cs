@@ -21,6 +21,10 @@ public sealed record Caller(Principal Self, IReadOnlyCollection<Principal> Group
     [JsonIgnore]
     public ClaimedGroups? Claimed { get; init; }
 
+    /// <summary>The stored API key with which the caller authenticated. Commands do not carry it.</summary>
+    [JsonIgnore]
+    public Guid? KeyId { get; init; }
+
     /// <summary>Who the caller is under all their names. Null for a service, and for a person of whom only this name is known.</summary>
     public Person? Person { get; init; }
 
