@@ -24,6 +24,8 @@ using Approvals.Api.Requests;
 using Approvals.Api.Slack;
 using Approvals.Api.Statistics;
 using Approvals.Api.Voting;
+using Approvals.Application.Administration;
+using Approvals.Application.Deliveries;
 using Approvals.Application.Lifecycle;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.Timers;
@@ -53,8 +55,10 @@ public static class ApiSetup
         services.TryAddSingleton<DatabaseClock>();
         services.TryAddSingleton(new RateLimitOptions());
         services.TryAddSingleton<DrainState>();
+        services.TryAddSingleton<IProtectedCalls, UnprotectedCalls>();
         CallerAuthorization.AddTo(services);
         return services.AddSingleton(ApiJson.Types).AddSingleton<CredentialLifetimes>()
+            .AddSingleton<DeliveryRetries>()
             .AddCommands()
             .AddCreation()
             .AddNamedPolicies()

@@ -1,5 +1,6 @@
 using Approvals.Application.Access;
 using Approvals.Application.Accounts;
+using Approvals.Application.Administration;
 using Approvals.Application.Allowances;
 using Approvals.Application.Audit;
 using Approvals.Application.Changes;
@@ -22,6 +23,7 @@ using Approvals.Application.Statistics;
 using Approvals.Application.Timers;
 using Approvals.Storage.Access;
 using Approvals.Storage.Accounts;
+using Approvals.Storage.Administration;
 using Approvals.Storage.Allowances;
 using Approvals.Storage.Audit;
 using Approvals.Storage.Cluster;
@@ -55,6 +57,7 @@ public static class StorageServices
     public static IServiceCollection AddStorage(this IServiceCollection services, DatabaseOptions options)
     {
         services.TryAddSingleton(TimeProvider.System);
+        services.TryAddSingleton<IProtectedCalls, UnprotectedCalls>();
         services.AddSingleton(options);
         return (options.Provider switch
         {
@@ -83,6 +86,8 @@ public static class StorageServices
             .AddSingleton<INotificationEvents, NotificationEvents>()
             .AddSingleton<IWaitingCount, WaitingCount>()
             .AddSingleton<IDisplayNames, DisplayNames>()
+            .AddSingleton<IAdminLog, AdminLog>()
+            .AddSingleton<ISettingsLog, SettingsLog>()
             .AddSingleton<ILocalGroupStore, LocalGroupStore>()
             .AddSingleton<IRetentionStore, RetentionStore>()
             .AddSingleton<IPreferenceStore, PreferenceStore>()

@@ -37,14 +37,16 @@ internal static class AccountEndpoints
     {
         if (!auth.LocalAccounts)
             return Problems.LocalAccountsOff;
-        var view = body.Value.Send == true ? await EmailAsync(body, emails, mailer) : await IssueAsync(body, invitations);
+        var view = body.Value.Send == true || emails.IsRequired
+            ? await EmailAsync(body, emails, mailer)
+            : await IssueAsync(body, invitations);
         return view is null ? Problems.NameTaken : JsonAnswer.Of(view, StatusCodes.Status201Created);
     }
 
     private static async Task<InvitationView?> IssueAsync(JsonBody<InvitationBody> body, Invitations invitations)
     {
         var context = body.Context;
-        var issued = await invitations.IssueAsync(body.Value.ToSpec(), body.Caller.Name, isEmailed: false, context.RequestAborted);
+        var issued = await invitations.IssueAsync(body.Value.ToSpec(), body.Caller, isEmailed: false, context.RequestAborted);
         return issued is null ? null : new InvitationView(context.Links().To(issued.Path, context.Request), issued.Invitation.ExpiresAt);
     }
 
@@ -52,10 +54,10 @@ internal static class AccountEndpoints
     {
         var spec = body.Value.ToSpec();
         if (mailer.FindObstacle(spec.Name) is { } obstacle)
-            throw ProblemException.Invalid("send", obstacle);
+            throw ProblemException.Invalid(body.Value.Send == true ? "send" : "name", obstacle);
         try
         {
-            var invitation = await emails.InviteAsync(spec, body.Caller.Name, body.Context.RequestAborted);
+            var invitation = await emails.InviteAsync(spec, body.Caller, body.Context.RequestAborted);
             return invitation is null ? null : new InvitationView(null, invitation.ExpiresAt);
         }
         catch (AccountMailException failure)

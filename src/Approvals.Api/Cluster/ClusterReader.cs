@@ -1,3 +1,4 @@
+using Approvals.Application.Administration;
 using Approvals.Application.Changes;
 using Approvals.Application.Cluster;
 using Approvals.Application.Health;
@@ -14,7 +15,7 @@ namespace Approvals.Api.Cluster;
 /// </summary>
 public sealed class ClusterReader(
     INodeTable table, IBacklogReader backlogs, ILocalNode self, IEventStream reader, DeliveryMetrics deliveries, IIdempotencyKeyStore keys, ILogger<ClusterReader> log,
-    ICheckReports checks, IReachability? cluster = null)
+    ICheckReports checks, IAdminLog adminLog, IReachability? cluster = null)
 {
     /// <exception cref="ProblemException">The caller is neither auditor nor operator.</exception>
     public async Task<ClusterView> ReadAsync(Caller caller, CancellationToken cancellationToken)
@@ -53,6 +54,8 @@ public sealed class ClusterReader(
             id = await keys.FirstTargetAsync(key, id, cancellationToken) ?? throw new ProblemException(Problems.KeyReused);
         if (!await table.AskToDrainAsync(id, self.NodeTimeout, cancellationToken))
             return null;
+        var change = new AdminChange("node.drained", "node:" + id, null, null) { Key = key is null ? null : "node.drained:" + key.Scope };
+        await adminLog.AppendAsync(AdminCall.Of(caller), [change], approvalId: null, CancellationToken.None);
         log.LogInformation("{Operator} started draining node {Node}", caller.Name.Text, id);
         return id;
     }

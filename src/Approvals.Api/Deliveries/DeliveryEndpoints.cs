@@ -33,8 +33,9 @@ internal static class DeliveryEndpoints
     private static async Task<JsonAnswer<DeliveryList>> ListAll(DeliveryQuery query, IRecentDeliveries deliveries, CancellationToken cancellationToken) =>
         JsonAnswer.Of(await query.ListAsync(deliveries, cancellationToken));
 
-    private static async Task<Results<JsonAnswer<DeliveryRecord>, Problem>> Retry(ChangeRequest request, IDeliveryLog log) =>
-        await log.RetryAsync(request.Id, request.Key?.Scope, request.Context.RequestAborted) is { } delivery
+    private static async Task<Results<JsonAnswer<DeliveryRecord>, Problem>> Retry(ChangeRequest request, DeliveryRetries retries) =>
+        await retries.RetryAsync(request.Id, request.Context.GetRequiredCaller(), request.Key?.Scope, request.Context.RequestAborted)
+            is { } delivery
             ? JsonAnswer.Of(delivery)
             : new Problem(ErrorKind.NotFound, "The delivery does not exist.");
 }

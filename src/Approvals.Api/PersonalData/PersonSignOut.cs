@@ -1,4 +1,5 @@
 using Approvals.Api.Keys;
+using Approvals.Application.Administration;
 using Approvals.Application.Callers;
 using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
@@ -11,7 +12,7 @@ public sealed class PersonSignOut(SignOuts signOuts, IApiKeyStore keys, ILogger<
     /// <param name="key">The scope of the idempotency key. A repeat with the same key ends nothing more. Null: without a key.</param>
     public async Task<PersonSignOutView> RunAsync(Principal person, Caller caller, string? key, CancellationToken cancellationToken)
     {
-        var until = await signOuts.SignOutAsync(person, key, cancellationToken);
+        var until = await signOuts.SignOutAsync(person, key, AdminCall.Of(caller), cancellationToken);
         log.LogInformation("{Operator} signed {Person} out of all sessions", caller.Name.Text, person.Text);
         return new PersonSignOutView(person, until, [.. (await keys.CreatedByAsync(person, cancellationToken)).Select(KeyView.Of)]);
     }

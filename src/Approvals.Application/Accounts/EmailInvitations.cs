@@ -1,17 +1,21 @@
+using Approvals.Application.Administration;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.Logging;
 
 namespace Approvals.Application.Accounts;
 
 /// <summary>Issues links that go only to the user's mailbox. The caller never gets the link, even if the email fails.</summary>
-public sealed class EmailInvitations(Invitations invitations, IAccountMailer mailer, ILogger<EmailInvitations> log)
+public sealed class EmailInvitations(Invitations invitations, IAccountMailer mailer, IProtectedCalls calls, ILogger<EmailInvitations> log)
 {
+    /// <summary>True if operators must not see links, because one operator could then vote as several people.</summary>
+    public bool IsRequired => calls.IsEnabled && mailer.IsConfigured;
+
     /// <summary>Invites a new user, or resets an existing local account.</summary>
     /// <returns>Null if the name belongs to an SSO or SCIM user.</returns>
     /// <exception cref="AccountMailException">The email was not sent, and the link was revoked.</exception>
-    public async Task<Invitation?> InviteAsync(InvitationSpec spec, Principal issuedBy, CancellationToken cancellationToken)
+    public async Task<Invitation?> InviteAsync(InvitationSpec spec, Caller caller, CancellationToken cancellationToken)
     {
-        if (await invitations.IssueAsync(spec, issuedBy, isEmailed: true, cancellationToken) is not { } issued)
+        if (await invitations.IssueAsync(spec, caller, isEmailed: true, cancellationToken) is not { } issued)
             return null;
         // The link is stored, so the email is sent even if the operator closes the page.
         await SendAsync(issued, CancellationToken.None);

@@ -1,3 +1,4 @@
+using Approvals.Application.Administration;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Application.Accounts;
@@ -7,7 +8,7 @@ public interface IInvitationStore
 {
     /// <summary>Creates the account if it is new, and replaces its earlier link.</summary>
     /// <returns>Null if the name belongs to a user who has no local account.</returns>
-    Task<Invitation?> AddAsync(NewLink link, InvitationSpec spec, CancellationToken cancellationToken);
+    Task<Invitation?> AddAsync(NewLink link, InvitationSpec spec, AdminCall call, CancellationToken cancellationToken);
 
     /// <summary>Adds a link from Forgot password. It is valid until the password changes, and replaces no other link.</summary>
     /// <param name="link">Its issuer is the account.</param>

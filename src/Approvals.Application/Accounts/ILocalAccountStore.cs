@@ -1,3 +1,4 @@
+using Approvals.Application.Administration;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Application.Accounts;
@@ -14,15 +15,16 @@ public interface ILocalAccountStore
     Task<IReadOnlyList<AccountChange>> HistoryAsync(Principal name, CancellationToken cancellationToken);
 
     /// <summary>Stores the full name, roles and groups of <paramref name="edited"/>.</summary>
+    /// <param name="group">A local group to store with the change, so that it exists even without members. Null for none.</param>
     /// <returns>False if the stored account has another version or is gone.</returns>
-    Task<bool> EditAsync(LocalAccount edited, Principal by, CancellationToken cancellationToken);
+    Task<bool> EditAsync(LocalAccount edited, Principal? group, AdminCall call, CancellationToken cancellationToken);
 
     /// <summary>Removes the password, the sessions, and the unused links for and from the account.</summary>
-    Task DeactivateAsync(Principal name, Principal by, CancellationToken cancellationToken);
+    Task DeactivateAsync(Principal name, AdminCall call, CancellationToken cancellationToken);
 
     /// <summary>Clears the failed sign-ins, and changes nothing else.</summary>
     /// <returns>False if the name has no local account.</returns>
-    Task<bool> UnlockAsync(Principal name, Principal by, CancellationToken cancellationToken);
+    Task<bool> UnlockAsync(Principal name, AdminCall call, CancellationToken cancellationToken);
 
     /// <summary>Replaces the password and ends the account's sessions.</summary>
     /// <returns>False if the password is no longer <paramref name="current"/>.</returns>

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Approvals.Application.Administration;
 using Approvals.Application.Cluster;
 using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
@@ -7,7 +8,7 @@ using Microsoft.Extensions.Logging;
 namespace Approvals.Application.Accounts;
 
 /// <summary>Issues and accepts the one-time links with which users of local accounts set their passwords.</summary>
-public sealed class Invitations(IInvitationStore store, IOlderVersions olderVersions, ILogger<Invitations> log)
+public sealed class Invitations(IInvitationStore store, IOlderVersions olderVersions, IProtectedCalls calls, ILogger<Invitations> log)
 {
     public const string PathPrefix = "/invite/";
 
@@ -30,13 +31,22 @@ public sealed class Invitations(IInvitationStore store, IOlderVersions olderVers
     /// <param name="isEmailed">True only if no operator will see the link.</param>
     /// <returns>Null if the name belongs to an SSO or SCIM user.</returns>
     /// <exception cref="OlderVersionException">A node is running that does not know local accounts.</exception>
-    public async Task<IssuedInvitation?> IssueAsync(
-        InvitationSpec spec, Principal issuedBy, bool isEmailed, CancellationToken cancellationToken)
+    public Task<IssuedInvitation?> IssueAsync(InvitationSpec spec, Caller caller, bool isEmailed, CancellationToken cancellationToken) =>
+        calls.RunAsync(caller, call => IssueAsync(spec, call, isEmailed, cancellationToken), cancellationToken);
+
+    /// <summary>Issues a link for a server command. It never needs an approval, because it is the way out of a lockout.</summary>
+    /// <returns>Null if the name belongs to an SSO or SCIM user.</returns>
+    public Task<IssuedInvitation?> IssueAsServerAsync(InvitationSpec spec, CancellationToken cancellationToken) =>
+        IssueAsync(spec, new AdminCall(Server), isEmailed: false, cancellationToken);
+
+    private async Task<IssuedInvitation?> IssueAsync(
+        InvitationSpec spec, AdminCall call, bool isEmailed, CancellationToken cancellationToken)
     {
+        var issuedBy = call.Actor;
         await olderVersions.ShutOutAsync(NewFeature.LocalAccounts, cancellationToken);
         var token = NewToken();
         var link = new NewLink(DigestOf(token), issuedBy, Lifetime, isEmailed);
-        if (await store.AddAsync(link, spec, cancellationToken) is not { } invitation)
+        if (await store.AddAsync(link, spec, call, cancellationToken) is not { } invitation)
             return null;
         log.LogInformation("{Operator} issued {Kind:l} link for {User}", issuedBy.Text, invitation.IsReset ? "a reset" : "an invitation", spec.Name.Text);
         return new IssuedInvitation(PathPrefix + token, invitation);

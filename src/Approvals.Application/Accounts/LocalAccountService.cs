@@ -1,18 +1,25 @@
 using Approvals.Application.Access;
+using Approvals.Application.Administration;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.Logging;
 
 namespace Approvals.Application.Accounts;
 
 /// <summary>Edits, unlocks and deactivates local accounts. Operators cannot lock themselves out, so one operator always remains.</summary>
-public sealed class LocalAccountService(ILocalAccountStore store, AccessCache cache, ILogger<LocalAccountService> log)
+public sealed class LocalAccountService(
+    ILocalAccountStore store, AccessCache cache, IProtectedCalls calls, ILogger<LocalAccountService> log)
 {
     /// <returns>Why nothing was changed, or null on success.</returns>
-    public async Task<string?> EditAsync(LocalAccount edited, Caller caller, CancellationToken cancellationToken)
+    public Task<string?> EditAsync(LocalAccount edited, Caller caller, CancellationToken cancellationToken) =>
+        EditAsync(edited, group: null, caller, cancellationToken);
+
+    /// <param name="group">See <see cref="ILocalAccountStore.EditAsync"/>.</param>
+    /// <returns>Why nothing was changed, or null on success.</returns>
+    public async Task<string?> EditAsync(LocalAccount edited, Principal? group, Caller caller, CancellationToken cancellationToken)
     {
         if (caller.Is(edited.Name) && !edited.Roles.HasFlag(Roles.Operator))
             return "You can't remove your own operator role. Ask another operator.";
-        if (!await store.EditAsync(edited, caller.Name, cancellationToken))
+        if (!await calls.RunAsync(caller, call => store.EditAsync(edited, group, call, cancellationToken), cancellationToken))
             return "Someone else changed this account after you opened the page. Review the current values and save again.";
         await cache.CommittedAsync();
         log.LogInformation(
@@ -25,7 +32,7 @@ public sealed class LocalAccountService(ILocalAccountStore store, AccessCache ca
     {
         if (caller.Is(name))
             return "You can't deactivate your own account. Ask another operator.";
-        await store.DeactivateAsync(name, caller.Name, cancellationToken);
+        await store.DeactivateAsync(name, AdminCall.Of(caller), cancellationToken);
         await cache.CommittedAsync();
         log.LogInformation("{Operator} deactivated {User}", caller.Name.Text, name.Text);
         return null;
@@ -34,7 +41,7 @@ public sealed class LocalAccountService(ILocalAccountStore store, AccessCache ca
     /// <inheritdoc cref="ILocalAccountStore.UnlockAsync"/>
     public async Task<bool> UnlockAsync(Principal name, Caller caller, CancellationToken cancellationToken)
     {
-        if (!await store.UnlockAsync(name, caller.Name, cancellationToken))
+        if (!await store.UnlockAsync(name, AdminCall.Of(caller), cancellationToken))
             return false;
         log.LogInformation("{Operator} unlocked {User}", caller.Name.Text, name.Text);
         return true;

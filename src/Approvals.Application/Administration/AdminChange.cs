@@ -15,6 +15,9 @@ public sealed record AdminChange(string Type, string Subject, JsonObject? Before
     /// <summary>Makes writing the entry idempotent. Null if the entry commits with its change.</summary>
     public string? Key { get; init; }
 
+    /// <summary>A <see cref="Key"/> for a change that has an effect every time, so that a retried transaction logs it only once.</summary>
+    public static string NewKey() => Guid.NewGuid().ToString("N");
+
     /// <summary>Identifies the changes of one call, so that an approval applies to nothing else.</summary>
     public static string DigestOf(IEnumerable<AdminChange> changes) => HashChain.Sha256(string.Concat(changes
         .SelectMany(change => new[] { change.Type, change.Subject, change.Before?.ToJsonString(), change.After?.ToJsonString() })

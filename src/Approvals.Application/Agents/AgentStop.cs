@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+using Approvals.Application.Administration;
 using Approvals.Application.Allowances;
 using Approvals.Application.Commands;
 using Approvals.Application.Creation;
@@ -14,7 +16,8 @@ namespace Approvals.Application.Agents;
 /// each step looks for what is left, so that a repeat finishes what a crash has interrupted.
 /// </summary>
 public sealed class AgentStop(
-    IApiKeyStore store, ApiKeyService keys, IConfiguredApiKeys configured, IApprovalReader reader, ApprovalCommandService approvals, AllowanceService allowances, ILogger<AgentStop> log)
+    IApiKeyStore store, ApiKeyService keys, IConfiguredApiKeys configured, IApprovalReader reader,
+    ApprovalCommandService approvals, AllowanceService allowances, IAdminLog adminLog, ILogger<AgentStop> log)
 {
     public const string Reason = AgentGuard.StopReason;
 
@@ -42,6 +45,8 @@ public sealed class AgentStop(
             Allowances = await allowances.EndAllOfAsync(agent, stopping, cancellationToken),
             HasConfiguredKey = hasConfiguredKey,
         };
+        if (stopped.Keys + stopped.Questions + stopped.Allowances > 0)
+            await adminLog.AppendAsync(AdminCall.Of(caller), [ChangeOf(agent, stopped)], approvalId: null, CancellationToken.None);
         log.LogInformation("{Person} stopped {Agent}: revoked {Keys} keys, cancelled {Questions} requests, revoked {Allowances} allowances", caller.Name.Text, agent.Text, stopped.Keys, stopped.Questions, stopped.Allowances);
         return new AgentStopResult(stopped);
     }
@@ -54,6 +59,13 @@ public sealed class AgentStop(
     }
 
     public static bool IsOwner(Caller caller, AgentProfile? agent) => Principal.TryParse(agent?.Owner, out var owner) && caller.Is(owner);
+
+    private static AdminChange ChangeOf(Principal agent, StoppedAgentView stopped) => new("agent.stopped", agent.Text, null, new JsonObject
+    {
+        ["revokedKeys"] = stopped.Keys,
+        ["cancelledRequests"] = stopped.Questions,
+        ["endedAllowances"] = stopped.Allowances,
+    });
 
     private async Task<int> WithdrawAsync(Principal agent, Caller caller, CancellationToken cancellationToken)
     {

@@ -1,7 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
+using Approvals.Application.Administration;
 using Approvals.Application.Keys;
 using Approvals.Application.People;
+using Approvals.Domain.Audit;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Application.Callers;
@@ -19,13 +21,17 @@ public sealed class SignOuts(IEndedSessionStore store, PersonDirectory people, C
     /// <param name="key">The scope of the idempotency key, or null. A retry with the same key revokes nothing more.</param>
     /// <returns>The database time up to which credentials are revoked.</returns>
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable, so the outcome is unknown.</exception>
-    public async Task<DateTimeOffset> SignOutAsync(Principal user, string? key, CancellationToken cancellationToken)
+    public async Task<DateTimeOffset> SignOutAsync(Principal user, string? key, AdminCall call, CancellationToken cancellationToken)
     {
         var person = (await people.ReadAsync(new PersonQuery(user), cancellationToken)).Person;
-        var until = DateTimeOffset.MinValue;
-        // Each credential has only one of the names. The writes are not canceled with the request, so that all names are signed out.
-        foreach (var name in person?.NamesNow.Prepend(user).Distinct() ?? [user])
-            until = await store.SignOutAsync(DigestOf(name), key, CancellationToken.None);
+        // Each credential has only one of the names.
+        var names = person?.NamesNow.Prepend(user).Distinct() ?? [user];
+        var change = new AdminChange("person.signed-out", user.Text, null, null)
+        {
+            Key = key is null ? AdminChange.NewKey() : HashChain.Sha256(key + user.Text),
+        };
+        // The write is not canceled with the request, so that the permissions below are always recorded with it.
+        var until = await store.SignOutAsync([.. names.Select(DigestOf)], key, call, change, CancellationToken.None);
         await recorder.CommitAsync(new UserKey(user, person?.Id), RightsAfter(until));
         return until;
     }

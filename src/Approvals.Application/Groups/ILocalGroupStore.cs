@@ -1,3 +1,4 @@
+using Approvals.Application.Administration;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Application.Groups;
@@ -8,8 +9,9 @@ namespace Approvals.Application.Groups;
 /// </summary>
 public interface ILocalGroupStore
 {
-    /// <summary>Does nothing if the name is already stored.</summary>
-    Task AddAsync(Principal group, CancellationToken cancellationToken);
+    /// <returns>False if the name was already stored.</returns>
+    Task<bool> AddAsync(Principal group, AdminCall call, CancellationToken cancellationToken);
 
-    Task RemoveAsync(Principal group, CancellationToken cancellationToken);
+    /// <returns>False if the name was not stored.</returns>
+    Task<bool> RemoveAsync(Principal group, AdminCall call, CancellationToken cancellationToken);
 }

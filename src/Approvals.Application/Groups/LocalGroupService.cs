@@ -1,4 +1,5 @@
 using Approvals.Application.Accounts;
+using Approvals.Application.Administration;
 using Approvals.Application.People;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.Logging;
@@ -7,7 +8,8 @@ namespace Approvals.Application.Groups;
 
 /// <summary>Changes local groups for operators. Each method returns why nothing was changed, or null on success.</summary>
 public sealed class LocalGroupService(
-    ILocalGroupStore store, IMembershipReader membership, LocalAccountService accounts, ILogger<LocalGroupService> log)
+    ILocalGroupStore store, IMembershipReader membership, LocalAccountService accounts, IProtectedCalls calls,
+    ILogger<LocalGroupService> log)
 {
     private const string NotLocal = "This group comes from your identity provider. Change it there.";
 
@@ -15,7 +17,7 @@ public sealed class LocalGroupService(
     {
         if (!await IsLocalAsync(group, cancellationToken))
             return "Your identity provider already has a group with this name.";
-        await store.AddAsync(group, cancellationToken);
+        await calls.RunAsync(caller, call => store.AddAsync(group, call, cancellationToken), cancellationToken);
         log.LogInformation("{Operator} created {Group}", caller.Name.Text, group.Text);
         return null;
     }
@@ -27,7 +29,7 @@ public sealed class LocalGroupService(
             return NotLocal;
         if (known is { MemberCount: > 0 })
             return "Remove all members before you delete the group.";
-        await store.RemoveAsync(group, cancellationToken);
+        await calls.RunAsync(caller, call => store.RemoveAsync(group, call, cancellationToken), cancellationToken);
         log.LogInformation("{Operator} deleted {Group}", caller.Name.Text, group.Text);
         return null;
     }
@@ -40,10 +42,9 @@ public sealed class LocalGroupService(
             return NotLocal;
         if (account.Groups.Contains(group) == isMember)
             return null;
-        // A group that was only typed into accounts would otherwise disappear with its last member.
-        await store.AddAsync(group, cancellationToken);
         var groups = isMember ? account.Groups.Append(group) : account.Groups.Where(other => other != group);
-        return await accounts.EditAsync(account with { Groups = [.. groups] }, caller, cancellationToken);
+        // A group that was only typed into accounts would otherwise disappear with its last member.
+        return await accounts.EditAsync(account with { Groups = [.. groups] }, group, caller, cancellationToken);
     }
 
     /// <summary>An unknown name is free for a local group.</summary>

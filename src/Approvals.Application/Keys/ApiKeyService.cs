@@ -1,4 +1,5 @@
 using Approvals.Application.Access;
+using Approvals.Application.Administration;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.Logging;
@@ -6,7 +7,7 @@ using Microsoft.Extensions.Logging;
 namespace Approvals.Application.Keys;
 
 /// <summary>Makes and revokes API keys for operators, whether they use the API or the page.</summary>
-public sealed class ApiKeyService(IApiKeyStore store, AccessCache cache, ILogger<ApiKeyService> log)
+public sealed class ApiKeyService(IApiKeyStore store, AccessCache cache, IProtectedCalls calls, ILogger<ApiKeyService> log)
 {
     /// <summary>Makes a key. With an idempotency key that was used before, it makes none and returns the earlier one without its secret.</summary>
     /// <returns>Null when the idempotency key was used with another body.</returns>
@@ -25,8 +26,10 @@ public sealed class ApiKeyService(IApiKeyStore store, AccessCache cache, ILogger
             CreatedBy = caller.Name,
             Guard = idempotencyKey,
             Agent = spec.Agent,
+            LifetimeDays = spec.LifetimeDays,
+            Binding = spec.Binding,
         };
-        var added = await store.AddAsync(key, cancellationToken);
+        var added = await calls.RunAsync(caller, call => store.AddAsync(key, call, cancellationToken), cancellationToken);
         if (!added.IsNew)
             return added.BodyHash == idempotencyKey?.BodyHash ? new CreatedApiKey(added.Key, null) : null;
         await cache.CommittedAsync();
@@ -37,7 +40,7 @@ public sealed class ApiKeyService(IApiKeyStore store, AccessCache cache, ILogger
     /// <summary>Revokes a key: immediately on this node, and within 2 seconds on the others. Returns false when there never was such a key.</summary>
     public async Task<bool> RevokeAsync(Guid id, Caller caller, CancellationToken cancellationToken)
     {
-        if (!await store.RevokeAsync(id, cancellationToken))
+        if (!await store.RevokeAsync(id, AdminCall.Of(caller), cancellationToken))
             return false;
         await cache.CommittedAsync();
         log.LogInformation("{Operator} revoked API key {Id}", caller.Name.Text, id);

@@ -1,4 +1,5 @@
 using Approvals.Application.Access;
+using Approvals.Application.Administration;
 using Approvals.Application.Journal;
 using Approvals.Domain.Principals;
 
@@ -13,7 +14,8 @@ public interface IApiKeyStore
     /// <summary>
     /// Stores a key. If its <see cref="NewApiKey.Guard"/> was used before, nothing is stored, and the result is the key that was stored then.
     /// </summary>
-    Task<AddedApiKey> AddAsync(NewApiKey key, CancellationToken cancellationToken);
+    /// <exception cref="BindingConflictException">The policy has changed.</exception>
+    Task<AddedApiKey> AddAsync(NewApiKey key, AdminCall call, CancellationToken cancellationToken);
 
     /// <summary>Finds a key with one read by index, also one that was revoked or has expired. Null if there never was such a key.</summary>
     /// <param name="digest">Lower-case hex SHA-256 of the key.</param>
@@ -39,7 +41,7 @@ public interface IApiKeyStore
     Task<IReadOnlySet<Guid>> LiveAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken);
 
     /// <summary>Revokes a key. A repeat changes nothing. Returns false if there never was such a key.</summary>
-    Task<bool> RevokeAsync(Guid id, CancellationToken cancellationToken);
+    Task<bool> RevokeAsync(Guid id, AdminCall call, CancellationToken cancellationToken);
 
     /// <summary>Stores that the key was used now, unless a use within the last minute is stored.</summary>
     Task MarkUsedAsync(Guid id, CancellationToken cancellationToken);

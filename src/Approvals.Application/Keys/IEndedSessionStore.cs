@@ -1,3 +1,4 @@
+using Approvals.Application.Administration;
 using Approvals.Application.Journal;
 
 namespace Approvals.Application.Keys;
@@ -13,8 +14,10 @@ public interface IEndedSessionStore
     Task AddAsync(Guid session, TimeSpan keepFor, CancellationToken cancellationToken);
 
     /// <summary>Stores that everything has ended that was issued to a person until now. This is kept for ever, because a token may be valid for any time.</summary>
-    /// <param name="personDigest">Lower-case hex SHA-256 of the principal, such as <c>user:ann</c>.</param>
+    /// <param name="digests">For each of the person's names, the lower-case hex SHA-256 of the principal, such as <c>user:ann</c>.</param>
     /// <param name="key">The scope of the idempotency key. With a key that was used before, nothing more ends. Null: without a key.</param>
+    /// <param name="change">The entry for the administration log.</param>
     /// <returns>Until when, by the database's clock. A repeat never returns an earlier time.</returns>
-    Task<DateTimeOffset> SignOutAsync(string personDigest, string? key, CancellationToken cancellationToken);
+    Task<DateTimeOffset> SignOutAsync(
+        IReadOnlyList<string> digests, string? key, AdminCall call, AdminChange change, CancellationToken cancellationToken);
 }

@@ -1,4 +1,5 @@
 using Approvals.Domain;
+using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Application.Keys;
@@ -28,4 +29,10 @@ public sealed record NewApiKey
 
     /// <summary>Null for the key of another program than an agent.</summary>
     public AgentProfile? Agent { get; init; }
+
+    /// <summary>Set if the expiration was counted from the time of the call. An approval then covers the number of days.</summary>
+    public int? LifetimeDays { get; init; }
+
+    /// <summary>The change that adds the service to a policy. It commits with the key, so that the key never works without it.</summary>
+    public PolicyChange? Binding { get; init; }
 }

@@ -1,4 +1,5 @@
 using Approvals.Application.Access;
+using Approvals.Application.Administration;
 using Approvals.Domain.NamedPolicies;
 
 namespace Approvals.Application.NamedPolicies;
@@ -18,7 +19,7 @@ public interface INamedPolicyStore
     /// <summary>All changes of one policy, oldest first.</summary>
     Task<IReadOnlyList<PolicyChange>> HistoryAsync(string name, CancellationToken cancellationToken);
 
-    /// <summary>Adds a change. Returns false if another one was first, so that this one is not the next.</summary>
+    /// <summary>Adds and logs a change. Returns false if another one was first, so that this one is not the next.</summary>
     /// <exception cref="Cluster.OlderVersionException">A node of an older version is up.</exception>
-    Task<bool> AppendAsync(PolicyChange change, CancellationToken cancellationToken);
+    Task<bool> AppendAsync(PolicyChange change, AdminCall call, CancellationToken cancellationToken);
 }

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Approvals.Application.Access;
+using Approvals.Application.Administration;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Policy;
@@ -9,7 +10,8 @@ using Approvals.Domain.Requests;
 namespace Approvals.Application.NamedPolicies;
 
 /// <summary>The named policies. A change holds for every request that is made after it was acknowledged, on every node.</summary>
-public sealed class NamedPolicyService(INamedPolicyStore store, AccessCache cache, RequestDefaults defaults) : ICurrentPolicies
+public sealed class NamedPolicyService(INamedPolicyStore store, AccessCache cache, RequestDefaults defaults, IProtectedCalls calls)
+    : ICurrentPolicies
 {
     /// <summary>The newest versions, with every change that was acknowledged before this was called.</summary>
     public async Task<PolicySet> CurrentAsync()
@@ -75,7 +77,10 @@ public sealed class NamedPolicyService(INamedPolicyStore store, AccessCache cach
             if (Mismatch(last, versions) is { } refusal)
                 return new PolicyPutResult(null, IsNew: false) { Refusal = refusal };
             var change = PolicyChange.After(last, name, document, caller, now, Salt(), source: source);
-            if (isDryRun || await store.AppendAsync(change, cancellationToken).ConfigureAwait(false))
+            // A new version with the same rules is not worth an approval.
+            if (!isDryRun && calls.IsEnabled && last is not null && change.Repeats(last))
+                return new PolicyPutResult(last.ToPolicy(), IsNew: false);
+            if (isDryRun || await AppendAsync(change, caller, cancellationToken).ConfigureAwait(false))
                 return new PolicyPutResult(change.ToPolicy(), IsNew: last is null or { Row.Type: PolicyChange.Delete });
         }
     }
@@ -99,10 +104,31 @@ public sealed class NamedPolicyService(INamedPolicyStore store, AccessCache cach
                 return null;
             if (Mismatch(last, versions) is { } refusal)
                 return refusal;
-            if (await store.AppendAsync(PolicyChange.After(last, name, null, caller, now, Salt(), record), cancellationToken).ConfigureAwait(false))
+            var change = PolicyChange.After(last, name, null, caller, now, Salt(), record);
+            if (await AppendAsync(change, caller, cancellationToken).ConfigureAwait(false))
                 return null;
         }
     }
+
+    /// <summary>Prepares the change that adds a service to a policy's requesters, to be stored together with the service's key.</summary>
+    /// <returns>The change, or why the service cannot be added. Both are null if the policy already binds the service.</returns>
+    public async Task<(PolicyChange? Change, string? Error)> PrepareBindingAsync(
+        string name, Principal service, Caller caller, CancellationToken cancellationToken)
+    {
+        var (last, now) = await store.LastAsync(name, cancellationToken).ConfigureAwait(false);
+        if (last?.ToPolicy() is not { IsDeleted: false } policy)
+            return (null, "The policy no longer exists.");
+        if (policy.Binds(new Caller(service, [], Roles.Requester)))
+            return (null, null);
+        if (service.Name.Contains('*', StringComparison.Ordinal))
+            return (null, "A policy would read the * in the service name as a wildcard.");
+        var draft = policy.Document with { Requesters = [.. policy.Document.Requesters ?? [], service.Text] };
+        var (document, errors) = PolicyValidator.Validate(draft, defaults);
+        return document is null ? (null, errors.Values.First()[0]) : (PolicyChange.After(last, name, document, caller, now, Salt()), null);
+    }
+
+    private Task<bool> AppendAsync(PolicyChange change, Caller caller, CancellationToken cancellationToken) =>
+        calls.RunAsync(caller, call => store.AppendAsync(change, call, cancellationToken), cancellationToken);
 
     private async Task<IdempotencyRecord?> KeyUsedAsync(string name, string scope, CancellationToken cancellationToken) =>
         (await store.HistoryAsync(name, cancellationToken).ConfigureAwait(false)).Select(change => change.KeyOf()).FirstOrDefault(key => key?.Scope == scope);

@@ -1,3 +1,4 @@
+using Approvals.Application.Administration;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Application.PersonalData;
@@ -32,6 +33,12 @@ public interface IPersonalDataStore
     /// </summary>
     /// <param name="approvalId">An approval whose state does not name the person any more.</param>
     Task RemoveFromListsAsync(Principal person, Guid approvalId, CancellationToken cancellationToken);
+
+    /// <summary>Removes the person from the administration log, and logs the erasure in the same transaction.</summary>
+    /// <param name="names">All of the person's names. They are also removed from <paramref name="erasure"/>.</param>
+    /// <param name="approvalId">The administration request that permitted the erasure.</param>
+    Task RemoveFromAdminLogAsync(
+        IReadOnlyList<Principal> names, AdminCall call, AdminChange erasure, Guid? approvalId, CancellationToken cancellationToken);
 
     /// <summary>Removes what is kept about the person apart from approvals.</summary>
     Task RemoveProfileAsync(Principal person, CancellationToken cancellationToken);

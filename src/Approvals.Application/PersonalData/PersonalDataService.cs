@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+using Approvals.Application.Administration;
 using Approvals.Application.Deliveries;
 using Approvals.Application.Gateway;
 using Approvals.Application.Journal;
@@ -16,7 +18,7 @@ namespace Approvals.Application.PersonalData;
 /// </summary>
 public sealed class PersonalDataService(
     IPersonalDataStore store, PersonDirectory people, IDirectoryUserStore directory, IApprovalReader approvals, IDeliveryLog deliveries, IApprovalGateway gateway, TimeProvider time,
-    TimeLimits? timeLimits = null)
+    IProtectedCalls calls, TimeLimits? timeLimits = null)
 {
     /// <summary>Shorter than the time after which proxies usually give up a request.</summary>
     private static readonly TimeSpan Portion = TimeSpan.FromSeconds(20);
@@ -75,6 +77,8 @@ public sealed class PersonalDataService(
     /// <exception cref="JournalOverloadedException">Too much work is waiting.</exception>
     public async Task<PersonErasure> EraseAsync(Principal person, Caller caller, string reason, Guid? after, CancellationToken cancellationToken)
     {
+        var change = new AdminChange(AdminChain.ErasureType, person.Text, null, new JsonObject { ["reason"] = reason });
+        var approvalId = await calls.AuthorizeAsync(caller, change, cancellationToken);
         var (erased, pending) = (0, new List<Guid>());
         var names = await NamesOfAsync(person, cancellationToken);
         var next = await EachAsync(
@@ -82,6 +86,9 @@ public sealed class PersonalDataService(
             async (name, found, isInTime) =>
             {
                 var id = found.ApprovalId;
+                // The request that permits this erasure must stay readable while the erasure can be repeated.
+                if (id == approvalId)
+                    return true;
                 // Whoever was only told of an approval is removed from its deliveries, and its texts stay.
                 var approval = found.IsNamed
                     ? await EraseAsync(id, new ApprovalCommand.Erase(caller, reason, name), cancellationToken)
@@ -110,6 +117,9 @@ public sealed class PersonalDataService(
                 return true;
             },
             cancellationToken);
+        // Every portion is logged, because the caller does not have to ask for the last one.
+        var portion = change with { Details = new JsonObject { ["requests"] = erased, ["complete"] = next is null } };
+        await store.RemoveFromAdminLogAsync(names, AdminCall.Of(caller), portion, approvalId, CancellationToken.None);
         var policies = new SortedSet<string>(StringComparer.Ordinal);
         if (next is null)
         {

@@ -62,6 +62,11 @@ public sealed record PolicyChange(string Name, int PolicyVersion, JournalRow Row
     /// <summary>The idempotency key of the request that made this change; null if it had none.</summary>
     public IdempotencyRecord? KeyOf() => Payload().Key;
 
+    /// <summary>True if this change writes the rules that <paramref name="last"/> wrote, and names no other source.</summary>
+    public bool Repeats(PolicyChange last) => Row.Type == Put && last.Row.Type == Put
+        && DocumentText() == last.DocumentText()
+        && (Payload().Source is not { } source || source == last.Payload().Source);
+
     private string DocumentText() => Payload().Event.Text;
 
     private AuditPayload Payload() => JsonSerializer.Deserialize(Row.Payload!, DomainJson.Compact.AuditPayload)!;

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Approvals.Application;
+using Approvals.Application.Administration;
 using Approvals.Application.Keys;
 using Approvals.Application.Lifecycle;
 using Approvals.Domain;
@@ -50,7 +51,7 @@ public sealed class BootstrapKey(
             CreatedBy = Principal.Service(Name),
             Guard = Once,
         };
-        if (!(await store.AddAsync(key, cancellationToken)).IsNew)
+        if (!(await store.AddAsync(key, new AdminCall(key.CreatedBy), cancellationToken)).IsNew)
             return;
         await output.WriteLineAsync(string.Create(
             CultureInfo.InvariantCulture, $"No API key exists yet, so a temporary operator key was created. Use it to create your first policy, then create a key "

@@ -24,6 +24,8 @@ public sealed class ServiceSettings
 
     public required AuthOptions Auth { get; init; }
 
+    public required LoggedSettings Logged { get; init; }
+
     public required ChannelsOptions Channels { get; init; }
 
     /// <summary>The GitHub App as which the service answers deployments.</summary>
@@ -104,6 +106,7 @@ public sealed class ServiceSettings
             Database = database,
             Approvals = ApprovalsOptions.Read(root.Section(nameof(Approvals))),
             Auth = auth,
+            Logged = LoggedSettings.Read(configuration, auth),
             Channels = ChannelsSection.Read(root.Section(nameof(Channels)), auth.MembershipTrust, timeLimits),
             GitHub = GitHubSection.Read(root.Section("Integrations").Section(nameof(GitHub))),
             Cluster = cluster,

@@ -1,8 +1,11 @@
 using System.Data.Common;
 using System.Net.Sockets;
 using Approvals.Application;
+using Approvals.Application.Accounts;
+using Approvals.Application.Administration;
 using Approvals.Application.Journal;
 using Approvals.Application.Lifecycle;
+using Approvals.Host.Configuration;
 using Polly;
 using Polly.Retry;
 
@@ -13,7 +16,8 @@ namespace Approvals.Host.Operations;
 /// database must not be used (unsafe settings, incompatible schema, changed migration).
 /// </summary>
 public sealed class SchemaPreparation(
-    ISchema schema, Readiness readiness, IHostApplicationLifetime lifetime, TimeProvider time, ILogger<SchemaPreparation> log, TimeLimits? timeLimits = null)
+    ISchema schema, ISettingsLog settingsLog, LoggedSettings settings, Readiness readiness, IHostApplicationLifetime lifetime,
+    TimeProvider time, ILogger<SchemaPreparation> log, TimeLimits? timeLimits = null)
     : BackgroundService, IHostedLifecycleService
 {
     /// <summary>How long the start waits for a slow database before it continues without it.</summary>
@@ -79,6 +83,8 @@ public sealed class SchemaPreparation(
     {
         if ((await schema.PrepareAsync(cancellationToken, ReportProgress)).Newer is { Count: > 0 } newer)
             log.LogInformation("The database schema is from a newer version ({Migrations}) but is compatible with this version", string.Join(", ", newer));
+        // The node must not apply rules that are not in the log yet.
+        await settingsLog.RecordAsync(settings.Sections, new AdminCall(Invitations.Server), cancellationToken);
         readiness.MarkSchemaPrepared();
     }
 

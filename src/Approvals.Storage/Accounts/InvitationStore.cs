@@ -1,6 +1,9 @@
 using System.Data.Common;
+using System.Text.Json.Nodes;
 using Approvals.Application.Accounts;
+using Approvals.Application.Administration;
 using Approvals.Domain.Principals;
+using Approvals.Storage.Administration;
 using Approvals.Storage.People;
 using Approvals.Storage.Setup;
 
@@ -15,10 +18,11 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
 
     private readonly PersonStore people = new(database);
     private readonly RecoveryLinkRows recoveryLinks = new(database.Dialect);
+    private readonly AdminLogWriter log = new(database.Dialect);
     private readonly NameTransfer names = new(database.Dialect);
 
     public Task<Invitation?> AddAsync(
-        NewLink link, InvitationSpec spec, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
+        NewLink link, InvitationSpec spec, AdminCall call, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
         async connection =>
         {
             await people.LockAsync(connection, cancellationToken);
@@ -27,6 +31,7 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
                 return stored.Invitation;
             var existing = (await connection.QueryAsync(
                 "SELECT person_id FROM local_accounts WHERE name = @Text", new { spec.Name.Text }, row => (Guid?)row.GetGuid(0), cancellationToken)).SingleOrDefault();
+            var before = await AccountState.ReadAsync(connection, spec.Name, cancellationToken);
             var offered = existing is null ? spec with { Roles = spec.Roles ?? InvitationSpec.DefaultRoles, Groups = spec.Groups ?? [] } : spec;
             if ((existing ?? await CreateAccountAsync(connection, offered, cancellationToken)) is not { } person)
                 return null;
@@ -52,6 +57,7 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
             var invitation = (await FindAsync(connection, link.Digest, cancellationToken))!.Invitation;
             await LocalAccountRows.RecordAsync(
                 connection, person, ChangeOf(invitation), link.IssuedBy, offered.Roles, offered.Groups, cancellationToken);
+            await log.WriteAsync(connection, call, ChangesOf(invitation, before, offered), cancellationToken);
             return invitation;
         },
         cancellationToken);
@@ -100,8 +106,13 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
         async connection =>
         {
             await people.LockAsync(connection, cancellationToken);
-            if (await RecoveryLinkRows.UseAsync(connection, digest, password, cancellationToken))
+            var before = await AccountState.ReadAsync(connection, name, cancellationToken);
+            if (await RecoveryLinkRows.UseAsync(connection, digest, password, cancellationToken) is { } recovery)
+            {
+                await LogAcceptanceAsync(connection, recovery, recovery.Name!, before, cancellationToken);
                 return AcceptResult.Accepted;
+            }
+
             if (await FindAsync(connection, digest, cancellationToken) is not { } link)
             {
                 // The transaction runs again if its connection broke before the answer.
@@ -131,9 +142,44 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
             if (isOperatorReset)
                 await names.TellRequestersOfResetAsync(connection, name, cancellationToken);
             await LocalAccountRows.RecordAsync(connection, person, link.Invitation.IsReset ? AccountChangeType.Reset : AccountChangeType.Activated, name, null, null, cancellationToken);
+            await LogAcceptanceAsync(connection, link.Invitation, link.Invitation.Name ?? name, before, cancellationToken);
             return AcceptResult.Accepted;
         },
         cancellationToken);
+
+    /// <summary>Describes the account as it will be once the link is used. A new account is in its groups immediately.</summary>
+    private static List<AdminChange> ChangesOf(Invitation invitation, AccountState? before, InvitationSpec offered)
+    {
+        var after = new AccountState(
+            offered.Name,
+            offered.DisplayName ?? before?.DisplayName,
+            offered.Roles ?? before!.Roles,
+            LocalAccountRows.TextsOf(offered.Groups) ?? before!.Groups,
+            IsActive: true);
+        var type = invitation.IsReset ? "account.reset" : "account.invited";
+        var change = new AdminChange(type, offered.Name.Text, before?.ToJson(), WithLink(after, invitation));
+        return before is null ? [change, .. after.MembershipsSince(null)] : [change];
+    }
+
+    /// <summary>The issuer of a link that is shown can sign in as the user.</summary>
+    private static JsonObject WithLink(AccountState account, Invitation invitation)
+    {
+        var state = account.ToJson();
+        state["link"] = invitation.IsEmailed ? "emailed" : "shown";
+        return state;
+    }
+
+    private async Task LogAcceptanceAsync(
+        DbConnection connection, Invitation invitation, Principal name, AccountState? before, CancellationToken cancellationToken)
+    {
+        var after = (await AccountState.ReadAsync(connection, name, cancellationToken))!;
+        var state = WithLink(after, invitation);
+        state["issuedBy"] = invitation.IssuedBy.Text;
+        var activated = new AdminChange("account.activated", name.Text, before?.ToJson(), state);
+        await log.WriteAsync(connection, new AdminCall(name), [activated], cancellationToken);
+        // The issuer chose the groups.
+        await log.WriteAsync(connection, new AdminCall(invitation.IssuedBy), [.. after.MembershipsSince(before)], cancellationToken);
+    }
 
     private static AccountChangeType ChangeOf(Invitation invitation) => invitation switch
     {

@@ -1,13 +1,18 @@
 using System.Data.Common;
+using System.Text.Json.Nodes;
 using Approvals.Application.Accounts;
+using Approvals.Application.Administration;
 using Approvals.Domain.Accounts;
 using Approvals.Domain.Principals;
+using Approvals.Storage.Administration;
+using Approvals.Storage.Groups;
 using Approvals.Storage.People;
 
 namespace Approvals.Storage.Accounts;
 
 internal sealed class LocalAccountStore(SqlDatabase database) : ILocalAccountStore
 {
+    private readonly AdminLogWriter log = new(database.Dialect);
     private readonly PersonStore people = new(database);
 
     public Task<LocalAccount?> FindAsync(Principal name, CancellationToken cancellationToken) => database.Requests.QuerySingleOrDefaultAsync(
@@ -40,42 +45,63 @@ internal sealed class LocalAccountStore(SqlDatabase database) : ILocalAccountSto
             LocalAccountRows.RolesOf(row, 3), LocalAccountRows.GroupsOf(row, 4)),
         cancellationToken);
 
-    public Task<bool> EditAsync(LocalAccount edited, Principal by, CancellationToken cancellationToken) => ChangeAsync(
-        "UPDATE local_accounts SET roles = @roles, groups = @groups, version = version + 1 WHERE name = @Text AND version = @Version RETURNING person_id",
-        new { edited.Name.Text, edited.Version, roles = (int)edited.Roles, groups = LocalAccountRows.TextsOf(edited.Groups) },
-        async (connection, person) =>
-        {
-            await LocalAccountRows.SetFullNameAsync(connection, person, edited.DisplayName, cancellationToken);
-            // An unused link must not bring the old permissions back.
-            await connection.ExecuteAsync("UPDATE invitations SET roles = NULL, groups = NULL WHERE person_id = @person", new { person }, cancellationToken);
-            if (!edited.Roles.HasFlag(Roles.Operator))
-                await RevokeLinksFromAsync(connection, edited.Name, cancellationToken);
-            await LocalAccountRows.RecordAsync(connection, person, AccountChangeType.Edited, by, edited.Roles, edited.Groups, cancellationToken);
-        },
-        cancellationToken);
+    public Task<bool> EditAsync(LocalAccount edited, Principal? group, AdminCall call, CancellationToken cancellationToken)
+    {
+        var groups = LocalAccountRows.TextsOf(edited.Groups)!;
+        var hasWritten = false;
+        return database.Requests.TransactionAsync(
+            async connection =>
+            {
+                await people.LockAsync(connection, cancellationToken);
+                if (await AccountState.ReadAsync(connection, edited.Name, cancellationToken) is not { } before)
+                    return false;
+                var after = before with { DisplayName = edited.DisplayName, Roles = edited.Roles, Groups = groups };
+                var isSame = JsonNode.DeepEquals(before.ToJson(), after.ToJson());
+                // The transaction runs again if its connection broke before the answer. It then finds its own change.
+                if (!await UpdateAsync(connection, edited, call.Actor, cancellationToken))
+                    return hasWritten && isSame;
+                if (group is not null)
+                    await LocalGroupStore.InsertAsync(connection, group, cancellationToken);
+                var updated = new AdminChange("account.updated", edited.Name.Text, before.ToJson(), after.ToJson());
+                await log.WriteAsync(connection, call, isSame ? [] : [updated, .. after.MembershipsSince(before)], cancellationToken);
+                hasWritten = true;
+                return true;
+            },
+            cancellationToken);
+    }
 
-    public Task DeactivateAsync(Principal name, Principal by, CancellationToken cancellationToken) => ChangeAsync(
+    public Task DeactivateAsync(Principal name, AdminCall call, CancellationToken cancellationToken) => ChangeAsync(
         "UPDATE local_accounts SET password_hash = NULL, password_id = NULL WHERE name = @Text RETURNING person_id",
         new { name.Text },
         async (connection, person) =>
         {
+            var before = (await AccountState.ReadAsync(connection, name, cancellationToken))!;
             await connection.ExecuteAsync("DELETE FROM invitations WHERE person_id = @person", new { person }, cancellationToken);
             await RevokeLinksFromAsync(connection, name, cancellationToken);
             await LocalAccountRows.EndSessionsAsync(connection, name, cancellationToken);
             await people.DeactivateAsync(connection, (await people.ReadAsync(connection, [person], cancellationToken))[0], cancellationToken);
-            await LocalAccountRows.RecordAsync(connection, person, AccountChangeType.Deactivated, by, null, null, cancellationToken);
+            await LocalAccountRows.RecordAsync(
+                connection, person, AccountChangeType.Deactivated, call.Actor, null, null, cancellationToken);
+            var change = new AdminChange("account.deactivated", name.Text, before.ToJson(), (before with { IsActive = false }).ToJson());
+            await log.WriteAsync(connection, call, before.IsActive ? [change] : [], cancellationToken);
         },
         cancellationToken);
 
-    public Task<bool> UnlockAsync(Principal name, Principal by, CancellationToken cancellationToken) => ChangeAsync(
-        "SELECT person_id FROM local_accounts WHERE name = @Text",
-        new { name.Text },
-        async (connection, person) =>
-        {
-            await SignInAttempts.ClearAsync(connection, name, cancellationToken);
-            await LocalAccountRows.RecordAsync(connection, person, AccountChangeType.Unlocked, by, null, null, cancellationToken);
-        },
-        cancellationToken);
+    public Task<bool> UnlockAsync(Principal name, AdminCall call, CancellationToken cancellationToken)
+    {
+        var change = new AdminChange("account.unlocked", name.Text, null, null) { Key = AdminChange.NewKey() };
+        return ChangeAsync(
+            "SELECT person_id FROM local_accounts WHERE name = @Text",
+            new { name.Text },
+            async (connection, person) =>
+            {
+                await SignInAttempts.ClearAsync(connection, name, cancellationToken);
+                await LocalAccountRows.RecordAsync(
+                    connection, person, AccountChangeType.Unlocked, call.Actor, null, null, cancellationToken);
+                await log.WriteAsync(connection, call, [change], cancellationToken);
+            },
+            cancellationToken);
+    }
 
     public Task<bool> ChangePasswordAsync(Principal name, Guid current, StoredPassword password, CancellationToken cancellationToken) => ChangeAsync(
         "UPDATE local_accounts SET password_hash = @Hash, password_id = @Id WHERE name = @Text AND password_id IN (@current, @Id) RETURNING person_id",
@@ -86,6 +112,30 @@ internal sealed class LocalAccountStore(SqlDatabase database) : ILocalAccountSto
             await LocalAccountRows.RecordAsync(connection, person, AccountChangeType.PasswordChanged, name, null, null, cancellationToken);
         },
         cancellationToken);
+
+    /// <returns>False if the account has another version.</returns>
+    private static async Task<bool> UpdateAsync(
+        DbConnection connection, LocalAccount edited, Principal by, CancellationToken cancellationToken)
+    {
+        var updated = await connection.QueryAsync(
+            """
+            UPDATE local_accounts SET roles = @roles, groups = @groups, version = version + 1
+            WHERE name = @Text AND version = @Version RETURNING person_id
+            """,
+            new { edited.Name.Text, edited.Version, roles = (int)edited.Roles, groups = LocalAccountRows.TextsOf(edited.Groups) },
+            row => row.GetGuid(0), cancellationToken);
+        if (updated is not [var person])
+            return false;
+        await LocalAccountRows.SetFullNameAsync(connection, person, edited.DisplayName, cancellationToken);
+        // An unused link must not bring the old permissions back.
+        await connection.ExecuteAsync(
+            "UPDATE invitations SET roles = NULL, groups = NULL WHERE person_id = @person", new { person }, cancellationToken);
+        if (!edited.Roles.HasFlag(Roles.Operator))
+            await RevokeLinksFromAsync(connection, edited.Name, cancellationToken);
+        await LocalAccountRows.RecordAsync(
+            connection, person, AccountChangeType.Edited, by, edited.Roles, edited.Groups, cancellationToken);
+        return true;
+    }
 
     /// <summary>A former operator may have kept the links, and could use them to get back in.</summary>
     private static Task<int> RevokeLinksFromAsync(DbConnection connection, Principal issuer, CancellationToken cancellationToken) =>

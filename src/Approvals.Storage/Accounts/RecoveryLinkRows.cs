@@ -24,12 +24,12 @@ internal sealed class RecoveryLinkRows(SqlDialect dialect)
     }
 
     /// <summary>Replaces the password. The caller must hold the lock of <see cref="PersonStore"/>.</summary>
-    /// <returns>False unless the link is valid.</returns>
-    public static async Task<bool> UseAsync(
+    /// <returns>The link, or null unless it is valid.</returns>
+    public static async Task<Invitation?> UseAsync(
         DbConnection connection, string digest, StoredPassword password, CancellationToken cancellationToken)
     {
-        if (await FindAsync(connection, digest, cancellationToken) is not { Name: { } name })
-            return false;
+        if (await FindAsync(connection, digest, cancellationToken) is not { Name: { } name } link)
+            return null;
         await SignInAttempts.ClearAsync(connection, name, cancellationToken);
         await LocalAccountRows.EndSessionsAsync(connection, name, cancellationToken);
         // No operator knows the new password, so an earlier reset stops affecting the user's votes.
@@ -37,7 +37,7 @@ internal sealed class RecoveryLinkRows(SqlDialect dialect)
             "UPDATE local_accounts SET password_hash = @Hash, password_id = @Id, reset_at = NULL WHERE name = @Text RETURNING person_id",
             new { name.Text, password.Hash, password.Id }, row => row.GetGuid(0), cancellationToken);
         await LocalAccountRows.RecordAsync(connection, people[0], AccountChangeType.Recovered, name, null, null, cancellationToken);
-        return true;
+        return link;
     }
 
     /// <inheritdoc cref="IInvitationStore.AddRecoveryLinkAsync"/>

@@ -1,8 +1,11 @@
 using System.Data;
 using System.Data.Common;
 using Approvals.Application.Access;
+using Approvals.Application.Administration;
 using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
+using Approvals.Storage.Administration;
+using Approvals.Storage.NamedPolicies;
 
 namespace Approvals.Storage.Keys;
 
@@ -18,15 +21,42 @@ internal sealed class ApiKeyStore(SqlDatabase database) : IApiKeyStore
 
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
-    public async Task<AddedApiKey> AddAsync(NewApiKey key, CancellationToken cancellationToken) => (await database.Requests.WriteAsync(
-        // The lock makes a repeat, which inserts nothing, wait for a synchronous standby too.
-        $"""
+    private readonly AdminLogWriter log = new(database.Dialect);
+
+    public Task<AddedApiKey> AddAsync(NewApiKey key, AdminCall call, CancellationToken cancellationToken) =>
+        database.Requests.TransactionAsync(
+            async connection =>
+            {
+                var isInserted = await InsertAsync(connection, key, cancellationToken) == 1;
+                // The lock makes a repeat, which inserts nothing, wait for a synchronous standby too.
+                var stored = await connection.QueryAsync(
+                    $"""
+                    SELECT {Columns}, id = @Id AS is_new, idempotency_body_hash FROM api_keys
+                    WHERE id = @Id OR idempotency_scope = @scope {database.Dialect.Lock("FOR UPDATE")}
+                    """,
+                    new { key.Id, scope = key.Guard?.Scope },
+                    row => new AddedApiKey(KeyOf(row), row.GetBoolean("is_new"), row.TextOrNull("idempotency_body_hash")),
+                    cancellationToken);
+                if (!isInserted)
+                    return stored[0];
+                var binding = key.Binding is null
+                    ? []
+                    : await NamedPolicyStore.InsertAsync(connection, key.Binding, cancellationToken)
+                        ?? throw new BindingConflictException();
+                var created = KeyChanges.Created(stored[0].Key, key.LifetimeDays);
+                await log.WriteAsync(connection, call, [created, .. binding], cancellationToken);
+                return stored[0];
+            },
+            cancellationToken);
+
+    private static Task<int> InsertAsync(
+        DbConnection connection, NewApiKey key, CancellationToken cancellationToken) => connection.ExecuteAsync(
+        """
         INSERT INTO api_keys (id, key_hash, name, prefix, roles, groups, created_by, created_at, expires_at, idempotency_scope, idempotency_body_hash,
           owner, run, host, questions_per_hour, calls_per_hour)
         VALUES (@Id, @Digest, @Name, @Prefix, @roles, @groups, @createdBy, date_trunc('milliseconds', clock_timestamp()), @ExpiresAt, @scope, @bodyHash,
           @Owner, @Run, @Host, @QuestionsPerHour, @CallsPerHour)
-        ON CONFLICT DO NOTHING;
-        SELECT {Columns}, id = @Id AS is_new, idempotency_body_hash FROM api_keys WHERE id = @Id OR idempotency_scope = @scope {database.Dialect.Lock("FOR UPDATE")}
+        ON CONFLICT DO NOTHING
         """,
         new
         {
@@ -46,7 +76,7 @@ internal sealed class ApiKeyStore(SqlDatabase database) : IApiKeyStore
             key.Agent?.QuestionsPerHour,
             key.Agent?.CallsPerHour,
         },
-        row => new AddedApiKey(KeyOf(row), row.GetBoolean("is_new"), row.TextOrNull("idempotency_body_hash")), cancellationToken))[0];
+        cancellationToken);
 
     public async Task<Versioned<FoundApiKey?>> LoadAsync(string digest, CancellationToken cancellationToken) => (await database.Requests.QueryAsync(
         $"SELECT {FoundColumns}, v.token FROM access_versions v LEFT JOIN api_keys ON key_hash = @digest WHERE v.scope = 'keys'", new { digest },
@@ -75,8 +105,21 @@ internal sealed class ApiKeyStore(SqlDatabase database) : IApiKeyStore
     public async Task<IReadOnlySet<Guid>> LiveAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken) => (await database.Requests.QueryAsync(
         $"SELECT id FROM api_keys WHERE id {database.Dialect.In("@ids")} AND {IsLive}", new { ids = ids.ToArray() }, row => row.GetGuid(0), cancellationToken)).ToHashSet();
 
-    public async Task<bool> RevokeAsync(Guid id, CancellationToken cancellationToken) => await database.Requests.ExecuteAsync(
-        "UPDATE api_keys SET revoked_at = coalesce(revoked_at, clock_timestamp()) WHERE id = @id", new { id }, cancellationToken) == 1;
+    public Task<bool> RevokeAsync(Guid id, AdminCall call, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
+        async connection =>
+        {
+            // The lock makes a repeat, which changes nothing, wait for a synchronous standby too.
+            var found = await connection.QueryAsync(
+                $"SELECT {FoundColumns} FROM api_keys WHERE id = @id {database.Dialect.Lock("FOR UPDATE")}",
+                new { id }, FoundOf, cancellationToken);
+            if (found is not [{ Status: not ApiKeyStatus.Revoked, Key: var key }])
+                return found.Count > 0;
+            await connection.ExecuteAsync(
+                "UPDATE api_keys SET revoked_at = clock_timestamp() WHERE id = @id", new { id }, cancellationToken);
+            await log.WriteAsync(connection, call, [KeyChanges.Revoked(key)], cancellationToken);
+            return true;
+        },
+        cancellationToken);
 
     public Task MarkUsedAsync(Guid id, CancellationToken cancellationToken) => database.Requests.ExecuteAsync(
         $"UPDATE api_keys SET last_used_at = date_trunc('milliseconds', clock_timestamp()) WHERE id = @id AND {IsUseUnknown}", new { id, minute = Minute }, cancellationToken);

@@ -1,10 +1,13 @@
 using System.Data.Common;
+using Approvals.Application.Administration;
 using Approvals.Application.Keys;
+using Approvals.Storage.Administration;
 
 namespace Approvals.Storage.Keys;
 
 internal sealed class EndedSessionStore(SqlDatabase database) : IEndedSessionStore
 {
+    private readonly AdminLogWriter log = new(database.Dialect);
     private readonly UsedKeys keys = new(database.Dialect, "signed_out_people.idempotency_scope");
 
     /// <summary>The session is removed with its tokens of the provider.</summary>
@@ -17,8 +20,18 @@ internal sealed class EndedSessionStore(SqlDatabase database) : IEndedSessionSto
         """,
         new { session, keepFor }, cancellationToken);
 
-    public Task<DateTimeOffset> SignOutAsync(string personDigest, string? key, CancellationToken cancellationToken) =>
-        database.Requests.WriteAsync(connection => SignOutAsync(connection, personDigest, key, cancellationToken), cancellationToken);
+    public Task<DateTimeOffset> SignOutAsync(
+        IReadOnlyList<string> digests, string? key, AdminCall call, AdminChange change, CancellationToken cancellationToken) =>
+        database.Requests.TransactionAsync(
+            async connection =>
+            {
+                var until = DateTimeOffset.MinValue;
+                foreach (var digest in digests)
+                    until = await SignOutAsync(connection, digest, key, cancellationToken);
+                await log.WriteAsync(connection, call, [change], cancellationToken);
+                return until;
+            },
+            cancellationToken);
 
     /// <summary>Signs the person out in the caller's transaction.</summary>
     public async Task<DateTimeOffset> SignOutAsync(DbConnection connection, string personDigest, string? key, CancellationToken cancellationToken) => (await connection.QueryAsync(

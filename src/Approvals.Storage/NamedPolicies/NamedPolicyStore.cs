@@ -1,10 +1,15 @@
 using System.Data;
 using System.Data.Common;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using Approvals.Application.Access;
+using Approvals.Application.Administration;
 using Approvals.Application.Cluster;
 using Approvals.Application.NamedPolicies;
+using Approvals.Domain;
 using Approvals.Domain.Audit;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Storage.Administration;
 
 namespace Approvals.Storage.NamedPolicies;
 
@@ -13,6 +18,8 @@ internal sealed class NamedPolicyStore(SqlDatabase database, IOlderVersions olde
     private const string Columns = "c.name, c.policy_version, c.version, c.type, c.at, c.payload, c.record, c.prev_hash, c.hash";
 
     private const string IsNewest = "NOT EXISTS (SELECT 1 FROM policy_changes n WHERE n.name = c.name AND n.version > c.version)";
+
+    private readonly AdminLogWriter log = new(database.Dialect);
 
     public async Task<Versioned<PolicySet>> LoadAsync(CancellationToken cancellationToken)
     {
@@ -35,18 +42,55 @@ internal sealed class NamedPolicyStore(SqlDatabase database, IOlderVersions olde
     public Task<IReadOnlyList<PolicyChange>> HistoryAsync(string name, CancellationToken cancellationToken) =>
         database.Requests.QueryAsync($"SELECT {Columns} FROM policy_changes c WHERE c.name = @name ORDER BY c.version", new { name }, ChangeOf, cancellationToken);
 
-    public async Task<bool> AppendAsync(PolicyChange change, CancellationToken cancellationToken)
+    public async Task<bool> AppendAsync(PolicyChange change, AdminCall call, CancellationToken cancellationToken)
     {
         await older.ShutOutAsync(PolicyFeatures.NewestIn(change.ToPolicy().Document), cancellationToken);
-        return (await database.Requests.WriteAsync(
-            // A repeat after a broken connection finds its own row.
+        return await database.Requests.TransactionAsync(
+            async connection =>
+            {
+                if (await InsertAsync(connection, change, cancellationToken) is not { } changes)
+                    return false;
+                await log.WriteAsync(connection, call, changes, cancellationToken);
+                return true;
+            },
+            cancellationToken);
+    }
+
+    /// <summary>Adds a change in the caller's transaction.</summary>
+    /// <returns>What the caller must log, or null if another change was first.</returns>
+    public static async Task<IReadOnlyList<AdminChange>?> InsertAsync(
+        DbConnection connection, PolicyChange change, CancellationToken cancellationToken)
+    {
+        var row = change.Row;
+        var inserted = await connection.ExecuteAsync(
             """
             INSERT INTO policy_changes (name, policy_version, version, type, at, payload, record, prev_hash, hash)
-            VALUES (@Name, @PolicyVersion, @Version, @Type, @At, @Payload, @Record, @PrevHash, @Hash) ON CONFLICT (name, version) DO NOTHING;
-            SELECT hash = @Hash FROM policy_changes WHERE name = @Name AND version = @Version
+            VALUES (@Name, @PolicyVersion, @Version, @Type, @At, @Payload, @Record, @PrevHash, @Hash) ON CONFLICT (name, version) DO NOTHING
             """,
-            new { change.Name, change.PolicyVersion, change.Row.Version, change.Row.Type, change.Row.At, change.Row.Payload, change.Row.Record, change.Row.PrevHash, change.Row.Hash },
-            row => row.GetBoolean(0), cancellationToken))[0];
+            new { change.Name, change.PolicyVersion, row.Version, row.Type, row.At, row.Payload, row.Record, row.PrevHash, row.Hash },
+            cancellationToken);
+        var stored = await connection.QueryAsync(
+            $"SELECT {Columns} FROM policy_changes c WHERE c.name = @Name AND c.version IN (@Version - 1, @Version) ORDER BY c.version",
+            new { change.Name, row.Version }, ChangeOf, cancellationToken);
+        // A repeat after a broken connection finds its own row.
+        if (inserted == 0)
+            return stored[^1].Row.Hash == row.Hash ? [] : null;
+        var before = stored.Count > 1 ? StateOf(stored[0]) : null;
+        var after = StateOf(change);
+        var type = after is null ? "policy.deleted" : before is null ? "policy.created" : "policy.updated";
+        return [new AdminChange(type, "policy:" + change.Name, before, after)];
+    }
+
+    /// <summary>Includes the version, so that an approval does not apply to a policy that was changed and then changed back.</summary>
+    private static JsonObject? StateOf(PolicyChange change)
+    {
+        if (change.ToPolicy() is not { IsDeleted: false } policy)
+            return null;
+        var state = JsonSerializer.SerializeToNode(policy.Document, DomainJson.Compact.PolicyDocument)!.AsObject();
+        state["version"] = policy.Version;
+        if (policy.Source is { } source)
+            state["source"] = source;
+        return state;
     }
 
     private static PolicyChange ChangeOf(DbDataReader row) => new(

@@ -1,10 +1,12 @@
 using System.Data.Common;
 using Approvals.Application.Access;
 using Approvals.Application.Accounts;
+using Approvals.Application.Administration;
 using Approvals.Application.People;
 using Approvals.Domain.Participants;
 using Approvals.Domain.People;
 using Approvals.Domain.Principals;
+using Approvals.Storage.Administration;
 using Approvals.Storage.Preferences;
 
 namespace Approvals.Storage.People;
@@ -21,8 +23,11 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
         UPDATE people SET left_at = NULL, changed_at = clock_timestamp() WHERE id = @id AND left_at IS NOT NULL
         """;
 
+    private static readonly AdminCall Provider = new(Principal.Service("identity-provider"));
+
     private readonly SqlDialect dialect = database.Dialect;
 
+    private readonly AdminLogWriter log = new(database.Dialect);
     private readonly NameTransfer names = new(database.Dialect);
     private readonly PersonAccessReader reader = new(database);
     private readonly KnownPeopleStore permissions = new(database);
@@ -34,10 +39,20 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
     public Task<Versioned<PersonAccess>> LoadAsync(PersonQuery query, CancellationToken cancellationToken) => reader.LoadAsync(query, cancellationToken);
 
     public Task<IReadOnlyList<Person>> RecordAsync(ShownPerson shown, Guid? known, CancellationToken cancellationToken) =>
-        database.Requests.TransactionAsync(connection => RecordAsync(connection, shown, known, cancellationToken), cancellationToken);
+        database.Requests.TransactionAsync(
+            async connection =>
+            {
+                var retired = new List<AdminChange>();
+                var recorded = await RecordAsync(connection, shown, known, retired, cancellationToken);
+                await log.WriteAsync(connection, Provider, retired, cancellationToken);
+                return recorded;
+            },
+            cancellationToken);
 
     /// <summary>Records the claims in the caller's transaction, and takes the lock.</summary>
-    public async Task<IReadOnlyList<Person>> RecordAsync(DbConnection connection, ShownPerson shown, Guid? known, CancellationToken cancellationToken)
+    /// <param name="retired">Receives the removals of local accounts, which the caller must log.</param>
+    public async Task<IReadOnlyList<Person>> RecordAsync(
+        DbConnection connection, ShownPerson shown, Guid? known, List<AdminChange> retired, CancellationToken cancellationToken)
     {
         var bySubject = await FindSubjectAsync(connection, shown, cancellationToken);
         var records = await FindNamesAsync(connection, shown, isNewUser: shown.Issuer is null && known is null, cancellationToken);
@@ -64,7 +79,7 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
         var others = records.Where(record => record.Person != changes.Person && changes.Reused.Contains(record.Held.Name)).Select(record => record.Person).Distinct().ToArray();
         if (await IsActiveAsync(connection, changes.Person, cancellationToken))
             await ChangeNamesAsync(connection, changes, others, bySubject.Now, cancellationToken);
-        await RetireLocalAccountsAsync(connection, changes.Person, records, cancellationToken);
+        await RetireLocalAccountsAsync(connection, changes.Person, records, retired, cancellationToken);
         return [await ReadAsync(connection, changes.Person, cancellationToken), .. await ReadAsync(connection, others, cancellationToken)];
     }
 
@@ -144,12 +159,20 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
         row => new NameRecord(row.GetGuid(0), PersonRows.NameOf(row), row.GetBoolean(4), row.GetBoolean(5)) { IsLocal = row.GetBoolean(6) }, cancellationToken);
 
     /// <summary>Removes the local accounts whose names the provider has presented. An account merges into the person, unless that is another person who took its name.</summary>
-    private async Task RetireLocalAccountsAsync(DbConnection connection, Guid person, IReadOnlyList<NameRecord> records, CancellationToken cancellationToken)
+    private async Task RetireLocalAccountsAsync(
+        DbConnection connection, Guid person, IReadOnlyList<NameRecord> records, List<AdminChange> retired,
+        CancellationToken cancellationToken)
     {
         foreach (var (owner, name) in records.Where(record => record.IsLocal).Select(record => (record.Person, record.Held.Name)).Distinct())
         {
             if (!(await ReadAsync(connection, person, cancellationToken)).NamesNow.Contains(name))
                 continue;
+            if (await AccountState.ReadAsync(connection, name, cancellationToken) is { } account)
+            {
+                retired.Add(new AdminChange(owner == person ? "account.merged" : "account.deactivated", name.Text, account.ToJson(), null));
+                retired.AddRange((account with { Groups = [] }).MembershipsSince(account));
+            }
+
             await LocalAccountRows.RemoveAsync(connection, owner, name, cancellationToken);
             await LocalAccountRows.RecordAsync(connection, owner, owner == person ? AccountChangeType.Merged : AccountChangeType.Deactivated, null, null, null, cancellationToken);
             if (owner != person)

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Approvals.Application.Administration;
 using Approvals.Application.People;
 using Approvals.Application.PersonalData;
 using Approvals.Application.Preferences;
@@ -10,6 +11,7 @@ using Approvals.Application.Scim;
 using Approvals.Domain;
 using Approvals.Domain.PersonalData;
 using Approvals.Domain.Principals;
+using Approvals.Storage.Administration;
 using Approvals.Storage.Preferences;
 using Approvals.Storage.Setup;
 
@@ -128,6 +130,10 @@ internal sealed partial class PersonalDataStore(SqlDatabase database, IPreferenc
             return await RemoveDeliveriesAsync(connection, mentions, approvalId, cancellationToken);
         },
         cancellationToken);
+
+    public Task RemoveFromAdminLogAsync(
+        IReadOnlyList<Principal> names, AdminCall call, AdminChange erasure, Guid? approvalId, CancellationToken cancellationToken) =>
+        new AdminLogErasure(database, names).RunAsync(call, erasure, approvalId, cancellationToken);
 
     /// <summary>No index finds a person here, so the statements may take long. Whoever had named the person as out-of-office delegate has none afterwards.</summary>
     public Task RemoveProfileAsync(Principal person, CancellationToken cancellationToken) => database.Unlimited.TransactionAsync(

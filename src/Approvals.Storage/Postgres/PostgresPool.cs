@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Approvals.Application.Administration;
 using Approvals.Application.Journal;
 using Npgsql;
 
@@ -83,7 +84,8 @@ internal sealed class PostgresPool(PostgresSource source, DatabaseBreaker? break
             // the server answers. If it does not, the calls that hold the connections find out. Npgsql tells its full pool only by the text of the message.
             throw new JournalOverloadedException("Timed out waiting for a free PostgreSQL connection.", crowded);
         }
-        catch (Exception fault) when (!cancellationToken.IsCancellationRequested && fault is not (JournalException or SchemaException or DataLossException))
+        catch (Exception fault) when (!cancellationToken.IsCancellationRequested
+            && fault is not (JournalException or SchemaException or DataLossException or AdminRollbackException))
         {
             var failure = PostgresErrors.Unavailable(fault);
             if (DatabaseBreaker.IsNoAnswer(failure))

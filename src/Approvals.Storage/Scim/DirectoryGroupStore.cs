@@ -1,7 +1,9 @@
 using System.Data;
 using System.Data.Common;
+using Approvals.Application.Administration;
 using Approvals.Application.Scim;
 using Approvals.Domain.Principals;
+using Approvals.Storage.Administration;
 using Approvals.Storage.People;
 
 namespace Approvals.Storage.Scim;
@@ -30,6 +32,7 @@ internal sealed class DirectoryGroupStore(SqlDatabase database) : DirectoryTable
                 return new DirectoryWrite<DirectoryGroup>(null, conflict);
             if (await UnknownAsync(connection, members, cancellationToken) is { Count: > 0 } unknown)
                 return new DirectoryWrite<DirectoryGroup>(null, DirectoryConflict.UnknownMembers) { UnknownMembers = unknown };
+            var before = await FindAsync(connection, group.Id, cancellationToken);
             await connection.ExecuteAsync(
                 """
                 INSERT INTO directory_groups (id, name, external_id, display_name, created_at, changed_at, version)
@@ -38,8 +41,22 @@ internal sealed class DirectoryGroupStore(SqlDatabase database) : DirectoryTable
                   changed_at = excluded.changed_at, version = excluded.version
                 """,
                 new { group.Id, group.Principal.Text, group.ExternalId, group.DisplayName, group.CreatedAt, group.ChangedAt, position }, cancellationToken);
-            await WriteMembersAsync(connection, group.Id, members, position, cancellationToken);
+            var memberships = await WriteMembersAsync(connection, group, members, position, cancellationToken);
+            List<AdminChange> changes = [.. DirectoryChanges.Of(before, group), .. memberships];
+            await Log.WriteAsync(connection, DirectoryChanges.Call, changes, cancellationToken);
             return new DirectoryWrite<DirectoryGroup>(group with { Version = position });
+        },
+        cancellationToken);
+
+    public override Task<bool> DeleteAsync(DirectoryGroup entry, CancellationToken cancellationToken) => Database.Requests.TransactionAsync(
+        async connection =>
+        {
+            var position = await DirectoryPosition.NextAsync(connection, cancellationToken);
+            var removals = await DirectoryChanges.RemovalsAsync(connection, "group_id", entry.Id, cancellationToken);
+            if (!await DeleteAsync(connection, entry, position, cancellationToken))
+                return false;
+            await Log.WriteAsync(connection, DirectoryChanges.Call, [.. removals, .. DirectoryChanges.Of(entry, null)], cancellationToken);
+            return true;
         },
         cancellationToken);
 
@@ -62,19 +79,25 @@ internal sealed class DirectoryGroupStore(SqlDatabase database) : DirectoryTable
             $"SELECT value FROM {Database.Dialect.Items("@added")} WHERE NOT EXISTS (SELECT 1 FROM directory_users WHERE id = value) LIMIT {MostNamed}",
             new { added = members.Added.ToArray() }, row => row.GetGuid(0), cancellationToken);
 
-    private async Task WriteMembersAsync(DbConnection connection, Guid id, MemberChange members, long position, CancellationToken cancellationToken)
+    /// <returns>The memberships that really changed.</returns>
+    private async Task<IReadOnlyList<AdminChange>> WriteMembersAsync(
+        DbConnection connection, DirectoryGroup group, MemberChange members, long position, CancellationToken cancellationToken)
     {
         if (members.IsNone)
-            return;
+            return [];
+        var id = group.Id;
         var dialect = Database.Dialect;
         var removed = members.ReplacesAll ? $"NOT (user_id {dialect.In("@added")})" : $"user_id {dialect.In("@removed")}";
-        await connection.ExecuteAsync(
+        return await connection.QueryAsync(
             $"""
             DELETE FROM directory_members WHERE group_id = @id AND removed_at < clock_timestamp() - @keepFor;
             UPDATE directory_members SET removed_at = clock_timestamp(), version = @position WHERE group_id = @id AND removed_at IS NULL AND {removed};
             INSERT INTO directory_members (group_id, user_id, version) SELECT @id, value, @position FROM {dialect.Items("@added")} WHERE true
-            ON CONFLICT (group_id, user_id) DO UPDATE SET removed_at = NULL, version = excluded.version WHERE directory_members.removed_at IS NOT NULL
+            ON CONFLICT (group_id, user_id) DO UPDATE SET removed_at = NULL, version = excluded.version WHERE directory_members.removed_at IS NOT NULL;
+            SELECT u.name, m.removed_at IS NULL FROM directory_members m JOIN directory_users u ON u.id = m.user_id
+            WHERE m.group_id = @id AND m.version = @position ORDER BY u.name
             """,
-            new { id, position, keepFor = DirectoryPosition.KeepRemovalsFor, added = members.Added.ToArray(), removed = members.Removed.ToArray() }, cancellationToken);
+            new { id, position, keepFor = DirectoryPosition.KeepRemovalsFor, added = members.Added.ToArray(), removed = members.Removed.ToArray() },
+            row => LoggedValues.Membership(group.Principal.Text, row.GetString(0), isAdded: row.GetBoolean(1)), cancellationToken);
     }
 }

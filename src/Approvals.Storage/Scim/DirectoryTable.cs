@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Approvals.Application.Scim;
 using Approvals.Domain.Principals;
+using Approvals.Storage.Administration;
 using Approvals.Storage.People;
 
 namespace Approvals.Storage.Scim;
@@ -12,6 +13,8 @@ internal abstract class DirectoryTable<T>(SqlDatabase database, string table, st
     where T : class, IDirectoryEntry
 {
     protected SqlDatabase Database => database;
+
+    protected AdminLogWriter Log { get; } = new(database.Dialect);
 
     public Task<T?> FindAsync(Guid id, CancellationToken cancellationToken) =>
         database.Requests.QuerySingleOrDefaultAsync($"SELECT {columns} FROM {table} WHERE id = @id", new { id }, read, cancellationToken);
@@ -33,8 +36,12 @@ internal abstract class DirectoryTable<T>(SqlDatabase database, string table, st
     public Task<IReadOnlyList<T>> AfterAsync(Guid? last, int take, CancellationToken cancellationToken) => database.Requests.QueryAsync(
         $"SELECT {columns} FROM {table} WHERE id > @after ORDER BY id LIMIT @take", new { after = last ?? Guid.Empty, take }, read, cancellationToken);
 
-    public Task<bool> DeleteAsync(T entry, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
+    public virtual Task<bool> DeleteAsync(T entry, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
         async connection => await DeleteAsync(connection, entry, await DirectoryPosition.NextAsync(connection, cancellationToken), cancellationToken), cancellationToken);
+
+    protected async Task<T?> FindAsync(DbConnection connection, Guid id, CancellationToken cancellationToken) =>
+        (await connection.QueryAsync($"SELECT {columns} FROM {table} WHERE id = @id", new { id }, read, cancellationToken))
+            .SingleOrDefault();
 
     /// <returns>False if the entry has another version, or is already deleted.</returns>
     protected async Task<bool> DeleteAsync(DbConnection connection, T entry, long position, CancellationToken cancellationToken)

@@ -1,5 +1,6 @@
 using System.Data;
 using System.Data.Common;
+using Approvals.Application.Administration;
 using Approvals.Application.Callers;
 using Approvals.Application.People;
 using Approvals.Application.Scim;
@@ -36,13 +37,17 @@ internal sealed class DirectoryUserStore(SqlDatabase database) : DirectoryTable<
             var position = await BeginChangeAsync(connection, cancellationToken);
             if (await ConflictOfAsync(connection, user, cancellationToken) is not DirectoryConflict.None and var conflict)
                 return new DirectoryWrite<DirectoryUser>(null, conflict);
-            var person = (await people.RecordAsync(connection, claims, await PersonIdOfAsync(connection, user, cancellationToken), cancellationToken))[0];
+            var before = await FindAsync(connection, user.Id, cancellationToken);
+            // A create runs again if its connection broke before the answer. It then finds its own row, and must keep that row's person.
+            var known = user.PersonId != Guid.Empty ? user.PersonId : before?.PersonId;
+            List<AdminChange> changes = [.. DirectoryChanges.Of(before, user)];
+            var person = (await people.RecordAsync(connection, claims, known, changes, cancellationToken))[0];
             var signedOut = user.IsActive ? [] : await DeactivateAsync(connection, person, cancellationToken);
             if (user.IsActive && !person.IsActive)
             {
                 await PersonStore.ReactivateAsync(connection, person.Id, cancellationToken);
                 // A deactivated person gets no names, so they are recorded again.
-                await people.RecordAsync(connection, claims, person.Id, cancellationToken);
+                await people.RecordAsync(connection, claims, person.Id, changes, cancellationToken);
             }
 
             await connection.ExecuteAsync(
@@ -53,6 +58,7 @@ internal sealed class DirectoryUserStore(SqlDatabase database) : DirectoryTable<
                   attributes = excluded.attributes, changed_at = excluded.changed_at, version = excluded.version
                 """,
                 new { user.Id, user.Principal.Text, user.ExternalId, personId = person.Id, user.IsActive, user.Attributes, user.CreatedAt, user.ChangedAt, position }, cancellationToken);
+            await Log.WriteAsync(connection, DirectoryChanges.Call, changes, cancellationToken);
             return new DirectoryWrite<DirectoryUser>(user with { PersonId = person.Id, Version = position }) { SignedOut = signedOut };
         },
         cancellationToken);
@@ -60,17 +66,16 @@ internal sealed class DirectoryUserStore(SqlDatabase database) : DirectoryTable<
     public Task<DirectoryWrite<DirectoryUser>> DeprovisionAsync(DirectoryUser user, CancellationToken cancellationToken) => Database.Requests.TransactionAsync(
         async connection =>
         {
-            if (!await DeleteAsync(connection, user, await BeginChangeAsync(connection, cancellationToken), cancellationToken))
+            var position = await BeginChangeAsync(connection, cancellationToken);
+            var removals = await DirectoryChanges.RemovalsAsync(connection, "user_id", user.Id, cancellationToken);
+            if (!await DeleteAsync(connection, user, position, cancellationToken))
                 return new DirectoryWrite<DirectoryUser>(null, DirectoryConflict.Changed);
             var person = (await people.ReadAsync(connection, [user.PersonId], cancellationToken)).SingleOrDefault();
-            return new DirectoryWrite<DirectoryUser>(user) { SignedOut = person is null ? [] : await DeactivateAsync(connection, person, cancellationToken) };
+            var signedOut = person is null ? [] : await DeactivateAsync(connection, person, cancellationToken);
+            await Log.WriteAsync(connection, DirectoryChanges.Call, [.. removals, .. DirectoryChanges.Of(user, null)], cancellationToken);
+            return new DirectoryWrite<DirectoryUser>(user) { SignedOut = signedOut };
         },
         cancellationToken);
-
-    /// <summary>A create runs again if its connection broke before the answer. It then finds its own row, and must keep that row's person.</summary>
-    private static async Task<Guid?> PersonIdOfAsync(DbConnection connection, DirectoryUser user, CancellationToken cancellationToken) => user.PersonId != Guid.Empty
-        ? user.PersonId
-        : (await connection.QueryAsync("SELECT person_id FROM directory_users WHERE id = @Id", new { user.Id }, row => (Guid?)row.GetGuid(0), cancellationToken)).SingleOrDefault();
 
     /// <summary>Locks the names before the position. A sign-in takes them in that order too, so the two cannot deadlock.</summary>
     private async Task<long> BeginChangeAsync(DbConnection connection, CancellationToken cancellationToken)

@@ -52,7 +52,8 @@ internal static class AccessChangePages
         var context = invocation.HttpContext;
         var fields = await BodyReader.ReadFormAsync(context);
         var typed = fields["to"].ToString().Trim();
-        var mayBeEmailed = change == AccessChange.Reset && fields["send"] != "false";
+        var mayBeEmailed = change == AccessChange.Reset
+            && (fields["send"] != "false" || context.RequestServices.GetRequiredService<EmailInvitations>().IsRequired);
         if (typed.Length == 0 || mayBeEmailed || !CallerFilters.HasRecentSignIn(context))
             return await next(invocation);
         var account = await AccountPages.FindAsync(context, UserNames.Parse(fields["name"]));

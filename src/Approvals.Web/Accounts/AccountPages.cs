@@ -66,7 +66,8 @@ internal static class AccountPages
         _ => null,
     };
 
-    private static async Task<IResult> Invite(HttpContext context, ILocalAccountStore accounts)
+    private static async Task<IResult> Invite(
+        HttpContext context, ILocalAccountStore accounts, EmailInvitations emails, IAccountMailer mailer)
     {
         var fields = await BodyReader.ReadFormAsync(context);
         var form = Validate(AccountForm.Read(fields));
@@ -75,6 +76,8 @@ internal static class AccountPages
         if (form.Errors.Count > 0)
             return Refuse(form, StatusCodes.Status422UnprocessableEntity);
         var spec = form.ToBody().ToSpec();
+        if (emails.IsRequired && mailer.FindObstacle(spec.Name) is { } obstacle)
+            return Refuse(form.WithError("name", obstacle), StatusCodes.Status422UnprocessableEntity);
         // A reset has consequences that this form does not explain.
         if (await accounts.FindAsync(spec.Name, context.RequestAborted) is { Status: AccountStatus.Active or AccountStatus.Locked })
             return Refuse(form.WithError("name", "This person already has an account. To reset it, select the person on the People page."), StatusCodes.Status409Conflict);
@@ -85,7 +88,8 @@ internal static class AccountPages
         }
         catch (AccountMailException failure)
         {
-            var error = $"The email wasn't sent. Try again, or create a link to copy. Reason: {failure.Message}";
+            var advice = emails.IsRequired ? "Try again." : "Try again, or create a link to copy.";
+            var error = $"The email wasn't sent. {advice} Reason: {failure.Message}";
             return Page.Of<InvitePage>(new InviteModel(form, MayChange: true) { Error = error }, ErrorKind.EmailFailed.Status);
         }
 
@@ -140,21 +144,24 @@ internal static class AccountPages
             : await PageOfAsync(context, account.Name, model => model with { Error = Stale }, StatusCodes.Status403Forbidden);
     }
 
-    /// <summary>Emails the link if possible, unless the form has <c>send=false</c>. Otherwise, the account page shows the link.</summary>
+    /// <summary>Emails the link if that is required, or possible and not declined with <c>send=false</c>. Otherwise, shows it.</summary>
     /// <returns>Null if the name belongs to a user who has no local account.</returns>
     /// <exception cref="AccountMailException">The email was not sent.</exception>
     private static async Task<IResult?> IssueAsync(HttpContext context, InvitationSpec spec, IFormCollection fields)
     {
         var services = context.RequestServices;
-        if (fields["send"] != "false" && services.GetRequiredService<IAccountMailer>().FindObstacle(spec.Name) is null)
+        var emails = services.GetRequiredService<EmailInvitations>();
+        var obstacle = services.GetRequiredService<IAccountMailer>().FindObstacle(spec.Name);
+        if (emails.IsRequired && obstacle is not null)
+            throw new AccountMailException(obstacle);
+        if (emails.IsRequired || (fields["send"] != "false" && obstacle is null))
         {
-            var emails = services.GetRequiredService<EmailInvitations>();
-            var sent = await emails.InviteAsync(spec, context.Person().Name, context.RequestAborted);
+            var sent = await emails.InviteAsync(spec, context.Person(), context.RequestAborted);
             return sent is null ? null : Done(spec.Name, "emailed");
         }
 
         var invitations = services.GetRequiredService<Invitations>();
-        if (await invitations.IssueAsync(spec, context.Person().Name, isEmailed: false, context.RequestAborted) is not { } issued)
+        if (await invitations.IssueAsync(spec, context.Person(), isEmailed: false, context.RequestAborted) is not { } issued)
             return null;
         services.GetRequiredService<RecentLinks>().Remember(context, issued);
         return Done(spec.Name, "created");

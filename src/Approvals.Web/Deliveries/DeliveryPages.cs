@@ -37,8 +37,9 @@ internal static class DeliveryPages
         });
     }
 
-    private static async Task<IResult> Retry(HttpContext context, string id, IDeliveryLog log) =>
-        Guid.TryParseExact(id, "D", out var delivery) && await log.RetryAsync(delivery, key: null, context.RequestAborted) is not null
+    private static async Task<IResult> Retry(HttpContext context, string id, DeliveryRetries retries) =>
+        Guid.TryParseExact(id, "D", out var delivery)
+        && await retries.RetryAsync(delivery, context.Person(), key: null, context.RequestAborted) is not null
             ? new SeeOther("/deliveries?retried=true")
             : Page.Of<ErrorPage>(ErrorModel.Unknown, StatusCodes.Status404NotFound);
 }

@@ -38,6 +38,10 @@ public sealed record KeyForm(string Key)
     /// <summary>What the digest of the form covers.</summary>
     public string Text => string.Join('\n', Name, string.Join(',', Roles), Groups, Days, Owner, Run, Host, Questions, Calls) + (Policy.Length == 0 ? "" : '\n' + Policy);
 
+    /// <summary>Null if the key does not expire.</summary>
+    public int? LifetimeDays =>
+        int.TryParse(Days, NumberStyles.None, CultureInfo.InvariantCulture, out var days) && days <= 3650 ? days : null;
+
     /// <summary>The choices for <see cref="Days"/>.</summary>
     public static IReadOnlyList<(string Days, string Text)> Lifetimes { get; } = [("30", "30 days"), ("90", "90 days"), ("365", "1 year"), ("", "No expiration")];
 
@@ -60,7 +64,7 @@ public sealed record KeyForm(string Key)
 
     public KeyBody ToBody(DateTimeOffset now) => new(
         Name, Roles, GroupsField.Names(Groups),
-        int.TryParse(Days, NumberStyles.None, CultureInfo.InvariantCulture, out var days) && days <= 3650 ? now.AddDays(days) : null)
+        LifetimeDays is { } days ? now.AddDays(days) : null)
     {
         Agent = string.Concat(Owner, Run, Host, Questions, Calls).Length == 0
             ? null

@@ -55,14 +55,30 @@ internal static class KeyPages
         body.Check(errors, time.GetUtcNow());
         if (errors.Any)
             return await RefuseAsync("Fix the errors below.", StatusCodes.Status422UnprocessableEntity);
-        var spec = body.ToSpec();
-        // The binding comes first, so that the key never works without it.
-        if (form.Policy.Length > 0
-            && await policies.BindAsync(form.Policy, Principal.Service(spec.Name), context.Person(), context.RequestAborted) is { } reason)
-            return await RefuseAsync(reason, StatusCodes.Status409Conflict);
-        var idempotencyKey = IdempotencyKeyOf(form, context.Person());
-        if (await keys.CreateAsync(spec, context.Person(), idempotencyKey, context.RequestAborted) is not { } made)
+        var spec = body.ToSpec() with { LifetimeDays = form.LifetimeDays };
+        if (form.Policy.Length > 0)
+        {
+            var (binding, reason) = await context.RequestServices.GetRequiredService<NamedPolicyService>()
+                .PrepareBindingAsync(form.Policy, Principal.Service(spec.Name), context.Person(), context.RequestAborted);
+            if (reason is not null)
+                return await RefuseAsync(reason, StatusCodes.Status409Conflict);
+            spec = spec with { Binding = binding };
+        }
+
+        CreatedApiKey? made;
+        try
+        {
+            made = await keys.CreateAsync(spec, context.Person(), IdempotencyKeyOf(form, context.Person()), context.RequestAborted);
+        }
+        catch (BindingConflictException conflict)
+        {
+            return await RefuseAsync(conflict.Message, StatusCodes.Status409Conflict);
+        }
+
+        if (made is null)
             return Page.Of<ErrorPage>(ErrorModel.Of(Problems.KeyReused, context), Problems.KeyReused.Status);
+        if (made.Secret is not null && spec.Binding is { } saved)
+            await policies.CompleteAsync(saved.ToPolicy(), context.Person(), context.RequestAborted);
         context.KeepOutOfCaches();
         var model = await ReadAsync(context, store, time);
         var warnings = await WarningsAsync(context, form);

@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
 using Approvals.Application.Access;
+using Approvals.Application.Administration;
 using Approvals.Application.Changes;
 using Approvals.Application.Journal;
 using Approvals.Application.Keys;
@@ -86,7 +87,8 @@ internal sealed class SlowAccessDatabase(Random random) : IAccessStore, IPersonS
 
     Task<Person?> IPersonStore.EraseAsync(Guid id, CancellationToken cancellationToken) => throw new NotSupportedException();
 
-    Task<AddedApiKey> IApiKeyStore.AddAsync(NewApiKey key, CancellationToken cancellationToken) => throw new NotSupportedException();
+    Task<AddedApiKey> IApiKeyStore.AddAsync(NewApiKey key, AdminCall call, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
 
     Task<IReadOnlyList<ApiKey>> IApiKeyStore.AllAsync(CancellationToken cancellationToken) => throw new NotSupportedException();
 
@@ -100,7 +102,8 @@ internal sealed class SlowAccessDatabase(Random random) : IAccessStore, IPersonS
 
     Task<IReadOnlySet<Guid>> IApiKeyStore.LiveAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken) => throw new NotSupportedException();
 
-    Task<bool> IApiKeyStore.RevokeAsync(Guid id, CancellationToken cancellationToken) => throw new NotSupportedException();
+    Task<bool> IApiKeyStore.RevokeAsync(Guid id, AdminCall call, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
 
     Task IApiKeyStore.MarkUsedAsync(Guid id, CancellationToken cancellationToken) => throw new NotSupportedException();
 

@@ -79,7 +79,7 @@ public sealed class ApiKeyDirectoryTests : IDisposable
         await access.RefreshAsync();
         var (secret, id) = StoreKey("ci");
         (await keys.FindAsync(secret, Here)).ShouldNotBeNull();
-        await store.RevokeAsync(id, default);
+        await store.RevokeAsync(id, Testing.LoggedWrites.Call, default);
         time.Advance(TimeSpan.FromSeconds(2));
         (await keys.FindAsync(secret, Here)).ShouldBeNull();
     }
@@ -94,7 +94,7 @@ public sealed class ApiKeyDirectoryTests : IDisposable
         var held = new TaskCompletionSource();
         store.Before = () => held.Task;
         var early = keys.FindAsync(secret, Here).AsTask();
-        await store.RevokeAsync(id, default);
+        await store.RevokeAsync(id, Testing.LoggedWrites.Call, default);
         await access.CommittedAsync();
         store.Before = () => Task.CompletedTask;
         (await keys.FindAsync(secret, Here)).ShouldBeNull("it began after the revocation");

@@ -145,7 +145,8 @@ public sealed class AuthenticationTests : IAsyncDisposable
     {
         var undated = Token("");
         (await pipeline.IdentifyAsync(undated)).ShouldNotBeNull();
-        await pipeline.Services.GetRequiredService<SignOuts>().SignOutAsync(Principal.User("ann"), key: null, default);
+        await pipeline.Services.GetRequiredService<SignOuts>()
+            .SignOutAsync(Principal.User("ann"), key: null, Testing.LoggedWrites.Call, default);
         (await pipeline.SendAsync("/api/approvals", "Bearer " + undated)).Response.StatusCode.ShouldBe(401, "other invalid tokens are answered by the route");
         (await pipeline.SendAsync("/health/ready", "Bearer " + undated)).Response.StatusCode.ShouldBe(204);
 

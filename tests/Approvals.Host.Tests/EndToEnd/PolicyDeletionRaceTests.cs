@@ -1,4 +1,5 @@
 using Approvals.Application.Access;
+using Approvals.Application.Administration;
 using Approvals.Application.NamedPolicies;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
@@ -50,7 +51,8 @@ public sealed class PolicyDeletionRaceTests
 
         public Task<IReadOnlyList<PolicyChange>> NewestAsync(CancellationToken cancellationToken) => store.NewestAsync(cancellationToken);
 
-        public Task<bool> AppendAsync(PolicyChange change, CancellationToken cancellationToken) => store.AppendAsync(change, cancellationToken);
+        public Task<bool> AppendAsync(PolicyChange change, AdminCall call, CancellationToken cancellationToken) =>
+            store.AppendAsync(change, call, cancellationToken);
 
         private async Task<T> ReadAsync<T>(Task<T> read)
         {

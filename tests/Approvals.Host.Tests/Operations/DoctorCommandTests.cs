@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Approvals.Application.Administration;
 using Approvals.Application.Journal;
 using Approvals.Application.Keys;
 using Approvals.Application.NamedPolicies;
@@ -243,7 +244,7 @@ public sealed class DoctorCommandTests : IAsyncLifetime
                     Guard = null,
                 }, default);
             var policy = new PolicyDocument { Requesters = ["service:bound"] };
-            (await new NamedPolicyService(services.GetRequiredService<INamedPolicyStore>(), new MemoryAccessStore().NewCache(), new RequestDefaults()).PutAsync("deploy", policy, Some.Operator, null, false, default)).Policy.ShouldNotBeNull();
+            (await new NamedPolicyService(services.GetRequiredService<INamedPolicyStore>(), new MemoryAccessStore().NewCache(), new RequestDefaults(), new UnprotectedCalls()).PutAsync("deploy", policy, Some.Operator, null, false, default)).Policy.ShouldNotBeNull();
         }
 
         var (code, text) = await RunAsync(settings);

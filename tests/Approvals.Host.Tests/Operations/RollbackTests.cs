@@ -40,6 +40,8 @@ public sealed class RollbackTests : IDisposable
         refused.Errors.ShouldNotContain("0026_allowances");
         (await MigrateAsync(database, "--dry-run")).Output.ShouldBe("Nothing to do.\n");
 
+        refused.Errors.ShouldContain("0040_admin_log: The administration log: ");
+        (await MigrateAsync(database, "--to", "39", "--allow-data-loss")).Code.ShouldBe(0);
         (await MigrateAsync(database, "--to", "25")).Code.ShouldBe(0, "the later migrations hold no data");
         var allowed = await MigrateAsync(database, "--to", "14", "--allow-data-loss");
         allowed.Code.ShouldBe(0, allowed.Errors);

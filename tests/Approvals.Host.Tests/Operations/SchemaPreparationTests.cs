@@ -1,5 +1,8 @@
+using System.Text.Json.Nodes;
+using Approvals.Application.Administration;
 using Approvals.Application.Journal;
 using Approvals.Application.Lifecycle;
+using Approvals.Host.Configuration;
 using Approvals.Host.Operations;
 using Approvals.Host.Tests.Support;
 using Approvals.Testing;
@@ -74,7 +77,15 @@ public sealed class SchemaPreparationTests : IDisposable
     }
 
     private SchemaPreparation Preparation(ISchema schema) =>
-        new(schema, readiness, lifetime, time, NullLogger<SchemaPreparation>.Instance);
+        new(schema, new NoSettingsLog(), NoSettings, readiness, lifetime, time, NullLogger<SchemaPreparation>.Instance);
+
+    private static LoggedSettings NoSettings => new(new Dictionary<string, JsonObject?>(StringComparer.Ordinal));
+
+    private sealed class NoSettingsLog : ISettingsLog
+    {
+        public Task RecordAsync(IReadOnlyDictionary<string, JsonObject?> sections, AdminCall call, CancellationToken cancellationToken) =>
+            Task.CompletedTask;
+    }
 
     /// <summary>Advances the clock until the condition is true.</summary>
     private Task AdvanceUntilAsync(Func<bool> condition) => Eventually.Async(() =>

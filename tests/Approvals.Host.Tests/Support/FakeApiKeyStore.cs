@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Approvals.Application.Access;
+using Approvals.Application.Administration;
 using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
 using Approvals.Testing;
@@ -20,7 +21,7 @@ internal sealed class FakeApiKeyStore(MemoryAccessStore versions) : IApiKeyStore
     /// <summary>Runs in <see cref="LoadAsync"/> after the key is read and before it is returned.</summary>
     public Func<Task> Before { get; set; } = () => Task.CompletedTask;
 
-    public Task<AddedApiKey> AddAsync(NewApiKey key, CancellationToken cancellationToken)
+    public Task<AddedApiKey> AddAsync(NewApiKey key, AdminCall call, CancellationToken cancellationToken)
     {
         var kept = Keys[key.Digest] = new ApiKey
         {
@@ -61,7 +62,7 @@ internal sealed class FakeApiKeyStore(MemoryAccessStore versions) : IApiKeyStore
     public Task<IReadOnlySet<Guid>> LiveAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlySet<Guid>>(Keys.Values.Select(key => key.Id).Where(ids.Contains).ToHashSet());
 
-    public Task<bool> RevokeAsync(Guid id, CancellationToken cancellationToken)
+    public Task<bool> RevokeAsync(Guid id, AdminCall call, CancellationToken cancellationToken)
     {
         var isRevoked = Keys.Where(entry => entry.Value.Id == id).ToList().TrueForAll(entry => Keys.TryRemove(entry));
         versions.Change(AccessScope.Keys);

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Approvals.Application.Access;
+using Approvals.Application.Administration;
 using Approvals.Application.Keys;
 using Approvals.Testing;
 
@@ -38,9 +39,13 @@ internal sealed class FakeSessionStore(MemoryPersonStore people, TimeProvider ti
         return Task.CompletedTask;
     }
 
-    public Task<DateTimeOffset> SignOutAsync(string personDigest, string? key, CancellationToken cancellationToken)
+    public Task<DateTimeOffset> SignOutAsync(
+        IReadOnlyList<string> digests, string? key, AdminCall call, AdminChange change, CancellationToken cancellationToken)
     {
         people.Versions.Change(AccessScope.People);
-        return Task.FromResult(people.SignedOut[personDigest] = time.GetUtcNow());
+        var now = time.GetUtcNow();
+        foreach (var digest in digests)
+            people.SignedOut[digest] = now;
+        return Task.FromResult(now);
     }
 }

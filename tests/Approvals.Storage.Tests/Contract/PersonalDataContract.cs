@@ -1,3 +1,4 @@
+using Approvals.Application.Administration;
 using Approvals.Application.Deliveries;
 using Approvals.Application.Keys;
 using Approvals.Application.People;
@@ -147,7 +148,8 @@ public abstract class PersonalDataContract : JournalContract
         // The gateway is not used, because the approval does not name the person.
         var people = new PersonDirectory(Services.GetRequiredService<IPersonStore>(), new MemoryAccessStore().NewCache());
         var service = new PersonalDataService(
-            Store, people, Services.GetRequiredService<IDirectoryUserStore>(), Services.GetRequiredService<IApprovalReader>(), log, null!, TimeProvider.System);
+            Store, people, Services.GetRequiredService<IDirectoryUserStore>(), Services.GetRequiredService<IApprovalReader>(), log, null!, TimeProvider.System,
+            new UnprotectedCalls());
 
         await service.EraseAsync(Pat.Self, Some.Operator, "Asked to be forgotten", null, default);
 

@@ -68,6 +68,9 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
             INSERT INTO recovery_links VALUES ('r', '0199aaaa-0001-7000-8000-000000000013', 18);
             INSERT INTO account_changes
               VALUES ('0199aaaa-0001-7000-8000-000000000009', 1, 'Invited', 16, 'user:op', 3, '[]', 'invitedByEmail');
+            INSERT INTO admin_log
+              VALUES (1, 19, 'key.created', 'user:op', NULL, '0199aaaa-0001-7000-8000-000000000002', 'k', '{}', '{}', '0', 'h');
+            INSERT INTO admin_approval_uses VALUES ('0199aaaa-0001-7000-8000-000000000002', 20);
             INSERT INTO sign_in_attempts VALUES ('d', 2, 17);
             INSERT INTO completed_setup VALUES ('first-operator');
             INSERT INTO local_groups VALUES ('group:a');

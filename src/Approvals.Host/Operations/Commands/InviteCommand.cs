@@ -43,8 +43,7 @@ internal static class InviteCommand
         var settings = context.Settings;
         var issued = await AccountDatabase.UseAsync(
             settings,
-            services => services.GetRequiredService<Invitations>()
-                .IssueAsync(body.ToSpec(), Invitations.Server, isEmailed: false, cancellationToken),
+            services => services.GetRequiredService<Invitations>().IssueAsServerAsync(body.ToSpec(), cancellationToken),
             cancellationToken) ?? throw new InvalidOperationException(Problems.NameTaken.Detail);
         var url = ServerUrl.Of(settings.PublicUrl, settings.ListenAddresses);
         await context.Output.WriteLineAsync((url ?? ServerUrl.Fallback) + issued.Path);

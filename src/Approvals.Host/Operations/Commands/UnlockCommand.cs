@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Approvals.Api.Accounts;
 using Approvals.Application.Accounts;
+using Approvals.Application.Administration;
 
 namespace Approvals.Host.Operations.Commands;
 
@@ -26,7 +27,8 @@ internal static class UnlockCommand
 
         var exists = await AccountDatabase.UseAsync(
             context.Settings,
-            services => services.GetRequiredService<ILocalAccountStore>().UnlockAsync(user, Invitations.Server, cancellationToken),
+            services => services.GetRequiredService<ILocalAccountStore>()
+                .UnlockAsync(user, new AdminCall(Invitations.Server), cancellationToken),
             cancellationToken);
         if (!exists)
             throw new InvalidOperationException($"No local account has the name {user.Name}.");

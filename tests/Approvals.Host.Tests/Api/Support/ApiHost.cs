@@ -1,6 +1,7 @@
 using Approvals.Api;
 using Approvals.Api.Hooks;
 using Approvals.Api.Mcp;
+using Approvals.Application.Administration;
 using Approvals.Application.Allowances;
 using Approvals.Application.Changes;
 using Approvals.Application.Cluster;
@@ -52,6 +53,7 @@ public sealed class ApiHost : IDisposable
         builder.Services.AddSingleton<INotificationStore>(Deliveries).AddSingleton<IDeliveryLog>(Deliveries).AddSingleton<IPreferenceStore>(Deliveries)
             .AddSingleton<IIdempotencyKeyStore>(Deliveries).AddSingleton<ICollectedDecisions>(Deliveries);
         builder.Services.AddSingleton<INamedPolicyStore>(new FakePolicies(access.Versions)).AddSingleton<IJournal>(World).AddSingleton<IOlderVersions>(new NoOlderVersions());
+        builder.Services.AddSingleton<IAdminLog, MemoryAdminLog>();
         access.AddTo(builder.Services);
         builder.Services.AddSingleton<IAllowances>(new NoAllowances()).AddSingleton<IStandingRights>(new NoAllowances()).AddSingleton<IWaitingRequestObserver>(new NoAllowances());
         builder.Services.AddSingleton(new Links(null, () => []));

@@ -1,4 +1,5 @@
 using Approvals.Application.Access;
+using Approvals.Application.Administration;
 using Approvals.Application.NamedPolicies;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Testing;
@@ -28,7 +29,7 @@ internal sealed class FakePolicies(MemoryAccessStore versions) : INamedPolicySto
     public Task<IReadOnlyList<PolicyChange>> HistoryAsync(string name, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<PolicyChange>>([.. changes.Where(change => change.Name == name)]);
 
-    public Task<bool> AppendAsync(PolicyChange change, CancellationToken cancellationToken)
+    public Task<bool> AppendAsync(PolicyChange change, AdminCall call, CancellationToken cancellationToken)
     {
         lock (sync)
         {

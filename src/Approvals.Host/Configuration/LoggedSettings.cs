@@ -1,0 +1,48 @@
+using System.Text.Json.Nodes;
+using Approvals.Http.Authentication;
+using Approvals.Http.Authentication.Tokens;
+
+namespace Approvals.Host.Configuration;
+
+/// <summary>The settings that decide who may do what, in the form that the administration log records.</summary>
+/// <param name="Sections">The values by section name. Null for a section that is not set.</param>
+public sealed record LoggedSettings(IReadOnlyDictionary<string, JsonObject?> Sections)
+{
+    /// <summary>These sections are logged with all their values, so they must never contain a secret.</summary>
+    private static readonly string[] WholeSections = ["Approvals:Admin", "Approvals:Policies", "Approvals:PolicyRequired", "Auth:Roles"];
+
+    public static LoggedSettings Read(IConfiguration configuration, AuthOptions auth)
+    {
+        var sections = WholeSections.ToDictionary(name => name, name => ValuesOf(configuration.GetSection(name)), StringComparer.Ordinal);
+        sections["Auth:ApiKeys"] = KeysOf(auth);
+        return new LoggedSettings(sections);
+    }
+
+    /// <summary>The names are in lower case, because the configuration ignores their case.</summary>
+    private static JsonObject? ValuesOf(IConfigurationSection section)
+    {
+        var values = section.AsEnumerable()
+            .Where(setting => !string.IsNullOrEmpty(setting.Value))
+            .Select(setting => KeyValuePair.Create(setting.Key.ToLowerInvariant(), (JsonNode?)setting.Value))
+            .OrderBy(setting => setting.Key, StringComparer.Ordinal)
+            .ToList();
+        return values.Count == 0 ? null : new JsonObject(values);
+    }
+
+    /// <summary>Has no digests, because a configured key may be weak enough to guess.</summary>
+    private static JsonObject? KeysOf(AuthOptions auth)
+    {
+        var keys = auth.ApiKeys
+            .Select(key => new JsonObject
+            {
+                ["name"] = key.Self.Text,
+                ["roles"] = ListOf(RoleNames.Of(key.Roles)),
+                ["groups"] = ListOf(key.Groups.Select(group => group.Text)),
+                ["embeds"] = key.Embeds,
+            })
+            .OrderBy(key => key.ToJsonString(), StringComparer.Ordinal);
+        return auth.ApiKeys.Count == 0 ? null : new JsonObject { ["keys"] = new JsonArray([.. keys]) };
+    }
+
+    private static JsonArray ListOf(IEnumerable<string> texts) => [.. texts.Order(StringComparer.Ordinal).Select(text => (JsonNode)text)];
+}

@@ -1,0 +1,64 @@
+using System.Data.Common;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Approvals.Application.Administration;
+using Approvals.Domain.Audit;
+
+namespace Approvals.Storage.Administration;
+
+internal sealed class SettingsLog(SqlDatabase database) : ISettingsLog
+{
+    private const string Prefix = "settings:";
+
+    private readonly AdminLogWriter writer = new(database.Dialect);
+
+    public async Task RecordAsync(IReadOnlyDictionary<string, JsonObject?> sections, AdminCall call, CancellationToken cancellationToken)
+    {
+        // Most starts change nothing, and should not write.
+        var changes = await database.Requests.ReadAsync(
+            connection => CompareAsync(connection, sections, cancellationToken), cancellationToken);
+        if (changes.Count == 0)
+            return;
+        await database.Requests.TransactionAsync(
+            async connection =>
+            {
+                // Nodes that start together compare one after another, so only the first one logs the change.
+                await writer.LockAsync(connection, cancellationToken);
+                await writer.WriteAsync(connection, call, await CompareAsync(connection, sections, cancellationToken), cancellationToken);
+                return true;
+            },
+            cancellationToken);
+    }
+
+    private async Task<List<AdminChange>> CompareAsync(
+        DbConnection connection, IReadOnlyDictionary<string, JsonObject?> sections, CancellationToken cancellationToken)
+    {
+        var rows = await connection.QueryAsync(
+            $"""
+            SELECT item.value, (SELECT l.payload FROM admin_log l WHERE l.subject = item.value ORDER BY l.position DESC LIMIT 1)
+            FROM {database.Dialect.Items("@subjects")} ORDER BY 1
+            """,
+            new { subjects = sections.Keys.Select(name => Prefix + name).ToArray() },
+            row => (Subject: row.GetString(0), Payload: row.TextOrNull(1)), cancellationToken);
+        return
+        [
+            .. rows
+                .Select(row => new AdminChange(
+                    "settings.changed", row.Subject, AfterOf(row.Payload), sections[row.Subject[Prefix.Length..]]))
+                .Where(change => !JsonNode.DeepEquals(change.Before, change.After)),
+        ];
+    }
+
+    /// <summary>A damaged entry must not keep the server from starting. Verification reports it.</summary>
+    private static JsonObject? AfterOf(string? payload)
+    {
+        try
+        {
+            return payload is null ? null : AdminPayload.Parse(payload).After;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,7 @@
+using Approvals.Host.Tests.Browser.Support;
+
+namespace Approvals.Host.Tests.Administration;
+
+/// <param name="IsProtected">True if two-person administration delays the action.</param>
+/// <param name="Types">The types of the entries that the action logs.</param>
+internal sealed record OperatorAction(string Route, bool IsProtected, string[] Types, Func<OperatorActions, Task<BrowserResponse>> Run);
