@@ -91,6 +91,10 @@ public abstract record ApprovalCommand
 
         /// <summary>The minimum policy that the request must still meet.</summary>
         public MinimumPolicy Minimum { get; init; } = MinimumPolicy.None;
+
+        /// <inheritdoc cref="OperatorCall" path="/summary"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public OperatorCall? Call { get; init; }
     }
 
     /// <summary>Ends the caller's delegation, unless the delegate's vote needs it.</summary>
@@ -107,7 +111,12 @@ public abstract record ApprovalCommand
 
     /// <summary>Decides a pending approval without votes. Only operators may do this.</summary>
     /// <param name="Outcome">Approved or rejected.</param>
-    public sealed record Override(Caller Caller, Outcome Outcome, string Reason) : ApprovalCommand;
+    public sealed record Override(Caller Caller, Outcome Outcome, string Reason) : ApprovalCommand
+    {
+        /// <inheritdoc cref="OperatorCall" path="/summary"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public OperatorCall? Call { get; init; }
+    }
 
     /// <summary>Ends a pending approval because a newer one takes its place.</summary>
     /// <param name="By">The newer approval.</param>
@@ -163,7 +172,12 @@ public abstract record ApprovalCommand
 
     /// <summary>Removes the personal data of a decided approval; see <see cref="Eraser"/>. Only operators may do this.</summary>
     /// <param name="Person">The person whose name is removed too; null: nobody's is. See <see cref="PersonEraser"/>.</param>
-    public sealed record Erase(Caller Caller, string Reason, Principal? Person = null) : ApprovalCommand;
+    public sealed record Erase(Caller Caller, string Reason, Principal? Person = null) : ApprovalCommand
+    {
+        /// <inheritdoc cref="OperatorCall" path="/summary"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public OperatorCall? Call { get; init; }
+    }
 
     /// <summary>Applies the timers that are due, and does nothing else.</summary>
     public sealed record RunDueTimers : ApprovalCommand;

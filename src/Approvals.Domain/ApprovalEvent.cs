@@ -92,6 +92,10 @@ public abstract record ApprovalEvent
         /// <inheritdoc cref="Vote.ResetBy"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Principal? ResetBy { get; init; }
+
+        /// <inheritdoc cref="OperatorCall" path="/summary"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public OperatorCall? Call { get; init; }
     }
 
     /// <summary>
@@ -144,6 +148,10 @@ public abstract record ApprovalEvent
         /// <summary>The approval whose allowance covers this one; null if none does.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Guid? Allowance { get; init; }
+
+        /// <inheritdoc cref="OperatorCall" path="/summary"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public OperatorCall? Call { get; init; }
     }
 
     /// <summary>The approval was withdrawn.</summary>
@@ -169,5 +177,9 @@ public abstract record ApprovalEvent
         /// </summary>
         [JsonIgnore]
         public Principal? Person { get; init; }
+
+        /// <inheritdoc cref="OperatorCall" path="/summary"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public OperatorCall? Call { get; init; }
     }
 }

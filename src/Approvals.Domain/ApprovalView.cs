@@ -112,6 +112,14 @@ public sealed record ApprovalView
     /// <summary>True if the requester may vote.</summary>
     public required bool AllowSelfApproval { get; init; }
 
+    /// <summary>False if operators cannot override the request. Otherwise omitted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? AllowOverride { get; init; }
+
+    /// <summary>True if the server created the request for two-person administration. Otherwise omitted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? Administration { get; init; }
+
     /// <summary>True if every vote needs a comment or a reason.</summary>
     public required bool RequireComment { get; init; }
 
@@ -213,6 +221,8 @@ public sealed record ApprovalView
             Progress = new ProgressView(progress.Approved, progress.Required, progress.WaitingOn),
             RequireMinRejections = request.RequireMinRejections,
             AllowSelfApproval = request.AllowSelfApproval,
+            AllowOverride = request.ForbidsOverride ? false : null,
+            Administration = request.Administration is null ? null : true,
             RequireComment = request.RequireComment,
             Votes = [.. approval.Votes.Select(VoteView.Of)],
             Delegations = [.. approval.Delegations.Where(delegation => delegation.IsActive).Select(DelegationView.Of)],

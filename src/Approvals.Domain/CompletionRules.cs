@@ -21,16 +21,20 @@ internal static class CompletionRules
         Guard.MustBeVisible(context, command.Caller)
         ?? Guard.Replay(context, command)
         ?? Guard.MustHaveRole(command.Caller, Roles.Operator)
-        // An override must not be a way around the check against self-approval.
-        ?? (command.Outcome == Outcome.Approved ? Guard.MustNotBeOwnRequest(context, command.Caller) ?? Guard.MustNotPredateReset(context, command.Caller) : null)
+        ?? Guard.MustAllowOverride(context)
+        ?? (command.Outcome == Outcome.Approved ? NotSelfApproval(context, command.Caller) : null)
         ?? DoneBefore(context, command.Outcome, Cause.Override, command.Caller)
         ?? Guard.MustMatchVersion(context, command)
         ?? Guard.MustBePending(context)
-        ?? context.Accept(command, command.Caller, new ApprovalEvent.Decided(command.Outcome, Cause.Override, [context.Approval!.NameOf(command.Caller)]) { Reason = command.Reason });
+        ?? context.Accept(command, command.Caller, new ApprovalEvent.Decided(command.Outcome, Cause.Override, [context.Approval!.NameOf(command.Caller)])
+        {
+            Reason = command.Reason,
+            Call = command.Call,
+        });
 
     public static GuardResult Supersede(DecisionContext context, ApprovalCommand.Supersede command)
     {
-        if (context.Approval is Approval.Pending)
+        if (context.Approval is Approval.Pending { Request.Administration: null })
             context.Raise(new ApprovalEvent.Decided(Outcome.Cancelled, Cause.Superseded, []) { SupersededBy = command.By });
         return GuardResult.Done;
     }
@@ -48,9 +52,13 @@ internal static class CompletionRules
     {
         // Nobody could say any more what is allowed.
         AllowanceRules.EndBecause(context, AllowanceEnd.Erasure);
-        return context.Accept(
-            command, command.Caller, new ApprovalEvent.Erased([.. Enumerable.Range(1, context.Approval!.Version)], command.Reason) { Person = command.Person });
+        var erased = new ApprovalEvent.Erased([.. Enumerable.Range(1, context.Approval!.Version)], command.Reason);
+        return context.Accept(command, command.Caller, erased with { Person = command.Person, Call = command.Call });
     }
+
+    /// <summary>An override must not be a way around the check against self-approval.</summary>
+    private static GuardResult? NotSelfApproval(DecisionContext context, Caller caller) =>
+        Guard.MustNotBeOwnRequest(context, caller) ?? Guard.MustNotUseOwnKey(context, caller) ?? Guard.MustNotPredateReset(context, caller);
 
     private static GuardResult? DoneBefore(DecisionContext context, Outcome outcome, Cause cause, Caller caller) =>
         context.Approval is Approval.Decided { Decision: var made } && made.Outcome == outcome && made.Cause == cause && made.By.Any(name => caller.Is(name, context.Approval.CreatedAt))

@@ -92,7 +92,13 @@ public static class Evolver
     };
 
     private static Delegation DelegationOf(ApprovalEvent.Delegated delegated, RecordedEvent recorded) =>
-        new(delegated.From, delegated.To, delegated.Reason, delegated.Principals) { At = recorded.At, FromPerson = delegated.FromPerson, ToPerson = delegated.ToPerson };
+        new(delegated.From, delegated.To, delegated.Reason, delegated.Principals)
+        {
+            At = recorded.At,
+            FromPerson = delegated.FromPerson,
+            ToPerson = delegated.ToPerson,
+            PermittedBy = delegated.Call?.ApprovalId,
+        };
 
     private static Vote VoteOf(ApprovalEvent.VoteCast vote, RecordedEvent recorded) => new(vote.By, vote.OnBehalfOf, vote.Verdict)
     {

@@ -30,6 +30,30 @@ public static class Guard
         ? null
         : GuardResult.Refused(RefusalCode.Forbidden, $"This action requires the {role.ToString().ToLowerInvariant()} role.");
 
+    public static GuardResult? MustBeApprover(DecisionContext context, Caller caller)
+    {
+        if (context.Approval!.AdmitsAsApprover(caller))
+            return null;
+        return context.Approval!.Request.Administration is null
+            ? MustHaveRole(caller, Roles.Approver)
+            : GuardResult.Refused(RefusalCode.Forbidden, "Sign in to Approvals as yourself to vote on an administration request.");
+    }
+
+    /// <summary>Applies to an override and to an operator's replacement of an approver.</summary>
+    public static GuardResult? MustAllowOverride(DecisionContext context) => context.Approval!.Request switch
+    {
+        { ForbidsOverride: false } => null,
+        { Administration: not null } => GuardResult.Refused(
+            RefusalCode.PolicyViolation, "An administration request cannot be overridden, and its approvers cannot be replaced."),
+        _ => GuardResult.Refused(
+            RefusalCode.PolicyViolation, "The policy does not allow operators to override this request or to replace its approvers."),
+    };
+
+    public static GuardResult? MustNotUseOwnKey(DecisionContext context, Caller caller) => context.Approval!.IsOwnRunOfKeyCreator(caller)
+        ? GuardResult.Refused(
+            RefusalCode.SelfApproval, "This API key leads back to someone who cannot decide this request because it is their own.")
+        : null;
+
     /// <summary>The only check against self-approval.</summary>
     public static GuardResult? MustNotBeOwnRequest(DecisionContext context, Caller caller) =>
         !context.Approval!.KeepsFromDeciding(caller) ? null

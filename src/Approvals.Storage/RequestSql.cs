@@ -7,4 +7,10 @@ internal static class RequestSql
     public static string ExcludesResetAccounts(SqlDialect dialect, string table) => dialect.Either(
         $@"(replace({table}.request, '\u0000', '\ufffd')::json ->> 'excludesResetAccounts') IS NOT NULL",
         $"json_extract({table}.request, '$.excludesResetAccounts') IS NOT NULL");
+
+    /// <summary>On PostgreSQL, the text search saves parsing almost every request.</summary>
+    public static string IsAdministration(SqlDialect dialect, string table) => dialect.Either(
+        $@"({table}.request LIKE '%""administration"":%'
+          AND (replace({table}.request, '\u0000', '\ufffd')::json ->> 'administration') IS NOT NULL)",
+        $"json_extract({table}.request, '$.administration') IS NOT NULL");
 }

@@ -108,6 +108,7 @@ public static class StorageServices
             .AddSingleton<ISetupChecklist, SetupChecklist>()
             .AddSingleton<IInstallation, Installation>()
             .AddSingleton<IApiKeyStore, ApiKeyStore>()
+            .AddSingleton<IKeyCreators, KeyCreators>()
             .AddSingleton<IConfirmTokens, ConfirmTokens>()
             .AddSingleton<IEndedSessionStore, EndedSessionStore>()
             .AddSingleton<ISessionStore, SessionStore>()

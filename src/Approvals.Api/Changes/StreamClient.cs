@@ -35,7 +35,9 @@ public sealed class StreamClient
         var held = caller.Person?.Names ?? [new HeldName(caller.Self, HeldName.Always)];
         ownNames = [.. held.Where(name => name.Since == HeldName.Always && name.Until is null).Select(name => name.Name.Text)];
         inbox = caller.Is(Roles.Approver) ? [.. ownNames, .. caller.Groups.Select(group => group.Text), InboxRow.Anyone] : [];
-        Names = held.Select(name => name.Name.Text).Append(caller.Self.Text).Concat(inbox).ToHashSet(StringComparer.Ordinal);
+        var adminGroups = caller.IsAdminApprover ? caller.Groups.Select(group => group.Text) : [];
+        Names = held.Select(name => name.Name.Text).Append(caller.Self.Text).Concat(inbox).Concat(adminGroups)
+            .ToHashSet(StringComparer.Ordinal);
         Addresses = NotificationRecipients.Of(caller).ToHashSet(StringComparer.Ordinal);
     }
 

@@ -1,9 +1,16 @@
 using Approvals.Application.Commands;
+using Approvals.Application.Keys;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Approvals.Api.Commands;
 
 internal static class CommandSetup
 {
-    public static IServiceCollection AddCommands(this IServiceCollection services) =>
-        services.AddSingleton<InFlightRequests>().AddSingleton<ApprovalCommandService>().AddSingleton<HttpCommands>();
+    public static IServiceCollection AddCommands(this IServiceCollection services)
+    {
+        services.TryAddSingleton<RequestChangeLog>();
+        services.TryAddSingleton<KeyLineage>();
+        services.AddSingleton<OperatorCommandSender>();
+        return services.AddSingleton<InFlightRequests>().AddSingleton<ApprovalCommandService>().AddSingleton<HttpCommands>();
+    }
 }

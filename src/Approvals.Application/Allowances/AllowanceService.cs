@@ -147,6 +147,10 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
             var otherNames = (person?.Names ?? []).Select(held => held.Name).Concat(request.OtherStarters ?? []).Except([name]);
             starters = [Participant.Of(name, person), .. otherNames.Select(other => new Participant(other))];
         }
+        else if (request.OtherStarters is { } excluded)
+        {
+            starters = [.. excluded.Select(other => new Participant(other))];
+        }
 
         return new(requester ?? new Caller(request.Requester, [], Roles.Requester), id, call) { Target = CallTarget.Of(request), Starters = starters, SkippedStages = request.Routing?.SkippedStages.ToList() };
     }

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Collections.Frozen;
+using Approvals.Application.Keys;
 using Approvals.Domain.People;
 using Approvals.Domain.Principals;
 
@@ -30,6 +31,12 @@ public record Credential(Principal Self, FrozenSet<Principal> Groups, Roles Role
 
     /// <summary>The digest of an API key that is stored in the database and can be revoked. Null for all other credentials.</summary>
     public string? KeyDigest { get; init; }
+
+    /// <summary>The ID of an API key that is stored in the database. Null for all other credentials.</summary>
+    public Guid? KeyId { get; init; }
+
+    /// <summary>What the key says about the agent that uses it. Null for all other callers.</summary>
+    public AgentProfile? Agent { get; init; }
 
     /// <summary>For a session of a local account, the <see cref="People.AccountAccess.PasswordId"/> at sign-in. The account then supplies the groups and roles.</summary>
     public Guid? PasswordId { get; init; }

@@ -7,7 +7,8 @@ using Approvals.Domain.Principals;
 namespace Approvals.Application.Callers;
 
 /// <summary>Computes a user's groups and roles from a <see cref="PersonAccess"/> snapshot and the settings.</summary>
-public sealed class PermissionRules(RoleGrants grants, DirectoryOptions directory, AccessOptions options, TimeProvider time)
+public sealed class PermissionRules(
+    RoleGrants grants, DirectoryOptions directory, AccessOptions options, TimeProvider time, AdminApprovers? adminApprovers = null)
 {
     /// <summary>The settings that a query for members needs in order to follow these rules.</summary>
     public MembershipSources Sources { get; } = new(
@@ -15,7 +16,12 @@ public sealed class PermissionRules(RoleGrants grants, DirectoryOptions director
         directory is { IsUsed: true, DecidesGroups: true },
         [.. grants.Grants.Where(grant => IsApprover(grant.Role)).Select(grant => grant.Who)]);
 
-    public static Caller ServiceOf(Credential credential) => new(credential.Self, credential.Groups, credential.Roles) { ShownGroups = credential.ShownGroups };
+    public static Caller ServiceOf(Credential credential) => new(credential.Self, credential.Groups, credential.Roles)
+    {
+        ShownGroups = credential.ShownGroups,
+        KeyId = credential.KeyId,
+        AgentOwner = Principal.TryParse(credential.Agent?.Owner, out var owner) ? owner : null,
+    };
 
     /// <summary>
     /// A password session has the groups and roles of its account. Other callers have the directory's groups if the directory knows the person, or else the
@@ -38,7 +44,11 @@ public sealed class PermissionRules(RoleGrants grants, DirectoryOptions director
             caller = caller with { Groups = credential.Groups.Where(newest.Groups.Contains).ToHashSet() };
         }
 
-        var roles = credential.IsEmbedToken ? caller.Roles : caller.Roles | grants.Of(caller.Self, caller.Groups);
+        if (credential.IsEmbedToken)
+            return caller with { IsUnconfirmed = true };
+        if (adminApprovers?.Include(caller) == true)
+            caller = caller with { IsAdminApprover = true };
+        var roles = caller.Roles | grants.Of(caller.Self, caller.Groups);
         return roles == caller.Roles ? caller : caller with { Roles = roles };
     }
 
@@ -47,7 +57,11 @@ public sealed class PermissionRules(RoleGrants grants, DirectoryOptions director
 
     /// <summary>The permissions of a user who votes without a credential. Groups from a credential apply only for <see cref="AccessOptions.MembershipTrust"/>.</summary>
     public TrustedRights TrustedRightsOf(Principal name, PersonAccess access) =>
-        TrustedGroupsOf(name, access) with { IsApprover = IsTrustedApprover(name, access) };
+        TrustedGroupsOf(name, access) with
+        {
+            IsApprover = IsTrustedApprover(name, access),
+            IsSignedOut = AccountOf(access) is { } account ? IsSignedOut(account, access) : access.Permissions is { IsSignedOut: true },
+        };
 
     /// <summary>Like <see cref="TrustedRightsOf"/>, but keeps the permissions that a new sign-in would confirm.</summary>
     /// <returns>Null for an unknown or deactivated user.</returns>

@@ -21,5 +21,8 @@ public sealed record TrustedRights(IReadOnlyCollection<Principal> Groups, bool H
     /// </summary>
     public bool IsApprover { get; init; }
 
+    /// <summary>True if an operator signed the user out, and the user has not signed in since.</summary>
+    public bool IsSignedOut { get; init; }
+
     public static TrustedRights Nothing { get; } = new([], HasLostRole: false);
 }

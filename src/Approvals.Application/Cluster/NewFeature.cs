@@ -32,4 +32,7 @@ public enum NewFeature
 
     /// <summary>The current rules for search words. An older node indexes the requests that it creates by earlier rules.</summary>
     SearchWords,
+
+    /// <summary>Administration requests, <c>allowOverride</c> and <c>excludeOwner</c>, which older versions would ignore.</summary>
+    Administration,
 }

@@ -22,7 +22,7 @@ namespace Approvals.Application.Commands;
 /// <remarks>All methods throw what <see cref="IApprovalGateway.AskAsync"/> throws, unless they say otherwise.</remarks>
 public sealed class ApprovalCommandService(
     IApprovalGateway gateway, IApprovalReader reader, IDeliveryLog deliveries, ICollectedDecisions collected, PersonDirectory people, MinimumPolicy minimum, DatabaseClock clock,
-    WaitingRequestApprover waiting, IOlderVersions older, ILogger<ApprovalCommandService> log)
+    WaitingRequestApprover waiting, IOlderVersions older, OperatorCommandSender operators, ILogger<ApprovalCommandService> log)
 {
     /// <summary>Votes, retracts a vote, delegates, comments, reminds, cancels, overrides, revokes or erases. The approval's entity checks the caller's rights.</summary>
     /// <returns>Without the approval if the caller may not see it.</returns>
@@ -45,7 +45,9 @@ public sealed class ApprovalCommandService(
             return refused;
         if (command is ApprovalCommand.CastVote { Caller.Person.Account.ResetAt: not null } vote)
             await PrepareAsync(id, vote, cancellationToken);
-        var result = await gateway.AskAsync(id, command, cancellationToken);
+        var result = OperatorCommandSender.OperatorOf(command) is { } caller
+            ? await operators.SendAsync(id, command, caller, cancellationToken)
+            : await gateway.AskAsync(id, command, cancellationToken);
         // After a restore, this line is the only record of which approvals to revoke again.
         if (command is ApprovalCommand.Revoke revocation && result.Changed)
             log.LogInformation("{Person} revoked approval {ApprovalId}", revocation.Caller.Name.Text, id);
@@ -56,6 +58,15 @@ public sealed class ApprovalCommandService(
         if (command is ApprovalCommand.CastVote { Allowance: not null } && result is { Refusal: null, Approval: Approval.Decided granting })
             return result with { Approval = await waiting.ApproveAsync(granting) };
         return result.Refusal is { Code: RefusalCode.NotFound } ? result with { Approval = null } : result;
+    }
+
+    /// <summary>Erases a request on the server's own behalf. That needs no second person and is not in the administration log.</summary>
+    public async Task<CommandResult> EraseExpiredAsync(Guid id, ApprovalCommand.Erase command, CancellationToken cancellationToken)
+    {
+        var result = await gateway.AskAsync(id, command, cancellationToken);
+        if (result.Refusal is null)
+            await deliveries.EraseTextsAsync(id, CancellationToken.None);
+        return result;
     }
 
     /// <summary>Votes on several approvals at once. Each vote has its own result, so one that is refused or fails does not affect the others.</summary>

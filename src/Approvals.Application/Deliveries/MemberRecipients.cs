@@ -19,7 +19,8 @@ public sealed class MemberRecipients(DeliveryPlanner planner, IMembershipReader 
     public async Task<IReadOnlyList<OutboxMessage>> AddToAsync(IReadOnlyList<OutboxMessage> messages, CancellationToken cancellationToken)
     {
         messages = await AddResetsAsync(messages, cancellationToken);
-        var asked = messages.SelectMany(planner.GroupsToExpand).ToHashSet(StringComparer.Ordinal);
+        var asked = messages.SelectMany(message => planner.GroupsToExpand(message).Concat(planner.BypassedGroups(message)))
+            .ToHashSet(StringComparer.Ordinal);
         var groups = messages.Where(message => message.Channels.Contains(ChannelNames.InApp)).SelectMany(message => message.Recipients)
             .Where(recipient => recipient.StartsWith("group:", StringComparison.Ordinal)).Union(asked, StringComparer.Ordinal).ToList();
         if (groups.Count == 0)
@@ -48,6 +49,7 @@ public sealed class MemberRecipients(DeliveryPlanner planner, IMembershipReader 
         [
             .. messages.Select(message => message with
             {
+                Recipients = WithBypassedMembers(message, expanded),
                 Members = expanded,
                 LargeGroups = large,
                 KnownGroups = known,
@@ -88,6 +90,17 @@ public sealed class MemberRecipients(DeliveryPlanner planner, IMembershipReader 
         return isMember || CanExclude(approval)
             ? AccessOf(approval, recipient, isMember, await members.FindAsync([recipient], cancellationToken))
             : null;
+    }
+
+    /// <summary>Members get only requests for their vote, except that they are also notified of an override that bypassed them.</summary>
+    private IReadOnlyList<string> WithBypassedMembers(OutboxMessage message, Dictionary<string, IReadOnlyList<GroupMember>> expanded)
+    {
+        var bypassed = planner.BypassedGroups(message).SelectMany(group => expanded.GetValueOrDefault(group) ?? [])
+            .Where(member => EmailAddress.IsValid(member.Caller.Self.Name) && MemberAccess.Of(message.Approval, member).SeesContent)
+            .Where(member => message.Approval is Approval.Decided decided && !decided.Decision.By.Any(name => member.Caller.Is(name)))
+            .Select(member => member.Recipient)
+            .ToList();
+        return bypassed.Count == 0 ? message.Recipients : [.. message.Recipients.Union(bypassed, StringComparer.Ordinal)];
     }
 
     private static bool CanExclude(Approval approval) => approval is Approval.Pending { Request.ExcludesResetAccounts: true };

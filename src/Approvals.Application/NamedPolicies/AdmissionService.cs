@@ -11,7 +11,7 @@ namespace Approvals.Application.NamedPolicies;
 /// <summary>Validates a create request and applies the named policies to it.</summary>
 public sealed class AdmissionService(
     IOlderVersions older, PersonDirectory people, IKnownPeopleStore credentials, RequestDefaults defaults, AdmissionOptions options,
-    NewInstallationDefaults? installation = null)
+    NewInstallationDefaults? installation = null, MinimumPolicy? minimum = null)
 {
     /// <summary>Looks up the users who started the run, so that they are excluded from deciding under all of their names.</summary>
     /// <param name="otherStarters">The users who started the run besides the initiator.</param>
@@ -21,7 +21,8 @@ public sealed class AdmissionService(
         foreach (var starter in otherStarters)
             excluded = [.. excluded.Union((await people.FindAsync(starter, cancellationToken).ConfigureAwait(false))?.NamesNow ?? [])];
         var initiator = Principal.TryParse(draft.Initiator, out var named) ? await people.FindAsync(named, cancellationToken).ConfigureAwait(false) : null;
-        return new Starters(caller, initiator) { Others = excluded };
+        var owner = await NamesOfAsync(caller.AgentOwner, cancellationToken).ConfigureAwait(false);
+        return new Starters(caller, initiator) { Others = excluded, Owner = owner };
     }
 
     /// <summary>Admits or refuses the request under the given policies. The result is valid only while those policies are current.</summary>
@@ -30,7 +31,9 @@ public sealed class AdmissionService(
     public async ValueTask<Admission> AdmitAsync(CreateApprovalRequest draft, Starters starters, PolicySet policies, CancellationToken cancellationToken)
     {
         var admission = await EvaluateAsync(draft, starters, policies, cancellationToken).ConfigureAwait(false);
-        if (admission.Request is { } admitted && (admitted.HasMandatoryStage || draft.UsesMandatoryStages()))
+        if (admission.Request is { } strict && (strict.ForbidsOverride || minimum?.ForbidsOverride(strict) == true))
+            await older.ShutOutAsync(NewFeature.Administration, cancellationToken).ConfigureAwait(false);
+        else if (admission.Request is { } admitted && (admitted.HasMandatoryStage || draft.UsesMandatoryStages()))
             await older.ShutOutAsync(NewFeature.StrictPolicies, cancellationToken).ConfigureAwait(false);
         else if (admission.Request is { UsesRouting: true })
             await older.ShutOutAsync(NewFeature.Routing, cancellationToken).ConfigureAwait(false);
@@ -46,7 +49,15 @@ public sealed class AdmissionService(
         var effective = installation is null
             ? defaults
             : await installation.ApplyToAsync(defaults, cancellationToken).ConfigureAwait(false);
-        return Admission.Of(draft, caller, policies, effective, options.IsPolicyRequired, starters.Initiator, starters.Others);
+        return Admission.Of(draft, caller, policies, effective, options.IsPolicyRequired, starters.Initiator, starters.Others, starters.Owner);
+    }
+
+    private async ValueTask<IReadOnlyList<Principal>> NamesOfAsync(Principal? user, CancellationToken cancellationToken)
+    {
+        if (user is null)
+            return [];
+        var person = await people.FindAsync(user, cancellationToken).ConfigureAwait(false);
+        return [.. (person?.NamesNow ?? []).Prepend(user).Distinct()];
     }
 
     /// <summary>

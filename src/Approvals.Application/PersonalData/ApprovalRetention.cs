@@ -88,7 +88,7 @@ public sealed class ApprovalRetention(
     {
         try
         {
-            var result = await approvals.SendAsync(id, command, cancellationToken);
+            var result = await approvals.EraseExpiredAsync(id, command, cancellationToken);
             if (result.Refusal is null)
                 return true;
             log.LogWarning("Retention could not erase approval {Id}: {Reason}", id, result.Refusal.Detail);

@@ -3,6 +3,7 @@ using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
 
 namespace Approvals.Application.Stranding;
 
@@ -10,7 +11,7 @@ namespace Approvals.Application.Stranding;
 /// Finds the pending requests that a change of an account would affect. It checks no permissions, and throws
 /// <see cref="Journal.JournalUnavailableException"/> if the database is unavailable.
 /// </summary>
-public sealed class AffectedRequests(IApprovalReader approvals, IMembershipReader members, StrandedRequests stranded)
+public sealed class AffectedRequests(IApprovalReader approvals, IMembershipReader members, StrandedRequests stranded, MinimumPolicy minimum)
 {
     private const int PageSize = 100;
     private const int MaxPages = 5;
@@ -49,9 +50,12 @@ public sealed class AffectedRequests(IApprovalReader approvals, IMembershipReade
 
         var shortages = await stranded.FindWithoutAsync(user, lost, cancellationToken);
         var items = lost.Select(approval =>
-            new AffectedRequest(approval, IsNamed(approval, voter), shortages.GetValueOrDefault(approval.Id)));
+            new AffectedRequest(approval, IsReplaceable(approval, voter), shortages.GetValueOrDefault(approval.Id)));
         return new AffectedRequestList([.. items], IsComplete: filter.After is null);
     }
+
+    private bool IsReplaceable(Approval approval, Caller voter) =>
+        IsNamed(approval, voter) && !minimum.RestrictOverrides(approval).Request.ForbidsOverride;
 
     private static bool IsNamed(Approval approval, Caller voter) =>
         VotingRight.Of(approval, voter) is var right && (right.Received.Count > 0 || right.Own.Any(principal => principal.IsUser));

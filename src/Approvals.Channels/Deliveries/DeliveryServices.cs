@@ -1,3 +1,4 @@
+using Approvals.Application.Commands;
 using Approvals.Application.Deliveries;
 using Approvals.Application.OutOfOffice;
 using Approvals.Domain.Notifications;
@@ -22,6 +23,7 @@ public static class DeliveryServices
             new DeliveryPlanner(provider.GetRequiredService<ChannelDirectory>()) { MaxGroupRecipients = options.MaxGroupRecipients });
         services.AddSingleton<MemberRecipients>();
         services.AddSingleton<PendingDelegations>().AddSingleton<PendingSupersessions>();
+        services.TryAddSingleton<RequestChangeLog>();
         services.AddSingleton<DeliveryMetrics>();
         services.AddSingleton<OutboxExpander>();
         services.AddPoolServices();

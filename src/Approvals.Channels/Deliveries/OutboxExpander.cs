@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Approvals.Actors.Notifications;
+using Approvals.Application.Commands;
 using Approvals.Application.Deliveries;
 using Approvals.Application.OutOfOffice;
 using Approvals.Domain.Notifications;
@@ -12,7 +13,7 @@ namespace Approvals.Channels.Deliveries;
 /// <param name="logger">That of the dispatcher, because operators filter the log by its category.</param>
 internal sealed class OutboxExpander(
     IOutbox outbox, DeliveryPlanner planner, PendingDelegations delegations, PendingSupersessions supersessions, NotificationSubscriptions notifications,
-    MemberRecipients members, ILogger<Dispatcher> logger)
+    MemberRecipients members, RequestChangeLog changes, ILogger<Dispatcher> logger)
 {
     /// <summary>Plans and writes the deliveries of one batch.</summary>
     /// <param name="supervisor">The <see cref="ChannelSupervisor"/>, which is told after each write, so that no delivery waits for the commands of other approvals.</param>
@@ -21,12 +22,15 @@ internal sealed class OutboxExpander(
     {
         var read = await outbox.ReadAsync(query, planner.PeopleOf, cancellationToken);
         var messages = (await members.AddToAsync(read, cancellationToken)).ToLookup(message => message.ApprovalId);
-        var commanding = messages.Where(approval => approval.Any(message => PendingDelegations.IsNeededFor(message) || PendingSupersessions.AreNeededFor(message))).ToList();
+        var commanding = messages.Where(approval => approval.Any(HasOtherWork)).ToList();
         await WriteAsync(messages.Except(commanding).SelectMany(approval => approval), supervisor, cancellationToken);
         var results = await Task.WhenAll(commanding.Select(async approval => (Approval: approval, HasChanged: await CommandAsync(approval, cancellationToken))));
         await WriteAsync(results.Where(result => result.HasChanged == false).SelectMany(result => result.Approval), supervisor, cancellationToken);
         return (messages.Count - results.Count(result => result.HasChanged is null), [.. results.Where(result => result.HasChanged == true).Select(result => result.Approval.Key)]);
     }
+
+    private static bool HasOtherWork(OutboxMessage message) =>
+        PendingDelegations.IsNeededFor(message) || PendingSupersessions.AreNeededFor(message) || RequestChangeLog.IsNeededFor(message);
 
     /// <summary>Carries out what the messages of one approval ask for beside deliveries.</summary>
     /// <returns>Whether the approval has changed; null when a command failed.</returns>
@@ -37,6 +41,8 @@ internal sealed class OutboxExpander(
             var hasChanged = false;
             foreach (var message in approval)
             {
+                if (RequestChangeLog.IsNeededFor(message))
+                    await changes.WriteAsync(message, cancellationToken);
                 if (PendingSupersessions.AreNeededFor(message))
                     hasChanged |= await supersessions.EndAsync(message, cancellationToken);
                 hasChanged |= await delegations.DelegateAsync(message, cancellationToken);

@@ -57,7 +57,7 @@ public sealed class SlackInteractionHandler(
         var known = await callers.FindRightsAsync(person, cancellationToken);
         var caller = NamedCaller.For(
             approval, person, known.Groups, known.HasLostRole, Channel.Slack,
-            everybodyApproves: options.MembersAreApprovers || known.IsApprover, identity: known.Person);
+            everybodyApproves: options.MembersAreApprovers || known.IsApprover, identity: known.Person, isSignedOut: known.IsSignedOut);
         // The reader has run the timers that were due, so nothing else was due at the newest event.
         var actions = AvailableActions.Of(approval, caller, approval.UpdatedAt, interaction.Question.Revision);
         var vote = interaction.Verdict == Verdict.Approve

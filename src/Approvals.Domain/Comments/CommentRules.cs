@@ -29,9 +29,12 @@ internal static class CommentRules
         ?? context.Accept(command, command.Caller, Reminder(context.Approval!));
 
     private static GuardResult? MayComment(DecisionContext context, Caller caller) =>
-        caller.Is(Roles.Approver | Roles.Operator) || context.Approval!.IsRequester(caller)
+        caller.Is(Roles.Approver | Roles.Operator) || context.Approval!.IsRequester(caller) || IsAdminApprover(context.Approval!, caller)
             ? null
             : GuardResult.Refused(RefusalCode.Forbidden, "Only the requester and users with the approver role can comment.");
+
+    private static bool IsAdminApprover(Approval approval, Caller caller) =>
+        approval.AdmitsAsApprover(caller) && VotingRight.Of(approval, caller).CountsAnywhere(approval);
 
     /// <summary>A decided approval accepts comments, because people may discuss the decision. An erased approval does not.</summary>
     private static GuardResult? NotErased(DecisionContext context) => context.Approval is Approval.Decided { Erased: true }

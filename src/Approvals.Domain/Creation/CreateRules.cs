@@ -7,6 +7,16 @@ namespace Approvals.Domain.Creation;
 internal static class CreateRules
 {
     public static GuardResult Create(DecisionContext context, ApprovalCommand.Create command) =>
+        command.Request.Administration is null ? CreateForRequester(context, command) : CreateForAdministration(context, command);
+
+    /// <summary>The server creates it for an operator, so neither the requester role nor a minimum policy applies.</summary>
+    private static GuardResult CreateForAdministration(DecisionContext context, ApprovalCommand.Create command) =>
+        Guard.Replay(context, command)
+        ?? Unused(context)
+        ?? AdministrationTerms.MustNameApprovers(command.Request)
+        ?? Begin(context, command with { Request = AdministrationTerms.Apply(command.Request), Allowance = null });
+
+    private static GuardResult CreateForRequester(DecisionContext context, ApprovalCommand.Create command) =>
         Guard.MustHaveRole(command.Caller, Roles.Requester)
         ?? Guard.Replay(context, command)
         ?? Unused(context)

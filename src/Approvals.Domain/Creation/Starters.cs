@@ -10,6 +10,9 @@ public sealed record Starters(Caller Requester, Person? Initiator)
     /// <summary>All names of the users who started the run besides the initiator. They are excluded from deciding, as the initiator is.</summary>
     public IReadOnlyList<Principal> Others { get; init; } = [];
 
+    /// <summary>All names of the agent's owner. A policy with <c>excludeOwner</c> adds them to <see cref="Others"/>.</summary>
+    public IReadOnlyList<Principal> Owner { get; init; } = [];
+
     /// <summary>True if the requester has this name now.</summary>
     public bool IsRequester(Principal initiator) => Requester.Is(initiator);
 

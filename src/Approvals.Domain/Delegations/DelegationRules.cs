@@ -11,6 +11,7 @@ internal static class DelegationRules
         var right = context.Approval is { } approval ? VotingRight.Of(approval, command.Caller) : VotingRight.None;
         return Guard.MustBeVisible(context, command.Caller)
             ?? Guard.Replay(context, command)
+            ?? NotAdministration(context.Approval!)
             ?? Guard.MustHaveRole(command.Caller, Roles.Approver)
             ?? Guard.MustNotBeOwnRequest(context, command.Caller)
             ?? HasVotingRight(context, command.Caller, right)
@@ -44,6 +45,10 @@ internal static class DelegationRules
             ToPerson = command.ToPerson?.Id,
             ResetBy = approval.ResetBy(command.Caller.Person),
         };
+
+    internal static GuardResult? NotAdministration(Approval approval) => approval.Request.Administration is null
+        ? null
+        : GuardResult.Refused(RefusalCode.PolicyViolation, "Only the listed people can vote on an administration request.");
 
     private static ApprovalEvent.DelegationRevoked Revoked(Delegation delegation) => new(delegation.From, delegation.To);
 

@@ -14,7 +14,8 @@ internal static class ReplacementRules
         return Guard.MustBeVisible(context, command.Caller)
             ?? Guard.Replay(context, command)
             ?? Guard.MustBeRequesterOrOperator(context, command.Caller, "Only the requester or an operator can replace an approver.")
-            ?? MayReplace(context.Approval!, command, right)
+            ?? DelegationRules.NotAdministration(context.Approval!)
+            ?? (command.Caller.Is(Roles.Operator) ? AsOperator(context, command, right) : AsRequester(context.Approval!, command, right))
             ?? WithinPolicy(context.Approval!, command, right)
             ?? DoneBefore(context.Approval!, command)
             ?? Guard.MustMatchVersion(context, command)
@@ -23,12 +24,33 @@ internal static class ReplacementRules
             ?? Waited(context.Approval!, command, right)
             ?? DelegationRules.Acceptable(context, delegation, right)
             ?? Limits.Reached(context.Approval!.Delegations.Count, Limits.Delegations, "delegations, including revoked ones")
-            ?? context.Accept(command, command.Caller, DelegationRules.Delegated(context.Approval!, delegation, right));
+            ?? PermitUnused(context.Approval!, command)
+            ?? context.Accept(
+                command, command.Caller, DelegationRules.Delegated(context.Approval!, delegation, right) with { Call = command.Call });
     }
 
+    /// <summary>On their own run, an operator can do only what its requester can, because they would choose who approves it.</summary>
+    private static GuardResult? AsOperator(DecisionContext context, ApprovalCommand.Replace command, VotingRight right)
+    {
+        var approval = context.Approval!;
+        if (approval.LetsOperatorReplace(command.Caller))
+            return null;
+        if (Guard.MustAllowOverride(context) is { } forbidden)
+            return forbidden;
+        if (approval.IsRequester(command.Caller) && AsRequester(approval, command, right) is null)
+            return null;
+        return Guard.MustNotUseOwnKey(context, command.Caller)
+            ?? GuardResult.Refused(RefusalCode.SelfApproval, "You cannot replace an approver on your own request. Ask another operator.");
+    }
+
+    private static GuardResult? PermitUnused(Approval approval, ApprovalCommand.Replace command) =>
+        command.Call?.ApprovalId is { } permit && approval.Delegations.Any(delegation => delegation.PermittedBy == permit)
+            ? GuardResult.Refused(RefusalCode.PolicyViolation, "The approval for this replacement was already used. Try again.")
+            : null;
+
     /// <summary>Who asks must not take the vote from somebody who could still reject, and does not choose who decides under a named policy.</summary>
-    private static GuardResult? MayReplace(Approval approval, ApprovalCommand.Replace command, VotingRight right) => command.Caller.Is(Roles.Operator) ? null
-        : approval.Request.Policy is { } policy ? GuardResult.Refused(RefusalCode.PolicyViolation, $"The approvers are set by policy {policy.Name}. Ask an operator to replace an approver who has left.")
+    private static GuardResult? AsRequester(Approval approval, ApprovalCommand.Replace command, VotingRight right) =>
+        approval.Request.Policy is { } policy ? GuardResult.Refused(RefusalCode.PolicyViolation, $"The approvers are set by policy {policy.Name}. Ask an operator to replace an approver who has left.")
         : command.FromPerson is { } person && !person.Holds(command.From, approval.CreatedAt) && (right.Received.Count == 0 || IsDelegateWhoLeft(approval, command.From, person)) ? null
         : GuardResult.Refused(RefusalCode.Forbidden, $"{command.From} can still vote, so only an operator can replace them.");
 

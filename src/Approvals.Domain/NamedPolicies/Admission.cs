@@ -31,10 +31,14 @@ public sealed record Admission
     /// <param name="isPolicyRequired">True if nobody asks without a named policy.</param>
     /// <param name="initiator">Who the initiator is under any name; null if only the name is known.</param>
     /// <param name="otherStarters">See <see cref="Starters.Others"/>.</param>
+    /// <param name="owner">See <see cref="Starters.Owner"/>.</param>
     public static Admission Of(
         CreateApprovalRequest draft, Caller caller, PolicySet policies, RequestDefaults defaults, bool isPolicyRequired = false, Person? initiator = null,
-        IReadOnlyList<Principal>? otherStarters = null) =>
-        Judge(draft, caller, policies, defaults, isPolicyRequired, new Starters(caller, initiator) { Others = otherStarters ?? [] }) with { PolicyChanges = policies.Changes };
+        IReadOnlyList<Principal>? otherStarters = null, IReadOnlyList<Principal>? owner = null)
+    {
+        var starters = new Starters(caller, initiator) { Others = otherStarters ?? [], Owner = owner ?? [] };
+        return Judge(draft, caller, policies, defaults, isPolicyRequired, starters) with { PolicyChanges = policies.Changes };
+    }
 
     private static Admission Judge(CreateApprovalRequest draft, Caller caller, PolicySet policies, RequestDefaults defaults, bool isPolicyRequired, Starters starters)
     {
@@ -79,6 +83,8 @@ public sealed record Admission
         var differences = PolicyTerms.Differences(errors, policy.Document, draft, held);
         if (errors.Any)
             return new Admission { Errors = errors.ToErrors() };
+        if (policy.Document.ExcludeOwner == true)
+            starters = starters with { Others = [.. starters.Others.Union(starters.Owner)] };
         var (request, faults) = CreateRequestValidator.Validate(
             PolicyTerms.Apply(policy.Document, draft), caller.Name, defaults, policy.Reference, hasOwnHighlights: policy.Document.Highlights is null, starters);
         if (request is null)
@@ -93,9 +99,10 @@ public sealed record Admission
                 differences.ToDictionary(field => field, _ => new[] { $"This field is set by policy {policy.Name}." }, StringComparer.Ordinal));
         }
 
+        request = request with { ExcludesResetAccounts = policy.RestrictsOverrides, ForbidsOverride = policy.Document.AllowOverride == false };
         return policy.Document.RequireInitiator == true && request.StartedBy is null
             ? Refuse(caller, $"Policy {policy.Name} requires an initiator.", new Dictionary<string, string[]>(StringComparer.Ordinal) { ["initiator"] = ["Specify the user who started the run, as user:NAME."] })
-            : Accept(WithVetoChannels(request, policy, defaults) with { ExcludesResetAccounts = policy.RestrictsOverrides }, caller);
+            : Accept(WithVetoChannels(request, policy, defaults), caller);
     }
 
     private static Admission Accept(ApprovalRequest request, Caller caller) => request.Stages.Count == 0 && AutomaticDecision.Of(request) is null

@@ -48,7 +48,7 @@ public sealed record NamedPolicy(string Name, int Version, PolicyDocument Docume
     /// True if an operator's override cannot take the place of votes. An operator must then not get those votes by resetting an account
     /// either. Every setting that restricts overrides belongs here.
     /// </summary>
-    public bool RestrictsOverrides => !AllowsCause("override");
+    public bool RestrictsOverrides => Document.AllowOverride == false || !AllowsCause("override");
 
     /// <summary>What holds for a request under this policy, for people to read. Title, context and requester are those of no request.</summary>
     public ApprovalRequest Terms() => CreateRequestValidator.Read(new ValidationErrors(), PolicyTerms.RequestOf(Document), UpdatedBy, new RequestDefaults());

@@ -42,6 +42,14 @@ public sealed record PolicyDocument : RequestTerms
     /// <summary>True if a request must say who started it.</summary>
     public bool? RequireInitiator { get; init; }
 
+    /// <summary>If false, operators cannot override a request or replace its approvers.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? AllowOverride { get; init; }
+
+    /// <summary>If true, the owner of the requesting agent cannot vote.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? ExcludeOwner { get; init; }
+
     /// <summary>The fields of the page for new requests. Their values become the context.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<InputSpec?>? Form { get; init; }

@@ -95,6 +95,7 @@ internal static class PolicyTerms
             ("mandatory", MandatoryStagesOf(before).SequenceEqual(MandatoryStagesOf(after))),
             ("requireMinRejections", before.RequireMinRejections == after.RequireMinRejections),
             ("allowSelfApproval", before.AllowSelfApproval == after.AllowSelfApproval),
+            ("allowOverride", before.ForbidsOverride == after.ForbidsOverride),
             ("requireComment", before.RequireComment == after.RequireComment),
             ("timeoutMs", before.TimeoutMs == after.TimeoutMs),
             ("timeoutAction", before.TimeoutAction == after.TimeoutAction),

@@ -59,6 +59,8 @@ public static class PolicyValidator
                 RedeemCauses = draft.RedeemCauses?.Distinct(StringComparer.Ordinal).ToList(),
                 Approvers = Folded(draft.Approvers),
                 EnforceForm = TrueOrOmitted(draft.EnforceForm),
+                AllowOverride = draft.AllowOverride == false ? false : null,
+                ExcludeOwner = TrueOrOmitted(draft.ExcludeOwner),
                 Stages = draft.Stages?.Select(stage => Stored(stage!)).ToList(),
                 Escalation = draft.Escalation?.Select(level => level! with { To = Folded(level.To) }).ToList(),
                 TimeoutMs = request.TimeoutMs is { } timeout ? TimeoutSpec.After(timeout) : TimeoutSpec.Never,

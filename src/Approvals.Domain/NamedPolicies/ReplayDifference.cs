@@ -38,7 +38,9 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
             : FormEnforcement.ErrorsIn(draft, request.Context).FirstOrDefault() is ({ } field, var faults) ? $"{field}: {faults[0]}"
             : draft.RequireInitiator == true && request.StartedBy is null ? "The policy requires an initiator."
             : minimum.Violation(request);
-        var difference = refusal is null ? Compare(past, minimum.Restrict(request!)) : (ReplayChange.Refuses, $"refused: {refusal}");
+        var difference = refusal is null
+            ? Compare(past, minimum.Restrict(request! with { ForbidsOverride = draft.AllowOverride == false }))
+            : (ReplayChange.Refuses, $"refused: {refusal}");
         return difference is var (change, after)
             ? new ReplayDifference(past.Id, Credentials.Mask(original.Title), past.CreatedAt, change, Describe(past), after)
             : null;

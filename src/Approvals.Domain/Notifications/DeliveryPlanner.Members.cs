@@ -22,6 +22,12 @@ public sealed partial class DeliveryPlanner
     public IEnumerable<string> GroupsToExpand(OutboxMessage message) =>
         message.Recipients.Where(recipient => AsksMembers(message, recipient));
 
+    /// <summary>The groups that an override bypassed, and whose members would have been asked in private messages.</summary>
+    public IEnumerable<string> BypassedGroups(OutboxMessage message) =>
+        message is { Event: NotificationKind.Decided, Approval: Approval.Decided { Decision.Cause: Cause.Override } }
+            ? message.Recipients.Where(recipient => MemberChannelsOf(recipient).Any(message.Channels.Contains))
+            : [];
+
     /// <summary>
     /// True if only the membership of a group can justify a request for a vote. The sender must then check <see cref="AccessOf"/> instead
     /// of <see cref="ObsoleteReason"/>, because the recipient may have left the group.

@@ -10,6 +10,12 @@ namespace Approvals.Domain.Notifications;
 public static class NotificationRules
 {
     /// <summary>
+    /// The kind of the outbox message that gets an operator's erasure into the administration log. It has no recipients, so it borrows a
+    /// kind that changes no earlier message.
+    /// </summary>
+    public const NotificationKind Erasure = NotificationKind.Commented;
+
+    /// <summary>
     /// The notifications for all events of one commit. For a vote that decides, only the decision is notified, so that people do not get two
     /// messages.
     /// </summary>
@@ -35,6 +41,8 @@ public static class NotificationRules
     /// <param name="asksNobody">True if a decision follows in the same commit.</param>
     public static IReadOnlyList<Notification> For(Approval after, RecordedEvent recorded, bool asksNobody = false)
     {
+        if (recorded.Event is ApprovalEvent.Erased { Call: not null })
+            return [new Notification(recorded.Version, Erasure, Notification.Nobody) { Channels = [], Priority = after.Request.Priority }];
         // A request that was approved at once, by its condition or an allowance, asks nobody for a vote. Only its decision is notified.
         if (KindOf(recorded.Event) is not { } kind)
             return [];
@@ -44,7 +52,11 @@ public static class NotificationRules
             .Distinct(StringComparer.Ordinal)];
         if (recipients.Count == 0 && (NotificationRelevance.ChangesEarlierMessages(kind) || recorded.Event is ApprovalEvent.Requested { Request.Concurrency: not null }))
             recipients.Add(Notification.Nobody);
-        return [.. recipients.Select(recipient => new Notification(recorded.Version, kind, recipient) { Channels = after.Request.NotifyChannels, Priority = after.Request.Priority })];
+        // A requester must not be able to hide an override by choosing no channels.
+        var channels = recorded.Event is ApprovalEvent.Decided { Cause: Cause.Override }
+            ? [.. after.Request.NotifyChannels.Union([ChannelNames.InApp], StringComparer.Ordinal)]
+            : after.Request.NotifyChannels;
+        return [.. recipients.Select(recipient => new Notification(recorded.Version, kind, recipient) { Channels = channels, Priority = after.Request.Priority })];
     }
 
     private static NotificationKind? KindOf(ApprovalEvent recorded) => recorded switch
@@ -78,6 +90,7 @@ public static class NotificationRules
         ApprovalEvent.Decided { Cause: Cause.Auto, Outcome: Outcome.Rejected } when after.Request.Initiator is { } initiator =>
             NotifiedUsers(after).Append(after.Request.Requester.Text).Append(initiator.Text),
         ApprovalEvent.Decided { Cause: Cause.Auto or Cause.Allowance } => NotifiedUsers(after).Append(after.Request.Requester.Text),
+        ApprovalEvent.Decided { Cause: Cause.Override } => Informed(after).Concat(InboxRow.Of(after).Select(row => row.Principal)),
         ApprovalEvent.Decided => Informed(after),
         ApprovalEvent.Revoked => InvolvedIn((Approval.Decided)after),
         _ => [after.Request.Requester.Text],

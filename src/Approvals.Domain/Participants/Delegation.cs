@@ -24,6 +24,10 @@ public sealed record Delegation(Principal From, Principal To, string? Reason, [p
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Guid? ToPerson { get; init; }
 
+    /// <summary>The administration request that permitted an operator's replacement, and that cannot permit another.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Guid? PermittedBy { get; init; }
+
     /// <summary>False after the delegator has revoked the delegation, or a vote has ended it.</summary>
     [JsonIgnore]
     public bool IsActive => RevokedAt is null;

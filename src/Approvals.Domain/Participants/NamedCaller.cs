@@ -17,6 +17,7 @@ public static class NamedCaller
     /// </param>
     /// <param name="everybodyApproves">True if the person is known to have the role, or if everybody in this channel has it.</param>
     /// <param name="identity">Who the person is under any name; null if only the name is known.</param>
+    /// <param name="isSignedOut">True if an operator signed the person out, and they have not signed in since.</param>
     public static Caller For(
         Approval approval,
         Principal person,
@@ -25,9 +26,10 @@ public static class NamedCaller
         Channel channel,
         string? address = null,
         bool everybodyApproves = false,
-        Person? identity = null)
+        Person? identity = null,
+        bool isSignedOut = false)
     {
-        var caller = new Caller(person, groups, Roles.None, channel) { Address = address, Person = identity };
+        var caller = new Caller(person, groups, Roles.None, channel) { Address = address, Person = identity, IsUnconfirmed = isSignedOut };
         // Whoever has left gets no role, because they could vote wherever anybody with the role can.
         if (identity is { IsActive: false })
             return caller;

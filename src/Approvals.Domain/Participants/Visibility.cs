@@ -10,7 +10,7 @@ public static class Visibility
         caller.ReadsEverything
         || approval.IsRequester(caller)
         || approval.IsInitiator(caller)
-        || caller.Is(Roles.Approver) && IsInvolved(approval, caller);
+        || (caller.Is(Roles.Approver) || approval.AdmitsAsApprover(caller)) && IsInvolved(approval, caller);
 
     private static bool IsInvolved(Approval approval, Caller caller) =>
         Mentioned(approval).Any(principal => caller.IsOrBelongsTo(principal, approval.CreatedAt))

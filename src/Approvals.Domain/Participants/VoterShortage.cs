@@ -38,7 +38,7 @@ public sealed record VoterShortage(
         var isAsked = holder.Is(name, approval.CreatedAt) || DelegationChain.Of(approval).ReceivedBy(holder).Any();
         if (!isAsked || holder.Person is { IsActive: false })
             return Unavailability.Left;
-        if (!holder.Is(Roles.Approver))
+        if (!approval.AdmitsAsApprover(holder))
             return Unavailability.NoApproverRole;
         return approval.IsExcludedByReset(holder.Person) ? Unavailability.Reset : null;
     }

@@ -61,6 +61,8 @@ public static class PersonEraser
         Stages = [.. request.Stages.Select(stage => stage with { Name = null, When = null })],
         RequireMinRejections = request.RequireMinRejections,
         AllowSelfApproval = request.AllowSelfApproval,
+        ForbidsOverride = request.ForbidsOverride,
+        Administration = request.Administration,
         RequireComment = request.RequireComment,
         TimeoutMs = request.TimeoutMs,
         WaitsForMs = request.WaitsForMs,

@@ -25,6 +25,30 @@ public sealed record Caller(Principal Self, IReadOnlyCollection<Principal> Group
     [JsonIgnore]
     public Guid? KeyId { get; init; }
 
+    /// <summary>Those who created the caller's API key, directly or through other keys. Set only for overrides and replacements.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<Participant>? KeyCreators { get; init; }
+
+    /// <summary>The owner of the agent whose key the caller uses. Only admission reads it, so commands do not carry it.</summary>
+    [JsonIgnore]
+    public Principal? AgentOwner { get; init; }
+
+    /// <summary>True for an embed token, and for a signed-out user who shows only a name, as in Slack or an email link.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsUnconfirmed { get; init; }
+
+    /// <summary>True for an active user who acts in person. The request must also list the user.</summary>
+    [JsonIgnore]
+    public bool CanVoteOnAdministration => Self.IsUser && !IsUnconfirmed && Person is not { IsActive: false };
+
+    /// <summary>True if the settings list the caller for two-person administration. It affects lists and pages, but never a vote.</summary>
+    [JsonIgnore]
+    public bool IsAdminApprover { get; init; }
+
+    /// <summary>True if requests can wait for the caller's vote.</summary>
+    [JsonIgnore]
+    public bool HasInbox => Is(Roles.Approver) || IsAdminApprover;
+
     /// <summary>Who the caller is under all their names. Null for a service, and for a person of whom only this name is known.</summary>
     public Person? Person { get; init; }
 

@@ -48,7 +48,10 @@ public sealed record ApprovalRequest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Guid? InitiatorPerson { get; init; }
 
-    /// <summary>Other users who started the run, and the requester's and initiator's other names that the request lists as approvers. Null: none.</summary>
+    /// <summary>
+    /// Other users who started the run, an excluded agent owner, and the requester's and initiator's other names that the request lists
+    /// as approvers. Null if there are none.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     [JsonPropertyName("starterNames")]
     public IReadOnlyList<Principal>? OtherStarters { get; init; }
@@ -93,6 +96,14 @@ public sealed record ApprovalRequest
     /// <summary>True if an account cannot vote after an operator's link has reset it. The named policy sets this.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool ExcludesResetAccounts { get; init; }
+
+    /// <summary>True if no operator may override the request or replace its approvers. The named or minimum policy sets this.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool ForbidsOverride { get; init; }
+
+    /// <summary>Set only for a request of two-person administration.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public AdministrationMark? Administration { get; init; }
 
     /// <summary>True if every vote needs a comment or a reason.</summary>
     public bool RequireComment { get; init; }

@@ -13,6 +13,21 @@ public sealed record MinimumPolicy(IReadOnlyList<MinimumPolicyRule> Rules)
     /// <summary>True if no allowance may approve this request, and its approvers may not grant one.</summary>
     public bool ForbidsAllowances(ApprovalRequest request) => Rules.Any(rule => !rule.AllowAllowances && rule.Covers(request));
 
-    /// <summary>Removes a forbidden allowance offer. A request without an offer neither grants an allowance nor matches an existing one.</summary>
-    public ApprovalRequest Restrict(ApprovalRequest request) => request.Allowance is not null && ForbidsAllowances(request) ? request with { Allowance = null } : request;
+    /// <summary>True if no operator may override this request or replace its approvers.</summary>
+    public bool ForbidsOverride(ApprovalRequest request) => Rules.Any(rule => !rule.AllowOverride && rule.Covers(request));
+
+    /// <summary>
+    /// Forbids overrides, and removes a forbidden allowance offer. A request without an offer neither grants an allowance nor matches an
+    /// existing one.
+    /// </summary>
+    public ApprovalRequest Restrict(ApprovalRequest request)
+    {
+        if (ForbidsOverride(request))
+            request = request with { ForbidsOverride = true, ExcludesResetAccounts = true };
+        return request.Allowance is not null && ForbidsAllowances(request) ? request with { Allowance = null } : request;
+    }
+
+    /// <summary>The state by which an operator's command is judged, because the request can be older than the setting.</summary>
+    public Approval RestrictOverrides(Approval approval) =>
+        ForbidsOverride(approval.Request) ? approval with { Request = approval.Request with { ForbidsOverride = true } } : approval;
 }

@@ -8,7 +8,7 @@ namespace Approvals.Domain.Requests;
 
 /// <summary>
 /// One entry of <c>Approvals:Policies</c>. A flag that is not set forbids, because an operator who limits a workflow should not leave a way around
-/// the limit by accident. The exception is <see cref="AllowAllowances"/>, because an approver has to grant each allowance.
+/// the limit by accident. The exceptions are <see cref="AllowAllowances"/> and <see cref="AllowOverride"/>, which no requester can use.
 /// </summary>
 public sealed record MinimumPolicyRule
 {
@@ -46,6 +46,11 @@ public sealed record MinimumPolicyRule
     /// <remarks>It is not sent to other nodes, because the node that receives a request applies it before creating the approval.</remarks>
     [JsonIgnore]
     public bool AllowAllowances { get; init; } = true;
+
+    /// <summary>Allows operators to override a request and to replace its approvers.</summary>
+    /// <remarks>It is not sent to other nodes, because the node that receives a call applies it.</remarks>
+    [JsonIgnore]
+    public bool AllowOverride { get; init; } = true;
 
     /// <summary>True if the rule applies to this request.</summary>
     /// <remarks>The names of workflows are compared in the form NFC, because some systems write an accented letter as two characters.</remarks>

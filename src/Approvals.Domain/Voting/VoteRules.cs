@@ -19,7 +19,7 @@ internal static class VoteRules
         return Guard.MustBeVisible(context, command.Caller)
             ?? Guard.Replay(context, command)
             ?? AllowanceRules.MustBeOffered(context, command)
-            ?? Guard.MustHaveRole(command.Caller, Roles.Approver)
+            ?? Guard.MustBeApprover(context, command.Caller)
             ?? Guard.MustNotBeOwnRequest(context, command.Caller)
             ?? Entitled(context, command.Caller, right)
             ?? Guard.MustNotBeExcludedByReset(context, command.Caller)
@@ -36,7 +36,7 @@ internal static class VoteRules
     public static GuardResult Retract(DecisionContext context, ApprovalCommand.RetractVote command) =>
         Guard.MustBeVisible(context, command.Caller)
         ?? Guard.Replay(context, command)
-        ?? Guard.MustHaveRole(command.Caller, Roles.Approver)
+        ?? Guard.MustBeApprover(context, command.Caller)
         ?? EntitledOrVoted(context, command.Caller)
         ?? Guard.MustNotBeExcludedByReset(context, command.Caller)
         ?? NothingToRetract(context, command.Caller)

@@ -63,6 +63,7 @@ public sealed class ApprovalsOptions
             AllowAutoApprove = section.Flag(nameof(MinimumPolicyRule.AllowAutoApprove)) ?? false,
             AllowTimeoutApprove = section.Flag(nameof(MinimumPolicyRule.AllowTimeoutApprove)) ?? false,
             AllowAllowances = section.Flag(nameof(MinimumPolicyRule.AllowAllowances)) ?? true,
+            AllowOverride = section.Flag(nameof(MinimumPolicyRule.AllowOverride)) ?? true,
         };
         if (rule.Policy is not null && section.Text(nameof(MinimumPolicyRule.WorkflowId)) is not null)
             section.AddError(nameof(MinimumPolicyRule.Policy), "cannot be combined with WorkflowId. Use a separate entry for each");

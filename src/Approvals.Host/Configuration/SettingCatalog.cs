@@ -34,6 +34,7 @@ public static class SettingCatalog
             new("Approvals:Policies:N:AllowAutoApprove", "Allows requests to set an `autoApprove` condition.", "false"),
             new("Approvals:Policies:N:AllowTimeoutApprove", "Allows requests to set `timeoutAction` to `approve`.", "false"),
             new("Approvals:Policies:N:AllowAllowances", "Allows approvers to grant allowances, and existing allowances to approve requests. `AllowAutoApprove` does not affect allowances.", "true"),
+            new("Approvals:Policies:N:AllowOverride", "Allows operators to override a request and to replace its approvers.", "true"),
         ],
         ["authentication"] =
         [

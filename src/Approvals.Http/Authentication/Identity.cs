@@ -1,6 +1,5 @@
 using System.Collections.Frozen;
 using Approvals.Application.Callers;
-using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
 using Approvals.Http.Authentication.Embedding;
 
@@ -22,12 +21,6 @@ public sealed record Identity(Principal Self, FrozenSet<Principal> Groups, Roles
     public EmbedScope? Scope { get; init; }
 
     public override bool IsEmbedToken => Scope is not null;
-
-    /// <summary>The id of the API key in the database, which may be revoked; null for all other credentials.</summary>
-    public Guid? KeyId { get; init; }
-
-    /// <summary>What the key says about the agent that uses it; null for all other callers.</summary>
-    public AgentProfile? Agent { get; init; }
 
     /// <summary>Whether the operator trusts the holder to say which person uses its pages.</summary>
     public bool MayEmbed { get; init; }

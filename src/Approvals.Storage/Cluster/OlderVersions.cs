@@ -17,6 +17,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time) : I
         [NewFeature.PolicyWarnings] = new(database, time, since: 36),
         [NewFeature.VotesAfterReset] = new(database, time, since: 36),
         [NewFeature.StrictPolicies] = new(database, time, since: 38),
+        [NewFeature.Administration] = new(database, time, since: 40),
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)

@@ -77,7 +77,12 @@ internal static class ApprovalLists
 
     private static string WaitsFor(ListDialect dialect, Caller reader, ReaderNames names) =>
         $"a.open AND {names.HasNotVoted} AND {names.NotOwn}{names.NotOfPredecessor("a")}{names.NotExcludedByReset()}"
-        + (reader.Self.Kind == PrincipalKind.Service ? $" AND {CountsForService(dialect, names)}" : "");
+        + (reader.Self.Kind == PrincipalKind.Service ? $" AND {CountsForService(dialect, names)}" : "")
+        + (reader.CanVoteOnAdministration ? "" : $" AND NOT {IsAdministration(dialect)}")
+        + (reader.Is(Roles.Approver) ? "" : $" AND {IsAdministration(dialect)}");
+
+    private static string IsAdministration(ListDialect dialect) =>
+        $"(SELECT {RequestSql.IsAdministration(dialect.Sql, "m")} FROM approval_requests m WHERE m.id = a.approval_id)";
 
     /// <summary>Under a named policy, a service can vote only where it is named, and not through a group or the approver role.</summary>
     private static string CountsForService(ListDialect dialect, ReaderNames names)
@@ -104,12 +109,15 @@ internal static class ApprovalLists
             return list;
         }
 
+        var isInitiator = $"(SELECT {InitiatorOf(dialect, "i")} FROM approval_requests i WHERE i.id = a.approval_id) = a.principal";
         foreach (var part in assigned.Select(part => part + names.NotOfPredecessor("a")))
         {
             if (reader.Is(Roles.Approver) && !isOwn)
                 list.Assigned(AssigneesOf(reader), part);
+            else if (reader.IsAdminApprover && !isOwn)
+                list.Assigned(AssigneesOf(reader), $"{part} AND ({isInitiator} OR {IsAdministration(dialect)})");
             else
-                list.Assigned(names.Current, $"{part} AND (SELECT {InitiatorOf(dialect, "i")} FROM approval_requests i WHERE i.id = a.approval_id) = a.principal");
+                list.Assigned(names.Current, $"{part} AND {isInitiator}");
         }
 
         // Each name has a stream, because one stream for all would not be in the order of an index.
@@ -180,6 +188,6 @@ internal static class ApprovalLists
     private static string InitiatorOf(ListDialect dialect, string table) =>
         dialect.Sql.Either($@"(replace({table}.request, '\u0000', '\ufffd')::json ->> 'initiator')", $"json_extract({table}.request, '$.initiator')");
 
-    /// <summary>The principals in <c>approval_assignees</c> that include the reader; none without the role approver.</summary>
-    private static IReadOnlyList<string> AssigneesOf(Caller reader) => reader.Is(Roles.Approver) ? NotificationRecipients.Of(reader) : [];
+    /// <summary>The principals in <c>approval_assignees</c> that include the reader; none for a reader without an inbox.</summary>
+    private static IReadOnlyList<string> AssigneesOf(Caller reader) => reader.HasInbox ? NotificationRecipients.Of(reader) : [];
 }

@@ -5,7 +5,7 @@ namespace Approvals.Storage.Reading;
 
 internal sealed class WaitingCount(SqlDatabase database) : IWaitingCount
 {
-    public async Task<int> CountAsync(Caller reader, CancellationToken cancellationToken) => !reader.Is(Roles.Approver) ? 0 : await database.Lists.ReadAsync(
+    public async Task<int> CountAsync(Caller reader, CancellationToken cancellationToken) => !reader.HasInbox ? 0 : await database.Lists.ReadAsync(
         async connection =>
         {
             var (sql, parameters) = ApprovalLists.Waiting(new ListDialect(connection), reader).Count(IWaitingCount.Max);

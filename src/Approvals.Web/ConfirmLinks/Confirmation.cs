@@ -104,7 +104,8 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
             return signedIn with { Channel = Channel.Email };
         var known = await callers.FindRightsAsync(token.Person, context.RequestAborted);
         return NamedCaller.For(
-            approval, token.Person, known.Groups, known.HasLostRole, Channel.Email, AddressOf(context), known.IsApprover, known.Person);
+            approval, token.Person, known.Groups, known.HasLostRole, Channel.Email, AddressOf(context), known.IsApprover, known.Person,
+            known.IsSignedOut);
     }
 
     private async Task<ConfirmLinkView> VoteAsync(ConfirmToken token, Approval approval, Caller caller, ConfirmForm form, string digest)

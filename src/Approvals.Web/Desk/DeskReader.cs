@@ -1,5 +1,4 @@
 using Approvals.Application.Reading;
-using Approvals.Domain.Principals;
 using Approvals.Web.Guards;
 using Approvals.Web.Inbox;
 using Approvals.Web.Rendering;
@@ -42,7 +41,7 @@ internal sealed class DeskReader(IApprovalReader approvals, ReviewReader review,
     private static ListOrigin? OriginOf(HttpContext context)
     {
         var caller = context.Person();
-        var hasQueue = caller.Is(Roles.Approver) || caller.ReadsEverything || context.Request.Query.ContainsKey("tab");
+        var hasQueue = caller.HasInbox || caller.ReadsEverything || context.Request.Query.ContainsKey("tab");
         return ListOrigin.Of(context) ?? (hasQueue ? null : new ListOrigin("/requests", "My requests", "requests"));
     }
 

@@ -25,7 +25,7 @@ internal static class InboxPages
     {
         if (NamedRows.Ids(context.Request) is { } ids)
             return Page.Of<NamedCards>(await NamedAsync(context, ids, reader, time));
-        return context.Person().Is(Roles.Approver) || context.Request.QueryString.HasValue
+        return context.Person().HasInbox || context.Request.QueryString.HasValue
             ? await desk.ShowQueueAsync(context)
             : await HomePage.ShowAsync(context, reader, time);
     }

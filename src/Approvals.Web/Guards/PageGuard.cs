@@ -18,7 +18,7 @@ internal static class PageGuard
     {
         var context = invocation.HttpContext;
         // The settings have the person's sessions, which they may end without any role.
-        if (context.GetCaller() is { Roles: Roles.None } && context.Request.IsRead() && !context.Request.Path.StartsWithSegments("/settings", StringComparison.OrdinalIgnoreCase))
+        if (context.GetCaller() is { Roles: Roles.None, IsAdminApprover: false } && context.Request.IsRead() && !context.Request.Path.StartsWithSegments("/settings", StringComparison.OrdinalIgnoreCase))
         {
             return context.GetIdentity()?.PasswordId is null
                 ? Page.Of<NoRolePage>(context.Person(), StatusCodes.Status403Forbidden)

@@ -74,7 +74,7 @@ public sealed record InboxQuery
     }
 
     /// <summary>Nothing waits for a user who cannot vote, so that user gets another tab.</summary>
-    public InboxQuery For(Caller caller) => Tab != InboxTab.Mine || caller.Is(Roles.Approver) ? this : this with { Tab = caller.ReadsEverything ? InboxTab.All : InboxTab.Asked };
+    public InboxQuery For(Caller caller) => Tab != InboxTab.Mine || caller.HasInbox ? this : this with { Tab = caller.ReadsEverything ? InboxTab.All : InboxTab.Asked };
 
     /// <summary>True for the first page of everything that waits for the user, which is what the navigation's badge counts.</summary>
     public bool IsWholeInbox => this is { Tab: InboxTab.Mine, Status: ApprovalStatus.Pending, IsFiltered: false, Cursor: null };

@@ -14,7 +14,7 @@ internal sealed record NavigationLink(string Group, string Key, string Path, str
     /// <summary>The links that the caller's roles allow, in order.</summary>
     public static IEnumerable<NavigationLink> For(Caller caller)
     {
-        var isApprover = caller.Is(Roles.Approver);
+        var isApprover = caller.HasInbox;
         var isOperator = caller.Is(Roles.Operator);
         var readsAll = caller.ReadsEverything;
         (bool IsShown, NavigationLink Link)[] links =
@@ -23,7 +23,7 @@ internal sealed record NavigationLink(string Group, string Key, string Path, str
             (!isApprover && readsAll, new(Work, "inbox", "/?tab=all", "Pending", "inbox", IsOnPhoneBar: true)),
             (true, new(Work, "requests", "/requests", "My requests", "hand", IsOnPhoneBar: !readsAll)),
             (true, new(Work, "notifications", "/notifications", "Notifications", "bell", IsOnPhoneBar: true)),
-            (isApprover || readsAll, new(Work, "allowances", "/allowances", "Allowances", "check")),
+            (caller.Is(Roles.Approver) || readsAll, new(Work, "allowances", "/allowances", "Allowances", "check")),
             (true, new(Reports, "history", "/history", "History", "history", IsOnPhoneBar: true)),
             (readsAll, new(Reports, "statistics", "/statistics", "Statistics", "chart", IsOnPhoneBar: true)),
             (caller.Is(Roles.Auditor), new(Reports, "audit", "/audit", "Audit", "document")),

@@ -45,7 +45,7 @@ internal static class PolicyText
             ("Escalation", [.. Escalation(terms)]),
             ("Automatic decisions", [.. AutomaticDecisions(terms).Select(Sentence.Plain)]),
             ("Requests", [.. Requests(policy, terms).Select(Sentence.Plain)]),
-            ("Voting", [.. Voting(terms).Select(Sentence.Plain)]),
+            ("Voting", [.. Voting(policy, terms).Select(Sentence.Plain)]),
             ("After approval", [.. AfterApproval(policy, terms).Select(Sentence.Plain)]),
             ("Notifications", [.. Notifications(policy, terms).Select(Sentence.Plain)]),
         ];
@@ -119,12 +119,21 @@ internal static class PolicyText
             yield return "Every request must say who started it.";
     }
 
-    private static IEnumerable<string> Voting(ApprovalRequest terms)
+    private static IEnumerable<string> Voting(NamedPolicy policy, ApprovalRequest terms)
     {
         if (terms.RequireMinRejections > 1)
             yield return $"It takes {DisplayText.Count(terms.RequireMinRejections, "person", "people")} to reject a request.";
         if (terms.AllowSelfApproval)
             yield return "Requesters and initiators can approve their own requests.";
+        if (policy.Document.ExcludeOwner == true)
+        {
+            yield return terms.AllowSelfApproval
+                ? "An agent's owner counts as an initiator, and so can approve too."
+                : "An agent's owner can't vote on that agent's requests.";
+        }
+
+        if (policy.Document.AllowOverride == false)
+            yield return "Operators can't override a request or replace its approvers.";
         if (terms.RequireComment)
             yield return "Every vote requires a comment.";
         if (terms.Inputs.Count > 0)

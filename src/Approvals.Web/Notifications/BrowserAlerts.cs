@@ -21,7 +21,7 @@ internal static class BrowserAlerts
     {
         var caller = context.Person();
         var aborted = context.RequestAborted;
-        if (NamedRows.Ids(context.Request) is not { Count: > 0 } ids || !caller.Is(Roles.Approver))
+        if (NamedRows.Ids(context.Request) is not { Count: > 0 } ids || !caller.HasInbox)
             return Results.Json(Array.Empty<Alert>());
         var filter = new PendingFilter { Mine = true, Only = ids, Sort = PendingSort.Created, Limit = ids.Count };
         var waiting = (await reader.PendingAsync(caller, filter, aborted)).Items.ToList();

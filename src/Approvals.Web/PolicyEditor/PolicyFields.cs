@@ -25,6 +25,11 @@ public sealed record PolicyFields(
 
     public bool AllowSelfApproval { get; init; }
 
+    public bool ExcludeOwner { get; init; }
+
+    /// <summary>The opposite of <c>allowOverride</c>, so that an unchecked box means the default.</summary>
+    public bool ForbidOverride { get; init; }
+
     /// <summary>The fields of the request form.</summary>
     public IReadOnlyList<InputFields> Inputs { get; init; } = [];
 
@@ -49,6 +54,8 @@ public sealed record PolicyFields(
             TimeoutAction = policy.TimeoutAction is "reject" or "approve" or "escalate" ? policy.TimeoutAction : "",
             RequireComment = policy.RequireComment == true,
             AllowSelfApproval = policy.AllowSelfApproval == true,
+            ExcludeOwner = policy.ExcludeOwner == true,
+            ForbidOverride = policy.AllowOverride == false,
             Inputs = [.. form.Select(InputFields.Of)],
             EnforceForm = policy.EnforceForm == true,
         };
@@ -63,6 +70,8 @@ public sealed record PolicyFields(
             TimeoutAction = form.Typed("timeoutAction"),
             RequireComment = form.ContainsKey("requireComment"),
             AllowSelfApproval = form.ContainsKey("allowSelfApproval"),
+            ExcludeOwner = form.ContainsKey("excludeOwner"),
+            ForbidOverride = form.ContainsKey("forbidOverride"),
             Inputs = [.. Indexes("field-name", MaxInputs).Select(index => InputFields.Read(form, index))],
             EnforceForm = form.ContainsKey("enforceForm"),
         };
@@ -93,6 +102,8 @@ public sealed record PolicyFields(
             TimeoutAction = TypedValues.NullIfEmpty(TimeoutAction),
             RequireComment = TypedValues.Flag(RequireComment, policy.RequireComment),
             AllowSelfApproval = TypedValues.Flag(AllowSelfApproval, policy.AllowSelfApproval),
+            ExcludeOwner = TypedValues.Flag(ExcludeOwner, policy.ExcludeOwner),
+            AllowOverride = !TypedValues.Flag(ForbidOverride, !policy.AllowOverride),
             Form = form.Count > 0 || policy.Form is [] ? form : null,
             EnforceForm = TypedValues.Flag(EnforceForm, policy.EnforceForm),
         };

@@ -7,6 +7,7 @@ using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
 using Approvals.Web.Components;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
@@ -16,7 +17,7 @@ namespace Approvals.Web.Review;
 /// <summary>Reads everything that the page of one approval shows.</summary>
 internal sealed class ReviewReader(
     IApprovalReader approvals, IEarlierApprovals earlier, IDeliveryLog deliveries, NameCheck check, PersonDirectory directory, AllowanceService allowances,
-    StrandedRequests stranded, DatabaseClock clock, TimeProvider time)
+    StrandedRequests stranded, MinimumPolicy minimum, DatabaseClock clock, TimeProvider time)
 {
     private const int MostReplaceable = 50;
 
@@ -34,7 +35,7 @@ internal sealed class ReviewReader(
         var unseen = approval.OwnDelegationFrom(context.Person())?.To is { } to && await check.IsUnknownUserAsync(to, context.RequestAborted) ? to : null;
         var shortages = await Part.TryAsync(stranded.FindAsync(context.Person(), [approval], context.RequestAborted));
         var shortage = shortages.Value?.GetValueOrDefault(approval.Id);
-        var actions = AvailableActions.Of(approval, context.Person(), Now);
+        var actions = AvailableActions.Of(minimum.RestrictOverrides(approval), context.Person(), Now);
         var warned = await Part.TryAsync(stranded.WithWarningAsync(approval, actions, context.RequestAborted));
         return new ReviewModel
         {
@@ -94,7 +95,12 @@ internal sealed class ReviewReader(
     private async Task<IReadOnlyList<Principal>> ReplaceableAsync(Approval approval, VoterShortage? shortage, HttpContext context)
     {
         var replaceable = new List<Principal>();
-        if (approval is not Approval.Pending || !(context.Person().Is(Roles.Operator) || (approval.Request.Policy is null && approval.IsRequester(context.Person()))))
+        var caller = context.Person();
+        var restricted = minimum.RestrictOverrides(approval);
+        var asOperator = restricted.LetsOperatorReplace(caller);
+        var asRequester = approval.Request is { Policy: null, Administration: null } && approval.IsRequester(caller)
+            && !(restricted.Request.ForbidsOverride && caller.Is(Roles.Operator));
+        if (approval is not Approval.Pending || !(asOperator || asRequester))
             return replaceable;
         foreach (var name in QuorumProgress.Of(approval).WaitingOn.Where(name => name.IsUser).Take(MostReplaceable))
         {
@@ -102,7 +108,7 @@ internal sealed class ReviewReader(
                 replaceable.Add(name);
         }
 
-        var unavailable = shortage?.Unavailable.Where(voter => voter.Reason == Unavailability.Left || context.Person().Is(Roles.Operator));
+        var unavailable = shortage?.Unavailable.Where(voter => voter.Reason == Unavailability.Left || asOperator);
         return [.. replaceable.Union(unavailable?.Select(voter => voter.Name) ?? [])];
     }
 }

@@ -49,7 +49,7 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
         var waiting = new WaitingRequestApprover(this, allowances, this, this, this);
         var clock = new DatabaseClock(TimeProvider.System);
         approvals = new ApprovalCommandService(
-            this, this, null!, collected!, people, minimum, clock, waiting, this, NullLogger<ApprovalCommandService>.Instance);
+            this, this, null!, collected!, people, minimum, clock, waiting, this, null!, NullLogger<ApprovalCommandService>.Instance);
         var admissions = new AdmissionService(this, people, null!, new RequestDefaults(), new AdmissionOptions());
         Previews = new CreatePreviewService(this, admissions, allowances, minimum, TimeProvider.System);
         creates = new CreateApprovalHandler(

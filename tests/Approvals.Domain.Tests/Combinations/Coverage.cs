@@ -31,6 +31,8 @@ internal sealed class Coverage
         new("marked vote", Kind.Unpaired, request => request.Ledger.Has<ApprovalEvent.VoteCast>(vote => vote.ResetBy is not null)),
         new("excluded by a reset", Kind.Unpaired, request => request.ResetUsers.Count > 0 && request.State.Request.ExcludesResetAccounts),
         new("other starter", Kind.Unpaired, request => request.Submission.OtherStarter is not null),
+        new("excluded owner", Kind.Unpaired, request => request.ExcludesOwner && request.IsApproved),
+        new("no overrides", Kind.Unpaired, request => request.ForbidsOverride && request.IsApproved),
         new("own rules", Kind.Unpaired, request => request.Submission.HasOwnRules),
         new("changed policy", Kind.Unpaired, request => request.Policy.Version > 1),
         new("allowance for a waiting request", Kind.Unpaired, request => EndedBy(request, Cause.Allowance) && HasWaited(request)),

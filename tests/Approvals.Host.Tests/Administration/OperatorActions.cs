@@ -65,7 +65,8 @@ internal sealed partial class OperatorActions(LocalSite site, BrowserClient brow
             async s => await s.PostAsync($"/api/approvals/{await s.AskAsync()}/replace", new { from = Ann[0], to = "user:new" })),
         Protected(
             "POST /approvals/{id}/replace", "request.approver-replaced",
-            async s => await s.FormAsync($"/approvals/{await s.AskAsync()}/replace", ("from", Ann[0]), ("to", "user:new"), Confirmed)),
+            async s => await s.FormAsync(
+                $"/approvals/{await s.AskAsync()}/replace", ("from", Ann[0]), ("to", "user:new"), ("sure", "user:new"), Confirmed)),
         Protected(
             "POST /approvals/{id}/override", "request.overridden",
             async s => await s.FormAsync(

@@ -11,7 +11,7 @@ internal sealed record EventDecisions(string[] Notified, string[] KeptByErasure)
 
     private static readonly string[] IdentifiersAndPolicy =
     [
-        "Request.ContextHash", "Request.WorkflowId", "Request.JobId", "Request.Tags", "Request.TraceParent",
+        "Request.ContextHash", "Request.WorkflowId", "Request.JobId", "Request.Tags", "Request.TraceParent", "Request.Administration",
         "Request.Policy", "Request.Stages", "Request.AutoApprove", "Request.AutoReject", "Request.Allowance",
         "Request.Routing.Stages.Name", "Request.Routing.Stages.When", "Request.NotifyChannels", "Request.Callback",
         "Request.Inputs.Name", "Request.Inputs.Label", "Request.Inputs.Pattern", "Request.Inputs.Choices",

@@ -51,6 +51,8 @@ public sealed class OlderNodeCompletenessTests
             ["redeemCauses"] = NewFeature.RedeemCauses,
             ["stages.mandatory"] = NewFeature.StrictPolicies,
             ["enforceForm"] = NewFeature.StrictPolicies,
+            ["allowOverride"] = NewFeature.Administration,
+            ["excludeOwner"] = NewFeature.Administration,
         };
 
     /// <summary>For each later event or cause: its feature, and the call without which it cannot happen.</summary>
@@ -98,6 +100,19 @@ public sealed class OlderNodeCompletenessTests
         }
     }
 
+    [Fact]
+    public async Task Request_under_a_minimum_policy_without_overrides_excludes_older_nodes()
+    {
+        var minimum = new MinimumPolicy([new MinimumPolicyRule { AllowOverride = false }]);
+        var starters = new Starters(PolicyExample.Requester, null);
+
+        var refused = await RefusedFeatureAsync(async older =>
+            await new AdmissionService(older, null!, null!, new RequestDefaults(), new AdmissionOptions(), installation: null, minimum)
+                .AdmitAsync(new CreateApprovalRequest { Title = "Deploy" }, starters, new PolicySet([]), CancellationToken.None));
+
+        refused.ShouldBe(NewFeature.Administration);
+    }
+
     private static string[] ConditionFields(string parent) =>
         [.. "all any not some every where path op value".Split(' ').Select(member => $"{parent}.{member}")];
 
@@ -126,7 +141,7 @@ public sealed class OlderNodeCompletenessTests
     private static async Task SendAsync(IOlderVersions older, ApprovalCommand command)
     {
         var reader = DispatchProxy.Create<IApprovalReader, ApprovedRequestReader>();
-        var service = new ApprovalCommandService(null!, reader, null!, null!, null!, MinimumPolicy.None, null!, null!, older, null!);
+        var service = new ApprovalCommandService(null!, reader, null!, null!, null!, MinimumPolicy.None, null!, null!, older, null!, null!);
         await service.SendAsync(Guid.Empty, command, CancellationToken.None);
     }
 

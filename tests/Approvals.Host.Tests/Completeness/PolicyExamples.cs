@@ -48,6 +48,8 @@ internal static class PolicyExamples
         ("audiences", "{'audiences':[<'vault'|'aws'>]}", NotSimulated),
         ("redeemCauses", "{'redeemCauses':[<'votes'|'auto'>]}", NotSimulated),
         ("requireInitiator", "{'requireInitiator':<false|true>}", Reported),
+        ("allowOverride", "{'allowOverride':<true|false>}", Reported),
+        ("excludeOwner", "{'excludeOwner':<false|true>}", NotSimulated),
         ("approvers", "{'approvers':[<'user:ann'|'user:bob'>]}", Reported),
         ("requireMinApprovers", "{'requireMinApprovers':<1|2>}", Reported),
         ("requireMinRejections", "{'requireMinRejections':<1|2>}", Reported),

@@ -66,6 +66,20 @@ public sealed partial class GroupMemberTests(GroupMemberTests.Site site) : IClas
     }
 
     [Fact]
+    public async Task Override_notifies_the_members_of_a_stage_that_never_opened()
+    {
+        var ida = await JoinAsync("ida", "risk");
+        var stages = ((string[])["user:nobody", "group:risk"]).Select(name => new { rules = new[] { new { from = new[] { name } } } });
+        var approval = await site.Service.CreateAsync(Rita, new { title = "Raise the limit", stages });
+
+        var root = User.Of("root@example.com", ["operator"]);
+        (await approval.Post(root, "/override", new { outcome = "approved", reason = "-" })).Expect(200);
+
+        await Eventually.Async(() => site.Mails.Any(mail => mail.To == ida.Email && mail.Text.Contains(approval.Id)));
+        site.Mails.Single(mail => mail.To == ida.Email && mail.Text.Contains(approval.Id)).Text.ShouldContain("who overrode the vote");
+    }
+
+    [Fact]
     public async Task Erasure_removes_the_messages_to_a_member_who_never_voted()
     {
         var hana = await JoinAsync("hana", "finance");

@@ -3,6 +3,7 @@ using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
 using Approvals.Domain.Tests.Combinations.Simulation;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -53,14 +54,33 @@ public abstract class InboxModelContract : JournalContract
         (await InboxAsync(bot)).ShouldBe(votable, ignoreOrder: true);
     }
 
+    [Fact]
+    public async Task Administration_request_is_listed_for_people_without_the_role_but_not_for_keys_or_embed_tokens()
+    {
+        var group = Principal.Group("admins");
+        var ordinary = await CreateAsync(null, [group]);
+        var administration = await CreateAsync(null, [group], new AdministrationMark("digest"));
+        var approver = new Caller(Principal.User("ann"), [group], Roles.Approver);
+        var listed = approver with { Roles = Roles.None, IsAdminApprover = true };
+        var everything = new PendingFilter { Sort = PendingSort.Deadline, Limit = 100 };
+
+        (await InboxAsync(approver)).ShouldBe([ordinary, administration], ignoreOrder: true);
+        (await InboxAsync(listed)).ShouldBe([administration]);
+        (await Services.GetRequiredService<IWaitingCount>().CountAsync(listed, default)).ShouldBe(1);
+        var visible = await Services.GetRequiredService<IApprovalReader>().PendingAsync(listed, everything, default);
+        visible.Items.ShouldHaveSingleItem().Id.ShouldBe(administration);
+        (await InboxAsync(approver with { IsUnconfirmed = true })).ShouldBe([ordinary]);
+        (await InboxAsync(approver with { Self = Principal.Service("bot") })).ShouldBe([ordinary]);
+    }
+
     private static IEnumerable<Caller> ResetAt(DateTimeOffset time) => Cast.Everyone
         .Where(caller => caller.Person is not null)
         .Select(caller => caller with { Person = caller.Person! with { Account = new AccountOrigin(Cast.Operator.Self, time) } });
 
-    private async Task<Guid> CreateAsync(PolicyReference? policy, Principal[] approvers)
+    private async Task<Guid> CreateAsync(PolicyReference? policy, Principal[] approvers, AdministrationMark? mark = null)
     {
         var create = (ApprovalCommand.Create)Some.Create();
-        var request = create.Request with { Policy = policy, Stages = [new Stage(null, [new Rule(approvers, 1)])] };
+        var request = create.Request with { Policy = policy, Administration = mark, Stages = [new Stage(null, [new Rule(approvers, 1)])] };
         return (await CreatedAsync(CommandSteps.Create(Guid.CreateVersion7(), await NowAsync(), create with { Request = request }))).Id;
     }
 

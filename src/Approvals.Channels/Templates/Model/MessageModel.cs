@@ -189,7 +189,7 @@ internal static class ApprovalModel
             ["descriptionLimit"] = Math.Max(StartOfDescription, content.Description.Length <= limit.Characters ? limit.Characters : 0),
             ["requester"] = names.Text(request.Requester),
             ["startedBy"] = OriginText.Of(request.Initiator, request.Requester, names),
-            ["policy"] = OriginText.Of(request.Policy),
+            ["policy"] = OriginText.RulesOf(request),
             ["workflow"] = request.WorkflowId,
             ["priority"] = request.Priority.ToString().ToLowerInvariant(),
             ["urgent"] = request.Priority >= Priority.High,

@@ -33,7 +33,7 @@ internal static class Quorum
     }
 
     private static List<Principal> ExcludedFrom(TrackedRequest request) =>
-        request.Terms.AllowSelfApproval == true ? [] : [.. request.Submission.Starters];
+        request.Terms.AllowSelfApproval == true ? [] : [.. request.Starters];
 
     private static IEnumerable<Place> PlacesOf(TrackedRequest request, Func<int, int> levelsOfStage)
     {

@@ -9,7 +9,7 @@ internal static class SelfApproval
     public static IEnumerable<string> Check(World world, TrackedRequest request) => request.Terms.AllowSelfApproval == true
         ? []
         : ConsentOf(world, request)
-            .Where(consent => request.Submission.Starters.Contains(consent.Person))
+            .Where(consent => request.Starters.Contains(consent.Person))
             .Select(consent => $"{consent.Person} approves their own request {consent.Way}.");
 
     private static IEnumerable<(Principal Person, string Way)> ConsentOf(World world, TrackedRequest request)

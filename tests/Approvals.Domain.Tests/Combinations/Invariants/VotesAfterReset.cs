@@ -4,14 +4,15 @@ using Approvals.Domain.Tests.Combinations.Simulation;
 namespace Approvals.Domain.Tests.Combinations.Invariants;
 
 /// <summary>
-/// A reset takes a vote away only if an operator saw the link and the policy does not redeem overrides. Any other vote after such a link
-/// names the operator.
+/// A reset takes a vote away only if an operator saw the link and the policy does not allow or redeem overrides. Any other vote after
+/// such a link names the operator.
 /// </summary>
 internal static class VotesAfterReset
 {
     public static IEnumerable<string> Check(World world, TrackedRequest request)
     {
-        var isStrict = !request.Submission.HasOwnRules && request.Terms.RedeemCauses?.Contains("override", StringComparer.Ordinal) == false;
+        var isStrict = request.ForbidsOverride
+            || (!request.Submission.HasOwnRules && request.Terms.RedeemCauses?.Contains("override", StringComparer.Ordinal) == false);
         foreach (var caller in Cast.Users.Select(world.CallerOf).Where(caller => request.IsPending && caller.Person!.Account is not null))
         {
             var isReset = request.ResetUsers.Contains(caller.Self);

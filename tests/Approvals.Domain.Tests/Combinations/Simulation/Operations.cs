@@ -79,6 +79,7 @@ internal sealed class Operations(Random random, World world)
         {
             Initiator = initiator,
             OtherStarter = initiator is not null && random.OneIn(4) ? random.Pick([.. Cast.Users.Except([initiator])]) : null,
+            Owner = !requester.IsUser && random.OneIn(3) ? random.Pick(Cast.Users) : null,
             Concurrency = random.OneIn(2) ? "production" : null,
             HasOwnRules = random.OneIn(8),
         };

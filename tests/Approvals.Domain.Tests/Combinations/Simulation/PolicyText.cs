@@ -19,6 +19,8 @@ internal static class PolicyText
             policy.AutoApprove is { } condition ? "auto-approve" + If(condition) : null,
             .. (policy.AutoReject ?? []).Select(rule => "auto-reject" + If(rule!.When)),
             policy.ValidForMs is { } valid ? $"valid for {Minutes(valid)}" : null,
+            policy.AllowOverride == false ? "no overrides" : null,
+            policy.ExcludeOwner == true ? "excludes the owner" : null,
             policy.Allowance is null ? null : "offers an allowance",
             policy.RedeemCauses is { } causes ? $"redeems [{string.Join(' ', causes)}]" : null,
         ];

@@ -35,6 +35,8 @@ internal static class RandomPolicies
         ValidForMs = random.OneIn(3) ? null : 10 * Minute,
         Allowance = random.OneIn(3) ? null : new AllowanceSpec(["/tool"], 2, 30 * Minute),
         RedeemCauses = random.Pick<string[]?>([null, null, ["votes"], ["votes", "override"]]),
+        AllowOverride = !random.OneIn(8),
+        ExcludeOwner = random.OneIn(3),
     };
 
     private static StageSpec StageOf(Random random) => new(null, random.OneIn(4) ? [RuleOf(random), RuleOf(random)] : [RuleOf(random)])

@@ -18,7 +18,8 @@ internal static class Services
             new PolicySet([world.Policy]),
             new RequestDefaults(),
             initiator: submission.Initiator is { } initiator ? world.CallerOf(initiator).Person : null,
-            otherStarters: submission.OtherStarter is { } other ? [other] : null);
+            otherStarters: submission.OtherStarter is { } other ? [other] : null,
+            owner: submission.Owner is { } owner ? [owner] : null);
         if (admission.Request is not { } admitted)
             return admission.Refusal?.Detail ?? admission.Errors.First().Value[0];
 
@@ -71,7 +72,7 @@ internal static class Services
         {
             Target = CallTarget.Of(request),
             SkippedStages = request.Routing?.SkippedStages.ToList(),
-            Starters = request.StartedBy is { } starter ? [world.CallerOf(starter).Participant, .. others] : [],
+            Starters = request.StartedBy is { } starter ? [world.CallerOf(starter).Participant, .. others] : [.. others],
             WithoutSay = GranterRights.WithoutSay(granting, name => RightsOf(world, name)),
         };
     }

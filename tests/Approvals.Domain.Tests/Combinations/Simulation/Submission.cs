@@ -16,6 +16,9 @@ internal sealed record Submission(int Number, Principal Requester, string Tool, 
     /// <summary>Another user who started the run, such as the user who reran a GitHub workflow.</summary>
     public Principal? OtherStarter { get; init; }
 
+    /// <summary>The owner of the requesting agent's key.</summary>
+    public Principal? Owner { get; init; }
+
     public string? Concurrency { get; init; }
 
     /// <summary>True if the request repeats the policy's rules instead of naming the policy.</summary>
@@ -58,6 +61,7 @@ internal sealed record Submission(int Number, Principal Requester, string Tool, 
         + (Amount is null ? "" : $", amount {Amount}")
         + (Initiator is null ? "" : $", initiator {Initiator}")
         + (OtherStarter is null ? "" : $", also started by {OtherStarter}")
+        + (Owner is null ? "" : $", owned by {Owner}")
         + (Concurrency is null ? "" : $", concurrency {Concurrency}")
         + (HasOwnRules ? ", with the policy's rules as its own" : "");
 }

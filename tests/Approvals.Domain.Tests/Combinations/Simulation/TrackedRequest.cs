@@ -20,6 +20,13 @@ internal sealed class TrackedRequest(Guid id, Submission submission, NamedPolicy
     public IReadOnlyList<StageSpec> Stages { get; } =
         [.. policy.Document.Stages!.OfType<StageSpec>().Where(stage => stage.When is null || submission.Meets(stage.When) != false)];
 
+    /// <summary>Those who cannot approve unless the policy allows self-approval.</summary>
+    public IEnumerable<Principal> Starters => ExcludesOwner ? submission.Starters.Append(submission.Owner!) : submission.Starters;
+
+    public bool ExcludesOwner => submission is { Owner: not null, HasOwnRules: false } && Terms.ExcludeOwner == true;
+
+    public bool ForbidsOverride => !submission.HasOwnRules && Terms.AllowOverride == false;
+
     public Approval State { get; set; } = null!;
 
     public Ledger Ledger { get; } = new();

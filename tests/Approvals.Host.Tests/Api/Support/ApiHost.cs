@@ -58,6 +58,7 @@ public sealed class ApiHost : IDisposable
         builder.Services.AddSingleton<IAllowances>(new NoAllowances()).AddSingleton<IStandingRights>(new NoAllowances()).AddSingleton<IWaitingRequestObserver>(new NoAllowances());
         builder.Services.AddSingleton(new Links(null, () => []));
         builder.Services.AddApi().AddMcp();
+        builder.Services.AddSingleton<IKeyCreators, NoKeyCreators>();
         builder.Services.Configure<OpenApiOptions>("v1", options => options.AddDocumentTransformer((_, _, _) =>
         {
             Interlocked.Increment(ref generatedDocuments);

@@ -1,0 +1,72 @@
+using Approvals.Application.Administration;
+using Approvals.Application.Gateway;
+using Approvals.Application.Journal;
+using Approvals.Application.Keys;
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+using Microsoft.Extensions.Logging;
+
+namespace Approvals.Application.Commands;
+
+/// <summary>Sends an operator's override, replacement or erasure: checks it, gets its two-person approval, and logs it.</summary>
+public sealed class OperatorCommandSender(
+    IApprovalGateway gateway,
+    IApprovalReader reader,
+    IProtectedCalls protectedCalls,
+    KeyLineage lineage,
+    RequestChangeLog changes,
+    MinimumPolicy minimum,
+    ILogger<OperatorCommandSender> log)
+{
+    /// <summary>Returns null unless an operator overrides, replaces or erases.</summary>
+    public static Caller? OperatorOf(ApprovalCommand command) => command switch
+    {
+        ApprovalCommand.Override decide when decide.Caller.Is(Roles.Operator) => decide.Caller,
+        ApprovalCommand.Replace replace when replace.Caller.Is(Roles.Operator) => replace.Caller,
+        ApprovalCommand.Erase erase when erase.Caller.Is(Roles.Operator) => erase.Caller,
+        _ => null,
+    };
+
+    public async Task<CommandResult> SendAsync(Guid id, ApprovalCommand command, Caller caller, CancellationToken cancellationToken)
+    {
+        if (caller.KeyId is { } key && command is not ApprovalCommand.Erase)
+            caller = caller with { KeyCreators = await lineage.CreatorsOfAsync(caller.Self, key, cancellationToken) };
+        if (await reader.FindAsync(id, caller, cancellationToken) is not { } approval)
+            return new CommandResult(null, Refusal.NotFound, Changed: false);
+
+        // A command without effect is not sent either, because it could have one by the time it arrives.
+        var trial = Decider.Decide(id, minimum.RestrictOverrides(approval), With(command, caller, call: null), approval.UpdatedAt);
+        if (!trial.Changed)
+            return new CommandResult(approval, trial.Refusal, Changed: false);
+
+        var permit = await protectedCalls.AuthorizeAsync(caller, RequestChanges.ToApprove(approval, command), cancellationToken);
+        var call = new OperatorCall { KeyId = caller.KeyId, ApprovalId = permit };
+        var result = await gateway.AskAsync(id, With(command, caller, call), cancellationToken);
+        if (result.Refusal is null)
+            await TryLogAsync(approval, isErasure: command is ApprovalCommand.Erase && result.Changed);
+        return result;
+    }
+
+    private static ApprovalCommand With(ApprovalCommand command, Caller caller, OperatorCall? call) => command switch
+    {
+        ApprovalCommand.Override decide => decide with { Caller = caller, Call = call },
+        ApprovalCommand.Replace replace => replace with { Caller = caller, Call = call },
+        ApprovalCommand.Erase erase => erase with { Caller = caller, Call = call },
+        _ => throw new ArgumentOutOfRangeException(nameof(command)),
+    };
+
+    /// <summary>The command has taken effect even if this fails. The event's outbox message then writes the entry.</summary>
+    private async Task TryLogAsync(Approval before, bool isErasure)
+    {
+        try
+        {
+            await changes.WriteAsync(before.Id, before.Version, isErasure, CancellationToken.None);
+        }
+        catch (JournalException failure)
+        {
+            log.LogWarning("The administration log entry for approval {ApprovalId} is delayed: {Reason}", before.Id, failure.Message);
+        }
+    }
+}

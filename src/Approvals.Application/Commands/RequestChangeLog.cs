@@ -1,0 +1,54 @@
+using System.Globalization;
+using Approvals.Application.Administration;
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.Audit;
+using Approvals.Domain.Notifications;
+using Approvals.Domain.Preferences;
+
+namespace Approvals.Application.Commands;
+
+/// <summary>
+/// Copies overrides, replacements and erasures from a request's journal to the administration log. It runs after the commit, and again
+/// for the event's outbox message, so a crash between the two loses nothing. Each event is logged once.
+/// </summary>
+public sealed class RequestChangeLog(IApprovalReader reader, IAdminLog log)
+{
+    /// <summary>True if the message can belong to an event that is logged.</summary>
+    public static bool IsNeededFor(OutboxMessage message) => message.Event switch
+    {
+        NotificationKind.Decided => message.Approval is Approval.Decided { Decision.Cause: Cause.Override },
+        NotificationKind.Delegated => true,
+        NotificationRules.Erasure => message.Approval is Approval.Decided { Erased: true },
+        _ => false,
+    };
+
+    public Task WriteAsync(OutboxMessage message, CancellationToken cancellationToken) =>
+        WriteAsync(message.ApprovalId, message.Version - 1, includesUnmarkedErasure: false, cancellationToken);
+
+    /// <param name="includesUnmarkedErasure">True after an operator's erasure, because a node of an older version does not mark it.</param>
+    /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
+    public async Task WriteAsync(Guid id, int afterVersion, bool includesUnmarkedErasure, CancellationToken cancellationToken)
+    {
+        foreach (var row in await reader.AuditAsync(id, afterVersion, cancellationToken))
+        {
+            if (row.Payload is null || EventCodec.Read(id, row.Version, row.At, row.Payload) is not { Actor: { } actor } recorded)
+                continue;
+            if (RequestChanges.ToLog(recorded, includesUnmarkedErasure) is not { } change)
+                continue;
+            var call = CallOf(recorded.Event);
+            // After a restore, another event can have the version of a lost one.
+            var key = string.Create(CultureInfo.InvariantCulture, $"{id}:{row.Version}:{row.At.ToUnixTimeMilliseconds()}");
+            var author = new AdminCall(actor) { KeyId = call?.KeyId };
+            await log.AppendAsync(author, [change with { Key = key }], call?.ApprovalId, cancellationToken);
+        }
+    }
+
+    private static OperatorCall? CallOf(ApprovalEvent happened) => happened switch
+    {
+        ApprovalEvent.Decided decided => decided.Call,
+        ApprovalEvent.Delegated delegated => delegated.Call,
+        ApprovalEvent.Erased erased => erased.Call,
+        _ => null,
+    };
+}

@@ -1,0 +1,52 @@
+using System.Text.Json.Nodes;
+using Approvals.Application.Administration;
+using Approvals.Domain;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Application.Commands;
+
+/// <summary>Describes an operator's override, replacement or erasure as a change to the rules.</summary>
+internal static class RequestChanges
+{
+    /// <summary>The change that admin approvers see. It omits the request's version, so that a vote or comment does not void it.</summary>
+    public static AdminChange ToApprove(Approval target, ApprovalCommand command)
+    {
+        var (change, reason) = command switch
+        {
+            ApprovalCommand.Override decide => (Overridden(target.Id, decide.Outcome), decide.Reason),
+            ApprovalCommand.Replace replace => (Replaced(target.Id, replace.From, replace.To), replace.Reason),
+            ApprovalCommand.Erase erase => (Erased(target.Id), (string?)erase.Reason),
+            _ => throw new ArgumentOutOfRangeException(nameof(command)),
+        };
+        change.Before!["title"] = target.Request.Title;
+        change.After!["title"] = target.Request.Title;
+        change.After["reason"] = reason;
+        // The approver can take the vote back. Replacing them again is then another change, which needs its own approval.
+        var earlier = command is ApprovalCommand.Replace again ? target.Delegations.Count(made => made.From == again.From) : 0;
+        if (earlier > 0)
+            change.Before["earlierDelegations"] = earlier;
+        return change;
+    }
+
+    /// <summary>The log entry of an event. It has no title or reason, because erasing the request must remove those texts.</summary>
+    /// <returns>Null for an event that is not logged.</returns>
+    public static AdminChange? ToLog(RecordedEvent recorded, bool includesUnmarkedErasure) => recorded.Event switch
+    {
+        ApprovalEvent.Decided { Cause: Cause.Override } decided => Overridden(recorded.ApprovalId, decided.Outcome),
+        ApprovalEvent.Delegated made when made.Call is not null || made.From != recorded.Actor =>
+            Replaced(recorded.ApprovalId, made.From, made.To),
+        ApprovalEvent.Erased erased when erased.Call is not null || includesUnmarkedErasure => Erased(recorded.ApprovalId),
+        _ => null,
+    };
+
+    private static AdminChange Overridden(Guid id, Outcome outcome) =>
+        Of("request.overridden", id, "status", "pending", outcome == Outcome.Approved ? "approved" : "rejected");
+
+    private static AdminChange Replaced(Guid id, Principal from, Principal to) =>
+        Of("request.approver-replaced", id, "approver", from.Text, to.Text);
+
+    private static AdminChange Erased(Guid id) => Of("request.erased", id, "erased", false, true);
+
+    private static AdminChange Of(string type, Guid id, string field, JsonNode? before, JsonNode? after) =>
+        new(type, $"request:{id}", new JsonObject { [field] = before }, new JsonObject { [field] = after });
+}

@@ -1,0 +1,42 @@
+using Approvals.Application.People;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Application.Keys;
+
+/// <summary>
+/// The only answer to "who is behind this API key?". A key records only its creator's name, so if a service with several keys created
+/// it, the creators of all of those keys count. Use the answer to forbid or report an action, never to permit one.
+/// </summary>
+public sealed class KeyLineage(IKeyCreators creators, PersonDirectory people)
+{
+    /// <summary>The users and services that created the actor's key, directly or through other keys. Empty for a user.</summary>
+    /// <param name="keyId">The key that the actor used. If it is null, every stored key with the actor's name counts.</param>
+    /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
+    public async Task<IReadOnlyList<Participant>> CreatorsOfAsync(Principal actor, Guid? keyId, CancellationToken cancellationToken)
+    {
+        if (actor.Kind != PrincipalKind.Service)
+            return [];
+        var first = keyId is { } id
+            ? await creators.OfKeyAsync(id, cancellationToken)
+            : await creators.OfServiceAsync(actor, null, cancellationToken);
+
+        // A service is read again only for a later time, so keys that lead back to each other end the search.
+        var newest = new Dictionary<Principal, DateTimeOffset>();
+        var open = new Queue<KeyCreator>(first);
+        while (open.TryDequeue(out var creator))
+        {
+            if (newest.TryGetValue(creator.Name, out var seen) && seen >= creator.At)
+                continue;
+            newest[creator.Name] = creator.At;
+            if (creator.Name.Kind != PrincipalKind.Service)
+                continue;
+            foreach (var earlier in await creators.OfServiceAsync(creator.Name, creator.At, cancellationToken))
+                open.Enqueue(earlier);
+        }
+
+        var found = new List<Participant>();
+        foreach (var name in newest.Keys)
+            found.Add(Participant.Of(name, name.IsUser ? await people.FindAsync(name, cancellationToken) : null));
+        return found;
+    }
+}

@@ -1,0 +1,18 @@
+using Approvals.Domain.Principals;
+
+namespace Approvals.Domain.Participants;
+
+/// <summary>Limits what an operator can do to get around the approvers of one request.</summary>
+public static class OperatorLimits
+{
+    /// <summary>True if the operator role lets the caller replace any approver of this request.</summary>
+    public static bool LetsOperatorReplace(this Approval approval, Caller caller) =>
+        caller.Is(Roles.Operator)
+        && !approval.Request.ForbidsOverride
+        && !approval.IsOwnRunOfKeyCreator(caller)
+        && !(caller.Self.IsUser && approval.KeepsFromDeciding(caller));
+
+    /// <summary>True if the caller's API key leads back to someone who cannot decide the request because it is their own.</summary>
+    public static bool IsOwnRunOfKeyCreator(this Approval approval, Caller caller) => caller.KeyCreators?.Any(creator =>
+        approval.KeepsFromDeciding(new Caller(creator.Name, [], Roles.None) { Person = creator.Person })) == true;
+}

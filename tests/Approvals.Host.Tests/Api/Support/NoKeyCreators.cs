@@ -1,0 +1,14 @@
+using Approvals.Application.Keys;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Host.Tests.Api.Support;
+
+/// <summary>The API host names its callers in headers, so it has no stored keys.</summary>
+internal sealed class NoKeyCreators : IKeyCreators
+{
+    public Task<IReadOnlyList<KeyCreator>> OfKeyAsync(Guid id, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<KeyCreator>>([]);
+
+    public Task<IReadOnlyList<KeyCreator>> OfServiceAsync(Principal service, DateTimeOffset? at, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<KeyCreator>>([]);
+}
