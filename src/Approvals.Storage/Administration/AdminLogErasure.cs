@@ -33,8 +33,12 @@ internal sealed class AdminLogErasure(SqlDatabase database, IReadOnlyList<Princi
                 var row = AdminChain.Next(head, AdminChain.ErasureType, now, approvalId, payload, hashes);
                 await writer.InsertAsync(connection, [(row, null)], cancellationToken);
                 return await connection.ExecuteAsync(
-                    "UPDATE admin_log SET actor = @Actor, subject = @Subject, payload = @Payload WHERE position = @Position",
-                    rewritten, cancellationToken);
+                    $"""
+                    UPDATE admin_log SET actor = erased.actor, subject = erased.subject, payload = erased.payload
+                    FROM {database.Dialect.Rows("@rows", "erased", "position bigint, actor text, subject text, payload text")}
+                    WHERE admin_log.position = erased.position
+                    """,
+                    new { rows = RowsParameter.Of(rewritten) }, cancellationToken);
             },
             cancellationToken);
 

@@ -32,6 +32,11 @@ internal sealed class AdminLogWriter(SqlDialect dialect)
     private const string TypedColumns = "position bigint, at timestamptz, type text, actor text, subject text, approval_id uuid, "
         + "entry_key text, payload text, record text, prev_hash text, hash text";
 
+    private const string InsertOne = $"""
+        INSERT INTO admin_log ({Columns})
+        VALUES (@Position, @At, @Type, @Actor, @Subject, @ApprovalId, @EntryKey, @Payload, @Record, @PrevHash, @Hash)
+        """;
+
     private readonly string insertBatch =
         $"INSERT INTO admin_log ({Columns}) SELECT {Columns} FROM {dialect.Rows("@rows", "entry", TypedColumns)}";
 
@@ -106,7 +111,12 @@ internal sealed class AdminLogWriter(SqlDialect dialect)
             entry.Row.Hash,
         });
         foreach (var batch in rows.Chunk(BatchSize))
-            await connection.ExecuteAsync(insertBatch, new { rows = RowsParameter.Of(batch) }, cancellationToken);
+        {
+            // A batch only saves round trips, and SQLite has none.
+            await (dialect.Either(batch.Length > 1, false)
+                ? connection.ExecuteAsync(insertBatch, new { rows = RowsParameter.Of(batch) }, cancellationToken)
+                : connection.ExecuteAsync(InsertOne, batch, cancellationToken));
+        }
     }
 
     private static JsonObject? AfterOf(AdminChange change) => change.Details is not { } details
