@@ -76,6 +76,7 @@ namespace Approvals.Api;
 [JsonSerializable(typeof(ApprovalPage))]
 [JsonSerializable(typeof(AllowanceList))]
 [JsonSerializable(typeof(AuditPage))]
+[JsonSerializable(typeof(AdminEntryList))]
 [JsonSerializable(typeof(BatchResults))]
 [JsonSerializable(typeof(VoteWarning))]
 [JsonSerializable(typeof(StatisticsReport))]

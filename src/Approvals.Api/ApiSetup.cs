@@ -95,6 +95,8 @@ public static class ApiSetup
         api.MapCaller();
         api.MapDeliveries();
         api.MapEvidence();
+        api.MapAdminLog();
+        api.MapKeyList();
         api.MapNotifications();
         api.MapPreferences();
         api.MapMembership();

@@ -70,6 +70,7 @@ public static class StorageServices
             .AddSingleton<IAuditRootStore, AuditRootStore>()
             .AddSingleton<IAuditFrontierStore, AuditFrontierStore>()
             .AddSingleton<IJournalExport, JournalExport>()
+            .AddSingleton<IAdminLogReader, AdminLogReader>()
             .AddSingleton<IEventLog, EventLog>()
             .AddSingleton<IDueTimerSource, DueTimerSource>()
             .AddSingleton<QueueStarts>()

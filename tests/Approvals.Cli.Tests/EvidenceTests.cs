@@ -2,6 +2,7 @@ using System.IO.Compression;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json.Nodes;
+using Approvals.Cli.Evidence;
 using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 
@@ -28,7 +29,10 @@ public sealed class EvidenceTests(RealService service) : IClassFixture<RealServi
     public async Task Verification_fails_if_any_record_or_file_is_changed_removed_or_added()
     {
         var files = await ExportAsync();
-        files.Keys.ShouldBe(["requests/000001.jsonl", "history.csv", "policies/refunds.jsonl", "roots.jws", "manifest.jws"], ignoreOrder: true);
+        string[] tables = ["history.csv", "exceptions.csv", "pending.csv", "revocations.csv", "access.csv"];
+        files.Keys.ShouldBe(
+            [.. tables, "requests/000001.jsonl", "administration/000001.jsonl", "policies/refunds.jsonl", "roots.jws", "manifest.jws"],
+            ignoreOrder: true);
         var valid = await VerifyAsync(files);
         valid.Exit.ShouldBe(0, valid.Error);
         ((int)JsonNode.Parse(valid.Output)!["requests"]!).ShouldBe(files["requests/000001.jsonl"].Count(character => character == '\n'));
@@ -71,6 +75,49 @@ public sealed class EvidenceTests(RealService service) : IClassFixture<RealServi
 
         files.Keys.ShouldNotContain("requests/000001.jsonl");
         ((int)JsonNode.Parse((await VerifyAsync(files)).Output)!["requests"]!).ShouldBe(0);
+    }
+
+    [Fact]
+    public async Task Export_of_version_0_2_0_verifies()
+    {
+        var released = Path.Combine(Built.Root, "tests/Approvals.Cli.Tests/Released");
+        string[] files = [$"{released}/evidence-0.2.0.zip", "--jwks", $"{released}/jwks-0.2.0.json"];
+
+        var run = await Run.Async(service, "", ["audit", "verify-export", .. files, "-o", "json"]);
+
+        run.Exit.ShouldBe(0, run.Error);
+        var summary = JsonNode.Parse(run.Output)!;
+        ((int)summary["requests"]!, (int)summary["roots"]!, summary["exceptions"]).ShouldBe((1, 1, null));
+    }
+
+    /// <summary>The server signs what its database contains, so the manifest alone does not reveal a log that was changed there.</summary>
+    [Fact]
+    public async Task Administration_log_verifies_after_an_erasure_but_not_after_any_other_change()
+    {
+        (await http.PostAsJsonAsync("/api/people/erin@example.com/sign-out", new { })).EnsureSuccessStatusCode();
+        (await http.PostAsJsonAsync("/api/people/erin@example.com/erase", new { reason = "Asked" })).EnsureSuccessStatusCode();
+        var files = await ExportAsync();
+        (await VerifyAsync(files)).Exit.ShouldBe(0);
+        var lines = files["administration/000001.jsonl"].Split('\n')[..^1];
+        var erasure = Array.FindIndex(lines, line => line.Contains("person.erased", StringComparison.Ordinal));
+
+        Check(lines);
+        Should.Throw<InvalidDataException>(() => Check(lines[..erasure])).Message.ShouldEndWith("has a modified payload.");
+        Should.Throw<InvalidDataException>(() => Check(lines[1..])).Message.ShouldEndWith("is missing.");
+        Should.Throw<InvalidDataException>(() => Check([lines[1], lines[0], .. lines[2..]]));
+        foreach (var field in (string[])["type", "actor", "prevHash"])
+        {
+            var changed = JsonNode.Parse(lines[0])!;
+            changed[field] = "forged";
+            Should.Throw<InvalidDataException>(() => Check([changed.ToJsonString(), .. lines[1..]]), field);
+        }
+
+        static void Check(string[] entries)
+        {
+            var chain = new AdminLogChain();
+            Array.ForEach(entries, chain.Add);
+            chain.Complete();
+        }
     }
 
     private static Dictionary<string, string> With(Dictionary<string, string> files, string name, string text) => new(files, StringComparer.Ordinal) { [name] = text };

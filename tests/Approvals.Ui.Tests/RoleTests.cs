@@ -170,6 +170,7 @@ public sealed class RoleTests : IAsyncLifetime
         (await File.ReadAllTextAsync(await receipt.PathAsync())).Split('.').Length.ShouldBe(3);
 
         await aldo.GoAsync(aldo.Link("Audit"));
+        await aldo.GoAsync(aldo.Link("Evidence and roots"));
         await aldo.PressOnAsync(aldo.Page.Locator(".date-range > summary"));
         await aldo.GoAsync(aldo.Link("Last 7 days"));
         (await aldo.ViolationsAsync("the audit page")).ShouldBeEmpty();

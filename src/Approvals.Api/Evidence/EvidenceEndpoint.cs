@@ -10,7 +10,8 @@ namespace Approvals.Api.Evidence;
 /// <summary>Serves the evidence export.</summary>
 internal static class EvidenceEndpoint
 {
-    public static IServiceCollection AddEvidence(this IServiceCollection services) => services.AddSingleton<EvidenceExport>();
+    public static IServiceCollection AddEvidence(this IServiceCollection services) =>
+        services.AddSingleton<EvidenceExport>().AddSingleton<AccessReport>();
 
     public static void MapEvidence(this RouteGroupBuilder api) =>
         api.MapGet("/audit/export", Export).RequireRole(Roles.Auditor | Roles.Operator, "auditor or operator").WithName("ExportEvidence")

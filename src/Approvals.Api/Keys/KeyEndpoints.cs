@@ -1,6 +1,7 @@
 using Approvals.Application.Commands;
 using Approvals.Application.Keys;
 using Approvals.Domain;
+using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Http.Answers;
 using Approvals.Http.Binding;
@@ -10,10 +11,15 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Approvals.Api.Keys;
 
-/// <summary>Creates, lists and revokes API keys for operators while the service runs.</summary>
+/// <summary>Creates, lists and revokes API keys while the service runs. Auditors can only list them.</summary>
 internal static class KeyEndpoints
 {
     public static IServiceCollection AddKeys(this IServiceCollection services) => services.AddSingleton<ApiKeyService>();
+
+    public static void MapKeyList(this RouteGroupBuilder api) =>
+        api.MapGet("/keys", List).RequireRole(Roles.Operator | Roles.Auditor, "operator or auditor").WithName("Keys")
+            .WithSummary("Lists the API keys that have not been revoked, oldest first. Keys defined in the configuration are not included. "
+                + "Requires the operator or auditor role.");
 
     public static void MapKeys(this RouteGroupBuilder operators)
     {
@@ -21,8 +27,6 @@ internal static class KeyEndpoints
         keys.MapPost("", Create).RequireRecentSignIn().WithName("CreateKey")
             .WithSummary("Creates an API key. The key is returned only once: a retry with the same Idempotency-Key returns 200 without it. Requires the operator role.")
             .Accepts<KeyBody>(JsonAnswer.ContentType).Produces<CreatedKeyView>(201);
-        keys.MapGet("", List).WithName("Keys")
-            .WithSummary("Lists the API keys that have not been revoked, oldest first. Keys defined in the configuration are not included. Requires the operator role.");
         keys.MapDelete("/{id}", Revoke).RequireRecentSignIn().WithName("RevokeKey")
             .WithSummary("Revokes an API key on every node, within seconds. Requires the operator role.")
             .Produces(204, "The API key was revoked.");

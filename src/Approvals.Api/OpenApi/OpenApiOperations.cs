@@ -18,7 +18,7 @@ internal static class OpenApiOperations
     private static readonly ErrorKind[] CommonErrors =
     [
         ErrorKind.Forbidden, ErrorKind.NotFound, ErrorKind.TooLarge, ErrorKind.UnsupportedMediaType, ErrorKind.IdempotencyKeyReused,
-        ErrorKind.RateLimited, ErrorKind.VersionMismatch,
+        ErrorKind.RateLimited, ErrorKind.VersionMismatch, ErrorKind.InvalidRequest,
     ];
 
     public static Task Describe(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken cancellationToken)

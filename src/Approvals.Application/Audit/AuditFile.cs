@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using Approvals.Domain.Audit;
 using Approvals.Domain.Json;
 
 namespace Approvals.Application.Audit;
@@ -14,12 +15,29 @@ public static class AuditFile
 {
     private static readonly JsonWriterOptions Compact = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
+    /// <summary>The <c>approvalId</c> of the administration log's lines. No request has this ID.</summary>
+    public static Guid AdminLogId => Guid.Empty;
+
+    /// <summary>Presents the administration log as the chain of one more request, so that every reader of events can read it.</summary>
+    /// <param name="position">The position of the event before it in the export.</param>
+    public static ExportedRow AsEvent(AdminRow row, long position) => new(AdminLogId, position, new JournalRow
+    {
+        Version = checked((int)row.Position),
+        Type = row.Type,
+        At = row.At,
+        Payload = row.Payload,
+        Record = row.Record,
+        PrevHash = row.PrevHash,
+        Hash = row.Hash,
+        IdempotencyKey = null,
+    });
+
     public static string LineOf(KnownRow row) => JsonSerializer.Serialize(row, AuditJson.Default.KnownRow);
 
     public static string LineOf(SignedRoot root) => JsonSerializer.Serialize(new RootLine(root.Text), AuditJson.Default.RootLine);
 
     /// <summary>Uses the field names of <c>GET /api/approvals/{id}/audit</c>, and adds the id of the approval and the position.</summary>
-    public static string LineOf(ExportedRow exported)
+    public static string LineOf(ExportedRow exported, FeedCursor? cursor = null)
     {
         using var buffer = new MemoryStream();
         using (var json = new Utf8JsonWriter(buffer, Compact))
@@ -34,6 +52,10 @@ public static class AuditFile
             json.WriteString("record", exported.Row.Record);
             json.WriteString("prevHash", exported.Row.PrevHash);
             json.WriteString("hash", exported.Row.Hash);
+            if (exported.ApprovalId == AdminLogId)
+                json.WriteString("log", "admin");
+            if (cursor is not null)
+                json.WriteString("cursor", cursor.ToString());
             json.WriteEndObject();
         }
 

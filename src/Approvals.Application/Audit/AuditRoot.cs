@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Approvals.Domain.Audit;
 
 namespace Approvals.Application.Audit;
@@ -28,4 +29,8 @@ public sealed record AuditRoot
 
     /// <summary>Lower-case hex SHA-256 of the signed text of the root before; null for the first.</summary>
     public required string? Previous { get; init; }
+
+    /// <summary>The newest entry of the administration log. Null if it had no changes, or if a version before 0.3.0 signed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public AdminLogHead? Admin { get; init; }
 }

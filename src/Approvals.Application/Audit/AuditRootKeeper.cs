@@ -12,7 +12,7 @@ namespace Approvals.Application.Audit;
 /// </summary>
 public sealed class AuditRootKeeper(
     IAuditRootStore store, IAuditFrontierStore frontiers, ReceiptKeys keys, IShards shards, AuditOptions options, Readiness readiness, BackgroundLoop loop, TimeProvider time,
-    ILogger<AuditRootKeeper> log) : BackgroundService
+    IAdminLogReader adminLog, ILogger<AuditRootKeeper> log) : BackgroundService
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
 
@@ -73,7 +73,7 @@ public sealed class AuditRootKeeper(
         var stored = newest is null ? null : await frontiers.FindAsync(newest, cancellationToken);
         var (frontier, matchesPrevious) = await new AuditRootCalculator(frontiers).ComputeAsync(before, stored, position, cancellationToken);
         // An error, because nothing but a change of the database from outside leads here.
-        if (newest is not null && !matchesPrevious)
+        if (newest is not null && !(matchesPrevious && await IsInAdminLogAsync(before?.Admin, cancellationToken)))
             log.LogError("The audit log does not match audit root {Number}. Run 'audit verify' with the exported roots", newest.Number);
         var next = new AuditRoot
         {
@@ -83,6 +83,7 @@ public sealed class AuditRootKeeper(
             Approvals = frontier.Leaves,
             Root = frontier.ComputeRoot(),
             Previous = newest is null ? null : SignedRoots.DigestOf(newest.Text),
+            Admin = await AdminLogHeadAsync(cancellationToken),
         };
         var signed = SignedRoots.Sign(next, signer);
         await store.AddAsync(signed, cancellationToken);
@@ -109,6 +110,20 @@ public sealed class AuditRootKeeper(
 
         written = newest.Number;
     }
+
+    /// <summary>
+    /// Returns null while the log has only the initial settings. A rollback drops such a log without a warning, and must not leave a root
+    /// that covers it.
+    /// </summary>
+    private async Task<AdminLogHead?> AdminLogHeadAsync(CancellationToken cancellationToken)
+    {
+        var hasChanges = await adminLog.ReadAsync(0, cancellationToken)
+            .AnyAsync(row => row.Type != "settings.changed" || row.ReadPayload() is not { Before: null }, cancellationToken);
+        return hasChanges ? AdminLogHead.Of(await adminLog.FindLastAsync(long.MaxValue, cancellationToken)) : null;
+    }
+
+    private async Task<bool> IsInAdminLogAsync(AdminLogHead? signed, CancellationToken cancellationToken) =>
+        signed is null || signed == AdminLogHead.Of(await adminLog.FindLastAsync(signed.Position, cancellationToken));
 
     /// <summary>Renames the file when it is complete, because somebody may copy the directory at any time.</summary>
     private async Task WriteAsync(string path, SignedRoot signed, long after, long upTo, CancellationToken cancellationToken)

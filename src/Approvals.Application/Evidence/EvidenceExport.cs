@@ -1,13 +1,15 @@
 using System.Globalization;
-using System.Text;
 using System.Text.Json;
 using Approvals.Application.Audit;
 using Approvals.Application.Exports;
+using Approvals.Application.Keys;
 using Approvals.Application.NamedPolicies;
+using Approvals.Application.People;
 using Approvals.Application.Reading;
 using Approvals.Application.Signing;
 using Approvals.Application.Timers;
 using Approvals.Domain;
+using Approvals.Domain.Audit;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Receipts;
 using Microsoft.Extensions.Logging;
@@ -19,12 +21,17 @@ public sealed class EvidenceExport(
     IApprovalReader reader,
     IAuditRootStore roots,
     INamedPolicyStore policies,
+    IAdminLogReader adminLog,
+    AccessReport access,
+    KeyLineage lineage,
+    PersonDirectory people,
     ReceiptKeys keys,
     DatabaseClock clock,
     TimeProvider time,
     ILogger<EvidenceExport> log)
 {
     private const int PageSize = 200;
+    private const int AdminEntriesPerFile = 1_000;
     private const int ProgressEvery = 10_000;
 
     /// <param name="caller">An auditor or operator.</param>
@@ -40,29 +47,60 @@ public sealed class EvidenceExport(
 
         // After a failure the archive is left unfinished, so that it cannot pass for a complete one.
         var archive = new EvidenceArchive(open(period.FileNameAt(now)));
-        var requests = await AddRequestsAsync(archive, caller, period, cancellationToken);
+        // Pending requests come before decided ones, so that a request that is decided during the export is not missing from both.
+        var lists = new RequestLists(reader, clock, caller, period);
+        await lists.AddPendingAsync(archive, cancellationToken);
+        var acts = new LoggedActs();
+        var head = await AddAdminLogAsync(archive, acts, cancellationToken);
+        var finder = new ExceptionFinder(acts, lineage, people, policies, cancellationToken);
+        var requests = await AddRequestsAsync(archive, caller, period, finder, cancellationToken);
+        await lists.AddRevocationsAsync(archive, cancellationToken);
+        await access.AddAsync(archive, period.To < now ? period.To : null, now, cancellationToken);
         await AddPoliciesAsync(archive, cancellationToken);
         await archive.AddLinesAsync("roots.jws", [.. signedRoots.Select(root => root.Text)], cancellationToken);
-        var manifest = new EvidenceManifest(period.From, period.To, now, caller.Name.Text, requests, archive.Files);
+        var manifest = new EvidenceManifest(period.From, period.To, now, caller.Name.Text, requests, archive.Files) { Admin = head };
         var payload = JsonSerializer.SerializeToUtf8Bytes(manifest, EvidenceJson.Default.EvidenceManifest);
         var signer = await keys.SignerAsync(cancellationToken);
         await archive.FinishAsync("manifest.jws", signer.Sign(payload, EvidenceManifest.Type), cancellationToken);
     }
 
+    /// <summary>Adds the whole log, because its chain can be verified only from the first entry to the latest erasure.</summary>
+    private async Task<AdminLogHead?> AddAdminLogAsync(EvidenceArchive archive, LoggedActs acts, CancellationToken cancellationToken)
+    {
+        AdminRow? last = null;
+        var part = 0;
+        await foreach (var rows in adminLog.ReadAsync(0, cancellationToken).Chunk(AdminEntriesPerFile).WithCancellation(cancellationToken))
+        {
+            foreach (var row in rows)
+                acts.Add(row);
+            last = rows[^1];
+            var name = string.Create(CultureInfo.InvariantCulture, $"administration/{++part:D6}.jsonl");
+            var lines = rows.Select(row => JsonSerializer.Serialize(row, EvidenceJson.Default.AdminRow));
+            await archive.AddLinesAsync(name, [.. lines], cancellationToken);
+        }
+
+        return AdminLogHead.Of(last);
+    }
+
     /// <returns>The number of requests.</returns>
     private async Task<long> AddRequestsAsync(
-        EvidenceArchive archive, Caller caller, EvidencePeriod period, CancellationToken cancellationToken)
+        EvidenceArchive archive, Caller caller, EvidencePeriod period, ExceptionFinder finder, CancellationToken cancellationToken)
     {
-        // A ZIP writer has one open entry at a time, so the CSV rows wait until all requests are written.
-        await using var csv = new OverflowBuffer();
-        await csv.WriteAsync(Encoding.UTF8.GetBytes(Csv.ByteOrderMark + Csv.Header), cancellationToken);
+        await using var csv = new CsvFile("history.csv", Csv.Header);
+        await using var exceptions = new CsvFile("exceptions.csv", ExceptionFinder.Header);
         var filter = new HistoryFilter { From = period.From, To = period.To, Sort = HistorySort.Oldest, Limit = PageSize, IsBulk = true };
         var count = 0L;
         for (var part = 1; ; part++)
         {
             var page = await reader.HistoryAsync(caller, filter, cancellationToken);
             var lines = await LinesOfAsync(page, cancellationToken);
-            await csv.WriteAsync(Encoding.UTF8.GetBytes(Csv.Rows(page, clock)), cancellationToken);
+            await csv.AddAsync(Csv.Rows(page, clock), lines.Count, cancellationToken);
+            foreach (var approval in page.Items.Cast<Approval.Decided>())
+            {
+                foreach (var row in await finder.RowsOfAsync(approval))
+                    await exceptions.AddAsync(row, cancellationToken);
+            }
+
             var name = string.Create(CultureInfo.InvariantCulture, $"requests/{part:D6}.jsonl");
             if (lines.Count > 0)
                 await archive.AddLinesAsync(name, lines, cancellationToken);
@@ -74,7 +112,8 @@ public sealed class EvidenceExport(
             filter = filter with { After = page.Next };
         }
 
-        await archive.AddAsync("history.csv", count, entry => csv.CopyToAsync(entry, cancellationToken), cancellationToken);
+        await csv.CopyToAsync(archive, cancellationToken);
+        await exceptions.CopyToAsync(archive, cancellationToken);
         log.LogInformation("{Person} exported the evidence for {Count} requests", caller.Name.Text, count);
         return count;
     }

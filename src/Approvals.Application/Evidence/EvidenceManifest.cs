@@ -1,3 +1,5 @@
+using Approvals.Application.Audit;
+
 namespace Approvals.Application.Evidence;
 
 /// <summary>The signed list of every other file in the evidence archive.</summary>
@@ -6,4 +8,7 @@ internal sealed record EvidenceManifest(
 {
     /// <summary>The <c>typ</c> header, which distinguishes a manifest from a receipt or root that the same key signed.</summary>
     public const string Type = "approvals-evidence+json";
+
+    /// <summary>The last exported entry of the administration log, or null if the log is empty.</summary>
+    public AdminLogHead? Admin { get; init; }
 }

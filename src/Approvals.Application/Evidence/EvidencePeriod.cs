@@ -7,6 +7,8 @@ namespace Approvals.Application.Evidence;
 /// <param name="To">Exclusive; null for no limit.</param>
 public sealed record EvidencePeriod(DateTimeOffset? From, DateTimeOffset? To)
 {
+    internal bool Contains(DateTimeOffset at) => !(at < From) && !(at >= To);
+
     internal string FileNameAt(DateTimeOffset now)
     {
         var last = To > DateTimeOffset.MinValue ? To.Value.AddTicks(-1) : now;

@@ -56,7 +56,7 @@ public static partial class Csv
         null, null, null, "(this server version cannot read this approval)", null, null, null, null, null, null, null, null, null,
         null, null, null);
 
-    private static string Row(params IEnumerable<string?> fields) =>
+    public static string Row(params IEnumerable<string?> fields) =>
         string.Join(',', fields.Select(HiddenCharacters.Mark).Select(Field)) + "\r\n";
 
     public static string Field(string? text) =>

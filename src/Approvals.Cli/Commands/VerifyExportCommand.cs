@@ -60,6 +60,8 @@ internal static class VerifyExportCommand
         ("Exported", Format.Text($"{Format.Time(summary.CreatedAt)} by {summary.CreatedBy}")),
         ("Requests", Format.Text(Count(summary.Requests) + (summary.Erased > 0 ? $" ({Count(summary.Erased)} erased, without a receipt)" : ""))),
         ("Policy changes", Format.Text(Count(summary.PolicyChanges))),
+        ("Administration entries", Format.Text(Count(summary.AdministrationEntries))),
+        ("Exceptions", Format.Text(summary.Exceptions is { } exceptions ? Count(exceptions) : "not in this export")),
         ("Signed roots", Format.Text(Count(summary.Roots))));
 
     private static string Count(long number) => number.ToString("N0", CultureInfo.InvariantCulture);

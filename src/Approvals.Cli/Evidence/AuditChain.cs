@@ -7,7 +7,7 @@ namespace Approvals.Cli.Evidence;
 /// <summary>Computes the hash chain of one approval again, from what the service answers.</summary>
 internal static class AuditChain
 {
-    private static readonly string Genesis = new('0', 64);
+    public static readonly string Genesis = new('0', 64);
 
     /// <returns>A sentence about the first fault; null if the chain is whole.</returns>
     public static string? FaultOf(Guid id, IEnumerable<ChainLink> entries)
@@ -31,5 +31,5 @@ internal static class AuditChain
         return version == 0 ? "No events were found." : null;
     }
 
-    private static string Sha256(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+    public static string Sha256(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 }

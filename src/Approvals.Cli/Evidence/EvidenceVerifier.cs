@@ -14,6 +14,9 @@ internal sealed class EvidenceVerifier(ZipArchive archive, string keySet, Action
     private const string ManifestType = "approvals-evidence+json";
     private const int MaxManifestBytes = 64 << 20;
 
+    private readonly AdminLogChain adminLog = new();
+    private readonly List<AdminLogHead> signedEntries = [];
+
     private long requests;
     private long erased;
 
@@ -34,14 +37,25 @@ internal sealed class EvidenceVerifier(ZipArchive archive, string keySet, Action
                 await ForEachLineAsync(entry, CheckRequest, cancellationToken);
                 progress(requests, manifest.Requests);
             }
+            else if (file.Name.StartsWith("administration/", StringComparison.Ordinal))
+            {
+                await ForEachLineAsync(entry, adminLog.Add, cancellationToken);
+            }
             else if (file.Name == "roots.jws")
             {
-                await ForEachLineAsync(entry, root => Receipt.VerifySignature(root, keySet), cancellationToken);
+                await ForEachLineAsync(entry, CheckRoot, cancellationToken);
             }
         }
 
         Require(requests == manifest.Requests, $"The manifest lists {manifest.Requests} requests, but the archive has {requests}.");
-        return new(manifest.From, manifest.To, manifest.CreatedAt, manifest.CreatedBy, requests, erased, RecordsIn("policies/"), RecordsIn("roots."));
+        CheckAdminLog(manifest);
+        return new(
+            manifest.From, manifest.To, manifest.CreatedAt, manifest.CreatedBy, requests, erased,
+            RecordsIn("policies/"), RecordsIn("roots."))
+        {
+            AdministrationEntries = adminLog.Head?.Position ?? 0,
+            Exceptions = manifest.Files.FirstOrDefault(file => file.Name == "exceptions.csv")?.Records,
+        };
 
         long RecordsIn(string prefix) => manifest.Files.Where(file => file.Name.StartsWith(prefix, StringComparison.Ordinal)).Sum(file => file.Records);
     }
@@ -62,6 +76,23 @@ internal sealed class EvidenceVerifier(ZipArchive archive, string keySet, Action
         foreach (var entry in archive.Entries.Where(entry => entry.Length > 0 || !entry.FullName.EndsWith('/')))
             Require(expected.Remove(entry.FullName), $"{entry.FullName} is not in the manifest, or appears twice.");
         Require(expected.Count == 0, $"{expected.FirstOrDefault()} is missing from the archive.");
+    }
+
+    private void CheckRoot(string root)
+    {
+        if (JsonElement.Parse(Receipt.VerifySignature(root, keySet)).TryGetProperty("admin", out var signed))
+            signedEntries.Add(signed.Deserialize(EvidenceJson.Default.AdminLogHead)!);
+    }
+
+    private void CheckAdminLog(EvidenceManifest manifest)
+    {
+        adminLog.Complete();
+        Require(adminLog.Head == manifest.Admin, "The administration log does not end at the entry that the manifest names.");
+        // A server of 0.2.0 exports no log, but after a rollback it has roots that cover one.
+        if (manifest.Files.All(file => file.Name != "exceptions.csv"))
+            return;
+        foreach (var signed in signedEntries)
+            Require(adminLog.Contains(signed), $"The administration log up to entry {signed.Position} does not match a signed root.");
     }
 
     private void CheckRequest(string line)

@@ -52,6 +52,17 @@ public sealed partial class QueryReader(HttpRequest request)
         return absent;
     }
 
+    /// <summary>Reads a cursor that is a position in a log.</summary>
+    public long? Position(string name)
+    {
+        if (Text(name) is not { } text)
+            return null;
+        if (long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var position))
+            return position;
+        errors.Add(name, "This cursor is not valid for this list. Start again without a cursor.");
+        return null;
+    }
+
     public Guid? Id(string name)
     {
         if (Text(name) is not { } text)

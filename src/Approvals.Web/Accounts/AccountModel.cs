@@ -8,6 +8,9 @@ public sealed record AccountModel(LocalAccount Account, IReadOnlyList<AccountCha
 {
     public bool IsOwn { get; init; }
 
+    /// <summary>False for an auditor, who can only read the account.</summary>
+    public bool IsOperator { get; init; }
+
     /// <summary>The link that was just created, or null.</summary>
     public string? Link { get; init; }
 

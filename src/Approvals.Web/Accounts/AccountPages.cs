@@ -14,16 +14,17 @@ using Approvals.Web.Rendering;
 
 namespace Approvals.Web.Accounts;
 
-/// <summary>The pages on which operators invite, edit, reset, unlock and deactivate local accounts.</summary>
+/// <summary>The pages on which operators invite, edit, reset, unlock and deactivate local accounts. Auditors read them.</summary>
 internal static class AccountPages
 {
     private const string Stale = "Nothing was changed. Sign in again to continue.";
 
     public static void MapAccountPages(this RouteGroupBuilder pages)
     {
-        var people = pages.MapGroup("/people").AddEndpointFilter(GuardAsync);
+        var readers = pages.For(Roles.Operator | Roles.Auditor, "operator or auditor");
+        readers.MapGet("/people/account", Show).AddEndpointFilter(GuardAsync);
+        var people = pages.For(Roles.Operator, "operator").MapGroup("/people").AddEndpointFilter(GuardAsync);
         people.MapGet("/invite", (HttpContext context) => Page.Of<InvitePage>(new InviteModel(AccountForm.Empty, CallerFilters.HasRecentSignIn(context))));
-        people.MapGet("/account", Show);
         people.MapAccessChangePages();
         var forms = people.MapForms();
         forms.MapPost("/invite", Invite).WithListFields(field => field == "roles");
@@ -36,8 +37,6 @@ internal static class AccountPages
     private static async ValueTask<object?> GuardAsync(EndpointFilterInvocationContext invocation, EndpointFilterDelegate next)
     {
         var context = invocation.HttpContext;
-        if (!context.Person().Is(Roles.Operator))
-            return Page.Of<ErrorPage>(ErrorModel.NotAllowed("operator"), StatusCodes.Status403Forbidden);
         try
         {
             return context.RequestServices.GetRequiredService<AuthOptions>().LocalAccounts ? await next(invocation) : ErrorOf(Problems.LocalAccountsOff);
@@ -51,7 +50,9 @@ internal static class AccountPages
     private static async Task<IResult> Show(HttpContext context, string? name, string? done, RecentLinks recent)
     {
         var account = UserNames.Parse(name);
-        var link = account is not null && done == "created" ? await recent.FindAsync(context, account) : null;
+        var link = account is not null && done == "created" && context.Person().Is(Roles.Operator)
+            ? await recent.FindAsync(context, account)
+            : null;
         if (link is not null)
             context.KeepOutOfCaches();
         return await PageOfAsync(context, account, model => model with { Link = link, Confirmation = ConfirmationOf(done) });
@@ -180,7 +181,8 @@ internal static class AccountPages
         var services = context.RequestServices;
         var history = await services.GetRequiredService<ILocalAccountStore>().HistoryAsync(account.Name, context.RequestAborted);
         var model = new AccountModel(account, history, AccountForm.Of(account), CallerFilters.HasRecentSignIn(context), services.GetRequiredService<TimeProvider>().GetUtcNow());
-        return Page.Of<AccountPage>(complete(model with { IsOwn = context.Person().Is(account.Name) }), status);
+        model = model with { IsOwn = context.Person().Is(account.Name), IsOperator = context.Person().Is(Roles.Operator) };
+        return Page.Of<AccountPage>(complete(model), status);
     }
 
     internal static async Task<LocalAccount?> FindAsync(HttpContext context, Principal? name) =>

@@ -4,13 +4,12 @@ using Approvals.Application.Evidence;
 using Approvals.Application.Signing;
 using Approvals.Domain.Principals;
 using Approvals.Http.Queries;
-using Approvals.Web.Errors;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
 
 namespace Approvals.Web.Audit;
 
-/// <summary>The audit page for auditors and operators: the signed roots of the journal, and how to verify them.</summary>
+/// <summary>The audit pages for auditors and operators: the administration log, the evidence export and the signed roots.</summary>
 internal static class AuditPages
 {
     /// <summary>About a quarter of a year.</summary>
@@ -18,21 +17,28 @@ internal static class AuditPages
 
     public static void MapAuditPage(this RouteGroupBuilder pages)
     {
-        pages.MapGet("/audit", Show);
-        pages.For(Roles.Auditor | Roles.Operator, "auditor").MapGet("/audit/export", Export);
+        var readers = pages.For(Roles.Auditor | Roles.Operator, "auditor");
+        readers.MapGet("/audit", ShowLog);
+        readers.MapGet("/audit/evidence", Show);
+        readers.MapGet("/audit/export", Export);
+    }
+
+    private static async Task<IResult> ShowLog(HttpContext context, IAdminLogReader log, TimeProvider time)
+    {
+        var view = AdminLogView.Read(context.Request);
+        var page = await log.ListAsync(view.ToFilter(), context.RequestAborted);
+        return Page.Of<AdministrationPage>(new AdminLogModel(view, [.. page.Rows.Select(AdminLogRow.Of)], page.Next, time.GetUtcNow()));
     }
 
     private static async Task<IResult> Show(HttpContext context, IAuditRootStore store, ReceiptKeys keys, TimeProvider time)
     {
-        if (!context.Person().ReadsEverything)
-            return Page.Of<ErrorPage>(ErrorModel.NotAllowed("auditor"), StatusCodes.Status403Forbidden);
         var stored = await store.AllAsync(context.RequestAborted);
         var book = RootComparison.Read(stored, [], await keys.PublicAsync(context.RequestAborted));
         var query = new QueryReader(context.Request);
         var now = time.GetUtcNow();
         var today = DateOnly.FromDateTime(now.UtcDateTime);
-        var from = DayOf(query.Time("from")) ?? today.AddDays(-29);
-        var to = DayOf(query.Time("to")) ?? today;
+        var from = AdminLogView.DayOf(query.Time("from")) ?? today.AddDays(-29);
+        var to = AdminLogView.DayOf(query.Time("to")) ?? today;
         if (to < from)
         {
             query.Fail("from", "The start date is after the end date.");
@@ -56,9 +62,7 @@ internal static class AuditPages
         if (last < from)
             query.Fail("from", "The start date is after the end date.");
         query.ThrowIfInvalid();
-        var period = new EvidencePeriod(from, DayOf(last) < DateOnly.MaxValue ? last!.Value.AddDays(1) : null);
+        var period = new EvidencePeriod(from, AdminLogView.DayOf(last) < DateOnly.MaxValue ? last!.Value.AddDays(1) : null);
         return new EvidenceAnswer(export, context.Person(), period);
     }
-
-    private static DateOnly? DayOf(DateTimeOffset? at) => at is { } time ? DateOnly.FromDateTime(time.UtcDateTime) : null;
 }

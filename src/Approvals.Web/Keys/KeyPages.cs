@@ -17,7 +17,7 @@ using Approvals.Web.Rendering;
 
 namespace Approvals.Web.Keys;
 
-/// <summary>The pages on which operators list, create and revoke API keys.</summary>
+/// <summary>The pages on which operators and auditors list API keys, and operators create and revoke them.</summary>
 internal static class KeyPages
 {
     private const string Address = "/keys";
@@ -25,19 +25,15 @@ internal static class KeyPages
 
     public static void MapKeyPages(this RouteGroupBuilder pages)
     {
-        pages.MapGet(Address, Show);
+        pages.For(Roles.Operator | Roles.Auditor, "operator or auditor").MapGet(Address, Show);
         pages.MapGet(Address + "/new", (Delegate)ShowForm);
         var forms = pages.MapForms();
         forms.MapPost(Address, Create).WithListFields(field => field == "roles");
         forms.MapPost(Address + "/{id}/revoke", Revoke);
     }
 
-    private static async Task<IResult> Show(HttpContext context, IApiKeyStore store, TimeProvider time)
-    {
-        if (ForOperators(context) is { } refusal)
-            return refusal;
-        return Page.Of<KeysPage>(await ReadAsync(context, store, time) with { IsRevoked = context.Request.Query.ContainsKey("revoked") });
-    }
+    private static async Task<IResult> Show(HttpContext context, IApiKeyStore store, TimeProvider time) =>
+        Page.Of<KeysPage>(await ReadAsync(context, store, time) with { IsRevoked = context.Request.Query.ContainsKey("revoked") });
 
     private static async Task<IResult> ShowForm(HttpContext context) =>
         ForOperators(context) ?? Page.Of<NewKeyPage>(await ReadFormAsync(context, KeyForm.Empty));
@@ -112,6 +108,7 @@ internal static class KeyPages
         return new KeysModel([.. keys.Select(KeyView.Of)], CallerFilters.HasRecentSignIn(context), time.GetUtcNow())
         {
             Total = all.Count,
+            IsOperator = context.Person().Is(Roles.Operator),
             First = page > 1 ? Address : null,
             Next = page < lastPage ? $"{Address}?page={page + 1}" : null,
         };

@@ -6,6 +6,9 @@ namespace Approvals.Web.Keys;
 /// <param name="MayChange">False if the operator must sign in again before revoking a key.</param>
 public sealed record KeysModel(IReadOnlyList<KeyView> Keys, bool MayChange, DateTimeOffset Now)
 {
+    /// <summary>False for an auditor, who can only read the list.</summary>
+    public required bool IsOperator { get; init; }
+
     /// <summary>The number of keys on all pages.</summary>
     public required int Total { get; init; }
 

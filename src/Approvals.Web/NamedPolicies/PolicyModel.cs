@@ -11,6 +11,9 @@ public sealed record PolicyModel(NamedPolicy Policy, IReadOnlyList<NamedPolicy> 
 
     public bool CanEdit { get; init; }
 
+    /// <summary>True for operators and auditors.</summary>
+    public bool ReadsEverything { get; init; }
+
     /// <summary>True after the user has saved the policy.</summary>
     public bool IsSaved { get; init; }
 

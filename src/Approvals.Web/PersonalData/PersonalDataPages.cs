@@ -18,7 +18,7 @@ internal static class PersonalDataPages
     public static void MapPersonalDataPages(this RouteGroupBuilder pages)
     {
         // Without a cast, a handler that takes only the context is a RequestDelegate, whose result is ignored.
-        pages.MapGet("/people", (Delegate)Show);
+        pages.For(Roles.Operator | Roles.Auditor, "operator or auditor").MapGet("/people", (Delegate)Show);
         pages.MapGet("/people/data", ShowForm);
         pages.MapGet("/people/export", (HttpContext context) => ForOperators(context) ?? Results.Redirect(context.Links().To(ExportOf(context.Request.Query["name"].ToString()))));
         var forms = pages.MapForms();
@@ -27,8 +27,7 @@ internal static class PersonalDataPages
         forms.MapPost("/people/erase", Erase);
     }
 
-    private static async Task<IResult> Show(HttpContext context) =>
-        ForOperators(context) ?? await ShowAsync(context, new PeopleModel(""));
+    private static Task<IResult> Show(HttpContext context) => ShowAsync(context, new PeopleModel(""));
 
     private static IResult ShowForm(HttpContext context, string? name) =>
         ForOperators(context) ?? Page.Of<PersonalDataPage>(new PersonalDataModel(name ?? "", Error: null));

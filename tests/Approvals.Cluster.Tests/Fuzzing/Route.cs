@@ -31,7 +31,8 @@ internal sealed record Route(string Method, string Path, IReadOnlyList<string> Q
             ("/approvals/{id}", ["done"]), ("/approvals/{id}/approve", []), ("/approvals/{id}/context", ["page", "q"]), ("/approvals/{id}/context.json", []),
             ("/approvals/{id}/timeline", ["page"]), ("/notifications", ["unread", "cursor"]), ("/settings", ["done", "typed"]), ("/statistics", ["days"]),
             ("/approvals/{id}/review", ["page", "at", "q"]),
-            ("/cluster", ["leaving"]), ("/audit", []), ("/people", []), ("/people/export", ["name"]), ("/sign-in", ["returnUrl"]),
+            ("/audit", ["actor", "type", "subject", "from", "to", "cursor"]), ("/audit/evidence", ["from", "to"]),
+            ("/cluster", ["leaving"]), ("/people", []), ("/people/export", ["name"]), ("/sign-in", ["returnUrl"]),
         })
             yield return new Route("GET", path, query, [], null);
         foreach (var path in new[] { "/sign-out", "/approvals/batch", "/approvals/{id}/approve", "/settings", "/people/erase" })

@@ -28,7 +28,7 @@ public sealed class AuditRootTests : IDisposable
         (await store.AllAsync(default)).Select(root => root.Number).ShouldBe([1, 2]);
 
         var auditor = User.Of("audra", ["auditor"]);
-        (await service.GetAsync(auditor, "/audit")).Expect(200).Text.ShouldContain("<dt>Signatures</dt><dd>Valid</dd>");
+        (await service.GetAsync(auditor, "/audit/evidence")).Expect(200).Text.ShouldContain("<dt>Signatures</dt><dd>Valid</dd>");
         (await service.GetAsync(auditor, "/history")).Text.ShouldContain("href=\"/audit\"");
         (await service.GetAsync(User.Approver("ann"), "/audit")).Expect(403);
         (await service.GetAsync(User.Approver("ann"), "/")).Text.ShouldNotContain("href=\"/audit\"");

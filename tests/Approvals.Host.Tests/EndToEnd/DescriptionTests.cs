@@ -95,6 +95,7 @@ public sealed class DescriptionTests(SqliteServices services) : IClassFixture<Sq
         await Call(200, Root, "GET /api/deliveries");
         await Call(200, Root, "GET /api/people");
         await Call(200, Root, "GET /api/groups");
+        await Call(200, Root, "GET /api/audit/admin");
         await Call(200, Root, "GET /api/cluster");
         await Call(200, Root, "POST /api/templates/preview", body: new { template = "approval-requested", channel = "email" });
         await Call(200, Root, "POST /api/approvals/{id}/erase", id, new { reason = "Asked to be forgotten." });

@@ -83,7 +83,7 @@ public abstract class KeyTests(SharedServices services)
         foreach (var (user, status, code) in new[] { (Ann, 403, "forbidden"), (auditor, 403, "forbidden"), (HolderOf(made), 403, "forbidden"), (new User("nobody", "ak_" + new string('0', 40)), 401, "unauthenticated") })
         {
             (await services.One.PostAsync(user, "/api/keys", new { name = "mine" })).ExpectProblem(status, code);
-            (await services.One.GetAsync(user, "/api/keys")).ExpectProblem(status, code);
+            (await services.One.GetAsync(user, "/api/keys")).Expect(user == auditor ? 200 : status);
             (await services.One.SendAsync(user, HttpMethod.Delete, "/api/keys/" + made.String("id"))).ExpectProblem(status, code);
         }
 

@@ -16,7 +16,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Approvals.Host.Tests.Operations;
 
 /// <summary>The audit command finds changes that somebody made directly in the database with its triggers disabled.</summary>
-public abstract class AuditCommandTests : IAsyncLifetime
+public abstract partial class AuditCommandTests : IAsyncLifetime
 {
     private static readonly DateTimeOffset Past = new(2026, 1, 1, 12, 0, 0, TimeSpan.Zero);
 
@@ -280,6 +280,8 @@ public abstract class AuditCommandTests : IAsyncLifetime
         var position = await store.SettledPositionAsync(default);
         var (count, root) = (await store.ComputeAsync([position], _ => { }, default))[position];
         var unsigned = new AuditRoot { Number = 1, At = TimeProvider.System.GetUtcNow(), Position = position, Approvals = count, Root = root, Previous = null };
+        var newest = await services.GetRequiredService<IAdminLogReader>().FindLastAsync(long.MaxValue, default);
+        unsigned = unsigned with { Admin = AdminLogHead.Of(newest) };
         await store.AddAsync(SignedRoots.Sign(unsigned, await keys.SignerAsync(default)), default);
     }
 

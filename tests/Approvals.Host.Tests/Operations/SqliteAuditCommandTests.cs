@@ -9,7 +9,9 @@ namespace Approvals.Host.Tests.Operations;
 
 public sealed class SqliteAuditCommandTests : AuditCommandTests
 {
-    protected override string WithoutTriggers => "DROP TRIGGER IF EXISTS approval_audit_log_never_deleted; DROP TRIGGER IF EXISTS approval_audit_log_append_only; ";
+    protected override string WithoutTriggers =>
+        "DROP TRIGGER IF EXISTS approval_audit_log_never_deleted; DROP TRIGGER IF EXISTS approval_audit_log_append_only; "
+        + "DROP TRIGGER IF EXISTS admin_log_never_deleted; DROP TRIGGER IF EXISTS admin_log_append_only; ";
 
     protected override string[] StrayIds(Guid id) => [.. base.StrayIds(id), $"-{id}", id.ToString().ToUpperInvariant()];
 

@@ -50,10 +50,12 @@ public sealed partial class KeyPageTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
-    public async Task Others_than_operators_see_neither_the_page_nor_its_keys()
+    public async Task Auditors_only_read_the_keys_and_others_do_not_see_them()
     {
         using var amy = await site.SignedInAsync("amy-keys@company.com", "approver, auditor");
-        (await amy.GetAsync(Page)).Status.ShouldBe(403);
+        using var abe = await site.SignedInAsync("abe-keys@company.com", "approver");
+        (await abe.GetAsync(Page)).Status.ShouldBe(403);
+        (await amy.GetAsync(Page)).Status.ShouldBe(200);
         (await amy.GetAsync(NewKey)).Status.ShouldBe(403);
         (await SendAsync(amy, Page, [await amy.FormTokenAsync(), ("name", "bot")])).Status.ShouldBe(403);
     }

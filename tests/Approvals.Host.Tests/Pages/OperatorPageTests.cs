@@ -72,14 +72,16 @@ public sealed class OperatorPageTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
-    public async Task Operators_find_people_and_keys_in_the_navigation_and_others_do_not()
+    public async Task Operators_and_auditors_find_people_keys_and_the_log_in_the_navigation_and_others_do_not()
     {
         using var root = await site.SignedInAsync("root-nav@company.com", "operator");
         using var amy = await site.SignedInAsync("amy-nav@company.com", "approver, auditor");
-        foreach (var place in new[] { "href=\"/people\"", "href=\"/keys\"" })
+        using var abe = await site.SignedInAsync("abe-nav@company.com", "approver");
+        foreach (var place in new[] { "href=\"/people\"", "href=\"/keys\"", "href=\"/audit\"" })
         {
             (await root.GetAsync("/notifications")).Text.ShouldContain(place);
-            (await amy.GetAsync("/notifications")).Text.ShouldNotContain(place);
+            (await amy.GetAsync("/notifications")).Text.ShouldContain(place);
+            (await abe.GetAsync("/notifications")).Text.ShouldNotContain(place);
         }
     }
 

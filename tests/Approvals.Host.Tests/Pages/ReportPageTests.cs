@@ -42,6 +42,7 @@ public sealed class ReportPageTests(SharedBrowserTestHost shared)
     [InlineData("/statistics?days=7", "Last 7 days")]
     [InlineData("/statistics?days=3&to=2020-01-10", "8 Jan 2020 to 10 Jan 2020")]
     [InlineData("/audit?from=2020-01-02&to=2020-02-03", "2 Jan 2020 to 3 Feb 2020")]
+    [InlineData("/audit/evidence?from=2020-01-02&to=2020-02-03", "2 Jan 2020 to 3 Feb 2020")]
     public async Task One_control_shows_the_period(string path, string period)
     {
         using var aud = await site.SignedInAsync("aud-reports@company.com", "auditor");
@@ -57,7 +58,8 @@ public sealed class ReportPageTests(SharedBrowserTestHost shared)
     {
         using var aud = await site.SignedInAsync("aud-reports@company.com", "auditor");
 
-        (await aud.TextAsync("/audit?from=2020-02-03&to=2020-01-02")).ShouldContain("The start date is after the end date.");
+        foreach (var page in (string[])["/audit", "/audit/evidence"])
+            (await aud.TextAsync(page + "?from=2020-02-03&to=2020-01-02")).ShouldContain("The start date is after the end date.");
     }
 
     [Fact]

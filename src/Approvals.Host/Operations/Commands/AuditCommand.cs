@@ -35,7 +35,8 @@ internal static class AuditCommand
                 await services.GetRequiredService<IAuditRootStore>().AllAsync(cancellationToken),
                 copy is null ? [] : await AuditFile.ReadRootsAsync(copy, cancellationToken), keySet);
             var audit = services.GetRequiredService<JournalAudit>();
-            var evidence = new AuditEvidence(book.Roots, copy is null ? AuditEvidence.None.Rows : AuditFile.ReadRowsAsync(copy, cancellationToken));
+            var exported = copy is null ? AuditEvidence.None.Rows : AuditFile.ReadRowsAsync(copy, cancellationToken);
+            var evidence = new AuditEvidence(book.Roots, exported.Where(row => row.ApprovalId != AuditFile.AdminLogId));
             context.Progress.Events = await services.GetRequiredService<IEventLog>().NewestAsync(cancellationToken);
             var result = parsed.GetValue(id) is { } one
                 ? await audit.VerifyAsync(one, evidence, cancellationToken)
@@ -43,7 +44,13 @@ internal static class AuditCommand
             context.Progress.Clear();
             if (result is null)
                 throw new InvalidOperationException("The approval does not exist.");
-            return await ReportAsync(result, parsed.GetValue(id) is null ? book.Faults : [], context.Output);
+            if (parsed.GetValue(id) is not null)
+                return await ReportAsync(result, [], context.Output);
+            var lastExported = await exported.Where(row => row.ApprovalId == AuditFile.AdminLogId)
+                .Select(row => new AdminLogHead(row.Version, row.Hash))
+                .MaxByAsync(head => head.Position, cancellationToken: cancellationToken);
+            var adminFaults = await services.GetRequiredService<AdminLogAudit>().VerifyAsync(book.Roots, lastExported, cancellationToken);
+            return await ReportAsync(result, [.. adminFaults, .. book.Faults], context.Output);
         })));
         return command;
     }
@@ -51,26 +58,48 @@ internal static class AuditCommand
     private static Command Export(CommandContext context)
     {
         var hashes = new Option<bool>("--hashes") { Description = "Export only hashes, with no personal data. This is sufficient for 'audit verify --roots'." };
-        var command = new Command("export", "Export the audit log and its signed roots as JSON Lines.") { hashes };
+        var after = new Option<FeedCursor?>("--after")
+        {
+            Description = "Export only newer entries, without roots. Pass 0 at first, and then the cursor of the last line.",
+            HelpName = "POSITION",
+            CustomParser = ReadCursor,
+        };
+        var command = new Command("export", "Export the audit log and its signed roots as JSON Lines.") { hashes, after };
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(after) is not null && result.GetValue(hashes))
+                result.AddError("--after cannot be combined with --hashes.");
+        });
         command.SetAction((parsed, cancellationToken) => context.RunAsync(() => ReadAsync(context.Settings.Database, async services =>
         {
+            if (parsed.GetValue(after) is { } cursor)
+            {
+                await foreach (var line in services.GetRequiredService<AuditFeed>().ReadAsync(cursor, cancellationToken))
+                    await context.Output.WriteLineAsync(line);
+                return ExitCodes.Ok;
+            }
+
             var keySet = await KeySetAsync(services.GetRequiredService<ISigningKeyStore>(), cancellationToken);
             // A root that nobody can read has no place, and 'audit verify' reports it.
             var roots = new Queue<(SignedRoot Signed, long Position)>((await services.GetRequiredService<IAuditRootStore>().AllAsync(cancellationToken))
                 .Select(signed => (signed, SignedRoots.Read(signed.Text, keySet)?.Position ?? -1)).Where(root => root.Item2 >= 0));
             context.Progress.Events = await services.GetRequiredService<IEventLog>().NewestAsync(cancellationToken);
             var count = 0L;
+            var position = 0L;
             await foreach (var row in services.GetRequiredService<IJournalExport>().ReadAsync(cancellationToken))
             {
                 while (roots.TryPeek(out var root) && root.Position < row.Position)
                     await context.Output.WriteLineAsync(AuditFile.LineOf(roots.Dequeue().Signed));
-                await context.Output.WriteLineAsync(parsed.GetValue(hashes) ? AuditFile.LineOf(new KnownRow(row.ApprovalId, row.Row.Version, row.Row.Hash)) : AuditFile.LineOf(row));
+                await context.Output.WriteLineAsync(LineOf(row, parsed.GetValue(hashes)));
+                position = row.Position;
                 count++;
                 // In a terminal the rows themselves show how far the export is.
                 if (Console.IsOutputRedirected)
                     context.Progress.Report(count, "events written");
             }
 
+            await foreach (var row in services.GetRequiredService<IAdminLogReader>().ReadAsync(0, cancellationToken))
+                await context.Output.WriteLineAsync(LineOf(AuditFile.AsEvent(row, position), parsed.GetValue(hashes)));
             foreach (var (signed, _) in roots)
                 await context.Output.WriteLineAsync(AuditFile.LineOf(signed));
             context.Progress.Clear();
@@ -79,18 +108,18 @@ internal static class AuditCommand
         return command;
     }
 
-    internal static ServiceProvider Open(DatabaseOptions database) =>
-        new ServiceCollection().AddStorage(database).AddJournalViewReader().AddSingleton<JournalAudit>().BuildServiceProvider();
+    internal static ServiceProvider Open(DatabaseOptions database) => new ServiceCollection().AddStorage(database).AddJournalViewReader()
+        .AddSingleton<JournalAudit>().AddSingleton<AdminLogAudit>().AddSingleton<AuditFeed>().BuildServiceProvider();
 
-    internal static async Task<int> ReportAsync(JournalAuditResult result, IReadOnlyList<string> rootFaults, TextWriter output)
+    internal static async Task<int> ReportAsync(JournalAuditResult result, IReadOnlyList<string> otherFaults, TextWriter output)
     {
         foreach (var fault in result.Faults)
             await output.WriteLineAsync($"{fault.ApprovalId} {fault.Text}");
-        foreach (var fault in rootFaults)
+        foreach (var fault in otherFaults)
             await output.WriteLineAsync(fault);
         foreach (var root in result.Roots)
             await output.WriteLineAsync($"root {root.Number} The audit log up to {Domain.Json.UtcJsonConverter.Text(root.At)} does not match what was signed.");
-        var count = result.Faults.Count + rootFaults.Count + result.Roots.Count;
+        var count = result.Faults.Count + otherFaults.Count + result.Roots.Count;
         await output.WriteLineAsync($"{result.Approvals} approvals, {result.Rows} events, {count} faults");
         return count == 0 ? ExitCodes.Ok : ExitCodes.Different;
     }
@@ -109,6 +138,18 @@ internal static class AuditCommand
                 throw new SchemaException("The database schema does not match this server version. Run 'db migrate' first.");
             throw;
         }
+    }
+
+    private static string LineOf(ExportedRow row, bool isHashOnly) =>
+        isHashOnly ? AuditFile.LineOf(new KnownRow(row.ApprovalId, row.Row.Version, row.Row.Hash)) : AuditFile.LineOf(row);
+
+    private static FeedCursor? ReadCursor(ArgumentResult argument)
+    {
+        var text = argument.Tokens[0].Value;
+        var cursor = FeedCursor.Parse(text);
+        if (cursor is null)
+            argument.AddError($"'{text}' is not a valid position. Pass 0, or the cursor of an exported line, such as 48211:17.");
+        return cursor;
     }
 
     private static Guid? ReadId(ArgumentResult argument)

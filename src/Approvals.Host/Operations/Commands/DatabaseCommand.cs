@@ -78,7 +78,8 @@ internal static class DatabaseCommand
                 await context.Output.WriteLineAsync($"{table} {count} rows");
             var verified = await target.GetRequiredService<JournalAudit>().VerifyAsync(AuditEvidence.None, context.Progress.Report, cancellationToken);
             context.Progress.Clear();
-            return await AuditCommand.ReportAsync(verified, [], context.Output);
+            var adminFaults = await target.GetRequiredService<AdminLogAudit>().VerifyAsync([], null, cancellationToken);
+            return await AuditCommand.ReportAsync(verified, adminFaults, context.Output);
         }));
         return command;
 

@@ -1,0 +1,102 @@
+using System.Text.Json.Nodes;
+using Approvals.Application.Audit;
+using Approvals.Application.Callers;
+using Approvals.Application.Keys;
+using Approvals.Application.People;
+using Approvals.Domain.Audit;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Application.Evidence;
+
+/// <summary>Writes who held which roles and groups at the end of a period, and how each of these is known.</summary>
+public sealed class AccessReport(
+    IPeopleList people, IMembershipReader membership, IApiKeyStore keys, IAdminLogReader log, PermissionRules rules, RoleGrants grants)
+{
+    private const string Header = "principal,source,keyId,roles,groups,rolesBasis,groupsBasis\r\n";
+    private const int PageSize = 500;
+
+    /// <param name="end">The end of the period. Null if it has not ended.</param>
+    internal async Task AddAsync(EvidenceArchive archive, DateTimeOffset? end, DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        var users = await ReadUsersAsync(cancellationToken);
+        var stored = await ReadKeysAsync(end, now, cancellationToken);
+        // The log is read last, so that it has every change that the lists show.
+        var later = new List<AdminRow>();
+        AdminRow? first = null;
+        AdminRow? configured = null;
+        await foreach (var row in log.ReadAsync(0, cancellationToken))
+        {
+            first ??= row;
+            if (row.At >= end)
+                later.Add(row);
+            else if (row.Subject == "settings:Auth:ApiKeys")
+                configured = row;
+        }
+
+        new AccessRewind(users, stored, end ?? now).Undo(Enumerable.Reverse(later));
+        var logged = end is null || first?.At < end ? "period-end" : "later";
+        var granted = later.Exists(row => row.Subject == "settings:Auth:Roles") ? "later" : logged;
+        await using var csv = new CsvFile("access.csv", Header);
+        var rows = users.Values.Concat(stored.Values).Concat(ConfiguredKeysOf(configured));
+        foreach (var row in rows.OrderBy(row => row.Principal, StringComparer.Ordinal).ThenBy(row => row.KeyId, StringComparer.Ordinal))
+        {
+            var (rolesBasis, groupsBasis) = row.Source switch
+            {
+                "key" or "configuration" => (logged, logged),
+                "local" => (granted, logged),
+                "scim" when rules.Sources.Directory => ("sign-in", row.MayLackGroups ? "incomplete" : logged),
+                _ => ("sign-in", "sign-in"),
+            };
+            string?[] fields = [row.Principal, row.Source, row.KeyId, ListOf(RolesOf(row)), ListOf(row.Groups), rolesBasis, groupsBasis];
+            await csv.AddAsync(fields, cancellationToken);
+        }
+
+        await csv.CopyToAsync(archive, cancellationToken);
+    }
+
+    private static string ListOf(IEnumerable<string> items) =>
+        string.Join('\n', items.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal));
+
+    private static List<string> NamesOf(Roles roles) =>
+        [.. Enum.GetValues<Roles>().Where(role => (roles & role) != Roles.None).Select(role => role.ToString().ToLowerInvariant())];
+
+    private static IEnumerable<AccessRow> ConfiguredKeysOf(AdminRow? settings) =>
+        (settings?.ReadPayload()?.After?["keys"] as JsonArray ?? []).OfType<JsonObject>()
+            .Select(key => AccessRewind.RowOf(AdminRows.TextOf(key["name"]) ?? "", "configuration", key));
+
+    /// <summary>The log has an account's own roles, without those that the settings grant.</summary>
+    private IEnumerable<string> RolesOf(AccessRow row) => AdminRows.PrincipalOf(row.Principal) is { } name
+        ? row.Roles.Concat(NamesOf(grants.Of(name, row.Groups.Select(AdminRows.PrincipalOf).OfType<Principal>())))
+        : row.Roles;
+
+    private async Task<Dictionary<string, AccessRow>> ReadUsersAsync(CancellationToken cancellationToken)
+    {
+        var users = new Dictionary<string, AccessRow>(StringComparer.Ordinal);
+        var after = "";
+        while (await people.ListAsync("", after, PageSize, cancellationToken) is [.., var last] page)
+        {
+            var members = await membership.FindAsync(page.Select(person => person.Name), cancellationToken);
+            foreach (var person in page)
+            {
+                if (members.GetValueOrDefault(person.Name) is not { } member)
+                    continue;
+                var source = person.Source.ToString().ToLowerInvariant();
+                List<string> groups = [.. member.Groups.Select(group => group.Text)];
+                users[person.Name.Text] = new AccessRow(person.Name.Text, source, NamesOf(member.Roles), groups);
+            }
+
+            after = last.Name.Text;
+        }
+
+        return users;
+    }
+
+    private async Task<Dictionary<string, AccessRow>> ReadKeysAsync(
+        DateTimeOffset? end, DateTimeOffset now, CancellationToken cancellationToken) =>
+        (await keys.AllAsync(cancellationToken)).Where(key => !(key.CreatedAt >= end) && !(key.ExpiresAt <= (end ?? now)))
+            .Select(key => new AccessRow("service:" + key.Name, "key", key.Roles, [.. key.Groups.Select(name => "group:" + name)])
+            {
+                KeyId = key.Id.ToString(),
+            })
+            .ToDictionary(row => row.KeyId!, StringComparer.Ordinal);
+}

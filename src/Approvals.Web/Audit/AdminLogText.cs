@@ -1,0 +1,64 @@
+using Approvals.Application.Audit;
+using Approvals.Domain.Audit;
+using Approvals.Web.Components;
+
+namespace Approvals.Web.Audit;
+
+/// <summary>Describes the entries of the administration log in words.</summary>
+internal static class AdminLogText
+{
+    private const string ErasedPerson = "an erased person";
+
+    /// <summary>The nouns of the entry types, for the filter.</summary>
+    public static (string Value, string Text)[] Nouns { get; } =
+    [
+        ("", "All"), ("policy", "Policies"), ("key", "API keys"), ("account", "Local accounts"), ("group", "Groups"),
+        ("user", "SCIM users"), ("person", "Sign-outs and erasures"), ("request", "Requests"), ("agent", "Agents"),
+        ("settings", "Settings"), ("node", "Nodes"), ("delivery", "Deliveries"),
+    ];
+
+    public static Sentence Of(AdminRow entry, AdminPayload? payload)
+    {
+        var subject = NameOf(entry.Subject);
+        var member = NameOf(AdminRows.MemberOf(payload)?.Text);
+        return entry.Type switch
+        {
+            "policy.created" => Sentence.Of($"Created the policy {subject}"),
+            "policy.updated" => Sentence.Of($"Changed the policy {subject}"),
+            "policy.deleted" => Sentence.Of($"Deleted the policy {subject}"),
+            "key.created" => Sentence.Of($"Created an API key for {subject}"),
+            "key.revoked" => Sentence.Of($"Revoked an API key of {subject}"),
+            "agent.stopped" => Sentence.Of($"Stopped the agent {subject}"),
+            "account.invited" => Sentence.Of($"Invited {subject}"),
+            "account.reset" => Sentence.Of($"Created a reset link for {subject}"),
+            "account.updated" => Sentence.Of($"Changed the account of {subject}"),
+            "account.unlocked" => Sentence.Of($"Unlocked the account of {subject}"),
+            "account.deactivated" => Sentence.Of($"Deactivated the account of {subject}"),
+            "account.activated" => Sentence.Of($"Used a link to set the password of {subject}"),
+            "account.merged" => Sentence.Of($"Merged the account of {subject} into an SSO or SCIM user"),
+            "group.updated" => Sentence.Of($"Changed the SCIM group {subject}"),
+            "group.created" => Sentence.Of($"Created the group {subject}"),
+            "group.deleted" => Sentence.Of($"Deleted the group {subject}"),
+            "group.member-added" => Sentence.Of($"Added {member} to {subject}"),
+            "group.member-removed" => Sentence.Of($"Removed {member} from {subject}"),
+            "user.created" => Sentence.Of($"Provisioned {subject}"),
+            "user.updated" => Sentence.Of($"Changed the SCIM user {subject}"),
+            "user.deactivated" => Sentence.Of($"Deactivated {subject}"),
+            "user.deleted" => Sentence.Of($"Deleted the SCIM user {subject}"),
+            "person.signed-out" => Sentence.Of($"Signed out {subject} everywhere"),
+            AdminChain.ErasureType => Sentence.Plain("Erased a person's data"),
+            "settings.changed" when payload is { Before: null } => Sentence.Of($"Started with the {subject} settings"),
+            "settings.changed" => Sentence.Of($"Changed the {subject} settings"),
+            "request.overridden" => Sentence.Plain("Overrode a request"),
+            "request.approver-replaced" => Sentence.Plain("Replaced an approver on a request"),
+            "request.erased" => Sentence.Plain("Erased a request"),
+            "node.drained" => Sentence.Of($"Drained the node {subject}"),
+            "delivery.retried" => Sentence.Of($"Retried the delivery {subject}"),
+            _ => Sentence.Of($"{entry.Type}: {subject}"),
+        };
+    }
+
+    private static Sentence NameOf(string? subject) => AdminRows.PrincipalOf(subject) is { } principal
+        ? Sentence.Of($"{principal}")
+        : Sentence.Plain(subject?[(subject.IndexOf(':', StringComparison.Ordinal) + 1)..] ?? ErasedPerson);
+}

@@ -1,0 +1,139 @@
+using Approvals.Host.Tests.Accounts;
+using Approvals.Testing;
+using static Approvals.Host.Tests.Evidence.EvidenceSite;
+
+namespace Approvals.Host.Tests.Evidence;
+
+/// <summary>Without two-person administration, each way around a quorum appears in the administration log and in the evidence.</summary>
+public sealed class ExceptionTests(EvidenceSite site) : IClassFixture<EvidenceSite>
+{
+    private static readonly string Ann = TokenOf("ann", "approver");
+    private static readonly string Bob = TokenOf("bob", "approver");
+    private static readonly string Rita = TokenOf("rita", "requester");
+    private static readonly string Other = TokenOf("other", "operator");
+    private static readonly string[] AnnAndBob = ["user:ann@example.com", "user:bob@example.com"];
+
+    [Fact]
+    public async Task Operator_invites_two_accounts_and_votes_with_both()
+    {
+        var ida = TokenOf("ida", "operator", "requester");
+        await PutPolicyAsync(Other, "invite", new { approvers = (string[])["group:release"], requireMinApprovers = 2 });
+        var id = await site.AskAsync(ida, new { title = "=1+1", policy = "invite" });
+        foreach (var name in (string[])["one", "two"])
+        {
+            using var puppet = await site.JoinAsync(ida, name, ["approver"], "release");
+            (await puppet.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/approve")).Status.ShouldBe(200);
+        }
+
+        (await site.LogAsync("actor=ida@example.com&type=account.invited"))
+            .ShouldBe(["account.invited user:one@example.com", "account.invited user:two@example.com"]);
+        (await site.ExceptionsAsync(id, "title", "actor", "relation", "voter")).ShouldBe(
+        [
+            "voter-invited | '=1+1 | user:ida@example.com | requester | user:one@example.com",
+            "voter-added-to-group | '=1+1 | user:ida@example.com | requester | user:one@example.com",
+            "voter-invited | '=1+1 | user:ida@example.com | requester | user:two@example.com",
+            "voter-added-to-group | '=1+1 | user:ida@example.com | requester | user:two@example.com",
+        ]);
+    }
+
+    [Fact]
+    public async Task Operator_joins_the_group_votes_and_leaves()
+    {
+        using var jo = await site.JoinAsync(Other, "jo", ["operator", "approver"]);
+        var id = await site.AskAsync(Rita, new { title = "Deploy", approvers = (string[])["group:security"] });
+        (string, string)[] membership = [("group", "security"), ("name", "jo@example.com")];
+
+        (await LocalSite.SubmitAsync(jo, "/groups/add", membership)).Status.ShouldBe(303);
+        (await jo.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/approve")).Status.ShouldBe(200);
+        (await LocalSite.SubmitAsync(jo, "/groups/remove", membership)).Status.ShouldBe(303);
+
+        (await site.LogAsync("actor=jo@example.com&type=group"))
+            .ShouldBe(["group.member-added group:security", "group.member-removed group:security"]);
+        var position = (await site.EntriesAsync("actor=jo@example.com&type=group.member-added"))[0].GetProperty("position");
+        (await site.ExceptionsAsync(id, "actor", "relation", "details", "logPosition"))
+            .ShouldBe([$"voter-added-to-group | user:jo@example.com | voter | group:security | {position}"]);
+    }
+
+    [Fact]
+    public async Task Operator_weakens_the_policy_approves_and_restores_it()
+    {
+        var wes = TokenOf("wes", "operator", "requester", "approver");
+        var strict = new { approvers = AnnAndBob, requireMinApprovers = 2 };
+        await PutPolicyAsync(Other, "weak", strict);
+
+        await PutPolicyAsync(wes, "weak", new { approvers = (string[])["user:wes@example.com"], allowSelfApproval = true });
+        var id = await site.AskAsync(wes, new { title = "Deploy", policy = "weak" });
+        await site.PostAsync(wes, $"/api/approvals/{id}/approve");
+        await PutPolicyAsync(wes, "weak", strict);
+
+        (await site.LogAsync("actor=wes@example.com")).ShouldBe(["policy.updated policy:weak", "policy.updated policy:weak"]);
+        (await site.ExceptionsAsync(id, "actor", "relation"))
+            .ShouldBe(["self-approval | user:wes@example.com | requester", "policy-weakened | user:wes@example.com | requester"]);
+        (await site.ExceptionsAsync(id, "details"))[1].ShouldEndWith(": allowSelfApproval, approvers, requireMinApprovers");
+    }
+
+    [Fact]
+    public async Task Operator_cannot_override_their_own_run_through_a_key_and_is_named_for_other_overrides()
+    {
+        var kay = TokenOf("kay", "operator", "requester");
+        var own = await site.AskAsync(kay, new { title = "Deploy", approvers = AnnAndBob });
+        var foreign = await site.AskAsync(Rita, new { title = "Deploy", approvers = AnnAndBob });
+        var key = await site.CreateKeyAsync(await site.CreateKeyAsync(kay, "first", "operator"), "second", "operator");
+        var body = new { outcome = "approved", reason = "Urgent" };
+
+        (await site.Site.CallAsync(kay, HttpMethod.Post, $"/api/approvals/{own}/override", body)).Status.ShouldBe(403);
+        (await site.Site.CallAsync(key, HttpMethod.Post, $"/api/approvals/{own}/override", body)).Status.ShouldBe(403);
+        await site.PostAsync(key, $"/api/approvals/{foreign}/override", body);
+
+        (await site.LogAsync("actor=kay@example.com")).ShouldBe(["key.created service:first"]);
+        (await site.LogAsync("actor=service:first")).ShouldBe(["key.created service:second"]);
+        (await site.LogAsync("actor=service:second")).ShouldBe([$"request.overridden request:{foreign}"]);
+        (await site.ExceptionsAsync(foreign, "actor", "keyCreatedBy", "details"))
+            .ShouldBe(["override | service:second | service:first\nuser:kay@example.com | Urgent"]);
+    }
+
+    [Fact]
+    public async Task Changes_and_requests_through_keys_lead_back_to_their_creator()
+    {
+        var lee = TokenOf("lee", "operator");
+        var admin = await site.CreateKeyAsync(lee, "lee-admin", "operator");
+        var pipeline = await site.CreateKeyAsync(lee, "lee-pipeline", "requester");
+        using var puppet = await site.JoinAsync(admin, "three", ["approver"]);
+        var id = await site.AskAsync(pipeline, new { title = "Deploy", approvers = (string[])["user:three@example.com"] });
+
+        (await puppet.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/approve")).Status.ShouldBe(200);
+
+        (await site.ExceptionsAsync(id, "actor", "keyCreatedBy", "relation"))
+            .ShouldBe(["voter-invited | service:lee-admin | user:lee@example.com | requester-key-creator"]);
+    }
+
+    [Fact]
+    public async Task Ordinary_votes_under_a_tightened_policy_are_no_exception()
+    {
+        var tim = TokenOf("tim", "operator", "requester");
+        await PutPolicyAsync(Other, "tight", new { approvers = AnnAndBob, requireComment = true });
+        await PutPolicyAsync(Other, "tight", new { approvers = AnnAndBob });
+        await PutPolicyAsync(tim, "tight", new { approvers = AnnAndBob, requireMinApprovers = 2 });
+        var id = await site.AskAsync(tim, new { title = "Deploy", policy = "tight" });
+
+        await site.PostAsync(Ann, $"/api/approvals/{id}/approve");
+        await site.PostAsync(Bob, $"/api/approvals/{id}/approve");
+
+        (await site.RowsAsync("history.csv")).ShouldContain(row => row["id"] == id);
+        (await site.ExceptionsAsync(id)).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Approval_by_timeout_is_an_exception()
+    {
+        var id = await site.AskAsync(Rita, new { title = "Deploy", approvers = AnnAndBob, timeoutMs = 1000, timeoutAction = "approve" });
+
+        await Eventually.Async(async () => (await site.SendAsync(Rita, HttpMethod.Get, "/api/approvals/history")).Text
+            .Contains(id, StringComparison.Ordinal));
+
+        (await site.ExceptionsAsync(id)).ShouldBe(["approved-by-timeout"]);
+    }
+
+    private async Task PutPolicyAsync(string token, string name, object policy) =>
+        await site.SendAsync(token, HttpMethod.Put, $"/api/policies/{name}", policy);
+}
