@@ -18,6 +18,7 @@ using Approvals.Api.PersonalData;
 using Approvals.Api.Reading;
 using Approvals.Api.Redeeming;
 using Approvals.Api.Requests;
+using Approvals.Api.TwoPerson;
 using Approvals.Api.Voting;
 using Approvals.Application.Agents;
 using Approvals.Application.Creation;
@@ -86,6 +87,7 @@ namespace Approvals.Api;
 [JsonSerializable(typeof(ClusterView))]
 [JsonSerializable(typeof(DrainView))]
 [JsonSerializable(typeof(GitHubAppView))]
+[JsonSerializable(typeof(AppliedChangeView))]
 [JsonSerializable(typeof(CreatedKeyView))]
 [JsonSerializable(typeof(KeyList))]
 [JsonSerializable(typeof(InvitationView))]

@@ -23,6 +23,7 @@ using Approvals.Api.Reading;
 using Approvals.Api.Requests;
 using Approvals.Api.Slack;
 using Approvals.Api.Statistics;
+using Approvals.Api.TwoPerson;
 using Approvals.Api.Voting;
 using Approvals.Application.Administration;
 using Approvals.Application.Deliveries;
@@ -118,6 +119,7 @@ public static class ApiSetup
         operators.MapPeople();
         operators.MapTemplates();
         operators.MapWebhooks();
+        operators.MapApply();
     }
 
     /// <summary>Maps the endpoints that Slack and GitHub call.</summary>

@@ -57,6 +57,11 @@ internal sealed class CommandLine(
             error.WriteLine(wrong.Message);
             return CodeOf(ExitCodes.Usage);
         }
+        catch (NotAppliedException unapproved)
+        {
+            session.Terminal.Tell(unapproved.Message);
+            return CodeOf(unapproved.ExitCode);
+        }
         catch (Exception fault)
         {
             error.WriteLine(fault is ApprovalsException refusal ? ErrorText.Of(refusal, session.Address) : ErrorText.OnOneLine(fault.Message));
@@ -85,7 +90,7 @@ internal sealed class CommandLine(
             new("Operator commands",
             [
                 PolicyCommands.Build(session), KeyCommands.Build(session), PersonCommands.Build(session), TemplateCommand.Build(session), WebhookCommands.Build(session),
-                GitHubCommands.Build(session), ClusterCommands.Build(session),
+                GitHubCommands.Build(session), ClusterCommands.Build(session), ApplyCommand.Build(session),
             ]),
             new("Server commands", [HostCommands.Doctor(session), HostCommands.Database(session), HostCommands.Rebuild(session)]),
         ];

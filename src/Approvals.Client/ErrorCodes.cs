@@ -21,6 +21,9 @@ public static class ErrorCodes
     /// <summary>403: a policy of the operator does not allow this; <see cref="Contracts.Problem.Errors"/> names the fields, and the policies to ask under.</summary>
     public const string PolicyViolation = "policy-violation";
 
+    /// <summary>403: the change needs approval. Repeat the call when <see cref="Contracts.Problem.Approval"/> is approved.</summary>
+    public const string ApprovalRequired = "approval-required";
+
     /// <summary>404: there is no such approval, or the caller may not read it.</summary>
     public const string NotFound = "not-found";
 

@@ -10,6 +10,7 @@ using Approvals.Api.Redeeming;
 using Approvals.Api.Scim;
 using Approvals.Application.Audit;
 using Approvals.Application.PersonalData;
+using Approvals.Application.TwoPerson;
 using Approvals.Host.Auth.Sessions;
 using Approvals.Host.CommandLine;
 using Approvals.Host.Configuration;
@@ -59,6 +60,7 @@ try
     builder.Services.AddReceipts();
     builder.Services.AddRedeeming(settings.Tokens);
     builder.Services.AddAuditRoots(settings.Audit);
+    builder.Services.AddTwoPersonAdministration(settings.Approvals.Admin);
     builder.Services.AddRetention(settings.Retention);
     builder.Services.AddUi();
     builder.Services.AddSingleton<ISampleUsers>(provider => ActivatorUtilities.CreateInstance<DemoUsers>(provider, arguments.IsDemo));

@@ -21,6 +21,7 @@ using Approvals.Application.Scim;
 using Approvals.Application.Setup;
 using Approvals.Application.Statistics;
 using Approvals.Application.Timers;
+using Approvals.Application.TwoPerson;
 using Approvals.Storage.Access;
 using Approvals.Storage.Accounts;
 using Approvals.Storage.Administration;
@@ -45,6 +46,7 @@ using Approvals.Storage.Setup;
 using Approvals.Storage.Sqlite;
 using Approvals.Storage.Statistics;
 using Approvals.Storage.Timers;
+using Approvals.Storage.TwoPerson;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;
@@ -120,6 +122,7 @@ public static class StorageServices
             .AddSingleton<INamedPolicyStore, NamedPolicyStore>()
             .AddSingleton<IOlderVersions, OlderVersions>()
             .AddSingleton<IRebuild, SearchRebuild>()
+            .AddSingleton<IAdminRequestStore, AdminRequestStore>()
             .AddSingleton<IRebuildStatus, RebuildStatus>()
             .AddSingleton<IUpgradePlan, UpgradePlan>()
             .AddSingleton<IDatabaseProbe, DatabaseProbe>()

@@ -28,6 +28,7 @@ using Approvals.Web.Setup;
 using Approvals.Web.SignIn;
 using Approvals.Web.Statistics;
 using Approvals.Web.Suggestions;
+using Approvals.Web.TwoPerson;
 using Microsoft.AspNetCore.ResponseCompression;
 
 namespace Approvals.Web;
@@ -101,6 +102,7 @@ public static class UiSetup
         pages.MapChangePassword();
         pages.MapChecklistForms();
         pages.MapKeyPages();
+        pages.MapApplyForm();
         pages.MapGroupPages();
         pages.MapSuggestions();
         pages.MapBrowserAlerts();

@@ -19,7 +19,8 @@ internal static class AccountEndpoints
     public static void MapInvitations(this RouteGroupBuilder operators) =>
         operators.MapPost("/invitations", Invite).RequireRecentSignIn().WithName("Invite")
             .WithSummary("Creates a one-time link that sets the password of a new or existing local account, and emails it if send is true. Each call replaces the account's previous link. Requires the operator role.")
-            .Produces<InvitationView>(201).ProducesProblem(ErrorKind.NameTaken).ProducesProblem(ErrorKind.EmailFailed);
+            .Produces<InvitationView>(201).ProducesProblem(ErrorKind.NameTaken)
+            .ProducesProblem(ErrorKind.EmailFailed, ErrorKind.ApprovalRequired);
 
     public static void MapUnlock(this RouteGroupBuilder operators) =>
         operators.MapPost("/people/{name}/unlock", Unlock).WithName("UnlockPerson")

@@ -18,7 +18,8 @@ internal static class DelegationEndpoints
             .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.AlreadyVoted);
         approvals.MapPost("/{id}/replace", Replace).WithName("Replace")
             .WithSummary("Replaces an approver who has left with another user. Available to operators, and to the requester if the approver's name no longer belongs to any user.")
-            .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.PolicyViolation, ErrorKind.AlreadyVoted, ErrorKind.DelegationRefused, ErrorKind.TooMany);
+            .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.PolicyViolation, ErrorKind.AlreadyVoted, ErrorKind.DelegationRefused, ErrorKind.TooMany)
+            .ProducesProblem(ErrorKind.ApprovalRequired);
     }
 
     private static Task<Results<ApprovalAnswer, Problem>> Delegate(CommandRequest<DelegateBody> request, HttpCommands commands) =>

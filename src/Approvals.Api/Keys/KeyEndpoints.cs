@@ -26,7 +26,7 @@ internal static class KeyEndpoints
         var keys = operators.MapGroup("/keys");
         keys.MapPost("", Create).RequireRecentSignIn().WithName("CreateKey")
             .WithSummary("Creates an API key. The key is returned only once: a retry with the same Idempotency-Key returns 200 without it. Requires the operator role.")
-            .Accepts<KeyBody>(JsonAnswer.ContentType).Produces<CreatedKeyView>(201);
+            .Accepts<KeyBody>(JsonAnswer.ContentType).Produces<CreatedKeyView>(201).ProducesProblem(ErrorKind.ApprovalRequired);
         keys.MapDelete("/{id}", Revoke).RequireRecentSignIn().WithName("RevokeKey")
             .WithSummary("Revokes an API key on every node, within seconds. Requires the operator role.")
             .Produces(204, "The API key was revoked.");

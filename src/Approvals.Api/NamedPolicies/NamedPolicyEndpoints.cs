@@ -36,7 +36,8 @@ internal static class NamedPolicyEndpoints
         policies.MapGet("/{name}/audit", Audit).WithName("PolicyAudit").WithSummary("Lists the audit log of a policy, with the hash chain entry for each change.")
             .ProducesProblem(ErrorKind.NotFound);
         policies.MapReplay();
-        var changes = policies.MapGroup("").RequireRole(Roles.Operator, "operator").RequireRecentSignIn();
+        var changes = policies.MapGroup("").RequireRole(Roles.Operator, "operator").RequireRecentSignIn()
+            .WithMetadata(new RefusalMetadata(ErrorKind.ApprovalRequired));
         changes.MapPut("/{name}", Put).WithName("PutPolicy")
             .WithSummary("Creates or updates a policy. The new version applies to requests created afterward. Requires the operator role.")
             .WithQuery("dryRun", "If true, returns the policy as it would be stored, without saving it.")

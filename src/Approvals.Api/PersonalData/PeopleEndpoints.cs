@@ -6,6 +6,7 @@ using Approvals.Domain.Json;
 using Approvals.Domain.Principals;
 using Approvals.Http.Answers;
 using Approvals.Http.Binding;
+using Approvals.Http.Errors;
 using Approvals.Http.OpenApi;
 
 namespace Approvals.Api.PersonalData;
@@ -24,7 +25,7 @@ internal static class PeopleEndpoints
             .WithQuery("cursor", CursorDescription);
         people.MapPost("/erase", Erase).WithName("ErasePerson")
             .WithSummary("Erases a person's data, one batch at a time. Pending approvals are not changed. Requires the operator role.")
-            .WithQuery("cursor", CursorDescription);
+            .WithQuery("cursor", CursorDescription).ProducesProblem(ErrorKind.ApprovalRequired);
         people.MapPersonSignOut();
     }
 

@@ -43,9 +43,11 @@ public sealed record PersonRequest(Principal Person, Guid? After)
     public async Task<PersonErasureView> EraseAsync(PersonalDataService data, Caller caller, ErasePersonBody body, CancellationToken cancellationToken)
     {
         CheckErasure(caller, body);
-        var erasure = await data.EraseAsync(Person, caller, body.Reason!, After, cancellationToken);
-        return new PersonErasureView(erasure.Erased, erasure.Pending, CursorAfter(erasure.Next), erasure.Remaining);
+        return ViewOf(await data.EraseAsync(Person, caller, body.Reason!, After, cancellationToken));
     }
+
+    public PersonErasureView ViewOf(PersonErasure erasure) =>
+        new(erasure.Erased, erasure.Pending, CursorAfter(erasure.Next), erasure.Remaining);
 
     public string? CursorAfter(Guid? last) => last is { } id ? Cursor.Write(DigestOf(Person), new PageKey(null, null, id)) : null;
 

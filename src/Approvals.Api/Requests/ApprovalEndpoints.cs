@@ -38,12 +38,12 @@ internal static class ApprovalEndpoints
             .ProducesProblem(HttpCommands.Refusals);
         approvals.MapPost("/{id}/override", Override).WithName("Override")
             .WithSummary("Approves or rejects a request without votes (break-glass override). Requires the operator role.")
-            .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.SelfApproval);
+            .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.SelfApproval, ErrorKind.ApprovalRequired);
         approvals.MapPost("/{id}/revoke", Revoke).WithName("RevokeApproval").WithSummary("Revokes an approval, so that it opens no gate and cannot be redeemed.")
             .ProducesProblem(ErrorKind.Forbidden, ErrorKind.VersionMismatch, ErrorKind.NotDecided, ErrorKind.NotApproved);
         approvals.MapPost("/{id}/erase", Erase).WithName("Erase")
             .WithSummary("Erases user-provided content from a decided approval and its audit log. Hashes, votes, and the decision are kept. Requires the operator role.")
-            .ProducesProblem(ErrorKind.Forbidden, ErrorKind.VersionMismatch, ErrorKind.NotDecided);
+            .ProducesProblem(ErrorKind.Forbidden, ErrorKind.VersionMismatch, ErrorKind.NotDecided, ErrorKind.ApprovalRequired);
     }
 
     private static Task<Results<ApprovalAnswer, Problem>> Create(CreateRequest request, HttpCommands commands) => commands.CreateAsync(request);

@@ -11,6 +11,19 @@ internal static class KeyCommands
 {
     public static Command Build(Session session) => new("key", "Manage API keys. Requires the operator role.") { Create(session), List(session), Revoke(session) };
 
+    public static void PrintCreated(Session session, ParseResult parsed, ApiKey key)
+    {
+        session.Print(parsed, Format.Facts(
+            ("Key", Format.Text(key.Key)),
+            ("Principal", Format.Text("service:" + key.Name)),
+            ("Roles", Format.Text(string.Join(", ", key.Roles))),
+            ("Groups", Format.Text(string.Join(", ", key.Groups))),
+            ("Owner", Format.Text(key.Agent?.Owner)),
+            ("Expires", Format.Text(Format.Time(key.ExpiresAt) ?? "never")),
+            ("Id", Format.Text(key.Id.ToString()))));
+        session.Terminal.Tell("Copy this key now. You won't see it again.");
+    }
+
     private static Command Create(Session session)
     {
         var name = new Argument<string>("NAME") { Description = "The key name. The key authenticates as service:NAME." };
@@ -24,6 +37,7 @@ internal static class KeyCommands
         var questions = new Option<int?>("--questions-per-hour") { Description = "The hourly limit on requests that need a human decision. Requires --owner. Default: unlimited.", HelpName = "N" };
         var calls = new Option<int?>("--calls-per-hour") { Description = "The hourly limit on all requests, including those approved automatically. Requires --owner. Default: unlimited.", HelpName = "N" };
         var command = new Command("create", "Create an API key. The key is shown only once.") { name, roles, groups, expires, owner, run, host, questions, calls };
+        command.Add(AdminApproval.WaitOption());
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var agent = new AgentProfile(parsed.GetValue(owner) ?? "")
@@ -40,14 +54,12 @@ internal static class KeyCommands
                 ExpiresAt = parsed.GetValue(expires),
                 Agent = agent.Owner.Length == 0 ? null : agent with { Owner = agent.Owner.Contains(':', StringComparison.Ordinal) ? agent.Owner : "user:" + agent.Owner },
             };
-            var key = await session.Api(parsed).PostAsync("api/keys", body, AnswerJson.Default.KeyBody, AnswerJson.Default.ApiKey, cancellationToken);
+            var api = session.ProtectedApi(parsed);
+            var key = await api.PostAsync("api/keys", body, AnswerJson.Default.KeyBody, AnswerJson.Default.ApiKey, cancellationToken);
             // The service shows a key only in its first answer, and when that was lost the request was repeated.
             if (key.Key is null)
                 throw new InvalidOperationException($"The key was created, but the response that contained it was lost. Revoke it with 'approvals key revoke {key.Id}' and create a new one.");
-            session.Print(parsed, Format.Facts(
-                ("Key", Format.Text(key.Key)), ("Principal", Format.Text("service:" + key.Name)), ("Roles", Format.Text(string.Join(", ", key.Roles))),
-                ("Groups", Format.Text(string.Join(", ", key.Groups))), ("Owner", Format.Text(key.Agent?.Owner)), ("Expires", Format.Text(Format.Time(key.ExpiresAt) ?? "never")), ("Id", Format.Text(key.Id.ToString()))));
-            session.Terminal.Tell("Copy this key now. You won't see it again.");
+            PrintCreated(session, parsed, key);
             return ExitCodes.Ok;
         });
         return command;

@@ -17,6 +17,26 @@ internal static class PersonCommands
             Invite(session), Unlock(session), SignOut(session), Export(session), Erase(session),
         };
 
+    public static void PrintLink(Session session, ParseResult parsed, InvitationLink link, string recipient)
+    {
+        session.Print(parsed, link.Url ?? $"Emailed a link to {recipient}.");
+        var next = link.Url is null ? "The link" : $"Send this link to {recipient}. It";
+        session.Terminal.Tell($"{next} works once and expires at {Format.Time(link.ExpiresAt)}.");
+    }
+
+    public static void PrintErasure(Session session, ParseResult parsed, PersonErasure erasure)
+    {
+        var table = Format.Table("Pending");
+        foreach (var id in erasure.Pending)
+            table.AddRow(Format.Cell(id.ToString()));
+        session.Print(parsed, table, () => JsonSerializer.Serialize(erasure, AnswerJson.Default.PersonErasure));
+        session.Terminal.Tell($"The person was removed from {erasure.Erased} requests.");
+        if (erasure.Pending.Count > 0)
+            session.Terminal.Tell("Pending requests still mention this person. Decide or cancel them, then run this command again.");
+        foreach (var record in erasure.Remaining ?? [])
+            session.Terminal.Tell($"Not erased: {record.Kind} {record.Name}. {record.Reason}");
+    }
+
     private static Argument<string> Name() => new("NAME") { Description = "The user name, with or without the user: prefix." };
 
     private static string PathOf(string name, string call, string? cursor) =>
@@ -35,7 +55,7 @@ internal static class PersonCommands
         var send = new Option<bool>("--send") { Description = "Email the link to the person instead of printing it." };
         var command = new Command("invite", "Print or email a one-time link that sets the password of a new or existing local account.")
         {
-            name, displayName, roles, groups, send,
+            name, displayName, roles, groups, send, AdminApproval.WaitOption(),
         };
         command.SetAction(async (parsed, cancellationToken) =>
         {
@@ -44,10 +64,9 @@ internal static class PersonCommands
                 DisplayName = parsed.GetValue(displayName),
                 Send = parsed.GetValue(send) ? true : null,
             };
-            var link = await session.Api(parsed).PostAsync("api/invitations", body, AnswerJson.Default.InvitationBody, AnswerJson.Default.InvitationLink, cancellationToken);
-            session.Print(parsed, link.Url ?? $"Emailed a link to {body.Name}.");
-            var next = link.Url is null ? "The link" : $"Send this link to {body.Name}. It";
-            session.Terminal.Tell($"{next} works once and expires at {Format.Time(link.ExpiresAt)}.");
+            var link = await session.ProtectedApi(parsed).PostAsync(
+                "api/invitations", body, AnswerJson.Default.InvitationBody, AnswerJson.Default.InvitationLink, cancellationToken);
+            PrintLink(session, parsed, link, body.Name);
             return ExitCodes.Ok;
 
             string[]? ListOf(Option<string[]> option) => parsed.GetResult(option) is null
@@ -125,11 +144,12 @@ internal static class PersonCommands
         var reason = new Option<string>("--reason") { Description = "The reason for the erasure. It is kept in the audit log, so it must not identify the person.", HelpName = "TEXT", Required = true };
         var yes = new Option<bool>("--yes") { Description = "Confirm the erasure, which cannot be undone. The command does nothing without this option." };
         var command = new Command("erase", "Erase a person's data, and list the pending requests and policy histories that still mention them. Safe to run again.") { name, reason, yes };
+        command.Add(AdminApproval.WaitOption());
         command.SetAction(async (parsed, cancellationToken) =>
         {
             if (!parsed.GetValue(yes))
                 throw new UsageException($"This permanently erases the content of all decided requests that mention '{parsed.GetValue(name)}', for all users. Review the data with 'approvals person export', then add --yes to confirm.");
-            var (api, erased, pending, remaining) = (session.Api(parsed), 0, new List<Guid>(), new List<RemainingData>());
+            var (api, erased, pending, remaining) = (session.ProtectedApi(parsed), 0, new List<Guid>(), new List<RemainingData>());
             string? cursor = null;
             do
             {
@@ -142,15 +162,7 @@ internal static class PersonCommands
             }
             while (cursor is not null);
 
-            var table = Format.Table("Pending");
-            foreach (var id in pending)
-                table.AddRow(Format.Cell(id.ToString()));
-            session.Print(parsed, table, () => JsonSerializer.Serialize(new PersonErasure(erased, pending, null, remaining), AnswerJson.Default.PersonErasure));
-            session.Terminal.Tell($"The person was removed from {erased} requests.");
-            if (pending.Count > 0)
-                session.Terminal.Tell("Pending requests still mention this person. Decide or cancel them, then run this command again.");
-            foreach (var record in remaining)
-                session.Terminal.Tell($"Not erased: {record.Kind} {record.Name}. {record.Reason}");
+            PrintErasure(session, parsed, new PersonErasure(erased, pending, null, remaining));
             return ExitCodes.Ok;
         });
         return command;

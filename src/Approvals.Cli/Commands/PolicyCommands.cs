@@ -68,7 +68,7 @@ internal static class PolicyCommands
         };
         var command = new Command("apply", "Create or update policies from files, and print the changes. Requires the operator role.")
         {
-            paths, check, prune, strict,
+            paths, check, prune, strict, AdminApproval.WaitOption(),
         };
         command.SetAction(async (parsed, cancellationToken) =>
         {
@@ -83,9 +83,10 @@ internal static class PolicyCommands
     {
         var name = PolicyName.Argument();
         var command = new Command("delete", "Delete a policy. Its requesters remain restricted to named policies. Requires the operator role.") { name };
+        command.Add(AdminApproval.WaitOption());
         command.SetAction(async (parsed, cancellationToken) =>
         {
-            await session.Api(parsed).DeleteAsync(PathOf(parsed.GetValue(name)!), cancellationToken);
+            await session.ProtectedApi(parsed).DeleteAsync(PathOf(parsed.GetValue(name)!), cancellationToken);
             session.Terminal.Tell("Policy deleted.");
             return ExitCodes.Ok;
         });
@@ -99,7 +100,7 @@ internal static class PolicyCommands
     /// <param name="isStrict">Whether a warning prevents all changes.</param>
     private sealed class PolicyApplication(Session session, ParseResult parsed, bool isCheck, bool isStrict)
     {
-        private readonly ServiceApi api = session.Api(parsed);
+        private readonly ServiceApi api = session.ProtectedApi(parsed);
         private readonly List<PolicyOutcome> outcomes = [];
         private bool isBlocked;
 

@@ -34,6 +34,7 @@ internal static class Examples
         "approvals policy show production-deploy -o json",
         "approvals key create ci --role requester --expires 90d",
         "approvals person invite bob@example.com --role approver --group ops",
+        $"approvals apply {Id} --wait",
         "approvals cluster status",
         "approvals completion bash",
     ];

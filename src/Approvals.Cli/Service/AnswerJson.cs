@@ -25,6 +25,7 @@ namespace Approvals.Cli.Service;
 [JsonSerializable(typeof(KeyBody))]
 [JsonSerializable(typeof(ApiKey))]
 [JsonSerializable(typeof(KeyList))]
+[JsonSerializable(typeof(AppliedChange))]
 [JsonSerializable(typeof(StoppedAgent))]
 [JsonSerializable(typeof(ReasonBody))]
 [JsonSerializable(typeof(PersonErasure))]

@@ -17,6 +17,9 @@ internal sealed class ServiceApi(HttpClient http)
 
     private readonly Repeater repeater = new(new Exchange(http, Options), Options);
 
+    /// <summary>Runs when a change needs approval. If it returns, the call is repeated.</summary>
+    public Func<Approval, CancellationToken, Task>? WaitForApproval { get; set; }
+
     /// <summary>Creates a request that the key finds until its decision was collected. After that the key asks anew.</summary>
     public Task<Approval> CreateUntilCollectedAsync(CreateApproval request, string key, CancellationToken cancellationToken) =>
         repeater.SendAsync(Call.Post("api/approvals?untilCollected=true", request, ClientJson.Default.CreateApproval, key), ClientJson.Default.Approval, cancellationToken);
@@ -26,15 +29,35 @@ internal sealed class ServiceApi(HttpClient http)
 
     public Task<T> GetAsync<T>(string path, JsonTypeInfo<T> answer, CancellationToken cancellationToken) => repeater.SendAsync(Call.Get(path), answer, cancellationToken);
 
-    public Task<T> PostAsync<T>(string path, JsonTypeInfo<T> answer, CancellationToken cancellationToken) => repeater.SendAsync(Call.Post(path), answer, cancellationToken);
+    public Task<T> PostAsync<T>(string path, JsonTypeInfo<T> answer, CancellationToken cancellationToken) =>
+        ChangeAsync(Call.Post(path), answer, cancellationToken);
 
     public Task<TAnswer> PostAsync<TBody, TAnswer>(string path, TBody body, JsonTypeInfo<TBody> bodyType, JsonTypeInfo<TAnswer> answer, CancellationToken cancellationToken) =>
-        repeater.SendAsync(Call.Post(path, body, bodyType), answer, cancellationToken);
+        ChangeAsync(Call.Post(path, body, bodyType), answer, cancellationToken);
 
     public Task<JsonElement> PutAsync(string path, JsonElement body, CancellationToken cancellationToken) =>
-        repeater.SendAsync(Call.Put(path, body, AnswerJson.Default.JsonElement), AnswerJson.Default.JsonElement, cancellationToken);
+        ChangeAsync(Call.Put(path, body, AnswerJson.Default.JsonElement), AnswerJson.Default.JsonElement, cancellationToken);
 
     public Task PostAsync(string path, CancellationToken cancellationToken) => repeater.SendAsync(Call.Post(path), cancellationToken);
 
-    public Task DeleteAsync(string path, CancellationToken cancellationToken) => repeater.SendAsync(Call.Delete(path), cancellationToken);
+    public Task DeleteAsync(string path, CancellationToken cancellationToken) => ChangeAsync(Call.Delete(path), cancellationToken);
+
+    private async Task<T> ChangeAsync<T>(Call call, JsonTypeInfo<T> answer, CancellationToken cancellationToken) =>
+        Exchange.Read(await ChangeAsync(call, cancellationToken), answer);
+
+    private async Task<byte[]> ChangeAsync(Call call, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            try
+            {
+                return await repeater.SendAsync(call, cancellationToken);
+            }
+            catch (ApprovalsException refusal)
+                when (refusal is { Code: ErrorCodes.ApprovalRequired, Problem.Approval: { } approval } && WaitForApproval is { } wait)
+            {
+                await wait(approval, cancellationToken);
+            }
+        }
+    }
 }

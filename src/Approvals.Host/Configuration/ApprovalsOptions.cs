@@ -1,3 +1,4 @@
+using Approvals.Application.TwoPerson;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -22,6 +23,8 @@ public sealed class ApprovalsOptions
     /// <summary>True if nobody asks without a named policy.</summary>
     public bool PolicyRequired { get; init; }
 
+    public AdminOptions Admin { get; init; } = new();
+
     /// <summary>A warning when an entry of <see cref="Policies"/> does not allow the defaults; otherwise null.</summary>
     public string? Notice => Policies.Rules.FirstOrDefault(rule => rule.Policy is null && RefusesDefaults(rule)) is { } rule
         ? $"The minimum policy for workflow '{rule.WorkflowId}' does not allow the default timeout or timeout action, so requests that rely on the defaults will fail. "
@@ -33,6 +36,7 @@ public sealed class ApprovalsOptions
         var defaults = new ApprovalsOptions();
         var options = new ApprovalsOptions
         {
+            Admin = AdminSection.Read(section.Section(nameof(Admin))),
             DefaultTimeout = section.PositiveDuration(nameof(DefaultTimeout)) ?? defaults.DefaultTimeout,
             DefaultTimeoutAction = section.Choice(nameof(DefaultTimeoutAction), defaults.DefaultTimeoutAction),
             TimeoutCheckInterval = Least(section.PositiveDuration(nameof(TimeoutCheckInterval)) ?? LongestCheckInterval),

@@ -24,8 +24,6 @@ public sealed class ServiceSettings
 
     public required AuthOptions Auth { get; init; }
 
-    public required LoggedSettings Logged { get; init; }
-
     public required ChannelsOptions Channels { get; init; }
 
     /// <summary>The GitHub App as which the service answers deployments.</summary>
@@ -106,7 +104,6 @@ public sealed class ServiceSettings
             Database = database,
             Approvals = ApprovalsOptions.Read(root.Section(nameof(Approvals))),
             Auth = auth,
-            Logged = LoggedSettings.Read(configuration, auth),
             Channels = ChannelsSection.Read(root.Section(nameof(Channels)), auth.MembershipTrust, timeLimits),
             GitHub = GitHubSection.Read(root.Section("Integrations").Section(nameof(GitHub))),
             Cluster = cluster,
@@ -140,6 +137,7 @@ public sealed class ServiceSettings
         [
             LegacyEnvironmentVariables.NoticeOf(configuration), ConfigurationSources.NoticeOf(configuration), root.EnvironmentNotice, root.EarlierNamesNotice, settings.Auth.Jwt.Notice, settings.Auth.Scim?.Notice, settings.Nodes?.Remoting.StartupWarning,
             settings.DataProtection.Notice, settings.LinkNotice, settings.SenderNotice, settings.NameNotice, settings.Approvals.Notice,
+            AdminSection.NoticeOf(settings.Approvals.Admin),
         ];
         settings.Notices = [.. notices.OfType<string>()];
         return errors.Count == 0 ? settings : throw new ConfigurationException(errors);

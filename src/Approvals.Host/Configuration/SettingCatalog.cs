@@ -24,6 +24,11 @@ public static class SettingCatalog
             new("Approvals:DefaultTimeoutAction", "The action for requests that do not set `timeoutAction`: `reject`, `approve` or `escalate`. With `escalate`, a request without escalation levels is rejected.", "reject"),
             new("Approvals:TimeoutCheckInterval", "How often the server checks for due timers. Values above `2s` are reduced to `2s`.", "2s"),
             new("Approvals:PolicyRequired", "Requires every request to use a named policy.", "false"),
+            new(
+                "Approvals:Admin:Approvers",
+                "The users and groups who approve changes. Turns on [two-person administration](two-person-administration.md)."),
+            new("Approvals:Admin:MinApprovers", "The number of approvals that a change needs. A call with an API key needs one more.", "1"),
+            new("Approvals:Admin:Timeout", "How long a proposed change waits for approval before it is rejected.", "3d"),
             new("Approvals:Policies:N:WorkflowId", "The workflows that this minimum policy applies to. `*` matches any sequence of characters.", "*"),
             new("Approvals:Policies:N:Policy", "The named policies that this minimum policy applies to, with `*` as a wildcard. Cannot be combined with `WorkflowId`."),
             new("Approvals:Policies:N:Approvers", "The users, groups and services whose votes count toward `MinApprovers`. If the list is empty, all votes count."),

@@ -33,6 +33,8 @@ public sealed class HealthMonitor(
         // A check usually cannot run because of a database outage, which is logged elsewhere.
         if (IsFailure(result) && !IsFailure(runs.GetValueOrDefault(check)?.Result))
             log.LogWarning("The health check {Code} is failing: {Reason}", check.Code, result.Text);
+        if (check.LogsWarnings && result.Status == CheckStatus.Warning && runs.GetValueOrDefault(check)?.Result != result)
+            log.LogWarning("The health check {Code} has a warning: {Reason}", check.Code, result.Text);
         runs[check] = new Run(result, time.GetUtcNow());
         return result;
     }

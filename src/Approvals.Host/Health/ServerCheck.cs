@@ -20,6 +20,9 @@ public abstract class ServerCheck(string code, string title, string part)
     /// <summary>False if the check also works on a database with pending migrations.</summary>
     public virtual bool NeedsSchema => true;
 
+    /// <summary>True if the server logs the check's warnings, and not only its failures.</summary>
+    public virtual bool LogsWarnings => false;
+
     protected abstract string Remedy { get; }
 
     public virtual bool AppliesTo(ServiceSettings settings) => true;

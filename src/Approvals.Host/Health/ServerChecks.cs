@@ -18,6 +18,8 @@ public static class ServerChecks
         new SetupLinkCheck(),
         new LockedAccountsCheck(),
         new TimeLimitsCheck(),
+        new AdminApproversCheck(),
+        new AdminSettingsCheck(),
     ];
 
     public static IReadOnlyList<ServerCheck> For(ServiceSettings settings) => [.. All.Where(check => check.AppliesTo(settings))];

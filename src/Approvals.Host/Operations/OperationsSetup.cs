@@ -26,7 +26,7 @@ public static class OperationsSetup
         builder.Services.AddHealthChecks();
         builder.Services.AddRateLimiter();
         builder.Services.AddSingleton<Readiness>();
-        builder.Services.AddSingleton(settings.Logged);
+        builder.Services.AddSingleton(LoggedSettings.Read(builder.Configuration, settings.Auth));
         builder.Services.AddSingleton<SchemaPreparation>();
         builder.Services.AddHostedService(provider => provider.GetRequiredService<SchemaPreparation>());
         builder.Services.AddSingleton(provider => ActivatorUtilities.CreateInstance<SetupLink>(provider, settings, Console.Out));

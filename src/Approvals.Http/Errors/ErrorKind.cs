@@ -9,6 +9,7 @@ public sealed record ErrorKind(string Code, int Status, string Title)
     public static readonly ErrorKind NotAnApprover = new("not-an-approver", 403, "You are not an approver for this request");
     public static readonly ErrorKind SelfApproval = new("self-approval", 403, "You cannot approve your own request");
     public static readonly ErrorKind PolicyViolation = new("policy-violation", 403, "The request violates a policy");
+    public static readonly ErrorKind ApprovalRequired = new("approval-required", 403, "The change needs approval");
     public static readonly ErrorKind NotFound = new("not-found", 404, "Resource not found");
     public static readonly ErrorKind MethodNotAllowed = new("method-not-allowed", 405, "The HTTP method is not allowed");
     public static readonly ErrorKind AlreadyDecided = new("already-decided", 409, "The request has already been decided");
@@ -43,7 +44,7 @@ public sealed record ErrorKind(string Code, int Status, string Title)
     [
         InvalidRequest, Unauthenticated, Forbidden, NotAnApprover, SelfApproval, PolicyViolation, NotFound, MethodNotAllowed, AlreadyDecided, AlreadyCollected, NotDecided, NotVerified,
         AlreadyVoted, TooMany, StageNotOpen, DelegationRefused, InFlight, NotApproved, AlreadyRedeemed, ContextMismatch, NameTaken, ExpiredByKey, Revoked, Expired, Erased, VersionMismatch, TooLarge, UnsupportedMediaType, IdempotencyKeyReused, CommentRequired,
-        InvalidInputs, EmailFailed, RateLimited, Internal, Unavailable,
+        InvalidInputs, ApprovalRequired, EmailFailed, RateLimited, Internal, Unavailable,
     ];
 
     /// <summary>The entry of this error on the errors page, from the service's own root.</summary>

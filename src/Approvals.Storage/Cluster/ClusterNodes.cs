@@ -1,12 +1,13 @@
 using System.Data;
 using System.Data.Common;
 using Approvals.Application.Cluster;
+using Approvals.Application.TwoPerson;
 using Approvals.Storage.Migrations;
 
 namespace Approvals.Storage.Cluster;
 
 /// <summary>The table <c>cluster_nodes</c>, which only PostgreSQL has. Nodes find each other through it, and operators see them in it.</summary>
-internal sealed class ClusterNodes(SqlDatabase database) : IClusterDirectory, INodeTable
+internal sealed class ClusterNodes(SqlDatabase database, AdminOptions? admin = null) : IClusterDirectory, INodeTable
 {
     /// <summary>
     /// Only one node at a time may form a cluster or remove others. The lock is a statement of its own, so that the next statement sees what the
@@ -20,11 +21,26 @@ internal sealed class ClusterNodes(SqlDatabase database) : IClusterDirectory, IN
     public Task<DirectoryView> RegisterAsync(Heartbeat first, NodeAddress address, CancellationToken cancellationToken) => ViewAsync(
         first.Id,
         """
-        INSERT INTO cluster_nodes (id, address, state, version, started_at, heartbeat_at, clock_offset_ms, armed, akka_address, akka_uid, schema_version)
-        VALUES (@Id, @Address, @state, @Version, clock_timestamp(), clock_timestamp(), @ClockOffsetMs, @Armed, @Akka, @Uid, @schemaVersion)
+        INSERT INTO cluster_nodes (
+          id, address, state, version, started_at, heartbeat_at, clock_offset_ms, armed, akka_address, akka_uid, schema_version,
+          admin_settings)
+        VALUES (@Id, @Address, @state, @Version, clock_timestamp(), clock_timestamp(), @ClockOffsetMs, @Armed, @Akka, @Uid, @schemaVersion,
+          @adminSettings)
         ON CONFLICT (id) DO NOTHING
         """,
-        new { first.Id, first.Address, state = EnumNames.Of(first.State), first.Version, first.ClockOffsetMs, first.Load.Armed, address.Akka, address.Uid, schemaVersion },
+        new
+        {
+            first.Id,
+            first.Address,
+            state = EnumNames.Of(first.State),
+            first.Version,
+            first.ClockOffsetMs,
+            first.Load.Armed,
+            address.Akka,
+            address.Uid,
+            schemaVersion,
+            adminSettings = admin?.Digest,
+        },
         cancellationToken);
 
     public Task<DirectoryView> HeartbeatAsync(Heartbeat beat, long? clusterId, TimeSpan forgetAfter, CancellationToken cancellationToken) => ViewAsync(

@@ -5,6 +5,9 @@ namespace Approvals.Storage.Cluster;
 /// <summary>Asks the database at most once a second, and all callers together, because every create under a named policy needs the answer.</summary>
 internal sealed class OlderVersions(SqlDatabase database, TimeProvider time) : IOlderVersions
 {
+    /// <summary>The condition for a row of <c>cluster_nodes</c> whose node may still answer calls.</summary>
+    internal const string IsNodeUp = "state <> 'gone' AND removed_at IS NULL AND heartbeat_at > clock_timestamp() - interval '15 seconds'";
+
     private readonly Dictionary<NewFeature, Question> questions = new()
     {
         [NewFeature.NamedPolicies] = new(database, time, since: 20),
@@ -39,7 +42,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time) : I
             $"""
             EXISTS (
               SELECT FROM cluster_nodes
-              WHERE coalesce(schema_version, 0) < {since} AND state <> 'gone' AND removed_at IS NULL AND heartbeat_at > clock_timestamp() - interval '15 seconds')
+              WHERE coalesce(schema_version, 0) < {since} AND {IsNodeUp})
             """,
             "false");
 

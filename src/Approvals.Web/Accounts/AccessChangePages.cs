@@ -4,6 +4,7 @@ using Approvals.Application.Commands;
 using Approvals.Application.Journal;
 using Approvals.Application.People;
 using Approvals.Application.Stranding;
+using Approvals.Application.TwoPerson;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Http.Addresses;
@@ -107,6 +108,16 @@ internal static class AccessChangePages
                 var command = new ApprovalCommand.Replace(context.Person(), from, to, reason);
                 var result = await commands.SendAsync(id, command, context.RequestAborted);
                 results.Add(new ReplacementResult(id, result.Approval?.Request.Title ?? id.ToString(), result.Refusal?.Detail));
+            }
+            catch (ApprovalRequiredException required)
+            {
+                // A deactivation must not wait for the approval of a replacement.
+                const string Advice = "The replacement needs approval. Once this request is approved, open it and select Apply.";
+                results.Add(new ReplacementResult(required.Approval.Id, required.Approval.Request.Title, Advice));
+            }
+            catch (AdminRefusedException refused)
+            {
+                results.Add(new ReplacementResult(id, id.ToString(), refused.Message));
             }
             catch (JournalException)
             {

@@ -168,7 +168,7 @@ internal static class AccountPages
         return Done(spec.Name, "created");
     }
 
-    private static SeeOther Done(Principal account, string done) => new($"{AccountText.PathOf(account)}&done={done}");
+    internal static SeeOther Done(Principal account, string done) => new($"{AccountText.PathOf(account)}&done={done}");
 
     private static async Task<IResult> ResultOfAsync(HttpContext context, LocalAccount account, string? error, string done) => error is null
         ? Done(account.Name, done)

@@ -1,3 +1,5 @@
+using Approvals.Application.TwoPerson;
+using Approvals.Http.Addresses;
 using Approvals.Http.Errors;
 using Approvals.Http.Requests;
 using Approvals.Web.Errors;
@@ -14,6 +16,10 @@ internal static class PageFaults
         try
         {
             return await next(invocation);
+        }
+        catch (ApprovalRequiredException required)
+        {
+            return new SeeOther($"/approvals/{required.Approval.Id}");
         }
         catch (Exception fault) when (!context.RequestAborted.IsCancellationRequested && !BrokenBody.IsCauseOf(fault))
         {

@@ -32,6 +32,15 @@ internal static class KeyPages
         forms.MapPost(Address + "/{id}/revoke", Revoke);
     }
 
+    /// <summary>Shows the secret of a new key.</summary>
+    public static async Task<IResult> ShowCreatedAsync(HttpContext context, CreatedApiKey made, IReadOnlyList<string> warnings)
+    {
+        context.KeepOutOfCaches();
+        var services = context.RequestServices;
+        var model = await ReadAsync(context, services.GetRequiredService<IApiKeyStore>(), services.GetRequiredService<TimeProvider>());
+        return Page.Of<KeysPage>(model with { Made = CreatedKeyView.Of(made.Key, made.Secret), Warnings = warnings });
+    }
+
     private static async Task<IResult> Show(HttpContext context, IApiKeyStore store, TimeProvider time) =>
         Page.Of<KeysPage>(await ReadAsync(context, store, time) with { IsRevoked = context.Request.Query.ContainsKey("revoked") });
 
@@ -39,7 +48,7 @@ internal static class KeyPages
         ForOperators(context) ?? Page.Of<NewKeyPage>(await ReadFormAsync(context, KeyForm.Empty));
 
     private static async Task<IResult> Create(
-        HttpContext context, IApiKeyStore store, ApiKeyService keys, PolicyChanges policies, TimeProvider time)
+        HttpContext context, ApiKeyService keys, PolicyChanges policies, TimeProvider time)
     {
         if (ForOperators(context) is { } refusal)
             return refusal;
@@ -75,10 +84,7 @@ internal static class KeyPages
             return Page.Of<ErrorPage>(ErrorModel.Of(Problems.KeyReused, context), Problems.KeyReused.Status);
         if (made.Secret is not null && spec.Binding is { } saved)
             await policies.CompleteAsync(saved.ToPolicy(), context.Person(), context.RequestAborted);
-        context.KeepOutOfCaches();
-        var model = await ReadAsync(context, store, time);
-        var warnings = await WarningsAsync(context, form);
-        return Page.Of<KeysPage>(model with { Made = CreatedKeyView.Of(made.Key, made.Secret), Warnings = warnings });
+        return await ShowCreatedAsync(context, made, await WarningsAsync(context, form));
 
         async Task<IResult> RefuseAsync(string advice, int status) => Page.Of<NewKeyPage>(
             await ReadFormAsync(context, form) with { Fault = $"The key wasn't created. {advice}", Errors = errors.ToErrors() }, status);

@@ -113,7 +113,7 @@ internal static class PersonalDataPages
 
     private static string ExportOf(string name) => $"/api/people/{Uri.EscapeDataString(name)}/export";
 
-    private static async Task<IResult> ShowAsync(HttpContext context, PeopleModel model)
+    internal static async Task<IResult> ShowAsync(HttpContext context, PeopleModel model)
     {
         var everyone = await Part.TryAsync(context.RequestServices.GetRequiredService<PeopleReader>().ReadAsync(context));
         return Page.Of<PeoplePage>(model with { Everyone = everyone });

@@ -1,5 +1,6 @@
 using Approvals.Application.Deliveries;
 using Approvals.Application.Reading;
+using Approvals.Application.TwoPerson;
 using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
@@ -36,6 +37,9 @@ public sealed record ReviewModel
 
     /// <summary>The approval whose allowance covered this revoked request, if the allowance is active and the caller can end it.</summary>
     public Guid? AllowanceToEnd { get; init; }
+
+    /// <summary>Set for a request of two-person administration.</summary>
+    public AdminRequestState? AdminState { get; init; }
 
     /// <summary>True if the page shows its artifacts at full width.</summary>
     public bool IsReviewView { get; init; }

@@ -4,6 +4,7 @@ using Approvals.Application.People;
 using Approvals.Application.Reading;
 using Approvals.Application.Stranding;
 using Approvals.Application.Timers;
+using Approvals.Application.TwoPerson;
 using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
@@ -17,7 +18,7 @@ namespace Approvals.Web.Review;
 /// <summary>Reads everything that the page of one approval shows.</summary>
 internal sealed class ReviewReader(
     IApprovalReader approvals, IEarlierApprovals earlier, IDeliveryLog deliveries, NameCheck check, PersonDirectory directory, AllowanceService allowances,
-    StrandedRequests stranded, MinimumPolicy minimum, DatabaseClock clock, TimeProvider time)
+    StrandedRequests stranded, MinimumPolicy minimum, IAdminRequestStore adminRequests, DatabaseClock clock, TimeProvider time)
 {
     private const int MostReplaceable = 50;
 
@@ -49,6 +50,9 @@ internal sealed class ReviewReader(
             Deliveries = await deliveryRecords,
             IsAllowanceOver = await Part.TryAsync(allowances.IsInForceAsync(approval, context.RequestAborted)) is { IsThere: true, Value: false },
             AllowanceToEnd = (await Part.TryAsync(AllowanceToEndAsync(approval, context))).Value,
+            AdminState = approval.Request.Administration is null
+                ? null
+                : await adminRequests.FindAsync(approval.Id, context.RequestAborted),
             IsReviewView = Page.IsFragmentOfReviewView(context),
             Last = last,
             UnseenDelegate = unseen,

@@ -15,6 +15,8 @@ internal sealed partial class OperatorActions(LocalSite site, BrowserClient brow
     /// <summary>The actions that change no rule, with the reason.</summary>
     public static IReadOnlyDictionary<string, string> WithoutRuleChange { get; } = new Dictionary<string, string>(StringComparer.Ordinal)
     {
+        ["POST /api/approvals/{id}/apply"] = "It only repeats a protected action, which is checked and logged as usual.",
+        ["POST /approvals/{id}/apply"] = "It only repeats a protected action, which is checked and logged as usual.",
         ["POST /api/templates/preview"] = "It only renders a template.",
         ["POST /api/webhooks/{name}/test"] = "It only sends a test message.",
         ["POST /approvals/{id}/allow"] = "It is an approver's vote. The example request offers no allowance, so everyone is refused.",

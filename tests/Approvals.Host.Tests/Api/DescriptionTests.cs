@@ -41,13 +41,21 @@ public sealed class DescriptionTests(ApiHost host) : IClassFixture<ApiHost>
     [MemberData(nameof(Routes))]
     public async Task OpenApi_document_describes_every_operation_with_its_responses_and_problems(string method, string path)
     {
-        var call = (await DocumentAsync()).GetProperty("paths").GetProperty(path).GetProperty(method);
+        var document = await DocumentAsync();
+        var call = document.GetProperty("paths").GetProperty(path).GetProperty(method);
 
         call.GetProperty("summary").GetString().ShouldNotBeNullOrEmpty();
         var responses = call.GetProperty("responses");
         responses.EnumerateObject().ShouldContain(response => response.Name.StartsWith('2'));
         foreach (var status in new[] { "400", "401", "503" })
-            responses.GetProperty(status).GetProperty("content").GetProperty("application/problem+json").GetProperty("schema").ValueKind.ShouldBe(JsonValueKind.Object);
+        {
+            var response = responses.GetProperty(status);
+            if (response.TryGetProperty("$ref", out var reference))
+                response = document.GetProperty("components").GetProperty("responses").GetProperty(reference.GetString()!.Split('/')[^1]);
+            var problem = response.GetProperty("content").GetProperty("application/problem+json");
+            problem.GetProperty("schema").ValueKind.ShouldBe(JsonValueKind.Object);
+        }
+
         if (path.Contains("{id}", StringComparison.Ordinal))
             call.GetProperty("parameters").EnumerateArray().Count(parameter => parameter.GetProperty("name").GetString() == "id").ShouldBe(1);
     }

@@ -109,13 +109,20 @@ public sealed class DescriptionTests(SqliteServices services) : IClassFixture<Sq
         await Call(400, Ci, "POST /api/approvals", body: new { title = "" });
         await Call(403, Ann, "GET /api/approvals/statistics");
         await Call(404, Ann, "GET /api/approvals/{id}", Guid.NewGuid().ToString());
+        await Call(404, Root, "POST /api/approvals/{id}/apply", id);
         await Call(200, Root, "POST /api/people/{name}/unlock");
         await Call(200, Root, "GET /api/people/{name}/export");
         await Call(200, Root, "POST /api/people/{name}/erase", body: new { reason = "Asked to be forgotten." });
         await Call(200, Root, "POST /api/people/{name}/sign-out");
 
-        // Three operations are not called here, because the webhook test needs a receiver, the drain would stop this service, and tokens need a key file.
-        described.Calls.Except(seen, StringComparer.Ordinal).ShouldBe(["POST /api/approvals/{id}/redeem", "POST /api/cluster/drain", "POST /api/webhooks/{name}/test"], ignoreOrder: true);
+        // These operations cannot succeed here: the webhook test needs a receiver, the drain would stop this service, tokens need a key
+        // file, and Apply needs two-person administration. TwoPersonTests checks the responses of Apply against the description.
+        string[] elsewhere =
+        [
+            "POST /api/approvals/{id}/apply", "POST /api/approvals/{id}/redeem", "POST /api/cluster/drain",
+            "POST /api/webhooks/{name}/test",
+        ];
+        described.Calls.Except(seen, StringComparer.Ordinal).ShouldBe(elsewhere, ignoreOrder: true);
     }
 
     [Theory]

@@ -4,6 +4,7 @@ using Approvals.Application.Maintenance;
 using Approvals.Cluster.Tests.Support;
 using Approvals.Host.Health;
 using Approvals.Host.Tests.Accounts;
+using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -30,6 +31,8 @@ internal static class CheckScenarios
             ["setup-link"] = LeaveSetupOpenAsync,
             ["locked-accounts"] = LockAccountAsync,
             ["time-limits"] = ExtendTimeLimitsAsync,
+            ["admin-approvers"] = ListApproverWhoCannotSignInAsync,
+            ["admin-settings"] = StartNodeWithOtherAdminSettingsAsync,
         };
 
     private static async Task ZeroPageAsync(CheckedSite server)
@@ -184,6 +187,29 @@ internal static class CheckScenarios
         using var browser = server.Site.Host.Visitor();
         await LocalSite.SignInAsync(browser, Ann, LocalSite.OtherPassword);
         await server.ShouldWarnAsync($"failed sign-ins: {Ann}");
+    }
+
+    private static async Task ListApproverWhoCannotSignInAsync(CheckedSite server)
+    {
+        await server.StartAsync();
+        (await server.Site.JoinAsync(Ann)).Dispose();
+        await server.StartAsync(("Approvals:Admin:Approvers", "user:bob@example.com"));
+        await server.ShouldWarnAsync("too few admin approvers", "invitation links cannot be emailed");
+
+        await server.StartAsync(
+            ("Approvals:Admin:Approvers", "user:" + Ann), ("Channels:Email:Host", "127.0.0.1"),
+            ("Channels:Email:Port", Ports.Free().ToString(CultureInfo.InvariantCulture)), ("PublicUrl", LocalSite.PublicUrl));
+        await server.ShouldPassAsync();
+    }
+
+    private static async Task StartNodeWithOtherAdminSettingsAsync(CheckedSite server)
+    {
+        (string, string)[] database =
+            [("Database:Provider", "postgres"), ("Database:ConnectionString", await PreparedDatabase.OnPostgresAsync())];
+        await server.StartAsync(database);
+        await server.ShouldPassAsync();
+        await using var other = BrowserTestHost.StartIn("Production", [.. database, ("Approvals:Admin:Approvers", "user:" + Ann)]);
+        await server.ShouldFailAsync("the nodes disagree about Approvals:Admin", "off on ");
     }
 
     private static async Task ExtendTimeLimitsAsync(CheckedSite server)

@@ -19,6 +19,8 @@ public sealed class ApiReferenceTests
         [ErrorKind.NotAnApprover] = "Ask one of the request's approvers to vote.",
         [ErrorKind.SelfApproval] = "Ask someone other than the requester or initiator to vote.",
         [ErrorKind.PolicyViolation] = "Change the request to meet the requirement in `detail`.",
+        [ErrorKind.ApprovalRequired] =
+            "Repeat the call once the request in `approval` is [approved](two-person-administration.md#use-the-api).",
         [ErrorKind.NotFound] = "Check the ID, and that the caller has access to the resource.",
         [ErrorKind.MethodNotAllowed] = "Use a method listed in the `Allow` header.",
         [ErrorKind.AlreadyDecided] = "Read the decision from `approval`.",

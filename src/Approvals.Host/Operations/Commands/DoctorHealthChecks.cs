@@ -1,6 +1,7 @@
 using Approvals.Api.Redeeming;
 using Approvals.Application.Health;
 using Approvals.Application.Journal;
+using Approvals.Application.People;
 using Approvals.Application.Signing;
 using Approvals.Channels;
 using Approvals.Host.Auth.Sessions;
@@ -34,6 +35,7 @@ internal static class DoctorHealthChecks
         // With a wrong key file, the framework would otherwise store a new key that the servers cannot read.
         services.AddDataProtection().DisableAutomaticKeyGeneration();
         services.AddSingleton<SigningKeys, ReceiptKeys>();
+        services.AddSingleton<IMembershipReader>(storage => PolicyWarningCheck.MembersOf(storage, settings.Auth));
         if (settings.RedeemingObstacle is null)
             services.AddSingleton<SigningKeys, TokenKeys>();
         return services.BuildServiceProvider();

@@ -16,16 +16,17 @@ internal static class PolicyWarningCheck
     {
         var changes = await storage.GetRequiredService<INamedPolicyStore>().NewestAsync(cancellationToken);
         List<NamedPolicy> policies = [.. new PolicySet(changes.Select(change => change.ToPolicy())).InForce];
-        var directory = new DirectoryOptions(auth.Scim is not null, auth.Scim?.DecidesGroups ?? true);
         var groups = storage.GetRequiredService<IDirectoryGroupStore>();
-        var warnings = new PolicyWarningService(MembersOf(storage, auth, directory), groups, directory);
+        var warnings = new PolicyWarningService(MembersOf(storage, auth), groups, DirectoryOf(auth));
         return await warnings.FindAsync(policies, cancellationToken);
     }
 
-    private static MembershipReader MembersOf(IServiceProvider storage, AuthOptions auth, DirectoryOptions directory)
+    public static MembershipReader MembersOf(IServiceProvider storage, AuthOptions auth)
     {
         var access = new AccessOptions { MembershipTrust = auth.MembershipTrust, LocalAccounts = auth.LocalAccounts };
-        var rules = new PermissionRules(auth.Roles, directory, access, TimeProvider.System);
+        var rules = new PermissionRules(auth.Roles, DirectoryOf(auth), access, TimeProvider.System);
         return new MembershipReader(storage.GetRequiredService<IMembershipStore>(), storage.GetRequiredService<IKnownPeopleStore>(), rules);
     }
+
+    private static DirectoryOptions DirectoryOf(AuthOptions auth) => new(auth.Scim is not null, auth.Scim?.DecidesGroups ?? true);
 }

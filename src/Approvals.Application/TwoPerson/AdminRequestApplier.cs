@@ -1,0 +1,33 @@
+using Approvals.Application.Reading;
+using Approvals.Application.Timers;
+using Approvals.Domain;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Application.TwoPerson;
+
+/// <summary>Repeats the call of an approved administration request for its proposer.</summary>
+public sealed class AdminRequestApplier(IApprovalReader reader, IAdminRequestStore store, StoredCalls calls, DatabaseClock clock)
+{
+    /// <exception cref="ApprovalRequiredException">The request is pending, or its target has changed and needs a new request.</exception>
+    /// <exception cref="AdminRefusedException">The caller cannot apply the request.</exception>
+    /// <exception cref="Accounts.AccountMailException">An invitation or reset link was not sent.</exception>
+    public async Task<AppliedChange> ApplyAsync(Guid id, Caller caller, CancellationToken cancellationToken)
+    {
+        if (await reader.FindAsync(id, caller, cancellationToken) is not { } approval
+            || await store.FindAsync(id, cancellationToken) is not { } state)
+            throw new AdminRefusedException(RefusalCode.NotFound, "No administration request has this ID.");
+        if (!state.IsProposer(approval, caller))
+            throw new AdminRefusedException(RefusalCode.Forbidden, "Only the user or API key that proposed this change can apply it.");
+        if (state.IsUsedUp)
+            throw new AdminRefusedException(RefusalCode.AlreadyRedeemed, "This change has already been applied.");
+        if (approval is not Approval.Decided decided)
+            throw new ApprovalRequiredException(approval);
+        if (clock.HasLapsed(decided))
+            throw new AdminRefusedException(Refusal.Expired(decided));
+        if (clock.StatusOf(decided) != EffectiveStatus.Approved)
+            throw new AdminRefusedException(RefusalCode.NotApproved, "This change was not approved.");
+        var proposed = ProposedChange.FromContext(decided.Request.Context)
+            ?? throw new AdminRefusedException(RefusalCode.Erased, "This request has been erased. Propose the change again.");
+        return await calls.SendAsync(proposed, caller, cancellationToken);
+    }
+}

@@ -1,0 +1,87 @@
+using System.Text.Json.Nodes;
+using Approvals.Application.Administration;
+using Approvals.Domain.Highlights;
+using Approvals.Domain.Json;
+using Approvals.Domain.Requests;
+
+namespace Approvals.Application.TwoPerson;
+
+/// <summary>
+/// The changes of one protected call as the content of its request. The context is also the stored call, so Apply can send only what
+/// the approvers saw.
+/// </summary>
+/// <param name="Related">What the call changes besides <paramref name="Main"/>, such as the policy that binds a new key.</param>
+internal sealed record ProposedChange(AdminChange Main, IReadOnlyList<AdminChange> Related)
+{
+    public string Title
+    {
+        get
+        {
+            var title = TitleOf(Main);
+            if (title.Length <= TextRules.MaxTitle)
+                return title;
+            var length = TextRules.MaxTitle - 1;
+            return title[..(char.IsLowSurrogate(title[length]) ? length - 1 : length)] + "…";
+        }
+    }
+
+    public bool ShowsLink => Main.Type is "account.invited" or "account.reset" && (string?)Main.After!["link"] == "shown";
+
+    /// <summary>Memberships have no highlight, because the account's difference already shows them.</summary>
+    public IReadOnlyList<Highlight> Highlights =>
+    [
+        PairAt("", "Change"),
+        .. Related.Index().Where(related => !related.Item.Type.StartsWith("group.member-", StringComparison.Ordinal))
+            .Select(related => PairAt(FormattableString.Invariant($"/related/{related.Index}"), TitleOf(related.Item))),
+    ];
+
+    /// <returns>Null if the request has been erased.</returns>
+    public static ProposedChange? FromContext(RawJson context) => JsonNode.Parse(context.Text) is JsonObject { Count: > 0 } root
+        ? new ProposedChange(Read(root), [.. (root["related"]?.AsArray() ?? []).Select(related => Read(related!))])
+        : null;
+
+    /// <summary>The subject without its kind, such as the name of a policy.</summary>
+    public static string NameOf(AdminChange change) => change.Subject.Split(':', 2)[1];
+
+    public RawJson ToContext()
+    {
+        var context = Write(Main);
+        if (Related.Count > 0)
+            context["related"] = new JsonArray([.. Related.Select(Write)]);
+        return new RawJson(context.ToJsonString());
+    }
+
+    private static Highlight PairAt(string pointer, string label) =>
+        new() { Before = pointer + "/before", After = pointer + "/after", Label = label, Kind = HighlightKind.Diff };
+
+    private static JsonObject Write(AdminChange change)
+    {
+        var node = new JsonObject { ["type"] = change.Type, ["subject"] = change.Subject };
+        if (change.Before is { } before)
+            node["before"] = before.DeepClone();
+        if (change.After is { } after)
+            node["after"] = after.DeepClone();
+        return node;
+    }
+
+    private static AdminChange Read(JsonNode node) =>
+        new((string)node["type"]!, (string)node["subject"]!, node["before"]?.AsObject(), node["after"]?.AsObject());
+
+    private static string TitleOf(AdminChange change) => change.Type switch
+    {
+        "policy.created" => $"Create policy {NameOf(change)}",
+        "policy.updated" => $"Change policy {NameOf(change)}",
+        "policy.deleted" => $"Delete policy {NameOf(change)}",
+        "key.created" => $"Create an API key for {change.Subject}",
+        "account.invited" => $"Invite {NameOf(change)}",
+        "account.reset" => $"Reset the account of {NameOf(change)}",
+        "account.updated" => $"Change the account of {NameOf(change)}",
+        "group.created" => $"Create group {NameOf(change)}",
+        "group.deleted" => $"Delete group {NameOf(change)}",
+        "person.erased" => $"Erase the data of {NameOf(change)}",
+        "request.overridden" => $"Override a request: {(string?)change.After!["title"]}",
+        "request.approver-replaced" => $"Replace an approver: {(string?)change.After!["title"]}",
+        "request.erased" => $"Erase request {NameOf(change)}",
+        _ => $"{change.Type}: {change.Subject}",
+    };
+}

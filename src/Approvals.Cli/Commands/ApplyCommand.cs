@@ -1,0 +1,42 @@
+using System.CommandLine;
+using Approvals.Cli.Arguments;
+using Approvals.Cli.Service;
+
+namespace Approvals.Cli.Commands;
+
+/// <summary><c>approvals apply</c>: applies an approved change of two-person administration.</summary>
+internal static class ApplyCommand
+{
+    public static Command Build(Session session)
+    {
+        var id = ApprovalId.Argument();
+        var command = new Command("apply", "Apply an approved change that you proposed. Requires the operator role.")
+        {
+            id, AdminApproval.WaitOption(),
+        };
+        command.SetAction(async (parsed, cancellationToken) =>
+        {
+            var path = $"api/approvals/{parsed.GetValue(id):D}/apply";
+            var applied = await session.ProtectedApi(parsed).PostAsync(path, AnswerJson.Default.AppliedChange, cancellationToken);
+            if (applied.Key is { } key)
+                KeyCommands.PrintCreated(session, parsed, key);
+            else if (applied.Invitation is { } link)
+                PersonCommands.PrintLink(session, parsed, link, "the person");
+            else if (applied.Erasure is { } erasure)
+                return PrintErasure(session, parsed, erasure);
+            else
+                session.Print(parsed, "Change applied.");
+            return ExitCodes.Ok;
+        });
+        return command;
+    }
+
+    private static int PrintErasure(Session session, ParseResult parsed, PersonErasure erasure)
+    {
+        PersonCommands.PrintErasure(session, parsed, erasure);
+        if (erasure.NextCursor is null)
+            return ExitCodes.Ok;
+        session.Terminal.Tell("The erasure is not complete. To finish it, run 'approvals person erase' with the same name and reason.");
+        return ExitCodes.Error;
+    }
+}

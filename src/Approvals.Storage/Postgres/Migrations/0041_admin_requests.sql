@@ -1,0 +1,12 @@
+-- The requests of two-person administration. A row can exist before its request does, so that all nodes create the same request.
+CREATE TABLE admin_requests (
+  approval_id uuid    PRIMARY KEY,
+  call_digest text    COLLATE "C" UNIQUE,              -- the caller and the change; null once the call needs a new request
+  key_id      text,                                    -- the stored API key that proposed the change
+  is_erasure  boolean NOT NULL                         -- true until the request itself no longer needs to be erased
+);
+
+CREATE INDEX admin_log_approval ON admin_log (approval_id) WHERE approval_id IS NOT NULL;
+
+-- The digest of the node's Approvals:Admin settings; null if two-person administration is off.
+ALTER TABLE cluster_nodes ADD COLUMN admin_settings text;

@@ -1,0 +1,5 @@
+-- Loses: Two-person administration
+-- Effect: One operator can change the rules. Its requests become ordinary requests, and their changes must be proposed again.
+-- Count: SELECT count(*) FROM admin_requests
+DROP TABLE admin_requests;
+DROP INDEX admin_log_approval;
