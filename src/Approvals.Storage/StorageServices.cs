@@ -15,6 +15,7 @@ using Approvals.Application.NamedPolicies;
 using Approvals.Application.Notifications;
 using Approvals.Application.People;
 using Approvals.Application.PersonalData;
+using Approvals.Application.PolicyNotices;
 using Approvals.Application.Preferences;
 using Approvals.Application.Reading;
 using Approvals.Application.Scim;
@@ -38,6 +39,7 @@ using Approvals.Storage.NamedPolicies;
 using Approvals.Storage.Notifications;
 using Approvals.Storage.People;
 using Approvals.Storage.PersonalData;
+using Approvals.Storage.PolicyNotices;
 using Approvals.Storage.Postgres;
 using Approvals.Storage.Preferences;
 using Approvals.Storage.Reading;
@@ -120,6 +122,8 @@ public static class StorageServices
             .AddSingleton<ICollectedDecisions, CollectedDecisions>()
             .AddSingleton<ISigningKeyStore, SigningKeys>()
             .AddSingleton<INamedPolicyStore, NamedPolicyStore>()
+            .AddSingleton<IPolicyNoticeQueue, PolicyNoticeStore>()
+            .AddSingleton<IInAppPolicyNotices, PolicyNoticeStore>()
             .AddSingleton<IOlderVersions, OlderVersions>()
             .AddSingleton<IRebuild, SearchRebuild>()
             .AddSingleton<IAdminRequestStore, AdminRequestStore>()

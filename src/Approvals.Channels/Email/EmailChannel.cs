@@ -6,7 +6,7 @@ namespace Approvals.Channels.Email;
 
 /// <summary>Notifies people by mail. All mails about one approval form one conversation.</summary>
 public sealed class EmailChannel(
-    IMailTransport transport, TemplateStore templates, PublicLinks links, ConfirmLinkIssuer confirming, EmailOptions options, ChannelsOptions channels) : IChannel
+    IMailTransport transport, TemplateStore templates, PublicLinks links, ConfirmLinkIssuer confirming, EmailOptions options, ChannelsOptions channels) : INoticeChannel
 {
     private readonly EmailContent content = new(templates, links, channels);
 
@@ -25,9 +25,18 @@ public sealed class EmailChannel(
         // Because a mail cannot be changed, we send nothing. The page behind its link shows the current state.
         if (message.UpdateOnly)
             return new SendResult.Delivered(message.Reference);
-        if (options.AllowedDomains?.Contains(message.Destination) == false)
-            return new SendResult.GiveUp($"Cannot send email to {message.Destination}: the domain is not in Channels:Email:AllowedDomains.");
-        var mail = await MailOfAsync(message, cancellationToken);
+        return RefusalOf(message.Destination) ?? await SendAsync(await MailOfAsync(message, cancellationToken), cancellationToken);
+    }
+
+    public async Task<SendResult> SendNoticeAsync(OutgoingNotice notice, CancellationToken cancellationToken) =>
+        RefusalOf(notice.Destination) ?? await SendAsync(EmailNotice.Write(notice, links.Domain), cancellationToken);
+
+    private SendResult.GiveUp? RefusalOf(string address) => options.AllowedDomains?.Contains(address) == false
+        ? new SendResult.GiveUp($"Cannot send email to {address}: the domain is not in Channels:Email:AllowedDomains.")
+        : null;
+
+    private async Task<SendResult> SendAsync(Mail mail, CancellationToken cancellationToken)
+    {
         try
         {
             await transport.SendAsync(mail, cancellationToken);

@@ -5,7 +5,7 @@ using Approvals.Domain.Notifications;
 namespace Approvals.Channels.Slack;
 
 /// <summary>Notifies people in Slack, and updates the message about an approval when the approval changes or is decided.</summary>
-public sealed class SlackChannel(SlackOptions options, SlackUserDirectory directory, SlackMessenger messenger) : IChannel
+public sealed class SlackChannel(SlackOptions options, SlackUserDirectory directory, SlackMessenger messenger) : INoticeChannel
 {
     public string Name => "slack";
 
@@ -23,6 +23,22 @@ public sealed class SlackChannel(SlackOptions options, SlackUserDirectory direct
             return message.Destination == SlackDestination.Webhook
                 ? await ToWebhookAsync(message, cancellationToken)
                 : await ToConversationAsync(message, cancellationToken);
+        }
+        catch (SlackException refused)
+        {
+            return refused.ToResult();
+        }
+    }
+
+    public async Task<SendResult> SendNoticeAsync(OutgoingNotice notice, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var channel = notice.Destination == SlackDestination.Webhook
+                ? null
+                : await ChannelOfAsync(notice.Destination, cancellationToken);
+            await messenger.PostNoticeAsync(channel, notice, cancellationToken);
+            return new SendResult.Delivered();
         }
         catch (SlackException refused)
         {

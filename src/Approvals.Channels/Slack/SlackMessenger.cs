@@ -97,6 +97,17 @@ public sealed class SlackMessenger(SlackOptions options, ChannelsOptions channel
         return new(answer.GetProperty("channel").GetString()!, answer.GetProperty("ts").GetString()!);
     }
 
+    /// <param name="channel">Null for the incoming webhook.</param>
+    /// <exception cref="SlackException">Slack refused the message.</exception>
+    public Task PostNoticeAsync(string? channel, OutgoingNotice notice, CancellationToken cancellationToken)
+    {
+        if (channel is null)
+            return api.PostToWebhookAsync(SlackNotice.Write(notice), cancellationToken);
+        var body = BodyOf(channel, SlackNotice.Write(notice));
+        body["unfurl_links"] = false;
+        return api.PostAsync("chat.postMessage", body, cancellationToken);
+    }
+
     /// <summary>Replaces the content of a message.</summary>
     /// <exception cref="SlackException">Slack refused the update.</exception>
     public async Task UpdateAsync(SlackReference at, OutgoingMessage message, bool buttons, CancellationToken cancellationToken)

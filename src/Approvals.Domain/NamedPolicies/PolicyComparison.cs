@@ -20,6 +20,17 @@ public static class PolicyComparison
             !before.TryGetValue(name, out var old) || !after.TryGetValue(name, out var value) || !JsonElement.DeepEquals(old, value);
     }
 
+    /// <summary>The changed fields with their values.</summary>
+    public static IReadOnlyList<PolicyFieldChange> Changes(PolicyDocument current, PolicyDocument draft)
+    {
+        var before = FieldsOf(current);
+        var after = FieldsOf(draft);
+        return [.. ChangedFields(current, draft).Select(name => new PolicyFieldChange(name, TextOf(before, name), TextOf(after, name)))];
+
+        static string? TextOf(Dictionary<string, JsonElement> fields, string name) =>
+            fields.TryGetValue(name, out var value) ? value.GetRawText() : null;
+    }
+
     private static Dictionary<string, JsonElement> FieldsOf(PolicyDocument policy)
     {
         var terms = policy with { Name = null, Version = null, UpdatedAt = null, UpdatedBy = null };

@@ -165,6 +165,8 @@ internal sealed partial class PersonalDataStore(SqlDatabase database, IPreferenc
                 DELETE FROM known_people WHERE person IN (@person, (SELECT person_key FROM name_holders WHERE name = @person));
                 DELETE FROM sessions WHERE person_digest = @digest;
                 DELETE FROM notification_reads WHERE principal = @person;
+                DELETE FROM policy_notices WHERE recipient = @person;
+                DELETE FROM policy_notice_reads WHERE principal = @person;
                 DELETE FROM confirm_tokens WHERE person = @person;
                 DELETE FROM invitations WHERE issued_by = @person OR person_id IN (SELECT person_id FROM local_accounts WHERE name = @person);
                 DELETE FROM account_changes WHERE person_id = (SELECT person_id FROM name_holders WHERE name = @person);

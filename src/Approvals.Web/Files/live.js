@@ -20,6 +20,7 @@ export function start() {
   if (!document.querySelector(".top")) return;
   connect();
   showUnread();
+  showPolicyNotices();
   // After "back", or after the browser discarded the tab, the page may be an old copy, so everything is read again.
   if (performance.getEntriesByType("navigation")[0]?.type === "back_forward" || document.wasDiscarded) catchUp();
   // Browsers do not keep a page with an open socket in their back/forward cache.
@@ -39,6 +40,7 @@ export function start() {
   document.addEventListener("unread:counted", ({ detail }) => showCount(detail));
   // The signal for a new notification can be lost between nodes, so the number of unread notifications is also read every minute.
   setInterval(() => document.hidden || showUnread(), 60000);
+  setInterval(() => document.hidden || showPolicyNotices(), 60000);
   setInterval(check, 5000);
 }
 
@@ -268,7 +270,22 @@ async function showWaiting() {
   if (heading) heading.textContent = text || "0";
 }
 
-function showCount({ unread }) {
+let requestNotices = 0;
+let policyNotices = 0;
+
+/** Notices of policy changes are not about a request, so the API does not count them. */
+async function showPolicyNotices() {
+  const headers = { "X-Fragment": "1", "X-Background": "1" };
+  const answer = await fetch(at("/notifications/policy-changes/count"), { headers }).catch(() => null);
+  const count = answer?.ok ? Number(await answer.text().catch(() => NaN)) : NaN;
+  if (Number.isNaN(count) || count === policyNotices) return;
+  policyNotices = count;
+  showCount({ unread: requestNotices });
+}
+
+function showCount(counts) {
+  requestNotices = counts.unread;
+  const unread = requestNotices + policyNotices;
   const badge = document.getElementById("unread");
   badge.hidden = !unread;
   badge.querySelector("[data-unread]").textContent = unread > 99 ? "99+" : unread;

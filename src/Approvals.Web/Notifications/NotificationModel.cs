@@ -1,4 +1,5 @@
 using Approvals.Application.Notifications;
+using Approvals.Application.PolicyNotices;
 using Approvals.Channels.Formatting;
 using Approvals.Domain;
 using Approvals.Domain.Participants;
@@ -25,6 +26,9 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
 
     /// <summary>The events that caused the notifications, by notification id.</summary>
     public IReadOnlyDictionary<Guid, RecordedEvent> Events { get; init; } = new Dictionary<Guid, RecordedEvent>();
+
+    /// <summary>Shown above the first page. They are not about a request, so they are not among the items.</summary>
+    public IReadOnlyList<InAppPolicyNotice> PolicyNotices { get; init; } = [];
 
     public bool AnyUnread => Items.Any(notification => notification.ReadAt is null);
 

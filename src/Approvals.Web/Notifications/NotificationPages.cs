@@ -1,6 +1,9 @@
+using System.Globalization;
 using Approvals.Api.Notifications;
 using Approvals.Application.Notifications;
+using Approvals.Application.PolicyNotices;
 using Approvals.Application.Reading;
+using Approvals.Channels.PolicyNotices;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Http.Addresses;
@@ -9,6 +12,7 @@ using Approvals.Http.Queries;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Approvals.Web.Notifications;
 
@@ -16,11 +20,17 @@ namespace Approvals.Web.Notifications;
 internal static class NotificationPages
 {
     private const string Address = "/notifications";
+    private const int MaxPolicyNotices = 20;
+
+    /// <summary>Few notices stay after they were read, because they are above the notifications about requests.</summary>
+    private const int MaxReadPolicyNotices = 3;
 
     public static void MapNotificationPages(this RouteGroupBuilder pages)
     {
         pages.MapGet(Address, Show);
+        pages.MapGet(Address + "/policy-changes/count", CountPolicyNotices);
         var forms = pages.MapForms();
+        forms.MapPost(Address + "/policy-changes/read", ReadPolicyNotice);
         forms.MapPost(Address + "/{id}/read", Read);
         forms.MapPost(Address + "/read-all", ReadAll);
     }
@@ -48,10 +58,35 @@ internal static class NotificationPages
         return Page.Of<NotificationPage>(new NotificationModel([.. items.Take(query.Limit)], query.UnreadOnly, next, time.GetUtcNow())
         {
             InvalidValues = unread,
+            PolicyNotices = query.After is null ? await PolicyNoticesAsync(context, query.UnreadOnly) : [],
             Cursor = query.After is null ? null : context.Request.Query["cursor"].ToString(),
             Events = (await Part.TryAsync(events.FindAsync([.. items.Select(item => item.Id)], context.RequestAborted))).Value ?? new Dictionary<Guid, RecordedEvent>(),
             Decisions = (await Part.TryAsync(DecisionsAsync(items, context.Person(), reader, context.RequestAborted))).Value ?? new Dictionary<Guid, Decision>(),
         });
+    }
+
+    private static async Task<IReadOnlyList<InAppPolicyNotice>> PolicyNoticesAsync(HttpContext context, bool unreadOnly)
+    {
+        var notices = context.RequestServices.GetRequiredService<IInAppPolicyNotices>();
+        var found = await notices.ListAsync(context.Person(), MaxPolicyNotices, context.RequestAborted);
+        return [.. found.Where(item => !item.IsRead), .. found.Where(item => item.IsRead).Take(unreadOnly ? 0 : MaxReadPolicyNotices)];
+    }
+
+    /// <summary>The number that the Notifications badge adds to the count from the API.</summary>
+    private static async Task<IResult> CountPolicyNotices(HttpContext context, [FromServices] IInAppPolicyNotices notices) =>
+        Results.Text((await notices.CountUnreadAsync(context.Person(), context.RequestAborted)).ToString(CultureInfo.InvariantCulture));
+
+    private static async Task<IResult> ReadPolicyNotice(HttpContext context)
+    {
+        await MarkPolicyNoticesAsync(context);
+        return new SeeOther(PolicyNoticeText.Path);
+    }
+
+    private static async Task MarkPolicyNoticesAsync(HttpContext context)
+    {
+        var notices = context.RequestServices.GetRequiredService<IInAppPolicyNotices>();
+        foreach (var change in PolicyNoticeField.Read(context.Request.Form["changes"].ToString()).Take(MaxPolicyNotices))
+            await notices.MarkReadAsync(context.Person(), change, context.RequestAborted);
     }
 
     /// <summary>The decisions are read now, because a notification does not contain them, and an erasure would miss names in it.</summary>
@@ -74,6 +109,7 @@ internal static class NotificationPages
     {
         Guid? until = Guid.TryParseExact(context.Request.Form["until"].ToString(), "D", out var newest) ? newest : null;
         await notifications.MarkAllReadAsync(context.Person(), until, context.RequestAborted);
+        await MarkPolicyNoticesAsync(context);
         return new SeeOther(Back(context));
     }
 

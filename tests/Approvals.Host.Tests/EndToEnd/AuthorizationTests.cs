@@ -120,6 +120,7 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
         ["POST /views/remove"] = "name=Mine",
         ["POST /notifications/{id}/read"] = "",
         ["POST /notifications/read-all"] = "",
+        ["POST /notifications/policy-changes/read"] = "changes=deploy:2",
         ["POST /settings"] = "",
         ["POST /settings/sessions/end"] = "id=unknown",
         ["POST /cluster/drain"] = "node=unknown",

@@ -94,6 +94,29 @@ public sealed partial class GroupMemberTests(GroupMemberTests.Site site) : IClas
     }
 
     [Fact]
+    public async Task Approvers_before_and_after_a_policy_change_get_an_email_and_a_slack_message()
+    {
+        var jo = await JoinAsync("jo", "treasury");
+        var kai = await JoinAsync("kai", null);
+        var root = User.Of("root@example.com", ["operator"]);
+        string[] requesters = ["service:payouts"];
+        foreach (var approver in (string[])["group:treasury", $"user:{kai.Email}"])
+            await site.Service.SendAsync(root, HttpMethod.Put, "/api/policies/payouts", new { requesters, approvers = new[] { approver } });
+
+        await Eventually.Async(() => Mails().Count() == 2 && Posts().Count() == 2);
+
+        Mails().Select(mail => mail.To).ShouldBe([jo.Email, kai.Email], ignoreOrder: true);
+        Mails().First().Subject.ShouldStartWith("root");
+        Mails().First().Text.ShouldContain("""approvers: ["group:treasury"] → ["user:kai@example.com"]""");
+        Mails().First().Text.ShouldContain("https://approvals.example.com/notifications#policy-changes");
+
+        IEnumerable<Mail> Mails() => site.Mails.Where(mail => mail.Subject.EndsWith("the policy payouts", StringComparison.Ordinal));
+
+        IEnumerable<JsonElement> Posts() =>
+            site.Slack.CallsOf("chat.postMessage").Select(call => call.Body).Where(body => body.ToString().Contains("the policy payouts"));
+    }
+
+    [Fact]
     public async Task Former_member_gets_nothing_new_from_an_old_link_or_button()
     {
         var gus = site.Slack.Add("gus@example.com", "U0GUS");
