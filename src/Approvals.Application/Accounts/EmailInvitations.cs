@@ -1,14 +1,13 @@
-using Approvals.Application.Administration;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.Logging;
 
 namespace Approvals.Application.Accounts;
 
 /// <summary>Issues links that go only to the user's mailbox. The caller never gets the link, even if the email fails.</summary>
-public sealed class EmailInvitations(Invitations invitations, IAccountMailer mailer, IProtectedCalls calls, ILogger<EmailInvitations> log)
+public sealed class EmailInvitations(Invitations invitations, IAccountMailer mailer, ILogger<EmailInvitations> log)
 {
-    /// <summary>True if operators must not see links, because one operator could then vote as several people.</summary>
-    public bool IsRequired => calls.IsEnabled && mailer.IsConfigured;
+    /// <inheritdoc cref="Invitations.IsEmailRequired"/>
+    public bool IsRequired => invitations.IsEmailRequired;
 
     /// <summary>Invites a new user, or resets an existing local account.</summary>
     /// <returns>Null if the name belongs to an SSO or SCIM user.</returns>

@@ -8,7 +8,9 @@ using Microsoft.Extensions.Logging;
 namespace Approvals.Application.Accounts;
 
 /// <summary>Issues and accepts the one-time links with which users of local accounts set their passwords.</summary>
-public sealed class Invitations(IInvitationStore store, IOlderVersions olderVersions, IProtectedCalls calls, ILogger<Invitations> log)
+/// <param name="mailer">Null in a server command, which sends no email.</param>
+public sealed class Invitations(
+    IInvitationStore store, IOlderVersions olderVersions, IProtectedCalls calls, ILogger<Invitations> log, IAccountMailer? mailer = null)
 {
     public const string PathPrefix = "/invite/";
 
@@ -26,6 +28,9 @@ public sealed class Invitations(IInvitationStore store, IOlderVersions olderVers
 
     /// <summary>The issuer of links that the server prints for its administrator.</summary>
     public static Principal Server { get; } = Principal.Service("approvals-server");
+
+    /// <summary>True if operators must not see links, because one operator could then vote as several people.</summary>
+    public bool IsEmailRequired => calls.IsEnabled && mailer is { IsConfigured: true };
 
     /// <summary>Invites a new user, or resets an existing local account. Nothing changes for the account until the link is used.</summary>
     /// <param name="isEmailed">True only if no operator will see the link.</param>
@@ -74,7 +79,9 @@ public sealed class Invitations(IInvitationStore store, IOlderVersions olderVers
 
     /// <summary>Returns null unless the link is valid. This does not use the link up.</summary>
     public async Task<Invitation?> FindAsync(string token, CancellationToken cancellationToken) =>
-        token.Length == TokenLength ? await store.FindAsync(DigestOf(token), cancellationToken) : null;
+        token.Length == TokenLength && await store.FindAsync(DigestOf(token), cancellationToken) is { } link && !IsBarred(link)
+            ? link
+            : null;
 
     /// <inheritdoc cref="IInvitationStore.AcceptAsync"/>
     /// <exception cref="OlderVersionException">A node is running that does not know local accounts.</exception>
@@ -82,11 +89,16 @@ public sealed class Invitations(IInvitationStore store, IOlderVersions olderVers
         string token, Principal name, string? displayName, StoredPassword password, CancellationToken cancellationToken)
     {
         await olderVersions.ShutOutAsync(NewFeature.LocalAccounts, cancellationToken);
+        if (IsEmailRequired && await store.FindAsync(DigestOf(token), cancellationToken) is { } link && IsBarred(link))
+            return AcceptResult.InvalidLink;
         var result = await store.AcceptAsync(DigestOf(token), name, displayName, password, cancellationToken);
         if (result == AcceptResult.Accepted)
             log.LogInformation("{User} set a password with a link", name.Text);
         return result;
     }
+
+    /// <summary>An operator may have kept a link from before email was required, and could use it to vote as an admin approver.</summary>
+    private bool IsBarred(Invitation link) => IsEmailRequired && !link.IsEmailed && link.IssuedBy != Server;
 
     private static string NewToken() => RandomNumberGenerator.GetString(Alphabet, TokenLength);
 

@@ -13,6 +13,8 @@ public static class OperatorLimits
         && !(caller.Self.IsUser && approval.KeepsFromDeciding(caller));
 
     /// <summary>True if the caller's API key leads back to someone who cannot decide the request because it is their own.</summary>
+    /// <remarks>A service that rotates its key keeps the permissions that it had.</remarks>
     public static bool IsOwnRunOfKeyCreator(this Approval approval, Caller caller) => caller.KeyCreators?.Any(creator =>
-        approval.KeepsFromDeciding(new Caller(creator.Name, [], Roles.None) { Person = creator.Person })) == true;
+        creator.Name != caller.Self
+        && approval.KeepsFromDeciding(new Caller(creator.Name, [], Roles.None) { Person = creator.Person })) == true;
 }

@@ -8,12 +8,17 @@ namespace Approvals.Host.Configuration;
 /// <param name="Sections">The values by section name. Null for a section that is not set.</param>
 public sealed record LoggedSettings(IReadOnlyDictionary<string, JsonObject?> Sections)
 {
+    private const string MinimumPolicies = "Approvals:Policies";
+
     /// <summary>These sections are logged with all their values, so they must never contain a secret.</summary>
-    private static readonly string[] WholeSections = ["Approvals:Admin", "Approvals:Policies", "Approvals:PolicyRequired", "Auth:Roles"];
+    private static readonly string[] WholeSections = ["Approvals:Admin", MinimumPolicies, "Approvals:PolicyRequired", "Auth:Roles"];
 
     public static LoggedSettings Read(IConfiguration configuration, AuthOptions auth)
     {
         var sections = WholeSections.ToDictionary(name => name, name => ValuesOf(configuration.GetSection(name)), StringComparer.Ordinal);
+        // A minimum policy restricts requests even if it has only default values.
+        if (configuration.GetSection(MinimumPolicies).GetChildren().Count() is > 0 and var count)
+            (sections[MinimumPolicies] ??= [])["count"] = count;
         sections["Auth:ApiKeys"] = KeysOf(auth);
         return new LoggedSettings(sections);
     }
@@ -22,11 +27,20 @@ public sealed record LoggedSettings(IReadOnlyDictionary<string, JsonObject?> Sec
     private static JsonObject? ValuesOf(IConfigurationSection section)
     {
         var values = section.AsEnumerable()
-            .Where(setting => !string.IsNullOrEmpty(setting.Value))
+            .Where(setting => !string.IsNullOrEmpty(setting.Value) && !IsDefault(setting.Key, setting.Value))
             .Select(setting => KeyValuePair.Create(setting.Key.ToLowerInvariant(), (JsonNode?)setting.Value))
             .OrderBy(setting => setting.Key, StringComparer.Ordinal)
             .ToList();
         return values.Count == 0 ? null : new JsonObject(values);
+    }
+
+    /// <summary>Writing a default into the settings changes no rule.</summary>
+    private static bool IsDefault(string key, string value)
+    {
+        var name = string.Join(':', key.Split(':').Select(part => part.All(char.IsAsciiDigit) ? "N" : part));
+        return SettingCatalog.Tables.Values.SelectMany(table => table).Any(setting =>
+            setting.Name.Equals(name, StringComparison.OrdinalIgnoreCase)
+            && value.Equals(setting.Default, StringComparison.OrdinalIgnoreCase));
     }
 
     /// <summary>Has no digests, because a configured key may be weak enough to guess.</summary>

@@ -57,6 +57,9 @@ internal sealed class LocalAccountStore(SqlDatabase database) : ILocalAccountSto
                     return false;
                 var after = before with { DisplayName = edited.DisplayName, Roles = edited.Roles, Groups = groups };
                 var isSame = JsonNode.DeepEquals(before.ToJson(), after.ToJson());
+                // A trial without changes is not rolled back, and the update would alter an approved invitation.
+                if (isSame && call.IsTrial)
+                    return true;
                 // The transaction runs again if its connection broke before the answer. It then finds its own change.
                 if (!await UpdateAsync(connection, edited, call.Actor, cancellationToken))
                     return hasWritten && isSame;

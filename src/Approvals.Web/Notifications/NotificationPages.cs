@@ -76,15 +76,14 @@ internal static class NotificationPages
     private static async Task<IResult> CountPolicyNotices(HttpContext context, [FromServices] IInAppPolicyNotices notices) =>
         Results.Text((await notices.CountUnreadAsync(context.Person(), context.RequestAborted)).ToString(CultureInfo.InvariantCulture));
 
-    private static async Task<IResult> ReadPolicyNotice(HttpContext context)
+    private static async Task<IResult> ReadPolicyNotice(HttpContext context, [FromServices] IInAppPolicyNotices notices)
     {
-        await MarkPolicyNoticesAsync(context);
+        await MarkPolicyNoticesAsync(context, notices);
         return new SeeOther(PolicyNoticeText.Path);
     }
 
-    private static async Task MarkPolicyNoticesAsync(HttpContext context)
+    private static async Task MarkPolicyNoticesAsync(HttpContext context, IInAppPolicyNotices notices)
     {
-        var notices = context.RequestServices.GetRequiredService<IInAppPolicyNotices>();
         foreach (var change in PolicyNoticeField.Read(context.Request.Form["changes"].ToString()).Take(MaxPolicyNotices))
             await notices.MarkReadAsync(context.Person(), change, context.RequestAborted);
     }
@@ -105,11 +104,12 @@ internal static class NotificationPages
             ? new SeeOther($"{Back(context)}#n-{item}")
             : Page.Of<ErrorPage>(ErrorModel.Unknown, StatusCodes.Status404NotFound);
 
-    private static async Task<IResult> ReadAll(HttpContext context, INotificationStore notifications)
+    private static async Task<IResult> ReadAll(
+        HttpContext context, INotificationStore notifications, [FromServices] IInAppPolicyNotices notices)
     {
         Guid? until = Guid.TryParseExact(context.Request.Form["until"].ToString(), "D", out var newest) ? newest : null;
         await notifications.MarkAllReadAsync(context.Person(), until, context.RequestAborted);
-        await MarkPolicyNoticesAsync(context);
+        await MarkPolicyNoticesAsync(context, notices);
         return new SeeOther(Back(context));
     }
 

@@ -27,6 +27,21 @@ public sealed class TwoPersonTests(AdminSite admin) : IClassFixture<AdminSite>
     }
 
     [Fact]
+    public async Task Link_that_an_operator_saw_before_email_was_required_does_not_work()
+    {
+        await admin.ApproveAndApplyAsync(await admin.PostAsync(Olga, "/api/invitations", new { name = "kept@example.com" }));
+        var link = await admin.Mailbox.NextLinkAsync();
+        using var visitor = admin.Site.Host.Visitor();
+        (await visitor.GetAsync(link)).Status.ShouldBe(200);
+
+        await admin.Site.SqlAsync(
+            "UPDATE invitations SET is_emailed = false "
+            + "WHERE person_id IN (SELECT person_id FROM local_accounts WHERE name LIKE '%kept@%')");
+
+        (await visitor.GetAsync(link)).Status.ShouldBe(404);
+    }
+
+    [Fact]
     public async Task Operator_cannot_join_a_group_until_another_person_approves()
     {
         using var jo = await admin.JoinAsync("jo@example.com");
