@@ -43,6 +43,7 @@ public sealed record AdminFieldChange(string Field, string? Before, string? Afte
         null => "not set",
         JsonArray { Count: 0 } => "none",
         JsonArray items => string.Join(items.All(IsWord) ? ", " : "\n", items.Select(TextOf)),
+        JsonObject members => string.Join('\n', members.Select(member => $"{member.Key}: {TextOf(member.Value)}")),
         _ when value.GetValueKind() is JsonValueKind.True or JsonValueKind.False => value.GetValue<bool>() ? "yes" : "no",
         _ => AdminRows.TextOf(value) ?? JsonOf(value),
     };
