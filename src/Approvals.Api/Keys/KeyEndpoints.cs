@@ -17,7 +17,7 @@ internal static class KeyEndpoints
     public static IServiceCollection AddKeys(this IServiceCollection services) => services.AddSingleton<ApiKeyService>();
 
     public static void MapKeyList(this RouteGroupBuilder api) =>
-        api.MapGet("/keys", List).RequireRole(Roles.Operator | Roles.Auditor, "operator or auditor").WithName("Keys")
+        api.MapGroup("/keys").MapGet("", List).RequireRole(Roles.Operator | Roles.Auditor, "operator or auditor").WithName("Keys")
             .WithSummary("Lists the API keys that have not been revoked, oldest first. Keys defined in the configuration are not included. "
                 + "Requires the operator or auditor role.");
 

@@ -7,7 +7,7 @@ namespace Approvals.Domain.Audit;
 /// <summary>The part of an administration log entry that can contain personal data.</summary>
 /// <param name="Actor">Null if this person was erased.</param>
 /// <param name="Subject">Null if this person was erased.</param>
-/// <param name="Salt">Random, so that nobody can guess erased data from the hash.</param>
+/// <param name="Salt">Unpredictable, so that nobody can guess erased data from the hash.</param>
 public sealed record AdminPayload(string? Actor, string? Subject, JsonObject? Before, JsonObject? After, string Salt)
 {
     /// <summary>The ID of the API key with which the change was made.</summary>

@@ -125,6 +125,8 @@ public abstract class PersonalDataContract : JournalContract
 
         var erased = await NextAsync(decided, EraseOf(Pat));
         await Store.RemoveFromListsAsync(Pat.Self, erased.Id, default);
+        var erasure = new AdminChange(AdminChain.ErasureType, Pat.Self.Text, null, null);
+        await Store.RemoveFromAdminLogAsync([Pat.Self], AdminCall.Of(Some.Operator), erasure, null, default);
         await Store.RemoveProfileAsync(Pat.Self, default);
 
         var left = await Database.AllValuesAsync();

@@ -15,6 +15,7 @@ CREATE TABLE admin_log (
 
 CREATE UNIQUE INDEX admin_log_entry_key ON admin_log (entry_key) WHERE entry_key IS NOT NULL;
 CREATE INDEX admin_log_subject ON admin_log (subject, position);
+CREATE INDEX admin_log_approval ON admin_log (approval_id) WHERE approval_id IS NOT NULL;
 
 CREATE FUNCTION admin_log_is_append_only() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE

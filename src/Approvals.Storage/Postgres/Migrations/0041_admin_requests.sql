@@ -6,7 +6,5 @@ CREATE TABLE admin_requests (
   is_erasure  boolean NOT NULL                         -- true until the request itself no longer needs to be erased
 );
 
-CREATE INDEX admin_log_approval ON admin_log (approval_id) WHERE approval_id IS NOT NULL;
-
 -- The digest of the node's Approvals:Admin settings; null if two-person administration is off.
 ALTER TABLE cluster_nodes ADD COLUMN admin_settings text;

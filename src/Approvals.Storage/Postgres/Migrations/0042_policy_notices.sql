@@ -12,7 +12,7 @@ CREATE TABLE policy_notices (
   id              uuid PRIMARY KEY,
   name            text COLLATE "C" NOT NULL,
   version         integer NOT NULL, -- as in policy_changes
-  recipient       text NOT NULL,
+  recipient       text COLLATE "C" NOT NULL,
   channel         text NOT NULL,
   destination     text NOT NULL,
   attempts        integer NOT NULL,
@@ -25,7 +25,7 @@ CREATE INDEX policy_notices_due ON policy_notices (next_attempt_at) WHERE next_a
 CREATE INDEX policy_notices_in_app ON policy_notices (recipient) WHERE channel = 'in-app';
 
 CREATE TABLE policy_notice_reads (
-  principal text NOT NULL,
+  principal text COLLATE "C" NOT NULL,
   name      text COLLATE "C" NOT NULL,
   version   integer NOT NULL,
   PRIMARY KEY (principal, name, version)

@@ -2,5 +2,4 @@
 -- Effect: One operator can change the rules. Its requests become ordinary requests, and their changes must be proposed again.
 -- Count: SELECT count(*) FROM admin_requests
 DROP TABLE admin_requests;
-DROP INDEX admin_log_approval;
 ALTER TABLE cluster_nodes DROP COLUMN admin_settings;

@@ -5,5 +5,3 @@ CREATE TABLE admin_requests (
   key_id      TEXT,                                    -- the stored API key that proposed the change
   is_erasure  INTEGER NOT NULL                         -- true until the request itself no longer needs to be erased
 ) STRICT, WITHOUT ROWID;
-
-CREATE INDEX admin_log_approval ON admin_log (approval_id) WHERE approval_id IS NOT NULL;

@@ -2,4 +2,3 @@
 -- Effect: One operator can change the rules. Its requests become ordinary requests, and their changes must be proposed again.
 -- Count: SELECT count(*) FROM admin_requests
 DROP TABLE admin_requests;
-DROP INDEX admin_log_approval;
