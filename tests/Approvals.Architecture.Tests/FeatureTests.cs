@@ -26,7 +26,9 @@ public sealed class FeatureTests
     [Fact]
     public void Channel_does_not_use_another_channel()
     {
-        var channels = Source.Files(Channels).Where(file => File.ReadAllText(file).Contains(" : IChannel", StringComparison.Ordinal))
+        string[] baseLists = [" : IChannel", " : INoticeChannel"];
+        var channels = Source.Files(Channels)
+            .Where(file => baseLists.Any(list => File.ReadAllText(file).Contains(list, StringComparison.Ordinal)))
             .Select(file => Path.GetFileName(Path.GetDirectoryName(file)!)).ToList();
         channels.ShouldContain("Slack");
         Source.FolderReferences(Channels).Where(reference => channels.Contains(reference.From) && channels.Contains(reference.To)).ShouldBeEmpty();
