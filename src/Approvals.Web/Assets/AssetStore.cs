@@ -70,7 +70,7 @@ public sealed class AssetStore
             text = WithDigestOf(import, text);
         }
 
-        Add(name, text);
+        Add(name, name.EndsWith(".js", StringComparison.Ordinal) ? ScriptText.Compact(text) : text);
     }
 
     private string WithDigestOf(string name, string text) =>
