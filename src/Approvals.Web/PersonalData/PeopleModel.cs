@@ -15,7 +15,7 @@ public sealed record PeopleModel(string Name)
     /// <summary>Why it was erased.</summary>
     public string Reason { get; init; } = "";
 
-    /// <summary>Who was just signed out; null: nobody was.</summary>
+    /// <summary>The person who was just signed out, if any.</summary>
     public PersonSignOutView? SignOut { get; init; }
 
     /// <summary>Said when the person who was signed out was never seen here, because the name may be misspelt; null otherwise.</summary>
