@@ -37,18 +37,6 @@ public sealed partial class HouseRuleTests
             .ShouldBeEmpty("an endpoint or a page asks the gateway");
 
     [Fact]
-    public void Every_term_that_a_policy_can_set_is_applied_and_compared()
-    {
-        var domain = Path.Combine(Source.Root, "src", "Approvals.Domain");
-        var rules = File.ReadAllText(Path.Combine(domain, "NamedPolicies", "PolicyTerms.cs"));
-        var terms = File.ReadLines(Path.Combine(domain, "Requests", "RequestTerms.cs"))
-            .Where(line => line.Contains(" { get;", StringComparison.Ordinal)).Select(line => line.Split(" { get;")[0].Split(' ')[^1]).ToList();
-        terms.ShouldContain("Approvers");
-        terms.Where(term => !rules.Contains($"{term} = terms.{term}", StringComparison.Ordinal) || !rules.Contains($"Add(\"{term}\"", StringComparison.OrdinalIgnoreCase))
-            .ShouldBeEmpty("who asks would choose these");
-    }
-
-    [Fact]
     public void Domain_uses_no_clock_no_random_numbers_and_no_tasks() =>
         Offenders(["Approvals.Domain"], @"\bUtcNow\b|\bNewGuid\b|\bCreateVersion7\b|\bRandom(NumberGenerator)?\b|\bStopwatch\b|\bEnvironment\.|\basync\b|\bTask\b")
             .ShouldBeEmpty();

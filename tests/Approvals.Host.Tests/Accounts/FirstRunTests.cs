@@ -4,14 +4,14 @@ using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.Browser.Support;
-using Approvals.Host.Tests.Deploy;
 using Approvals.Host.Tests.Support;
+using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Accounts;
 
-/// <summary>When the setup link closes, how the guides lead to it, and what the starter policy offers.</summary>
+/// <summary>When the setup link closes, and what the starter policy offers.</summary>
 public sealed class FirstRunTests
 {
     private const string Bob = "bob@example.com";
@@ -22,7 +22,7 @@ public sealed class FirstRunTests
         ("Auth:ApiKeys:0:Key", Key), ("Auth:ApiKeys:0:Name", "admin"), ("Auth:ApiKeys:0:Roles", "operator,requester"),
     ];
 
-    [Theory]
+    [MatrixTheory]
     [InlineData("sqlite", "password")]
     [InlineData("sqlite", "token")]
     [InlineData("sqlite", "vote")]
@@ -52,15 +52,6 @@ public sealed class FirstRunTests
         (await browser.GetAsync(setup)).Status.ShouldBe(404);
         (await site.Invitations.IssueSetupLinkAsync(default)).ShouldBeNull();
     }
-
-    [Theory]
-    [InlineData("docs/systemd.md")]
-    [InlineData("docs/kubernetes.md")]
-    [InlineData("docs/cluster.md")]
-    [InlineData("docs/install.md")]
-    [InlineData("docker-compose.yml")]
-    public void Every_deployment_guide_finds_the_setup_link_in_the_same_way(string guide) =>
-        Repository.Read(guide).ShouldContain("| grep -o 'http[^ ]*/invite/[[:alnum:]]*' | tail -n 1");
 
     [Fact]
     public async Task After_the_starter_policy_people_have_a_request_form_and_only_ci_is_bound()

@@ -18,7 +18,7 @@ public sealed partial class TextTests(TextTests.SharedService shared) : IClassFi
 
     public static TheoryData<int> Cases => [.. Enumerable.Range(0, TextCases.Texts.Count)];
 
-    [Theory]
+    [MatrixTheory(10)]
     [MemberData(nameof(Cases))]
     public async Task Text_is_refused_with_its_field_or_shown_with_marked_hidden_characters(int index)
     {
@@ -35,8 +35,7 @@ public sealed partial class TextTests(TextTests.SharedService shared) : IClassFi
             foreach (var (where, page) in await PagesOf(id!))
             {
                 Unmarked(page).ShouldBeEmpty(where);
-                // Input values are not shown on a page yet. Only the API returns them.
-                if (where is "page" or "panel" && given.Field != "input value")
+                if (where is "page" or "panel")
                     given.Marks.ShouldAllBe(mark => page.Contains(mark, StringComparison.Ordinal), where);
             }
         }
