@@ -1,8 +1,10 @@
 using System.Globalization;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Approvals.Application.Journal;
 using Approvals.Application.Lifecycle;
 using Approvals.Application.Maintenance;
+using Approvals.Channels.Email;
 using Approvals.Channels.Tests.Support;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.Accounts;
@@ -18,13 +20,13 @@ namespace Approvals.Host.Tests.EndToEnd;
 /// <summary>
 /// Opens databases that released versions made, and asks everything again that those were asked. Answers may have new fields, and are the same otherwise.
 /// The databases and the answers are in <c>StoredFormats</c>; <c>record.py</c> there makes them with a real host. Format 1 had other migrations, 0001 to 0009.
-/// Format 2 has today's 0001 to 0014, format 3 (version 0.1.0) has 0001 to 0028, and format 4 (version 0.2.0) has 0001 to 0035.
+/// Format 2 has today's 0001 to 0014. Formats 3, 4 and 5 (versions 0.1.0, 0.2.0 and 0.3.0) end with 0028, 0035 and 0043.
 /// </summary>
 public sealed class StoredFormatTests : IDisposable
 {
     private const string Key = "ak_of_the_program_that_asks_in_these_tests";
 
-
+    private readonly LocalIssuer issuer = new();
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-formats-").FullName;
 
     /// <summary>How far the clock of the service is ahead of the system clock.</summary>
@@ -32,23 +34,29 @@ public sealed class StoredFormatTests : IDisposable
 
     private User Auditor => UserOf("alice", ["auditor"], []);
 
-    public void Dispose() => Directory.Delete(directory, recursive: true);
+    public void Dispose()
+    {
+        issuer.Dispose();
+        Directory.Delete(directory, recursive: true);
+    }
 
-    [Theory]
-    [InlineData(1, "sqlite")]
-    [InlineData(1, "postgres")]
-    [InlineData(2, "sqlite")]
-    [InlineData(2, "postgres")]
-    [InlineData(3, "sqlite")]
-    [InlineData(3, "postgres")]
+    [MatrixTheory]
+    [InlineData(5, "sqlite")]
+    [InlineData(5, "postgres")]
     [InlineData(4, "sqlite")]
     [InlineData(4, "postgres")]
+    [InlineData(3, "sqlite")]
+    [InlineData(3, "postgres")]
+    [InlineData(2, "sqlite")]
+    [InlineData(2, "postgres")]
+    [InlineData(1, "sqlite")]
+    [InlineData(1, "postgres")]
     public async Task Database_of_a_released_version_gives_the_same_answers(int format, string provider)
     {
         var lines = File.ReadLines(PathOf(format, provider + ".jsonl")).Select(line => JsonElement.Parse(line)).ToList();
         var database = await RestoreAsync(format, provider);
         await using var webhooks = await Receiver.StartAsync();
-        await using var service = Start(provider, database, webhooks, await SetClockAsync(format, provider, database));
+        await using var service = Start(provider, database, webhooks, [await SetClockAsync(format, provider, database), .. SettingsOf(format)]);
         var rebuilds = service.Services.GetRequiredService<IRebuildStatus>();
         await service.Services.GetRequiredService<Readiness>().WhenSchemaPrepared;
         await Eventually.Async(async () => (await rebuilds.PendingAsync(default)).Count == 0, because: "a rebuild did not finish");
@@ -79,6 +87,9 @@ public sealed class StoredFormatTests : IDisposable
         if (format >= 4)
             await UseAllowanceAndAccountsAsync(service, lines[0]);
 
+        if (format >= 5)
+            await ApplyChangesAsync(service, lines[0].GetProperty("changes"));
+
         var overdue = new Approval(service, lines[0].GetProperty("overdue").GetString()!);
         (await overdue.Decided(Auditor)).Cause.ShouldBe("timeout");
 
@@ -93,6 +104,28 @@ public sealed class StoredFormatTests : IDisposable
         IReadOnlyList<string> SentIds() => [.. webhooks.Calls.Select(call => call.Headers["webhook-id"])];
     }
 
+    [MatrixTheory]
+    [InlineData("sqlite")]
+    [InlineData("postgres")]
+    public async Task Policy_notices_of_version_0_3_are_still_sent_and_keep_their_read_state(string provider)
+    {
+        var database = await RestoreAsync(5, provider);
+        var clock = await SetClockAsync(5, provider, database);
+        var mailbox = new Mailbox();
+        await using var service = new Service(provider, database, clock, ("Channels:Email:Host", "127.0.0.1"))
+        {
+            ChangeServices = services => services.AddSingleton<IMailTransport>(mailbox),
+        };
+
+        var page = (await service.GetAsync(UserOf("bob@example.com", ["approver"], []), "/notifications")).Expect(200).Text;
+
+        page.ShouldContain("Mark as read: change 3 to noticed");
+        page.ShouldNotContain("Mark as read: change 2 to noticed");
+        var mails = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => mailbox.NextAsync()));
+        mails.Select(mail => mail.To).Order().ShouldBe(["bob@example.com", "bob@example.com", "bob@example.com", "carol@example.com"]);
+        mails.Count(mail => mail.Subject.Contains("noticed", StringComparison.Ordinal)).ShouldBe(2);
+    }
+
     [Fact]
     public async Task Receipt_of_a_released_version_is_verified_with_the_key_set_of_today()
     {
@@ -105,6 +138,7 @@ public sealed class StoredFormatTests : IDisposable
     }
 
     [Theory]
+    [Trait("Tier", "Exhaustive")]
     [InlineData("sqlite")]
     [InlineData("postgres")]
     public async Task Interrupted_migration_of_the_first_format_changes_nothing_and_can_be_repeated(string provider)
@@ -120,6 +154,7 @@ public sealed class StoredFormatTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Node_of_the_first_version_stops_the_migration_and_cannot_vote_after_it()
     {
         var database = await RestoreAsync(1, "postgres");
@@ -162,6 +197,40 @@ public sealed class StoredFormatTests : IDisposable
         }
     }
 
+    /// <summary>Of the recorded administration requests, one was applied, one approved, and one is pending.</summary>
+    private async Task ApplyChangesAsync(Service service, JsonElement changes)
+    {
+        var proposer = UserOf("oliver", ["operator"], []);
+        string PathTo(string change, string action) => $"/api/approvals/{changes.GetProperty(change).GetString()}/{action}";
+
+        (await service.PostAsync(proposer, PathTo("pending", "apply"))).Status.ShouldBeGreaterThanOrEqualTo(400);
+        (await service.GetAsync(proposer, "/api/policies/pending")).Expect(404);
+        (await service.PostAsync(UserOf("carol@example.com", ["approver"], []), PathTo("pending", "approve"))).Expect(200);
+        foreach (var change in (string[])["applied", "approved", "pending"])
+        {
+            await service.PostAsync(proposer, PathTo(change, "apply"));
+            var policy = (await service.GetAsync(proposer, $"/api/policies/{change}")).Expect(200);
+            policy.String("description").ShouldBe($"The {change} change");
+            policy.Json.GetProperty("version").GetInt32().ShouldBe(1);
+        }
+    }
+
+    /// <summary>The settings that format 5 was recorded with: a workload and two-person administration.</summary>
+    private IEnumerable<(string, string)> SettingsOf(int format) => format < 5 ? [] :
+    [
+        ("Channels:Default", "in-app"),
+        ("Approvals:Admin:Approvers:0", "user:carol@example.com"),
+        .. issuer.Settings("shop-deploy", "repository_id", "123456", ["run_id"], "{actor}@example.com").Select(pair => (pair.Key, pair.Value!)),
+    ];
+
+    private User WorkloadOf(JsonElement claims)
+    {
+        var clock = new ManualTime();
+        clock.Advance(TimeProvider.System.GetUtcNow() + clockOffset - clock.GetUtcNow());
+        issuer.Time = clock;
+        return new User("shop-deploy", issuer.Token(JsonObject.Create(claims)!, lifetime: TimeSpan.FromHours(1)));
+    }
+
     /// <summary>Who has voted knows what had happened until then, so it counts as read.</summary>
     private static bool IsReadByVote(Difference difference) => difference.Path.Split('/')[^1] switch
     {
@@ -195,16 +264,17 @@ public sealed class StoredFormatTests : IDisposable
 
     private User UserOf(JsonElement user) => user.ValueKind == JsonValueKind.Null ? Auditor
         : user.TryGetProperty("key", out var key) ? new User("ci", key.GetString()!)
+        : user.TryGetProperty("claims", out var claims) ? WorkloadOf(claims)
         : UserOf(user.GetProperty("name").GetString()!, Texts(user.GetProperty("roles")), Texts(user.GetProperty("groups")));
 
     private User UserOf(string name, string[] roles, string[] groups) => new(name, Testing.Tokens.Create(name, roles, groups, clockOffset + TimeSpan.FromHours(12)));
 
     private static string[] Texts(JsonElement list) => [.. list.EnumerateArray().Select(text => text.GetString()!)];
 
-    private static Service Start(string provider, string database, Receiver webhooks, (string, string) clock) => new(
+    private static Service Start(string provider, string database, Receiver webhooks, (string, string)[] settings) => new(
         provider, database,
         [
-            clock, ("Auth:ApiKeys:0:Key", Key), ("Auth:ApiKeys:0:Name", "ci"), ("Auth:ApiKeys:0:Roles:0", "requester"),
+            .. settings, ("Auth:ApiKeys:0:Key", Key), ("Auth:ApiKeys:0:Name", "ci"), ("Auth:ApiKeys:0:Roles:0", "requester"),
             ("Channels:Webhook:SigningSecret", "whsec_c2VjcmV0LW9mLXRoZS10ZXN0cw=="), ("Channels:Webhook:AllowPrivateNetworks", "true"),
             .. new[] { "ok", "busy", "gone" }.Select(name => ($"Channels:Webhook:Endpoints:{name}:Url", new Uri(webhooks.Url, name).ToString())),
         ]);

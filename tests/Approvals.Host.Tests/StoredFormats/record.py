@@ -37,6 +37,31 @@ class Service(Person):
         return {"key": self.token}
 
 
+class Workload(Person):
+    """A GitHub Actions job, with a token from an issuer whose keys are in a file."""
+
+    CLAIMS = {"iss": "https://token.actions.githubusercontent.com", "aud": "https://approvals.example.com", "sub": "repo:shop/checkout:environment:production",
+              "repository_id": "123456", "run_id": "4711", "ref": "refs/heads/main", "environment": "production", "event_name": "push", "actor": "ann"}
+
+    def __init__(self, folder):
+        key, self.key_set = os.path.join(folder, "issuer.pem"), os.path.join(folder, "jwks.json")
+        subprocess.check_call(["openssl", "genrsa", "-out", key, "2048"])
+        modulus = subprocess.check_output(["openssl", "rsa", "-in", key, "-noout", "-modulus"], text=True).strip().split("=")[1]
+        with open(self.key_set, "w") as file:
+            json.dump({"keys": [{"kty": "RSA", "kid": "1", "use": "sig", "alg": "RS256", "n": part(bytes.fromhex(modulus)), "e": "AQAB"}]}, file)
+        now = int(time.time())
+        body = part({"alg": "RS256", "typ": "JWT", "kid": "1"}) + "." + part({**self.CLAIMS, "iat": now, "nbf": now, "exp": now + 3600})
+        self.token = body + "." + part(subprocess.check_output(["openssl", "dgst", "-sha256", "-sign", key], input=body.encode()))
+
+    def settings(self):
+        entry = {"Issuer": self.CLAIMS["iss"], "Audience": self.CLAIMS["aud"], "JwksFile": self.key_set, "Service": "shop-deploy",
+                 "Claims__repository_id": "123456", "SameRun__0": "run_id", "Initiator": "{actor}@example.com"}
+        return {f"Auth__Workloads__0__{name}": value for name, value in entry.items()}
+
+    def described(self):
+        return {"claims": self.CLAIMS}
+
+
 class Endpoint(http.server.BaseHTTPRequestHandler):
     """Accepts at /ok, has no time at /busy, and is gone at /gone."""
 
@@ -58,6 +83,7 @@ def free_port():
 
 class Host:
     def __init__(self, dll, folder, database):
+        self.dll, self.folder = dll, folder
         self.port = free_port()
         receiver = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Endpoint)
         threading.Thread(target=receiver.serve_forever, daemon=True).start()
@@ -73,6 +99,7 @@ class Host:
         until(lambda: self.is_ready(), 120, "the host did not become ready")
         self.is_newer = "/api/keys" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
         self.can_revoke = "/api/approvals/{id}/revoke" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
+        self.has_results = "/api/approvals/{id}/result" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
 
     def is_ready(self):
         if self.process.poll() is not None:
@@ -104,6 +131,11 @@ class Host:
         if status not in (200, 201, 202, 204):
             raise SystemExit(f"{method} {path} {json.dumps(body)} was answered {status}: {json.dumps(answer)}")
         return answer
+
+    def restart(self, settings):
+        self.process.terminate()
+        self.process.wait()
+        return Host(self.dll, self.folder, settings)
 
     def kill(self):
         self.process.send_signal(signal.SIGKILL)
@@ -260,6 +292,53 @@ class Round:
             f"http://127.0.0.1:{self.host.port}/api/approvals/{id}/approve", method="POST", headers={"Sec-Fetch-Site": "same-origin"})
         self.host.browser.open(vote).close()
 
+    def run_workloads(self, job):
+        """Records what version 0.3.0 stores in a request: workloads, conditions on claims, mandatory stages and results."""
+        ask, act = self.ask, self.act
+        stages = [{"name": "production", "mandatory": True, "when": {"claim": "/environment", "op": "eq", "value": "production"},
+                   "rules": [{"from": ["user:bob@example.com"]}]}]
+        ask("Workload waits", requester=job, approvers=None, stages=stages)
+        id = ask("Workload succeeded", requester=job, key=f"job-{self.number}")
+        act(BOB, id, "approve")
+        act(job, id, "collect", key=f"collect-{self.number}")
+        act(job, id, "result", {"outcome": "succeeded", "exitCode": 0, "link": "https://ci.example.com/runs/4711"})
+        self.repeats.append((job, "/api/approvals", {
+            "title": f"Workload succeeded {self.number}", "timeoutMs": LONG, "workflowId": "deploy", "approvers": ["user:bob@example.com"]}, f"job-{self.number}", id))
+        id = ask("Failed", requester=CI)
+        act(BOB, id, "approve")
+        act(CI, id, "result", {"outcome": "failed", "exitCode": 1, "message": "The health check timed out."})
+        id = ask("One of two has chosen an amount", approvers=["user:bob@example.com", "user:carol@example.com"], requireMinApprovers=2,
+                 inputs=[{"name": "amount", "type": "number", "default": "5000"}])
+        act(BOB, id, "approve", {"inputs": {"amount": 200}})
+
+
+def propose_changes(host, made):
+    """Leaves one administration request applied, one approved and one pending. Returns the IDs of the last two."""
+    def propose(name):
+        status, answer = host.send(OLIVER, "PUT", f"/api/policies/{name}", {"approvers": ["user:dave"], "description": f"The {name} change"})
+        if status != 403:
+            raise SystemExit(f"The change {name} needed no approval: {status} {json.dumps(answer)}")
+        made.append((answer["approval"]["id"], OLIVER))
+        return answer["approval"]["id"]
+
+    ids = {name: propose(name) for name in ("applied", "approved", "pending")}
+    for name in ("applied", "approved"):
+        host.must(CAROL, "POST", f"/api/approvals/{ids[name]}/approve")
+    host.must(OLIVER, "POST", f"/api/approvals/{ids['applied']}/apply")
+    return ids
+
+
+def leave_policy_notices(host):
+    """Changes a policy twice while the mail server is down. Bob reads only the first notice."""
+    for minimum in (1, 2, 3):
+        host.must(OLIVER, "PUT", "/api/policies/noticed", {"approvers": ["user:bob@example.com"], "timeoutMs": minimum * DAY})
+    until(lambda: "noticed:3" in host.must(BOB, "GET", "/notifications"), 60, "no policy notice arrived")
+    browser = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPCookieProcessor())
+    browser.addheaders = [("Authorization", f"Bearer {BOB.token}"), ("Sec-Fetch-Site", "same-origin")]
+    page = f"http://127.0.0.1:{host.port}/notifications"
+    token = re.search(r'name="__RequestVerificationToken"[^>]*value="([^"]+)', browser.open(page).read().decode())[1]
+    browser.open(f"{page}/policy-changes/read", urllib.parse.urlencode({"__RequestVerificationToken": token, "changes": "noticed:2"}).encode()).close()
+
 
 def set_up_policies(host):
     """Creates a policy with two versions, a deleted policy, a local account and an unused invitation."""
@@ -319,6 +398,8 @@ def record(host, rounds, out):
     if host.can_revoke:
         for path in ("policies", "policies/files?version=1", "policies/files/audit", "policies/retired/audit", "allowances?all=true"):
             read(OLIVER, f"/api/{path}")
+    if host.has_results:
+        read(ALICE, f"/api/audit/admin?limit=200&to={now}")
 
 
 def main(dll, folder, provider, count):
@@ -333,6 +414,11 @@ def main(dll, folder, provider, count):
         database = {"Database__Provider": "sqlite"}
     host = Host(os.path.abspath(dll), work, database)
     try:
+        if host.has_results:
+            # Earlier versions refuse these settings. Only policy notices use email, and nothing listens on that port.
+            job = Workload(work)
+            email = {"Channels__Default": "in-app", "Channels__Email__Host": "127.0.0.1", "Channels__Email__Port": str(free_port())}
+            host = host.restart({**database, **job.settings(), **email})
         host.must(AWAY, "PUT", "/api/preferences", {"outOfOffice": {"from": "2026-01-01T00:00:00Z", "to": "2035-01-01T00:00:00Z", "delegate": "user:dave"}})
         host.must(CAROL, "PUT", "/api/preferences", {
             "channels": {"requested": ["in-app"], "reminder": []}, "quietHours": {"from": "22:00", "to": "07:00", "timeZone": "Europe/Berlin"}})
@@ -347,6 +433,10 @@ def main(dll, folder, provider, count):
         rounds = [Round(host, number) for number in range(1, count + 1)]
         for one in rounds:
             one.run()
+            if host.has_results:
+                one.run_workloads(job)
+        if host.has_results:
+            leave_policy_notices(host)
         for one in rounds:
             for id in one.decided_later:
                 until(lambda: host.must(ALICE, "GET", f"/api/approvals/{id}")["status"] != "pending", 60, f"{id} did not time out")
@@ -365,6 +455,11 @@ def main(dll, folder, provider, count):
                     status, receipt = host.send(ALICE, "GET", f"/api/approvals/{id}/receipt")
                     if status == 200:
                         open(os.path.join(folder, f"{provider}.jws"), "w").write(receipt)
+        if host.has_results:
+            host = host.restart({**database, **job.settings(), "Channels__Default": "in-app", "Approvals__Admin__Approvers__0": "user:carol@example.com"})
+            local["changes"] = propose_changes(host, rounds[0].made)
+            # Notifications are planned in the background, and the log is read up to the current second.
+            time.sleep(3)
         lines = []
         record(host, rounds, lines.append)
         waiting = [(item["id"], item["event"]) for line in lines if line["path"].endswith("/notifications") for item in line["answer"]["items"] if item["status"] == "pending"]
