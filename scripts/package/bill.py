@@ -61,6 +61,23 @@ def licence(component: dict) -> str:
     return ""
 
 
+def text_file(identifier: str) -> Path:
+    return source / "LICENSE" if identifier == "Apache-2.0" else texts / f"{identifier}.txt"
+
+
+def chosen(expression: str) -> list[str]:
+    """The licenses that apply under an SPDX expression. Of several alternatives, this is the first whose texts we have."""
+    if "(" in expression.strip("()"):
+        sys.exit(f"error: The license expression '{expression}' is nested, which this script cannot read.")
+    alternatives = [part.split(" AND ") for part in expression.strip("()").split(" OR ")]
+    return next((parts for parts in alternatives if all(text_file(part).exists() for part in parts)), alternatives[0])
+
+
+def license_text(file: Path, name: str) -> str:
+    text = file.read_text(encoding="utf-8").strip() if file.exists() else ""
+    return text or sys.exit(f"error: The license text {file} is missing or empty. {name} requires it.")
+
+
 def own_texts(component: dict) -> list[str]:
     files = sorted(file for file in folder(component).iterdir() if re.match(r"(licen[cs]e|notice|third-party-?notices)(\.(txt|md))?$", file.name, re.IGNORECASE))
     return [file.read_text(encoding="utf-8-sig").replace("\r\n", "\n").strip() for file in files]
@@ -81,25 +98,23 @@ bom["metadata"].pop("timestamp", None)
 bom.pop("serialNumber", None)
 (out / "sbom.cdx.json").write_text(json.dumps(bom, indent=2, ensure_ascii=False) + "\n", encoding="utf-8")
 
-lines = ["Approvals contains software of others. This file names it, with its licences. Their texts follow the list.", ""]
+lines = ["Approvals includes the following third-party software. The license texts follow the list.", ""]
 shared, own = {}, {}
 for component in components:
     identifier, given = licence(component), own_texts(component)
     name = f"{component['name']} {component['version']}"
-    lines += [f"{name}: {identifier or 'its own licence'}", f"    {nuspec(component, 'copyright') or nuspec(component, 'authors')}"]
+    lines += [f"{name}: {identifier or 'custom license'}", f"    {nuspec(component, 'copyright') or nuspec(component, 'authors')}"]
     for text in given:
         own.setdefault(text, []).append(name)
     if identifier:
-        file = source / "LICENSE" if identifier == "Apache-2.0" else texts / f"{identifier}.txt"
-        # Fails for a licence that is new here: add its text, or do without the package.
-        shared[identifier] = file.read_text(encoding="utf-8").strip()
+        shared |= {part: license_text(text_file(part), name) for part in chosen(identifier)}
     elif not given:
-        sys.exit(f"error: no licence of {name}")
+        sys.exit(f"error: {name} declares no license and contains no license text.")
 for font in fonts():
     name = f"{font['name']} {font['version']}"
     lines += [f"{name}: OFL-1.1"]
     file = font_folder / f"{font['name']}-LICENSE.txt".replace(" ", "-")
-    own[file.read_text(encoding="utf-8").strip()] = [name]
+    own[license_text(file, name)] = [name]
 for title, text in [*sorted(shared.items()), *((", ".join(names), text) for text, names in own.items())]:
     lines += ["", "=" * 80, title, "=" * 80, "", text]
 (out / "THIRD-PARTY-NOTICES.txt").write_text("\n".join(lines) + "\n", encoding="utf-8")

@@ -2,24 +2,46 @@
 # Sourced by ./test and ./lint. Runs test projects, keeps their output in $results, and counts their results.
 results="$PWD/TestResults"
 passed=0 failed=0 skipped=0 coverage=no
+# What select_tests was given, a pattern for the projects to run, and a filter for their tests.
+selection='' selected_projects=. selected_filter=''
 
 # Test processes live for seconds, so they skip the work that pays off only later: instrumented recompilation, W^X memory, and returning memory to the system.
 export DOTNET_TC_CallCountThreshold=200 DOTNET_TieredPGO=0 DOTNET_EnableWriteXorExecute=0
 export GLIBC_TUNABLES=glibc.malloc.hugetlb=1 MALLOC_ARENA_MAX=2 MALLOC_TOP_PAD_=4194304 DOTNET_GCRetainVM=1 DOTNET_gcConcurrent=0
 
 # Prints the names of the test projects in which a source file matches the regular expression.
-projects_with() { grep -rlE --include='*.cs' --exclude-dir={bin,obj} "$1" tests/*.Tests | sed -E 's#^tests/Approvals\.([^/]+)\.Tests/.*#\1#' | sort -u; }
+projects_with() {
+  grep -rlE --include='*.cs' --exclude-dir={bin,obj} -- "$1" tests/*.Tests | sed -E 's#^tests/Approvals\.([^/]+)\.Tests/.*#\1#' | sort -u \
+    | grep -E "$selected_projects" || true
+}
+
+# Limits the run to a project, to the tests whose names contain a text, or to a filter expression of dotnet test.
+select_tests() {
+  local project
+  selection=$1
+  project=$(sed -E 's#^(tests/)?(Approvals\.)?##; s#(\.Tests)?/?$##' <<<"$selection")
+  if project=$(projects_with . | grep -ixF -- "$project"); then
+    selected_projects="^$project\$"
+  elif [[ $selection == *[=~]* ]]; then
+    selected_filter=$selection
+  else
+    selected_filter="FullyQualifiedName~$selection"
+    selected_projects=$(projects_with "$(sed -E 's/.*\.//; s/\W/./g' <<<"$selection")" | sed 's/.*/^&$/' | paste -sd'|')
+    [ -n "$selected_projects" ] || { echo "No project or test matches $selection. Projects: $(projects_with . | xargs)" >&2; return 1; }
+  fi
+}
 
 # Runs the tests of one project that match a filter.
 run_project() {
   local label=$1 filter=$2 name=$3 code=0
   local project="Approvals.$name.Tests" output="$results/$label-$name"
+  [ -z "$selected_filter" ] || filter="($filter)&($selected_filter)"
   # Naming the assembly saves MSBuild more than a second.
   local -a target=("tests/$project/bin/Release/net10.0/$project.dll") collector=() settings=()
   # The server optimizes its hot methods without delay, which a process that lives for seconds never earns back. The values are hexadecimal.
   case "$label" in
-    # The default delay of 100 ms. A 64 MiB nursery saves a tenth of the CPU time of an in-process server.
-    fast | pgbouncer) settings=(DOTNET_TC_CallCountingDelayMs=64 DOTNET_GCgen0size=4000000) ;;
+    # A delay of 1 s. A 64 MiB nursery saves a tenth of the CPU time of an in-process server.
+    fast | exhaustive | pgbouncer) settings=(DOTNET_TC_CallCountingDelayMs=3E8 DOTNET_GCgen0size=4000000) ;;
     # A delay of 5 s, because these servers are compiled ahead of time.
     gate | system) settings=(DOTNET_TC_CallCountingDelayMs=1388) ;;
   esac
@@ -34,17 +56,18 @@ run_project() {
   env "${settings[@]}" dotnet test "${target[@]}" --nologo --filter "$filter" --logger "trx;LogFileName=$output.trx" --logger "console;verbosity=$verbosity" \
     --results-directory "$results" "${collector[@]}" >"$output.log" 2>&1 || code=$?
   echo "$code" >"$output.code"
-  grep -vE '^(VSTest version|Test run for|Starting test|A total of|Results File|$)' "$output.log" || true
+  grep -vE '^(VSTest version|Test run for|Starting test|A total of|Results File|No test matches|$)' "$output.log" || true
 }
 
 counter() { sed -n "s/.*<Counters [^>]*\b$2=\"\([0-9]*\)\".*/\1/p" "$1" 2>/dev/null | head -n 1; }
 
 fail() { echo "$*" >&2; failed=$((failed + 1)); }
 
-# Adds the results of one project. A project that crashed or ran no test counts as a failure.
+# Adds the results of one project. A project that crashed counts as a failure, and so does one that ran no test in an unfiltered run.
 count() {
   local output="$results/$1" total ok bad
   total=$(counter "$output.trx" total || true)
+  if [ "$total" = 0 ] && [ -n "$selected_filter" ] && [ "$(cat "$output.code")" = 0 ]; then return; fi
   if [ "${total:-0}" = 0 ]; then fail "$1 ran no test"; return; fi
   ok=$(counter "$output.trx" passed) bad=$(counter "$output.trx" failed)
   passed=$((passed + ok)) failed=$((failed + bad)) skipped=$((skipped + total - ok - bad))

@@ -56,20 +56,30 @@ provide_node() {
   has_node "$version" || { echo "Install Node.js $version or newer, or install micromamba so that this script can fetch it." >&2; return 1; }
 }
 
-# Installs the npm packages of each folder, unless they match its lock file.
+# Installs the npm packages of each folder, unless they match its lock file. A fresh clone copies an earlier installation from the cache.
 provide_npm_packages() {
-  local folder
+  local folder cached
   for folder in "$@"; do
     cmp -s "$folder/package-lock.json" "$folder/node_modules/.installed-lock" && continue
-    (cd "$folder" && npm ci --loglevel error && cp package-lock.json node_modules/.installed-lock) || return 1
+    cached="$cache/npm/$({ node --version; cat "$folder/package-lock.json"; } | cksum | tr ' ' -)"
+    rm -rf "$folder/node_modules"
+    if [ -d "$cached" ]; then
+      link_or_copy "$cached" "$folder/node_modules" || return 1
+    else
+      (cd "$folder" && npm ci --loglevel error && cp package-lock.json node_modules/.installed-lock) || return 1
+      mkdir -p "$cache/npm" && link_or_copy "$folder/node_modules" "$cached.$$" && mv "$cached.$$" "$cached"
+    fi
   done
 }
+
+# Hard links are faster, but work only within one file system.
+link_or_copy() { cp -al "$1" "$2" 2>/dev/null || { rm -rf "$2" && cp -a "$1" "$2"; }; }
 
 # Builds the solution, or the solution filter in $solution. The arguments go to MSBuild.
 build() {
   # The compiler runs for about a minute, so it optimizes its hot methods without the usual delay.
   DOTNET_TC_CallCountingDelayMs=0 DOTNET_TieredPGO=0 dotnet build "${solution:-Approvals.sln}" -c Release --nologo --verbosity quiet \
-    -clp:ErrorsOnly -p:UseSharedCompilation=true "$@"
+    -warnaserror -p:UseSharedCompilation=true -p:DisableMsCoverageReferencedPathMaps=true "$@"
 }
 
 step() { echo "== $* ($((SECONDS / 60))m$((SECONDS % 60))s)"; }

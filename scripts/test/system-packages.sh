@@ -3,9 +3,9 @@
 #   scripts/test/system-packages.sh gate | system | soak
 set -euo pipefail
 
-gate=(postgresql strace chromium chromium-headless-shell iproute2 iptables haproxy curl procps)
-system=("${gate[@]}" postfix nginx apache2 libapache2-mod-auth-openidc prometheus systemd openssl git socat pgbouncer)
-system+=(python3-{aiosmtpd,yaml,setuptools,wheel,pip})
+gate=(postgresql strace chromium chromium-headless-shell iproute2 iptables haproxy curl procps git python3-{setuptools,wheel,venv})
+system=("${gate[@]}" postfix nginx apache2 libapache2-mod-auth-openidc prometheus systemd openssl socat pgbouncer)
+system+=(python3-{aiosmtpd,yaml,pip})
 case "${1:-}" in
   gate) wanted=("${gate[@]}") ;;
   system) wanted=("${system[@]}") ;;

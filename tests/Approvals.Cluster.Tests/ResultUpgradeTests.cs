@@ -11,8 +11,7 @@ public sealed class ResultUpgradeTests
     private static readonly Person Ann = Person.Of("ann", "approver");
     private static readonly Person Ci = Person.Of("ci", "requester");
 
-    private readonly string released = Environment.GetEnvironmentVariable("APPROVALS_RELEASED_HOST_0_2")
-        .ShouldNotBeNull("./test --system sets this to the path that scripts/test/released-server.sh prints.");
+    private readonly string released = ReleasedServer.Of("0.2.0");
 
     [Fact]
     public async Task Result_is_refused_until_no_older_node_can_run()

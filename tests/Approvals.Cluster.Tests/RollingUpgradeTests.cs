@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 
 namespace Approvals.Cluster.Tests;
 
-/// <summary>Replaces three nodes of the last release with this build, one at a time, while clients create, vote and wait.</summary>
+/// <summary>Replaces three nodes of an earlier release with this build, one at a time, while clients create, vote and wait.</summary>
 [Collection("Under load")]
 [Trait("Tier", "Soak")]
 public sealed class RollingUpgradeTests(ITestOutputHelper output)
@@ -17,11 +17,13 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
     private static readonly Person Operator = Person.Of("olga@example.com", "operator");
 
-    [Fact]
-    public async Task Upgrade_under_load_loses_nothing_and_revocations_cross_versions()
+    [Theory]
+    [InlineData("0.1.0")]
+    [InlineData("0.2.0")]
+    [InlineData("0.3.0")]
+    public async Task Upgrade_under_load_loses_nothing_and_revocations_cross_versions(string version)
     {
-        var released = Environment.GetEnvironmentVariable("APPROVALS_RELEASED_HOST").ShouldNotBeNull("./test --soak sets this to the path that scripts/test/released-server.sh prints.");
-        await using var cluster = await TestCluster.StartReleasedAsync(3, released);
+        await using var cluster = await TestCluster.StartReleasedAsync(3, ReleasedServer.Of(version));
         using var recorder = new Recorder(cluster.HistoryFile);
         var clients = new LoadClients(recorder, cluster.ChooseEndpoint, clients: 8, Rounds.Seed(), deadlineClients: 1);
         await WorkAsync(cluster, recorder);

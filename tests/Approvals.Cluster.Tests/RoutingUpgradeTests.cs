@@ -24,8 +24,7 @@ public sealed class RoutingUpgradeTests
         $$$""" "autoApprove":{"some":"/items","where":{{{Always}}} } """,
     ];
 
-    private readonly string released =
-        Environment.GetEnvironmentVariable("APPROVALS_RELEASED_HOST").ShouldNotBeNull("./test --soak sets this to the path that scripts/test/released-server.sh prints.");
+    private readonly string released = ReleasedServer.Of("0.1.0");
 
     [Fact]
     public async Task Conditions_and_revocations_are_refused_until_no_older_node_can_run()

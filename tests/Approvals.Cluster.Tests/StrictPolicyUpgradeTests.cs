@@ -23,8 +23,7 @@ public sealed class StrictPolicyUpgradeTests : IDisposable
     private static readonly Person Operator = Person.Of("olga", "operator");
     private static readonly Person Ci = Person.Of("ci", "requester");
 
-    private readonly string released = Environment.GetEnvironmentVariable("APPROVALS_RELEASED_HOST_0_2")
-        .ShouldNotBeNull("./test --soak sets this to the path that scripts/test/released-server.sh prints.");
+    private readonly string released = ReleasedServer.Of("0.2.0");
 
     private readonly string policies = Directory.CreateTempSubdirectory("approvals-policies-").FullName;
 

@@ -1,4 +1,5 @@
 using Approvals.Cluster.Tests.Support;
+using Approvals.Testing;
 
 namespace Approvals.Cluster.Tests;
 
@@ -45,8 +46,7 @@ public sealed class TwoPersonTests
     [Trait("Tier", "Soak")]
     public async Task Version_0_2_cannot_run_beside_two_person_administration()
     {
-        var released = Environment.GetEnvironmentVariable("APPROVALS_RELEASED_HOST_0_2")
-            .ShouldNotBeNull("./test --soak sets this to the path that scripts/test/released-server.sh prints.");
+        var released = ReleasedServer.Of("0.2.0");
         await using var site = await NodesOnDatabase.PostgresAsync();
         var older = await site.StartNodeAsync();
         (await older.StopAsync()).ShouldBe(0, older.Output);

@@ -10,8 +10,7 @@ public sealed class WorkloadUpgradeTests
     [Fact]
     public async Task Version_0_2_cannot_run_beside_workload_identity()
     {
-        var released = Environment.GetEnvironmentVariable("APPROVALS_RELEASED_HOST_0_2")
-            .ShouldNotBeNull("./test --soak sets this to the path that scripts/test/released-server.sh prints.");
+        var released = ReleasedServer.Of("0.2.0");
         using var issuer = new LocalIssuer();
         (string, string)[] settings =
         [

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Approvals.Testing;
@@ -8,23 +7,23 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Approvals.Ui.Tests;
 
-/// <summary>Follows the quick start of the README on a new server without settings, and checks the layout and accessibility of each page on the way.</summary>
+/// <summary>Follows the README's steps with the release files, and checks the layout and accessibility of each page on the way.</summary>
 [Collection(OnAnotherSite.Name)]
 public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
 {
     private const string Password = "walnut ferry lantern";
 
-    private readonly DirectoryInfo home = Directory.CreateTempSubdirectory("approvals-quick-start-");
+    private readonly Installation installation = new();
     private readonly List<string> faults = [];
 
-    public void Dispose() => home.Delete(recursive: true);
+    public void Dispose() => installation.Dispose();
 
     [Fact]
     [Trait("Gate", "CI")]
     public async Task Teammate_approves_a_request_from_the_CLI_after_eight_steps()
     {
         // 1. Start the server.
-        await using var server = await Node.StartAsync(home.FullName, ("ASPNETCORE_ENVIRONMENT", "Production"), ("Auth__Jwt__SigningKey", ""));
+        await using var server = await installation.StartArchiveAsync();
         await Eventually.Async(() => server.Output.Contains("/invite/", StringComparison.Ordinal));
         await using var first = await site.Browser.NewContextAsync();
         await using var second = await site.Browser.NewContextAsync();
@@ -60,17 +59,17 @@ public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
         await ClickAsync(ann, "Create key");
         var key = await ann.Locator("#new-key").InnerTextAsync();
 
-        // 6. Log in with the CLI.
-        (await RunAsync(key, "login", "--url", server.Url)).ShouldBe(0);
+        // 6. Install the CLI and log in.
+        await installation.RunAsync($"{Installation.ReadmeCommand("CLI")}\napprovals login --url {server.Url} <<<{key}");
 
         // 7. Request approval.
-        var waiting = RunAsync("", "run", "--", "echo", "Deploy 4711");
+        var waiting = installation.RunAsync("approvals run -- echo 'Deploy 4711'");
 
         // 8. The teammate approves.
         await bob.Locator(".card", new() { HasText = "Deploy 4711" }).ClickAsync();
         await ClickAsync(bob, "Approve");
         await ClickAsync(bob, "Confirm");
-        (await waiting).ShouldBe(0);
+        (await waiting).ShouldBe("Deploy 4711\n");
 
         foreach (var (name, path) in ((string, string)[])[("people", "/people"), ("password", "/settings/password"), ("used-link", new Uri(link).AbsolutePath)])
         {
@@ -95,7 +94,7 @@ public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
     {
         // Nothing listens on the mail port, so the invitation fails.
         await using var server = await Node.StartAsync(
-            home.FullName,
+            installation.Folder,
             ("ASPNETCORE_ENVIRONMENT", "Production"),
             ("PublicUrl", "http://approvals.example.com"),
             ("Channels__Email__Host", "127.0.0.1"),
@@ -133,7 +132,7 @@ public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
         await ClickAsync(ann, "Create invitation link");
         await Expect(ann.Locator("#new-link")).ToBeVisibleAsync();
         foreach (var title in (string[])["Deploy 4712", "Deploy 4713"])
-            (await RunAsync("", "request", "--title", title, "--approver", "user:carl@example.com")).ShouldBe(0);
+            await installation.RunAsync($"approvals request --title '{title}' --approver user:carl@example.com");
 
         await ann.GetByRole(AriaRole.Link, new() { Name = "Deactivate" }).ClickAsync();
         await ann.GetByLabel("Replace on Deploy 4713").UncheckAsync();
@@ -165,17 +164,5 @@ public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
             if (Environment.GetEnvironmentVariable("APPROVALS_SCREENSHOTS") is { } directory)
                 await page.ScreenshotAsync(new() { Path = Path.Combine(directory, $"{name}-{width}-{theme}.png"), FullPage = true });
         }
-    }
-
-    private async Task<int> RunAsync(string input, params string[] arguments)
-    {
-        var root = new DirectoryInfo(AppContext.BaseDirectory);
-        var cli = Path.Combine(root.FullName, $"../../../../../src/Approvals.Cli/bin/{root.Parent!.Name}/{root.Name}/approvals.dll");
-        var start = new ProcessStartInfo("dotnet", [cli, .. arguments]) { UseShellExecute = false, RedirectStandardInput = true, Environment = { ["XDG_CONFIG_HOME"] = home.FullName } };
-        using var process = Process.Start(start)!;
-        await process.StandardInput.WriteLineAsync(input);
-        process.StandardInput.Close();
-        await process.WaitForExitAsync();
-        return process.ExitCode;
     }
 }

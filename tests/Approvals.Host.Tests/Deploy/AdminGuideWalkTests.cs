@@ -1,11 +1,11 @@
 using System.Text.Json;
+using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Deploy;
 
 /// <summary>Runs the commands of the cluster, systemd and upgrade pages in order, on a Debian machine that has neither the server nor a database.</summary>
 [Trait("Tier", "System")]
-[Trait("Kind", "Release")]
-public sealed class AdminGuideWalkTests(ServerRelease release) : IClassFixture<ServerRelease>
+public sealed class AdminGuideWalkTests
 {
     /// <summary>The addresses of Slack, of the mail server and of the webhook receiver lead to the program that plays them. It counts as public.</summary>
     private const string Internet = """
@@ -38,7 +38,7 @@ public sealed class AdminGuideWalkTests(ServerRelease release) : IClassFixture<S
     public async Task Reader_gets_from_nothing_to_three_nodes_and_a_decision()
     {
         await using var machine = await Machine.StartAsync();
-        await release.DownloadAsync(machine);
+        await DownloadAsync(machine);
         var (prepared, problem) = await machine.RunAsync(Internet, TimeSpan.FromSeconds(30));
         prepared.ShouldBe(0, problem);
         var outside = machine.Open("/usr/bin/python3", "tests/Approvals.Host.Tests/Deploy/Machine/outside.py", "/etc/ssl/certs/outside.pem", "/root/outside.key", "93.184.216.34");
@@ -99,12 +99,19 @@ public sealed class AdminGuideWalkTests(ServerRelease release) : IClassFixture<S
         return output;
     }
 
-    private async Task<Machine> InstallAsync()
+    /// <summary>Copies the release files to <c>/root/download</c>.</summary>
+    private static async Task DownloadAsync(Machine machine)
+    {
+        using var command = new Command();
+        await command.SucceedAsync("cp", "-r", $"{ReleaseFiles.Folder}/.", $"{machine.Files}/root/download");
+    }
+
+    private static async Task<Machine> InstallAsync()
     {
         var machine = await Machine.StartAsync();
         try
         {
-            await release.DownloadAsync(machine);
+            await DownloadAsync(machine);
             await SucceedAsync(machine, Commands("systemd", "Install the server"));
             return machine;
         }

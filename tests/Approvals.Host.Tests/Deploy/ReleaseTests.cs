@@ -54,9 +54,6 @@ public sealed class ReleaseTests(CleanDebian debian) : IClassFixture<CleanDebian
     [Fact]
     public async Task Service_command_line_and_Python_package_install_by_the_lines_of_the_README()
     {
-        command.Environment["DIST"] = Path.Combine(command.Directory, "dist");
-        command.Environment["RIDS"] = "linux-x64";
-        await command.SucceedAsync(Repository.PathOf("package"), "server", "cli", "python");
         var service = LineFor("Server").Split(" && ");
 
         var script = $$"""
@@ -79,7 +76,7 @@ public sealed class ReleaseTests(CleanDebian debian) : IClassFixture<CleanDebian
             ask() { APPROVALS_TOKEN=$(token ci@example.com requester) python -c 'from approvals import gate; gate.ask("Deploy", approvers=["user:ann@example.com"])'; }
             {{Ask}}
             """;
-        await command.SucceedAsync(Script("clean.sh"), script, debian.Folder, command.Environment["DIST"]);
+        await command.SucceedAsync(Script("clean.sh"), script, debian.Folder, ReleaseFiles.Folder);
     }
 
     [Fact]

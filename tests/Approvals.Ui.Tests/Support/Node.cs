@@ -12,23 +12,31 @@ internal sealed class Node : IAsyncDisposable
     /// <summary>As the value of a setting, this stands for the node's own URL.</summary>
     public const string OwnUrl = "{url}";
 
-    /// <summary>The assembly that <c>./test</c> has published, compiled ahead of time, or else the assembly of the normal build.</summary>
+    /// <summary>The assembly in the archive that <c>./test</c> has packaged, or else the assembly of the normal build.</summary>
     private static readonly string Assembly = Environment.GetEnvironmentVariable("APPROVALS_HOST")
         ?? typeof(Node).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(attribute => attribute.Key == "HostAssembly").Value!;
+
+    private static readonly (string, string)[] Defaults =
+    [
+        ("ASPNETCORE_ENVIRONMENT", "Development"),
+        ("Auth__Jwt__SigningKey", Tokens.SigningKey),
+        ("Cluster__DrainDelay", "0"),
+        ("RateLimits__PermitsPerMinute", "0"),
+    ];
 
     private readonly Process process;
     private readonly StringBuilder output = new();
 
-    private Node(string directory, (string Key, string Value)[] settings)
+    private Node(string[] program, string directory, (string Key, string Value)[] settings)
     {
         Port = Ports.Free();
-        var start = new ProcessStartInfo("dotnet") { WorkingDirectory = directory, UseShellExecute = false, RedirectStandardOutput = true, RedirectStandardError = true };
-        foreach (var argument in (string[])[Assembly, "--urls", Url])
-            start.ArgumentList.Add(argument);
-        start.Environment["ASPNETCORE_ENVIRONMENT"] = "Development";
-        start.Environment["Auth__Jwt__SigningKey"] = Tokens.SigningKey;
-        start.Environment["Cluster__DrainDelay"] = "0";
-        start.Environment["RateLimits__PermitsPerMinute"] = "0";
+        var start = new ProcessStartInfo(program[0], [.. program[1..], "--urls", Url])
+        {
+            WorkingDirectory = directory,
+            UseShellExecute = false,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
         foreach (var (key, value) in settings)
             start.Environment[key] = value == OwnUrl ? Url : value;
         process = Process.Start(start)!;
@@ -52,9 +60,15 @@ internal sealed class Node : IAsyncDisposable
     }
 
     /// <param name="settings">Names and values of environment variables.</param>
-    public static async Task<Node> StartAsync(string directory, params (string Key, string Value)[] settings)
+    public static Task<Node> StartAsync(string directory, params (string Key, string Value)[] settings) =>
+        ReadyAsync(new Node(["dotnet", Assembly], directory, [.. Defaults, .. settings]));
+
+    /// <summary>Starts an installed server with only these settings.</summary>
+    public static Task<Node> StartProgramAsync(string program, string directory, params (string Key, string Value)[] settings) =>
+        ReadyAsync(new Node([program], directory, settings));
+
+    private static async Task<Node> ReadyAsync(Node node)
     {
-        var node = new Node(directory, settings);
         using var client = new HttpClient();
         await Eventually.Async(
             async () => node.process.HasExited

@@ -1,0 +1,37 @@
+# shellcheck shell=bash
+# Sourced by ./test. Provides the release files of the working tree and the servers of earlier releases.
+
+# Packages the working tree, and makes the tests start the server from its archive.
+provide_release() {
+  [ -z "${APPROVALS_RELEASE:-}" ] || return 0
+  step "package"
+  export APPROVALS_RELEASE="${results:?}/dist"
+  DIST=$APPROVALS_RELEASE RIDS=linux-x64 ./package --uncommitted server cli nuget npm python chart
+  tar -xzf "$APPROVALS_RELEASE"/approvals-server-*-linux-x64.tar.gz -C "$results"
+  export APPROVALS_HOST="$results/approvals-server/Approvals.Host.dll"
+  share_compiled_assemblies
+}
+
+# Lets the tests, the CLI and the benchmark use the archive's assemblies, which are compiled ahead of time. The next build replaces the links.
+share_compiled_assemblies() {
+  local assembly compiled
+  for assembly in {tests/*.Tests,src/Approvals.Cli,bench/Approvals.Bench}/bin/Release/net10.0/*.dll; do
+    compiled="$results/approvals-server/${assembly##*/}"
+    [ ! -e "$compiled" ] || ln -f "$compiled" "$assembly"
+  done
+}
+
+# provide_released_servers VERSION...: builds these releases once, and names the server of 0.2.0 in APPROVALS_RELEASED_HOST_0_2, for example.
+provide_released_servers() {
+  local -A commits=(
+    [0.1.0]=3241a9b2b2dda8da5932f42accb28f863f47b836
+    [0.2.0]=853adc858ae4004a32120ef5eb8145d2622879e3
+    [0.3.0]=3a9089de299250751c34fab1ca6b0e08be25d853
+  )
+  local version server
+  for version in "$@"; do
+    server=$(scripts/test/released-server.sh "${commits[$version]}")
+    version=${version%.*}
+    export "APPROVALS_RELEASED_HOST_${version/./_}=$server"
+  done
+}

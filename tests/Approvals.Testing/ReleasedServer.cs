@@ -1,0 +1,14 @@
+namespace Approvals.Testing;
+
+/// <summary>The servers of earlier releases, which the system and soak tiers build.</summary>
+public static class ReleasedServer
+{
+    /// <summary>The path of the server's assembly.</summary>
+    /// <param name="version">A release, such as <c>0.2.0</c>.</param>
+    public static string Of(string version)
+    {
+        var release = Version.Parse(version);
+        return Environment.GetEnvironmentVariable($"APPROVALS_RELEASED_HOST_{release.Major}_{release.Minor}")
+            ?? throw new InvalidOperationException($"This test needs version {version}. Run it with ./test --system or ./test --soak.");
+    }
+}

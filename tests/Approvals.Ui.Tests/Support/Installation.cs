@@ -1,0 +1,80 @@
+using System.Diagnostics;
+using System.Text.RegularExpressions;
+using Approvals.Testing;
+
+namespace Approvals.Ui.Tests.Support;
+
+/// <summary>A new home folder outside the checkout, which contains only the release files.</summary>
+internal sealed class Installation : IDisposable
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+
+    private readonly DirectoryInfo home = Directory.CreateTempSubdirectory("approvals-installation-");
+
+    public Installation()
+    {
+        foreach (var file in Directory.GetFiles(ReleaseFiles.Folder))
+            File.Copy(file, PathOf(Path.GetFileName(file)));
+    }
+
+    public string Folder => home.FullName;
+
+    /// <summary>Variables for every script.</summary>
+    public Dictionary<string, string> Variables { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The command in the README's table that installs a component.</summary>
+    public static string ReadmeCommand(string component)
+    {
+        var readme = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "../../../../../README.md"));
+        var row = Regex.Match(readme, $@"^\| {component} \| `(?<command>[^`]+)`", RegexOptions.Multiline, TimeSpan.FromMinutes(1));
+        row.Success.ShouldBeTrue($"The README has no command for {component}.");
+        return row.Groups["command"].Value;
+    }
+
+    public string PathOf(string file) => Path.Combine(Folder, file);
+
+    /// <summary>Unpacks and starts the server as the README describes, but on a free port.</summary>
+    public async Task<Node> StartArchiveAsync()
+    {
+        var steps = ReadmeCommand("Server").Split(" && ");
+        await RunAsync(steps[0]);
+        return await Node.StartProgramAsync(PathOf(steps[1].Split(' ')[0]), Folder);
+    }
+
+    /// <summary>Runs a Bash script in the folder, and fails unless every command succeeds.</summary>
+    /// <returns>The standard output.</returns>
+    public async Task<string> RunAsync(string script)
+    {
+        var start = new ProcessStartInfo("bash", ["-euo", "pipefail", "-c", script])
+        {
+            WorkingDirectory = Folder,
+            UseShellExecute = false,
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
+        foreach (var name in (string[])["HOME", "XDG_CONFIG_HOME", "DOTNET_CLI_HOME"])
+            start.Environment[name] = Folder;
+        start.Environment["NUGET_PACKAGES"] = PathOf(".nuget/packages");
+        start.Environment["PATH"] = $"{PathOf(".local/bin")}:{start.Environment["PATH"]}";
+        foreach (var (name, value) in Variables)
+            start.Environment[name] = value;
+
+        using var process = Process.Start(start)!;
+        process.StandardInput.Close();
+        try
+        {
+            var output = await Task.WhenAll(process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync())
+                .WaitAsync(Patience);
+            await process.WaitForExitAsync();
+            process.ExitCode.ShouldBe(0, $"{script}\n{output[0]}{output[1]}");
+            return output[0];
+        }
+        finally
+        {
+            process.Kill(entireProcessTree: true);
+        }
+    }
+
+    public void Dispose() => home.Delete(recursive: true);
+}
