@@ -14,6 +14,10 @@ public sealed class TypeScriptPackageTests(LiveService service)
     private const string Network = "network.test.js";
 
     [Fact]
+    public Task Approval_check_passes_its_own_tests() => RunTestsAsync(["tests/check.test.js"]);
+
+    [Fact]
+    [Trait("Tier", "Exhaustive")]
     public Task Package_passes_its_own_tests() =>
         RunTestsAsync(Directory.GetFiles(Path.Combine(TypeScriptPackage.Folder, "tests"), "*.test.js")
             .Where(file => Path.GetFileName(file) is not (AgentRestarts or Network)));

@@ -25,7 +25,7 @@ public sealed class LocalIssuer : IDisposable
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("issuer");
     private readonly Lock _gate = new();
     private HttpListener? _listener;
-    private RSA _key = RSA.Create(2048);
+    private RSA _key = RsaKeys.Rent();
     private string _keyId = Guid.NewGuid().ToString("N");
 
     /// <summary>An issuer whose keys the server reads from <see cref="JwksFile"/>, so its address is never called.</summary>
@@ -116,8 +116,9 @@ public sealed class LocalIssuer : IDisposable
     {
         lock (_gate)
         {
+            // The replaced key is not returned, so that no later rotation brings it back.
             _key.Dispose();
-            _key = RSA.Create(2048);
+            _key = RsaKeys.Rent();
             _keyId = Guid.NewGuid().ToString("N");
         }
 
@@ -127,7 +128,7 @@ public sealed class LocalIssuer : IDisposable
     public void Dispose()
     {
         _listener?.Close();
-        _key.Dispose();
+        RsaKeys.Return(_key);
         _folder.Delete(recursive: true);
     }
 

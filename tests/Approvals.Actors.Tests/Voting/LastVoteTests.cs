@@ -19,6 +19,7 @@ public sealed class LastVoteTests(ITestOutputHelper output)
     private static readonly TimeSpan Step = TimeSpan.FromMicroseconds(250);
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public Task Race_of_the_last_vote_and_the_timeout_has_one_decision_that_every_caller_receives() => Rounds.RunAsync(async seed =>
     {
         var rounds = Rounds.Of(600);

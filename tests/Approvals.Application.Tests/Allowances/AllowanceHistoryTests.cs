@@ -25,6 +25,7 @@ public sealed class AllowanceHistoryTests
     private static readonly Caller[] Requesters = [new(Principal.Service("one"), [], Roles.Requester), new(Principal.Service("two"), [], Roles.Requester)];
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Nothing_is_approved_that_nobody_allowed_and_everything_that_somebody_did()
     {
         var totals = new Totals();

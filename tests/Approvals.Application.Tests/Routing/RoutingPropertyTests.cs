@@ -27,6 +27,7 @@ public sealed class RoutingPropertyTests
     private readonly Dictionary<string, int> seen = new(StringComparer.Ordinal);
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Routing_matches_a_naive_evaluator_and_never_weakens_when_data_is_missing()
     {
         var rounds = Rounds.Of(1_000);

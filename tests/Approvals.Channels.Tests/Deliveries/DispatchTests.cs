@@ -239,7 +239,7 @@ public abstract class DispatchTests(string provider) : IAsyncLifetime
         (correction.Event, correction.Reference, correction.UpdateOnly).ShouldBe((NotificationKind.Decided, "ts-7", true));
     }
 
-    [Theory]
+    [MatrixTheory]
     [InlineData("webhook")]
     [InlineData("email")]
     [InlineData("slack")]

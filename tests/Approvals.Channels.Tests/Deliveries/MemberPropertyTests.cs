@@ -40,6 +40,7 @@ public sealed class MemberPropertyTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public Task Every_known_voter_is_reached_and_nobody_else_gets_content() => Rounds.RunAsync(async seed =>
     {
         var random = new Random(seed);

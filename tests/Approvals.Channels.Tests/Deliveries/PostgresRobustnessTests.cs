@@ -8,6 +8,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Approvals.Channels.Tests.Deliveries;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresRobustnessTests() : RobustnessTests(DatabaseOptions.Postgres)
 {
     [Fact]

@@ -136,7 +136,7 @@ public sealed class SlackTests : IAsyncLifetime
         slack.Messages.Values.Count(message => message.ToString().Contains("Rejected by ann@example.com", StringComparison.Ordinal)).ShouldBe(1);
     }
 
-    [Theory]
+    [MatrixTheory(2)]
     [InlineData(200, "block_mismatch", null)]
     [InlineData(200, "cant_update_message", null)]
     [InlineData(200, "edit_window_closed", null)]

@@ -33,7 +33,7 @@ public sealed class ArtifactsInMessagesTests
 
     public static TheoryData<string, string> AwkwardCharacters => Combine(["<&>", "\"\\", "```*_", "日本語", "😀", "\u202e\u202d", "\n", " "]);
 
-    [Theory]
+    [MatrixTheory(12)]
     [MemberData(nameof(Cases))]
     public async Task A_message_shows_what_will_run(string channel, string name)
     {
@@ -105,7 +105,7 @@ public sealed class ArtifactsInMessagesTests
         }
     }
 
-    [Theory]
+    [MatrixTheory(3)]
     [MemberData(nameof(AwkwardCharacters))]
     public async Task Many_large_artifacts_stay_within_the_limits_of_the_receiver(string channel, string characters)
     {
@@ -130,7 +130,7 @@ public sealed class ArtifactsInMessagesTests
         text.ShouldContain("psql postgres://app:[masked secret 1]@db");
     }
 
-    [Theory]
+    [MatrixTheory(2)]
     [InlineData("""{"build":4711}""", true)]
     [InlineData("""{"command":"reboot"}""", true)]
     [InlineData("""{"command":"npm test\ngit push --force"}""", true)]

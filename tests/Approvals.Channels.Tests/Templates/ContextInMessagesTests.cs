@@ -44,7 +44,7 @@ public sealed class ContextInMessagesTests
 
     private static IEnumerable<TemplatePart> Parts => [TemplatePart.EmailText, TemplatePart.EmailHtml, TemplatePart.Slack, TemplatePart.Teams, TemplatePart.Discord];
 
-    [Theory]
+    [MatrixTheory(79)]
     [MemberData(nameof(AllCases))]
     public void Context_values_are_shown_with_their_names_and_without_ambiguity(int number, string part)
     {

@@ -10,6 +10,7 @@ using Approvals.Domain;
 using Approvals.Domain.Json;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Reporting;
+using Approvals.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Approvals.Channels.Tests.Templates;
@@ -39,7 +40,7 @@ public sealed partial class HostileValueTests
         }
     }
 
-    [Theory]
+    [MatrixTheory(2)]
     [MemberData(nameof(Places))]
     public void No_value_becomes_markup_in_a_mail(string corpus, string template)
     {
@@ -55,7 +56,7 @@ public sealed partial class HostileValueTests
         }
     }
 
-    [Theory]
+    [MatrixTheory(3)]
     [MemberData(nameof(Places))]
     public void No_value_becomes_a_mention_a_link_or_a_block_in_Slack(string corpus, string template)
     {
@@ -73,7 +74,7 @@ public sealed partial class HostileValueTests
         }
     }
 
-    [Theory]
+    [MatrixTheory(3)]
     [MemberData(nameof(Places))]
     public void No_value_becomes_Markdown_in_Teams(string corpus, string template)
     {
@@ -87,7 +88,7 @@ public sealed partial class HostileValueTests
         }
     }
 
-    [Theory]
+    [MatrixTheory(5)]
     [MemberData(nameof(Places))]
     public void No_value_becomes_markup_or_a_mention_in_Discord(string corpus, string template)
     {
@@ -103,7 +104,7 @@ public sealed partial class HostileValueTests
         }
     }
 
-    [Theory]
+    [MatrixTheory(3)]
     [MemberData(nameof(Places))]
     public void No_value_adds_a_line_break_to_a_mail_subject_or_an_in_app_notification(string corpus, string template)
     {

@@ -1,6 +1,7 @@
 using Approvals.Channels.Templates;
 using Approvals.Channels.Tests.Support;
 using Approvals.Domain.Notifications;
+using Approvals.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
@@ -47,7 +48,7 @@ public sealed class TemplateStoreTests : IDisposable
         SubjectOf(store).ShouldStartWith("three");
     }
 
-    [Theory]
+    [MatrixTheory(5)]
     [InlineData(Subject, "{{#if approval}}", "email/approval-requested.subject.hbs: ")]
     [InlineData(Subject, "{{approval.titel}}", "titel is undefined")]
     [InlineData(Subject, "{{decision.outcome}}", "email/approval-requested.subject.hbs: ")]
@@ -67,7 +68,7 @@ public sealed class TemplateStoreTests : IDisposable
         refused.Faults.ShouldAllBe(line => !line.Contains('\n', StringComparison.Ordinal));
     }
 
-    [Theory]
+    [MatrixTheory(2)]
     [InlineData("{{#> layout eyebrow=\"e\" heading=approval.title reason=\"r\"}}\n    {{> facts}}\n  {{approval.title}}\n{{/layout}}")]
     [InlineData("<div>\n    {{> facts}}\n</div>")]
     [InlineData("<div>\n\t{{~> facts}}\n</div>")]

@@ -96,7 +96,7 @@ public sealed class VerifiedFactsInMessagesTests
         WriteEmail(About(request), approveWhenTruncated: false).Html.ShouldNotContain("class=\"note verified\"");
     }
 
-    [Theory]
+    [MatrixTheory]
     [InlineData("", "{}", "the verified facts")]
     [InlineData("{{approval.verified.heading}} {{approval.verified.issuer}}", "{}", "the verified facts")]
     [InlineData("{{approval.verified.heading}} CLAIMS", "{}", "the verified facts")]

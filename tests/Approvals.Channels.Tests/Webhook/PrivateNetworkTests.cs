@@ -2,6 +2,7 @@ using System.Net;
 using Approvals.Application;
 using Approvals.Channels.Tests.Support;
 using Approvals.Channels.Webhook;
+using Approvals.Testing;
 
 namespace Approvals.Channels.Tests.Webhook;
 
@@ -33,7 +34,7 @@ public sealed class PrivateNetworkTests
     [InlineData("64:ff9b::8.8.8.8")]
     public void Public_address_is_allowed(string address) => PublicAddresses.Contains(IPAddress.Parse(address)).ShouldBeTrue();
 
-    [Theory]
+    [MatrixTheory(12)]
     [MemberData(nameof(Urls))]
     public async Task Webhook_cannot_reach_this_machine_by_any_spelling_of_a_URL(string template)
     {

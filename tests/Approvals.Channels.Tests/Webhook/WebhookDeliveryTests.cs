@@ -34,7 +34,7 @@ public sealed class WebhookDeliveryTests : IAsyncLifetime
         Databases.Remove(database);
     }
 
-    [Theory]
+    [MatrixTheory(5)]
     [InlineData(404, 10)]
     [InlineData(400, 60)]
     [InlineData(401, 60)]

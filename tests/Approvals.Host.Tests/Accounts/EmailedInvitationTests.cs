@@ -1,4 +1,5 @@
 using Approvals.Channels.Email;
+using Approvals.Testing;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Accounts;
@@ -37,7 +38,7 @@ public sealed class EmailedInvitationTests
         }
     }
 
-    [Theory]
+    [MatrixTheory]
     [InlineData("sqlite")]
     [InlineData("postgres")]
     public async Task Failed_email_is_reported_without_the_token_and_its_link_is_revoked(string provider)

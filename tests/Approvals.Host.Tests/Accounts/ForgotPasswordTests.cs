@@ -1,5 +1,6 @@
 using Approvals.Application.Accounts;
 using Approvals.Domain.Principals;
+using Approvals.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 
@@ -14,7 +15,7 @@ public sealed class ForgotPasswordTests
 
     public static TheoryData<string> Databases => Providers;
 
-    [Theory]
+    [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Response_is_the_same_for_every_name_and_is_complete_before_any_account_is_read(string provider)
     {
@@ -44,7 +45,7 @@ public sealed class ForgotPasswordTests
         (await mailbox.NextAsync()).To.ShouldBe(Bob, "the queue keeps its order, so none of the earlier names got an email");
     }
 
-    [Theory]
+    [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Link_ignores_the_Host_header_lasts_an_hour_and_changes_nothing_until_it_is_used(string provider)
     {

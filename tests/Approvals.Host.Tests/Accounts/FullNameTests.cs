@@ -9,6 +9,7 @@ public sealed class FullNameTests
     private const string Shown = "Bob Stone (bob@example.com)";
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Notifications_deliveries_and_policy_changes_show_full_names()
     {
         await using var site = await StartAsync("sqlite", new Mailbox());

@@ -16,7 +16,7 @@ public sealed class InvitationTests
 
     public static TheoryData<string> Databases => Providers;
 
-    [Theory]
+    [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Link_survives_GET_and_weak_passwords_works_once_and_expires(string provider)
     {
@@ -42,7 +42,7 @@ public sealed class InvitationTests
         (await SubmitAsync(bob, late, ("password", Password))).Status.ShouldBe(404);
     }
 
-    [Theory]
+    [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Reset_ends_sessions_and_marks_votes_on_older_requests(string provider)
     {
@@ -65,7 +65,7 @@ public sealed class InvitationTests
         vote.Text.ShouldNotContain("resetBy");
     }
 
-    [Theory]
+    [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Operator_cannot_invite_or_reset_into_a_name_of_an_SSO_or_SCIM_user(string provider)
     {
@@ -88,7 +88,7 @@ public sealed class InvitationTests
         (await SubmitAsync(browser, early, ("password", Password))).Status.ShouldBe(404, "the directory took the name after the link was issued");
     }
 
-    [Theory]
+    [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Account_merges_into_the_SSO_user_who_keeps_the_history_but_not_the_password_or_roles(string provider)
     {
@@ -108,7 +108,7 @@ public sealed class InvitationTests
         (await SignInAsync(local, Bob, Password)).Status.ShouldBe(401);
     }
 
-    [Theory]
+    [MatrixTheory]
     [InlineData("sqlite")]
     [InlineData("postgres")]
     public async Task Setup_link_creates_one_operator_and_none_is_valid_afterward(string provider)
@@ -129,7 +129,7 @@ public sealed class InvitationTests
         (await site.Invitations.IssueSetupLinkAsync(default)).ShouldBeNull();
     }
 
-    [Theory]
+    [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Upgraded_database_has_no_way_in_until_someone_is_invited(string provider)
     {
@@ -164,6 +164,7 @@ public sealed class InvitationTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Nobody_is_invited_while_an_older_node_runs_and_none_can_start_afterward()
     {
         await using var site = await StartAsync("postgres");

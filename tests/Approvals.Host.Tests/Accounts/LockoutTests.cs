@@ -1,5 +1,6 @@
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.Support;
+using Approvals.Testing;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Accounts;
@@ -13,7 +14,7 @@ public sealed class LockoutTests
 
     public static TheoryData<string> Databases => Providers;
 
-    [Theory]
+    [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Stranger_locks_only_unknown_browsers_and_the_user_and_operators_are_told(string provider)
     {
@@ -40,7 +41,7 @@ public sealed class LockoutTests
         (await site.SqlAsync("SELECT type FROM account_changes WHERE exact_type = 'unlocked'")).ShouldBe("edited", "for version 0.2.0");
     }
 
-    [Theory]
+    [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Known_browser_has_its_own_limit_and_a_forged_cookie_is_ignored(string provider)
     {

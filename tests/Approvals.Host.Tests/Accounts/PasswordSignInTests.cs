@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Approvals.Application.Accounts;
 using Approvals.Http.Authentication.Passwords;
+using Approvals.Testing;
 using Microsoft.AspNetCore.Identity;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 
@@ -12,7 +13,7 @@ public sealed class PasswordSignInTests
 
     public static TheoryData<string> Databases => Providers;
 
-    [Theory]
+    [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Responses_are_the_same_for_existing_and_unknown_names_also_when_throttled(string provider)
     {
@@ -51,6 +52,7 @@ public sealed class PasswordSignInTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Concurrent_guesses_on_two_nodes_share_one_limit()
     {
         await using var first = await StartAsync("postgres");
@@ -65,7 +67,7 @@ public sealed class PasswordSignInTests
         answers.Select(answer => answer.Status).Order().ShouldBe([401, .. Enumerable.Repeat(429, 11)]);
     }
 
-    [Theory]
+    [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Account_locks_after_100_failures_until_it_is_reset(string provider)
     {
@@ -79,7 +81,7 @@ public sealed class PasswordSignInTests
         (await SignInAsync(browser, Bob, Password)).Status.ShouldBe(303);
     }
 
-    [Theory]
+    [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Password_change_needs_the_current_password_and_ends_other_sessions(string provider)
     {

@@ -1,4 +1,5 @@
 using Approvals.Host.Tests.Browser.Support;
+using Approvals.Testing;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Accounts;
@@ -10,7 +11,7 @@ public sealed class PeoplePageTests
 
     public static TheoryData<string> Databases => Providers;
 
-    [Theory]
+    [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Operator_invites_edits_resets_and_deactivates_and_each_change_names_its_author(string provider)
     {
@@ -37,7 +38,7 @@ public sealed class PeoplePageTests
             ["invited user:op@example.com", $"activated user:{Bob}", $"edited user:{Ann}", $"reset-requested user:{Ann}", $"deactivated user:{Ann}"]);
     }
 
-    [Theory]
+    [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Self_approval_sign_out_and_erasure_apply_to_a_local_account(string provider)
     {
@@ -55,7 +56,7 @@ public sealed class PeoplePageTests
         (await SignInAsync(bob, Bob, Password)).Status.ShouldBe(401);
     }
 
-    [Theory]
+    [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Full_name_is_stored_from_the_invitation_and_the_account_form(string provider)
     {

@@ -1,5 +1,6 @@
 using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Scim;
+using Approvals.Testing;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Accounts;
@@ -15,7 +16,7 @@ public sealed class StrandedRequestTests
 
     public static TheoryData<string> Databases => Providers;
 
-    [Theory]
+    [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Deactivation_lists_the_affected_requests_and_reports_each_replacement(string provider)
     {
@@ -55,6 +56,7 @@ public sealed class StrandedRequestTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Reset_lists_only_the_requests_that_lose_the_vote()
     {
         await using var site = await StartAsync("sqlite");

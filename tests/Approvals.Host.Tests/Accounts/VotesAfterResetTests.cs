@@ -11,7 +11,7 @@ public sealed class VotesAfterResetTests
 
     public static TheoryData<string> Databases => Providers;
 
-    [Theory]
+    [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Under_redeemCauses_an_operators_link_takes_the_vote_until_the_user_resets_by_email(string provider)
     {
@@ -52,6 +52,7 @@ public sealed class VotesAfterResetTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Named_approver_who_lost_the_vote_is_not_asked_again_and_the_requester_learns_why()
     {
         await using var site = await StartAsync("sqlite", mailbox);
@@ -81,6 +82,7 @@ public sealed class VotesAfterResetTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Marked_vote_waits_for_older_nodes_to_stop()
     {
         await using var site = await StartAsync("postgres");

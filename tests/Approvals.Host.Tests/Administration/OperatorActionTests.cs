@@ -36,6 +36,7 @@ public sealed class OperatorActionTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Every_change_is_logged_and_only_protected_ones_pass_the_check_before_they_change_anything()
     {
         var check = new TrialCalls();

@@ -16,6 +16,7 @@ using Approvals.Domain.Requests;
 using Approvals.Host.Tests.Api.Support;
 using Approvals.Host.Tests.Support;
 using Approvals.Http.Binding;
+using Approvals.Testing;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -38,7 +39,7 @@ public sealed class DescriptionTests(ApiHost host) : IClassFixture<ApiHost>
         { "get", "/api/policies" }, { "get", "/api/policies/{name}" }, { "get", "/api/policies/{name}/audit" }, { "put", "/api/policies/{name}" }, { "delete", "/api/policies/{name}" },
     };
 
-    [Theory]
+    [MatrixTheory(8)]
     [MemberData(nameof(Routes))]
     public async Task OpenApi_document_describes_every_operation_with_its_responses_and_problems(string method, string path)
     {
@@ -108,6 +109,7 @@ public sealed class DescriptionTests(ApiHost host) : IClassFixture<ApiHost>
             .TryGetProperty(contentType, out _).ShouldBeTrue();
 
     [Theory]
+    [Trait("Tier", "Exhaustive")]
     [InlineData("commands")]
     [InlineData("reads")]
     public async Task OpenApi_document_describes_status_headers_and_body_of_every_recorded_answer(string golden)
@@ -125,6 +127,7 @@ public sealed class DescriptionTests(ApiHost host) : IClassFixture<ApiHost>
     }
 
     [Theory]
+    [Trait("Tier", "Exhaustive")]
     [InlineData("/api/preferences", "put", "413")]
     [InlineData("/api/preferences", "put", "415")]
     [InlineData("/api/preferences", "get", "403")]

@@ -6,6 +6,7 @@ using Approvals.Host.Tests.Api.Support;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
 using Approvals.Http.Queries;
+using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Api;
 
@@ -44,7 +45,7 @@ public sealed class MalformedTests(ApiHost host) : IClassFixture<ApiHost>
         "{\"title\":\"t\",\"context\":" + string.Concat(Enumerable.Repeat("{\"a\":", 32)) + "1" + new string('}', 33),
     ];
 
-    [Theory]
+    [MatrixTheory(30)]
     [MemberData(nameof(BadCreates))]
     public async Task Create_with_a_malformed_body_is_refused_and_stores_nothing(string body)
     {

@@ -224,6 +224,7 @@ public sealed class QueryTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task History_as_CSV_contains_every_page_and_no_formula()
     {
         for (var i = 0; i < 201; i++)

@@ -1,6 +1,7 @@
 using Approvals.Application.Callers;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Browser.Support;
+using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Host.Tests.Browser;
@@ -39,7 +40,7 @@ public sealed class DevSignInTests(SharedBrowserTestHost shared)
         (await ann.SignInAsync("ann@company.com", returnUrl: "/history?q=k\u00e4se")).Header("Location").ShouldBe("/history?q=k%C3%A4se");
     }
 
-    [Theory]
+    [MatrixTheory(3)]
     [InlineData("https://evil.example/")]
     [InlineData("//evil.example")]
     [InlineData("/\\evil.example")]

@@ -12,7 +12,7 @@ public sealed class FilterTests(SharedBrowserTestHost shared)
 {
     private readonly BrowserTestHost site = shared.Site;
 
-    [Theory]
+    [MatrixTheory(3)]
     [InlineData("/", "q=%20", "q")]
     [InlineData("/", "q=%20%20%09", "q")]
     [InlineData("/", "q=%C2%A0", "q")]
@@ -95,7 +95,7 @@ public sealed class FilterTests(SharedBrowserTestHost shared)
         page.Text.ShouldNotContain("unread-");
     }
 
-    [Theory]
+    [MatrixTheory]
     [InlineData("deadline")]
     [InlineData("created")]
     [InlineData("priority")]

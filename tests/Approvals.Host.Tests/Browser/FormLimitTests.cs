@@ -31,6 +31,7 @@ public sealed class FormLimitTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Every_form_over_the_limit_returns_413_with_its_text()
     {
         using var olga = await OperatorAsync();

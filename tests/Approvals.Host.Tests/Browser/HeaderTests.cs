@@ -17,6 +17,7 @@ public sealed class HeaderTests(SharedBrowserTestHost shared)
     ];
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Every_response_forbids_content_sniffing_framing_and_inline_scripts()
     {
         using var ann = await site.SignedInAsync("ann@company.com", "requester, approver, auditor, operator");

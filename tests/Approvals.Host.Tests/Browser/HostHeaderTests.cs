@@ -1,12 +1,13 @@
 using System.Net;
 using Approvals.Host.Tests.EndToEnd;
+using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Browser;
 
 [Collection(WithSqliteServices.Name)]
 public sealed class HostHeaderTests(SqliteServices services)
 {
-    [Theory]
+    [MatrixTheory]
     [InlineData("a..b")]
     [InlineData("a:b")]
     [InlineData("*")]

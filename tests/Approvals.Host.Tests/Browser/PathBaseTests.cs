@@ -48,6 +48,7 @@ public sealed partial class PathBaseTests(PathBaseTests.Shared shared) : IClassF
     }
 
     [Theory]
+    [Trait("Tier", "Exhaustive")]
     [InlineData(Base)]
     [InlineData("")]
     public async Task Assets_OpenApi_document_and_problems_use_the_base_path(string before)

@@ -19,6 +19,7 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
     private readonly BrowserTestHost site = shared.Site;
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     [Trait("Kind", "Property")]
     public async Task Preferences_from_the_API_are_returned_unchanged_also_after_the_form_is_saved()
     {
@@ -37,7 +38,7 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
         }
     }
 
-    [Theory]
+    [MatrixTheory(3)]
     // A time zone without quiet hours, and a local time that does not exist because of daylight saving time.
     [InlineData("Europe/Berlin", "2027-03-28T02:30", "2027-04-12T08:00", "2027-03-28T01:30:00.000Z", "2027-04-12T06:00:00.000Z", "2027-03-28T03:30", "28 Mar 2027, 02:30 does not exist in Europe/Berlin")]
     [InlineData("America/New_York", "2027-03-14T02:15", "2027-03-20T09:00", "2027-03-14T07:15:00.000Z", "2027-03-20T13:00:00.000Z", "2027-03-14T03:15", "14 Mar 2027, 02:15 does not exist in America/New_York")]
@@ -86,7 +87,7 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
         static string Local(DateTime time) => time.ToString("yyyy-MM-ddTHH:mm", System.Globalization.CultureInfo.InvariantCulture);
     }
 
-    [Theory]
+    [MatrixTheory(3)]
     [InlineData("timeZone", "europe/berlin", "Did you mean Europe/Berlin?")]
     [InlineData("timeZone", "Berlin", "Did you mean Europe/Berlin?")]
     [InlineData("timeZone", "W. Europe Standard Time", "Did you mean Europe/Berlin?")]
@@ -159,7 +160,7 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
         (await tom.GetAsync("/settings")).Text.ShouldContain("Custom settings: New comment: off. Decided: Email and In-app. All other notifications use the channels specified by each request.");
     }
 
-    [Theory]
+    [MatrixTheory]
     [InlineData("asked", null)]
     [InlineData("needed", """{"commented":[],"delegationRevoked":[],"voteCast":[],"voteRetracted":[]}""")]
     [InlineData("here", null)]

@@ -1,13 +1,14 @@
 using System.Text.Json;
 using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Support;
+using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Browser;
 
 /// <summary>Which proxies may state the address of the caller.</summary>
 public sealed class ProxyTests
 {
-    [Theory]
+    [MatrixTheory]
     [InlineData(null, "127.0.0.1")]
     [InlineData("10.0.0.0/8", "127.0.0.1")]
     [InlineData("127.0.0.0/8", "203.0.113.7")]

@@ -19,6 +19,7 @@ namespace Approvals.Host.Tests.Browser;
 public sealed class SessionStoreTests
 {
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Session_works_on_every_node_and_after_a_restart()
     {
         var database = await PreparedDatabase.OnPostgresAsync();

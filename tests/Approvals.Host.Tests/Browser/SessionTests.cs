@@ -62,7 +62,7 @@ public sealed class SessionTests(SharedBrowserTestHost shared)
         refused.Json.GetProperty("detail").GetString()!.ShouldStartWith("This endpoint does not accept cookies");
     }
 
-    [Theory]
+    [MatrixTheory(2)]
     [InlineData("Sec-Fetch-Site", "cross-site", 403)]
     [InlineData("Sec-Fetch-Site", "same-site", 403)]
     [InlineData("Sec-Fetch-Site", "none", 403)]
@@ -199,6 +199,7 @@ public sealed class SessionTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Session_is_valid_on_every_node_and_its_copied_cookie_on_none_after_signing_out()
     {
         var database = await PreparedDatabase.OnPostgresAsync();

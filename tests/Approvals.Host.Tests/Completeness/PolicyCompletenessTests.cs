@@ -4,6 +4,7 @@ using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Requests;
 using Approvals.Host.Tests.Browser.Support;
 using Approvals.Http.Addresses;
+using Approvals.Testing;
 using Approvals.Web.NamedPolicies;
 using Approvals.Web.PolicyEditor;
 using Microsoft.AspNetCore.Components;
@@ -46,7 +47,7 @@ public sealed class PolicyCompletenessTests
         after.ShouldNotBe(before, $"The policy page does not show {field}. Describe it in src/Approvals.Web/NamedPolicies/PolicyText.cs.");
     }
 
-    [Theory]
+    [MatrixTheory(39)]
     [MemberData(nameof(Fields))]
     public async Task Field_survives_the_editor(string field)
     {

@@ -15,6 +15,7 @@ namespace Approvals.Host.Tests.EndToEnd;
 /// <remarks>Each state of the approval has a subclass with its own server, so that the two tables are checked concurrently.</remarks>
 public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetime
 {
+    private static readonly string GoldenFile = Path.Combine(AppContext.BaseDirectory, "../../../Golden/authorization.txt");
     private static readonly Lock GoldenGate = new();
 
     private static readonly User Root = User.Of("root@company.com", ["operator", "auditor"]);
@@ -178,6 +179,7 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Every_route_answers_every_caller_as_the_table_says_and_a_refused_call_changes_nothing()
     {
         var state = isDecided ? "decided" : "pending";
@@ -207,18 +209,32 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
         CompareWithGolden(table.ToString());
     }
 
+    [Fact]
+    public async Task Votes_and_reads_answer_every_caller_as_the_table_says()
+    {
+        var table = (await File.ReadAllTextAsync(GoldenFile)).Split("\n\n")[isDecided ? 1 : 0].Split('\n');
+        foreach (var route in (string[])["GET /api/approvals/{id}", "POST /api/approvals/{id}/approve"])
+        {
+            var statuses = new List<string>();
+            foreach (var (name, user) in Callers)
+                statuses.Add((await StatusAsync(route, name, user, await CreateAsync())).ToString(CultureInfo.InvariantCulture));
+
+            var row = table.Single(line => line.StartsWith(route + " ", StringComparison.Ordinal));
+            statuses.ShouldBe([.. row[route.Length..].Split(' ', StringSplitOptions.RemoveEmptyEntries)], route);
+        }
+    }
+
     /// <summary>The golden file has one table for each state of the approval, and an empty line after each table.</summary>
     private void CompareWithGolden(string table)
     {
-        var golden = Path.Combine(AppContext.BaseDirectory, "../../../Golden/authorization.txt");
         var position = isDecided ? 1 : 0;
         lock (GoldenGate)
         {
-            var tables = File.ReadAllText(golden).Split("\n\n");
+            var tables = File.ReadAllText(GoldenFile).Split("\n\n");
             if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
             {
                 tables[position] = table;
-                File.WriteAllText(golden, string.Join("\n\n", tables));
+                File.WriteAllText(GoldenFile, string.Join("\n\n", tables));
             }
 
             table.ShouldBe(tables[position]);

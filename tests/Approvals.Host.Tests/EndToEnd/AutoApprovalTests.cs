@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Approvals.Testing;
 
 namespace Approvals.Host.Tests.EndToEnd;
 
@@ -15,7 +16,7 @@ public sealed class AutoApprovalTests(SqliteServices services)
 
     private static readonly User Ci = User.Of("ci@company.com", ["requester"]);
 
-    [Theory]
+    [MatrixTheory(8)]
     [InlineData("""{"amount":"5000"}""", NotOver1000, Ask)]
     [InlineData("""{}""", NotOver1000, Ask)]
     [InlineData("""{"amount":null}""", NotOver1000, Ask)]

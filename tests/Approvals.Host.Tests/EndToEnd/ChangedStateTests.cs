@@ -1,4 +1,5 @@
 using System.Net;
+using Approvals.Testing;
 using Microsoft.Data.Sqlite;
 
 namespace Approvals.Host.Tests.EndToEnd;
@@ -11,7 +12,7 @@ public sealed class ChangedStateTests(ChangedStateTests.SharedService shared) : 
 
     private readonly Service service = shared.Service;
 
-    [Theory]
+    [MatrixTheory(2)]
     [InlineData("state", "\"outcome\":\"approved\"", "\"outcome\":\"rejected\"", "The approval's decision does not match the audit log.")]
     [InlineData("state", "Looks fine", "Looks bad", "The approval's stored state does not match its events. Fields that differ: votes.")]
     [InlineData("request", "Deploy", "Destroy", "The approval's stored state does not match its events. Fields that differ: title.")]

@@ -32,6 +32,7 @@ namespace Approvals.Host.Tests.EndToEnd;
 /// Nothing is batched here, so the figures are higher than under load.
 /// </remarks>
 [Collection(TelemetryCollection.Name)]
+[Trait("Tier", "Exhaustive")]
 public sealed class CostBudgetTests(ITestOutputHelper output) : IAsyncLifetime
 {
     private const long AllocatedBytesBudget = 530_000;

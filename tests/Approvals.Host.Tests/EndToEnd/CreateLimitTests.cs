@@ -4,6 +4,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.EndToEnd;
 
 /// <summary>The limit of creates for each requester, which all nodes share.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class CreateLimitTests
 {
     private const int Most = 5;

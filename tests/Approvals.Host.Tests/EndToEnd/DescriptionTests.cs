@@ -41,10 +41,12 @@ public sealed class DescriptionTests(SqliteServices services) : IClassFixture<Sq
     public Task DisposeAsync() => Task.CompletedTask;
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public Task OpenApi_schema_matches_the_response_of_every_operation() => CallEveryOperationAsync();
 
     /// <summary>So does PostgreSQL when it restarts or limits the time of idle sessions, and the caller must not notice.</summary>
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Every_operation_succeeds_right_after_PostgreSQL_has_ended_all_sessions()
     {
         var database = await PreparedDatabase.OnPostgresAsync();

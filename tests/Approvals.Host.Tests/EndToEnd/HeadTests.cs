@@ -18,6 +18,7 @@ public sealed class HeadTests(SqliteServices services) : IClassFixture<SqliteSer
     public Task DisposeAsync() => Task.CompletedTask;
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task HEAD_returns_the_same_status_and_headers_as_GET_without_a_body()
     {
         var paths = Routes("GET").Select(PathOf).Distinct(StringComparer.Ordinal).ToList();

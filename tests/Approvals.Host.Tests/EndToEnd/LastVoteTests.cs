@@ -16,6 +16,7 @@ public sealed class LastVoteTests(PostgresServices nodes, ITestOutputHelper outp
     private static readonly User Ann = User.Approver("ann@example.com");
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Vote_and_timeout_at_the_same_time_cause_one_decision_that_every_client_receives()
     {
         Service[] services = [nodes.One, nodes.Two];

@@ -54,7 +54,7 @@ public sealed class LostAnswerTests(ServiceWithBreakableDatabase wired)
     public Task Cancel_repeated_after_a_lost_commit_decides_once(ConnectionLoss when) =>
         HasOneEffectAsync(when, "decided", (approval, text) => approval.Post(Requester, "/cancel", new { reason = text }));
 
-    [Theory]
+    [MatrixTheory]
     [InlineData(ConnectionLoss.BeforeTheMessage)]
     [InlineData(ConnectionLoss.AfterTheMessage)]
     [InlineData(ConnectionLoss.BeforeTheAnswer)]

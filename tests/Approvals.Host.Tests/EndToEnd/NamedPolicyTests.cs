@@ -45,7 +45,7 @@ public abstract class NamedPolicyTests(SharedServices services)
         { """{"policy":"none"}""", "policy" },
     };
 
-    [Theory]
+    [MatrixTheory(3)]
     [MemberData(nameof(WaysAround))]
     public async Task Bound_requester_who_asks_for_other_rules_is_refused_and_told_what_applies(string fields, string named)
     {

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Approvals.Channels.Tests.Support;
+using Approvals.Testing;
 
 namespace Approvals.Host.Tests.EndToEnd;
 
@@ -29,7 +30,7 @@ public sealed class OperatorTests(OperatorTests.RunningService running) : IClass
         preview.GetProperty("parts").GetProperty("text").GetString().ShouldBe("ci@example.com: Ship it {{approval.id}} <b>");
     }
 
-    [Theory]
+    [MatrixTheory(4)]
     [InlineData("""{"template":"approval-wanted","channel":"email"}""")]
     [InlineData("""{"template":"approval-requested","channel":"pigeon"}""")]
     [InlineData("""{"template":"approval-requested","channel":"email","part":"pdf"}""")]

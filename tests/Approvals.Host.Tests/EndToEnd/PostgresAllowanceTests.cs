@@ -3,6 +3,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.EndToEnd;
 
 [Collection(WithPostgresServices.Name)]
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresAllowanceTests(PostgresServices services) : AllowanceTests(services)
 {
     [Fact]

@@ -4,6 +4,7 @@ using Npgsql;
 namespace Approvals.Host.Tests.EndToEnd;
 
 [Collection(WithPostgresServices.Name)]
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresNamedPolicyTests(PostgresServices services) : NamedPolicyTests(services)
 {
     [Fact]

@@ -4,6 +4,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.EndToEnd;
 
 [Collection(WithPostgresServices.Name)]
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresStreamTests(PostgresServices services) : StreamTests(services)
 {
     private readonly Service other = services.Two;

@@ -5,6 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.GitHub;
 
 /// <summary>Several nodes, and nodes that end, in front of GitHub.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class DeploymentNodeTests
 {
     /// <summary>For what waits until nodes have joined or shards have moved.</summary>

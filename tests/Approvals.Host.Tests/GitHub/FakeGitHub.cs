@@ -21,7 +21,7 @@ internal sealed class FakeGitHub : IAsyncDisposable
     private const string AppId = "4711";
 
     private readonly Receiver receiver;
-    private readonly RSA key = RSA.Create(2048);
+    private readonly RSA key = Testing.RsaKeys.Rent();
     private readonly Lock gate = new();
     private readonly List<JsonObject> deliveries = [];
     private readonly Dictionary<string, DateTimeOffset> tokens = new(StringComparer.Ordinal);
@@ -67,7 +67,7 @@ internal sealed class FakeGitHub : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await receiver.DisposeAsync();
-        key.Dispose();
+        Testing.RsaKeys.Return(key);
     }
 
     /// <summary>The settings of a service that answers this GitHub.</summary>

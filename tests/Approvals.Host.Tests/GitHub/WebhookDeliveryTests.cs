@@ -10,7 +10,7 @@ public sealed class WebhookDeliveryTests(GitHubSite site) : IClassFixture<GitHub
     private static readonly User Root = User.Of("root@company.com", ["operator"]);
 
     /// <summary>GitHub records status 0 when it receives no response.</summary>
-    [Theory]
+    [MatrixTheory(2)]
     [InlineData(0)]
     [InlineData(302)]
     [InlineData(308)]

@@ -16,7 +16,7 @@ public sealed partial class GroupPageTests
 
     public static TheoryData<string> Databases => Providers;
 
-    [Theory]
+    [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Operator_creates_fills_empties_and_deletes_a_local_group(string provider)
     {
@@ -52,6 +52,7 @@ public sealed partial class GroupPageTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Directory_group_is_paged_and_read_only_and_the_lists_are_paged_too()
     {
         await using var site = await StartAsync("sqlite", ("Auth:Scim:Token", ScimClient.Token), ("Auth:Local:Enabled", "true"));

@@ -25,7 +25,7 @@ public sealed partial class GroupMemberTests(GroupMemberTests.Site site) : IClas
     private static readonly User Rita = User.Of("rita@example.com", ["requester"]);
     private static readonly User Auditor = User.Of("audit@example.com", ["auditor"]);
 
-    [Theory]
+    [MatrixTheory]
     [InlineData("ann", "bob", "security")]
     [InlineData("cleo", "dora", null)]
     public async Task Members_vote_with_an_email_link_and_a_slack_button(string first, string second, string? group)

@@ -81,6 +81,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Slack_button_works_right_after_PostgreSQL_has_ended_all_sessions()
     {
         var database = await PreparedDatabase.OnPostgresAsync();
@@ -290,7 +291,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         await ShouldBeUndecidedAsync(approval);
     }
 
-    [Theory]
+    [MatrixTheory(4)]
     [InlineData("""{"is_restricted":true}""", null, false)]
     [InlineData("""{"is_restricted":true,"is_ultra_restricted":true}""", null, false)]
     [InlineData("""{"is_ultra_restricted":true}""", null, false)]

@@ -51,6 +51,7 @@ public sealed partial class ApproveConformanceTests(ApprovePlaces places) : ICla
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     [Trait("Kind", "Property")]
     public Task Approve_is_offered_only_where_every_leaf_is_shown() => Rounds.RunAsync(async first =>
     {
@@ -74,7 +75,7 @@ public sealed partial class ApproveConformanceTests(ApprovePlaces places) : ICla
         }
     });
 
-    [Theory]
+    [MatrixTheory(5)]
     [MemberData(nameof(Cases))]
     public async Task A_short_request_is_shown_and_keeps_Approve_in_every_place(string name)
     {
@@ -122,7 +123,7 @@ public sealed partial class ApproveConformanceTests(ApprovePlaces places) : ICla
         }
     }
 
-    [Theory]
+    [MatrixTheory(3)]
     [MemberData(nameof(Places))]
     public async Task Only_the_highlights_of_a_policy_let_a_place_count_the_other_values(string place)
     {

@@ -17,7 +17,7 @@ public sealed class RollbackTests : IDisposable
 
     public void Dispose() => Directory.Delete(directory, recursive: true);
 
-    [Theory]
+    [MatrixTheory]
     [InlineData(DatabaseOptions.Sqlite)]
     [InlineData(DatabaseOptions.Postgres)]
     public async Task Rollback_lists_the_data_that_it_would_lose_and_needs_the_flag(string provider)
@@ -48,7 +48,7 @@ public sealed class RollbackTests : IDisposable
         allowed.Output.ShouldContain("0020_named_policies rolled back");
     }
 
-    [Theory]
+    [MatrixTheory]
     [InlineData(DatabaseOptions.Sqlite)]
     [InlineData(DatabaseOptions.Postgres)]
     public async Task Rollback_counts_each_policy_with_redeemCauses_once(string provider)
@@ -70,6 +70,7 @@ public sealed class RollbackTests : IDisposable
     }
 
     [Theory]
+    [Trait("Tier", "Exhaustive")]
     [InlineData(DatabaseOptions.Sqlite)]
     [InlineData(DatabaseOptions.Postgres)]
     public async Task Rollback_counts_mandatory_stages_and_enforced_forms(string provider)
@@ -95,7 +96,7 @@ public sealed class RollbackTests : IDisposable
         refused.Errors.ShouldContain("The protection of mandatory stages in requests: 1. ");
     }
 
-    [Theory]
+    [MatrixTheory]
     [InlineData(DatabaseOptions.Sqlite)]
     [InlineData(DatabaseOptions.Postgres)]
     public async Task Rollback_of_an_empty_database_needs_no_flag(string provider)

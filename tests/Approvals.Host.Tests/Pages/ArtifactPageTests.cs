@@ -13,7 +13,7 @@ public sealed class ArtifactPageTests(ContextTests.SharedService service) : ICla
 
     public static TheoryData<string> Cases => [.. DisplayCase.All.Select(item => item.Name)];
 
-    [Theory]
+    [MatrixTheory(5)]
     [MemberData(nameof(Cases))]
     public async Task The_page_and_the_card_show_what_will_run(string name)
     {
@@ -55,6 +55,7 @@ public sealed class ArtifactPageTests(ContextTests.SharedService service) : ICla
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task No_page_shows_a_secret_and_the_stored_request_is_unchanged()
     {
         var workflow = Guid.NewGuid().ToString();

@@ -19,7 +19,7 @@ public sealed partial class ContextTests(ContextTests.SharedService service) : I
 
     public static TheoryData<int> Pairs => [.. Enumerable.Range(0, ContextPairs.All.Count)];
 
-    [Theory]
+    [MatrixTheory(3)]
     [MemberData(nameof(Pairs))]
     public async Task Page_fragment_and_embedded_card_show_what_changed_or_say_that_nothing_did(int number)
     {
@@ -98,7 +98,7 @@ public sealed partial class ContextTests(ContextTests.SharedService service) : I
         PlainText((await service.GetAsync(Olga, $"/approvals/{id}")).Text).ShouldContain("1 value changed since the last approval (");
     }
 
-    [Theory]
+    [MatrixTheory(2)]
     [InlineData("pending")]
     [InlineData("rejected")]
     [InlineData("cancelled")]

@@ -1,5 +1,6 @@
 using System.Net;
 using Approvals.Host.Tests.Browser.Support;
+using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Pages;
 
@@ -9,7 +10,7 @@ public sealed class ReviewTests(SharedBrowserTestHost shared)
 {
     private readonly BrowserTestHost site = shared.Site;
 
-    [Theory]
+    [MatrixTheory]
     [InlineData("12,5")]
     [InlineData("1,250")]
     [InlineData("1 250")]
@@ -113,7 +114,7 @@ public sealed class ReviewTests(SharedBrowserTestHost shared)
         }
     }
 
-    [Theory]
+    [MatrixTheory(2)]
     [InlineData("approve", "input.ticket")]
     [InlineData("approve", "INPUT.Ticket")]
     [InlineData("approve", "comment")]

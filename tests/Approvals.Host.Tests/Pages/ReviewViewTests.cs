@@ -41,7 +41,7 @@ public sealed class ReviewViewTests(ContextTests.SharedService service) : IClass
 
     public static TheoryData<string> Cases => [.. DisplayCase.All.Select(item => item.Name)];
 
-    [Theory]
+    [MatrixTheory(9)]
     [MemberData(nameof(Cases))]
     public async Task The_view_shows_what_will_run_and_no_secret(string name)
     {
@@ -127,6 +127,7 @@ public sealed class ReviewViewTests(ContextTests.SharedService service) : IClass
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Many_lines_are_divided_into_pages_and_a_link_finds_its_page()
     {
         var page = await AskAsync(new { log = string.Concat(Enumerable.Repeat("x\n", 25_000)) });

@@ -159,6 +159,7 @@ public sealed class RedeemTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemT
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Policy_with_redeemCauses_is_not_saved_while_a_node_that_would_ignore_the_field_is_running()
     {
         var database = await PreparedDatabase.OnPostgresAsync();
@@ -233,6 +234,7 @@ public sealed class RedeemTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemT
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task No_token_is_issued_after_a_revocation_was_acknowledged()
     {
         await Policies.PutAsync(nodes.One.Services, "race", Document);

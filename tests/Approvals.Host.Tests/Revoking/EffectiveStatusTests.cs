@@ -21,7 +21,7 @@ public sealed class EffectiveStatusTests(SqliteServices services)
 
     private User Deputy => User.Approver($"deputy-{name}@company.com");
 
-    [Theory]
+    [MatrixTheory]
     [InlineData("approved", "Approved")]
     [InlineData("expired", "Expired")]
     [InlineData("revoked", "Revoked")]

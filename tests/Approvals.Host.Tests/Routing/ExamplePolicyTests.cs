@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Approvals.Host.Tests.EndToEnd;
+using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Routing;
 
@@ -9,7 +10,7 @@ public sealed class ExamplePolicyTests(SqliteServices services)
 {
     private static readonly User Root = User.Of("root@company.com", ["operator"]);
 
-    [Theory]
+    [MatrixTheory(3)]
     [InlineData("refunds", """{"amount":40,"currency":"USD","items":[{"kind":"book"}]}""", "approved")]
     [InlineData("refunds", """{"amount":400,"currency":"USD","items":[]}""", "Support")]
     [InlineData("refunds", """{"amount":1000000,"currency":"USD","items":[]}""", "Support, CFO")]

@@ -3,4 +3,5 @@ using Approvals.Host.Tests.EndToEnd;
 namespace Approvals.Host.Tests.Routing;
 
 [Collection(WithPostgresServices.Name)]
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresRoutingTests(PostgresServices services) : RoutingTests(services);

@@ -1,7 +1,9 @@
 namespace Approvals.Host.Tests.Runs;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresRunScopeTests(PostgresRunScopeTests.OnPostgres pipeline)
     : RunScopeTests(pipeline), IClassFixture<PostgresRunScopeTests.OnPostgres>
 {
+    [Trait("Tier", "Exhaustive")]
     public sealed class OnPostgres() : Pipeline("postgres");
 }

@@ -111,6 +111,7 @@ public sealed class WorkloadRequestTests(SqlitePipeline pipeline)
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Erasure_of_a_request_leaves_no_claim_in_any_table_and_keeps_the_run()
     {
         var run = pipeline.NewRun(gitRef: "refs/heads/zebrafish");
@@ -127,6 +128,7 @@ public sealed class WorkloadRequestTests(SqlitePipeline pipeline)
     }
 
     [Theory]
+    [Trait("Tier", "Exhaustive")]
     [InlineData("known actor", "quagga", "quagga@company.com")]
     [InlineData("unknown actor", "okapi", "okapi@company.com")]
     [InlineData("actor", "pangolin", "pangolin")]

@@ -40,7 +40,7 @@ public sealed class DeactivationTests
         }
     }
 
-    [Theory]
+    [MatrixTheory]
     [InlineData(DatabaseOptions.Sqlite, "false")]
     [InlineData(DatabaseOptions.Sqlite, "true")]
     [InlineData(DatabaseOptions.Postgres, "true")]

@@ -19,7 +19,7 @@ public sealed class DirectoryRoleTests
     /// <param name="tokenGroup">The group in the user's token, or null for a token without groups.</param>
     /// <param name="hasCalledApi">Whether the service has seen the token before the votes.</param>
     /// <param name="isMember">Whether the user is still in the directory group.</param>
-    [Theory]
+    [MatrixTheory]
     [InlineData(null, true, true)]
     [InlineData("engineering", true, false)]
     [InlineData(null, false, true)]

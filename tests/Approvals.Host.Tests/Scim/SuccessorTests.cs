@@ -289,6 +289,7 @@ public abstract class SuccessorTests(SuccessorTests.Company company)
         public sealed class Fixture() : Company("sqlite");
     }
 
+    [Trait("Tier", "Exhaustive")]
     public sealed class OnPostgres(OnPostgres.Fixture company) : SuccessorTests(company), IClassFixture<OnPostgres.Fixture>
     {
         public sealed class Fixture() : Company("postgres");

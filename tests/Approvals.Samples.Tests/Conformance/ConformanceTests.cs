@@ -1,3 +1,5 @@
+using Approvals.Testing;
+
 namespace Approvals.Samples.Tests.Conformance;
 
 /// <summary>Every consumer plays every scenario against one real server.</summary>
@@ -8,7 +10,7 @@ public sealed class ConformanceTests(ConformanceServer server)
 
     public static TheoryData<string> SystemConsumers => ClassNames(isSystemTier: true);
 
-    [Theory]
+    [MatrixTheory(2)]
     [MemberData(nameof(FastConsumers))]
     public Task Consumer_acts_only_while_its_approval_holds(string consumer) => VerifyAsync(consumer);
 

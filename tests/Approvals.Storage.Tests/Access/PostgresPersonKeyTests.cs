@@ -4,6 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Access;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresPersonKeyTests : PersonKeyContract
 {
     [Fact]

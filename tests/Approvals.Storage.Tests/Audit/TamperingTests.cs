@@ -21,6 +21,7 @@ public sealed class TamperingTests
     private readonly Random random = new(Seed);
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Every_tampering_is_found_and_located()
     {
         var original = Original();

@@ -106,6 +106,7 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Copied_journal_goes_on_after_its_last_position()
     {
         await CopyAsync(source, target);
@@ -117,6 +118,7 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Copy_refuses_a_target_with_rows_and_a_source_in_use()
     {
         await using (await source.OpenAsync())
@@ -130,6 +132,7 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Copy_that_fails_leaves_the_target_empty()
     {
         await source.QueryAsync("INSERT INTO user_preferences VALUES ('user:eve', '{}', 1, NULL); UPDATE api_keys SET id = 'none'");

@@ -2,6 +2,7 @@ using Approvals.Storage.Tests.Support;
 
 namespace Approvals.Storage.Tests.Maintenance;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresReadModelTests : ReadModelContract
 {
     private protected override async Task<Database> NewDatabaseAsync() => await PostgresDatabaseOf.EmptyAsync();

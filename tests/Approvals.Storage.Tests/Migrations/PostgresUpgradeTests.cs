@@ -12,6 +12,7 @@ using Npgsql;
 
 namespace Approvals.Storage.Tests.Migrations;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresUpgradeTests : JournalContract
 {
     private const string Publish = "CREATE PUBLICATION everything FOR ALL TABLES";

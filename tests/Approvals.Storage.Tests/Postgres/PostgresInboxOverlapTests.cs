@@ -11,6 +11,7 @@ using Npgsql;
 
 namespace Approvals.Storage.Tests.Postgres;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresInboxOverlapTests
 {
     private const int ApprovalCount = 100;

@@ -11,6 +11,7 @@ namespace Approvals.Storage.Tests.Postgres;
 /// <summary>
 /// A call without a free connection means overload. A database that does not answer means an outage, and only this opens the breaker.
 /// </summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresOverloadTests
 {
     [Fact]

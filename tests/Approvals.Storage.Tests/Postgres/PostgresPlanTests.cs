@@ -9,6 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Postgres;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresPlanTests
 {
     private const int Approvals = 300;

@@ -6,6 +6,7 @@ using Npgsql;
 
 namespace Approvals.Storage.Tests.Postgres;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresRetentionPlanTests : IAsyncLifetime
 {
     private const int Approvals = 5_000;

@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Postgres;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresSafetyTests(PostgresFixture fixture) : IClassFixture<PostgresFixture>
 {
     [Theory]

@@ -11,6 +11,7 @@ using Npgsql;
 namespace Approvals.Storage.Tests.Postgres;
 
 /// <summary>Something ends the sessions of the service while it does nothing. The next call of every pool, and the next commit, must succeed.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresSessionTests(PostgresFixture fixture) : IClassFixture<PostgresFixture>, IAsyncLifetime
 {
     private readonly FakeTimeProvider time = new(TimeProvider.System.GetUtcNow());

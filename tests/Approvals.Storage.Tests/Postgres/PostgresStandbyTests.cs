@@ -14,6 +14,7 @@ namespace Approvals.Storage.Tests.Postgres;
 /// Every commit waits for a synchronous standby that is away. When such a wait is cancelled, as the driver does after a timeout, the server reports success
 /// and shows the commit to everybody, and a failover would lose it.
 /// </summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresStandbyTests(PostgresFixture fixture) : IClassFixture<PostgresFixture>, IAsyncLifetime
 {
     private PostgresDatabaseOf database = null!;

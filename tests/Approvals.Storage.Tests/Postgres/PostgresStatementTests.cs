@@ -7,6 +7,7 @@ using Npgsql;
 
 namespace Approvals.Storage.Tests.Postgres;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresStatementTests
 {
     private static readonly DateTimeOffset Now = DateTimeOffset.UnixEpoch.AddYears(56);

@@ -42,7 +42,7 @@ public sealed class SqliteBackupTests : IAsyncLifetime
         (await StoredAsync(first, second)).ShouldBe([first, second]);
     }
 
-    [Theory]
+    [MatrixTheory(2)]
     [InlineData("empty", "is empty")]
     [InlineData("truncated", "is truncated")]
     [InlineData("short by one byte", "is truncated")]
@@ -99,7 +99,7 @@ public sealed class SqliteBackupTests : IAsyncLifetime
         Should.Throw<IOException>(running.Publish);
     }
 
-    [Theory]
+    [MatrixTheory]
     [InlineData(0, false)]
     [InlineData(1, false)]
     [InlineData(2, false)]

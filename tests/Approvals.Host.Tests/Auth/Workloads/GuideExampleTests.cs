@@ -18,7 +18,7 @@ public sealed class GuideExampleTests(GuideExampleTests.Server server) : IClassF
 
     private static readonly MarkdownPage Guide = new("docs/authenticate-ci.md");
 
-    [Theory]
+    [MatrixTheory(10)]
     [InlineData(GitHub, "{}", 200)]
     [InlineData(GitHub, """{"repository":"acme/renamed"}""", 200)]
     [InlineData(GitHub, """{"repository_id":"999"}""", 401)]
