@@ -20,7 +20,7 @@ def folder(component: dict) -> Path:
 
 def nuspec(component: dict, element: str) -> str:
     text = next(folder(component).glob("*.nuspec")).read_text(encoding="utf-8-sig")
-    found = re.search(rf"<{element}\b[^>]*>([^<]*)</{element}>", text)
+    found = re.search(rf"<{element}[^>]*>([^<]*)</", text)
     return " ".join(found.group(1).split()) if found else ""
 
 
@@ -54,7 +54,9 @@ def fonts() -> list[dict[str, object]]:
 
 
 def licence(component: dict) -> str:
-    """The identifier of SPDX; empty where the package has a text of its own."""
+    """The SPDX expression, or an empty string if the package has a custom license. The BOM drops the operators of an expression."""
+    if declared := nuspec(component, 'license type="expression"'):
+        return declared
     for entry in component.get("licenses", []):
         if known := entry.get("expression") or entry.get("license", {}).get("id"):
             return known
