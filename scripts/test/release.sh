@@ -1,12 +1,18 @@
 # shellcheck shell=bash
-# Sourced by ./test. Provides the release files of the working tree and the servers of earlier releases.
+# Sourced by ./test and .ci/run. Provides the release files of the working tree and the servers of earlier releases.
 
-# Packages the working tree, and makes the tests start the server from its archive.
-provide_release() {
-  [ -z "${APPROVALS_RELEASE:-}" ] || return 0
+# Builds every release file for linux-x64, except the image, from the working tree into a folder.
+package_release() {
   step "package"
-  export APPROVALS_RELEASE="${results:?}/dist"
-  DIST=$APPROVALS_RELEASE RIDS=linux-x64 ./package --uncommitted server cli nuget npm python chart
+  DIST=$1 RIDS=linux-x64 ./package --uncommitted server cli nuget npm python chart
+}
+
+# Makes the tests start the server from the release archive. APPROVALS_RELEASE can name a folder with files that are already built.
+provide_release() {
+  if [ -z "${APPROVALS_RELEASE:-}" ]; then
+    export APPROVALS_RELEASE="${results:?}/dist"
+    package_release "$APPROVALS_RELEASE"
+  fi
   tar -xzf "$APPROVALS_RELEASE"/approvals-server-*-linux-x64.tar.gz -C "$results"
   export APPROVALS_HOST="$results/approvals-server/Approvals.Host.dll"
   share_compiled_assemblies
