@@ -4,7 +4,7 @@
 # 2. Start the cluster, and wait until it is ready:
 #   docker compose up --build --detach
 #   curl -fs --retry 60 --retry-delay 1 --retry-all-errors http://localhost:8080/health/ready
-# 3. Open the setup link, and choose a name and a password. The link works only until someone has signed in or used a token:
+# 3. Open the setup link, and enter your email address and a password. The link works only until someone has signed in or used a token:
 #   docker compose logs | grep -o 'http[^ ]*/invite/[[:alnum:]]*' | tail -n 1
 # To create a token for a user: docker compose exec node1 dotnet Approvals.Host.dll token --name NAME --roles approver
 name: approvals

@@ -89,6 +89,9 @@ boms = [json.loads(file.read_text(encoding="utf-8-sig")) for file in bom_files]
 bom = boms[0]
 components = {component["bom-ref"]: component for part in boms for component in part["components"]} | {component["bom-ref"]: component for component in runtime()}
 components = sorted(components.values(), key=lambda component: component["name"].lower())
+for component in components:
+    if not component.get("licenses"):
+        component["licenses"] = [{"license": {"name": "See THIRD-PARTY-NOTICES.txt"}}]
 bom["components"] = components + fonts()
 # Both programs have the name of the product there, so what they need is joined.
 needs = {}
