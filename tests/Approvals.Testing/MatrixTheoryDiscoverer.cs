@@ -3,7 +3,7 @@ using Xunit.Sdk;
 
 namespace Approvals.Testing;
 
-/// <summary>Sets the tier of each case of a <see cref="MatrixTheoryAttribute"/>, because xUnit 2 has traits only for whole methods.</summary>
+/// <summary>Implements <see cref="MatrixTheoryAttribute"/>, because xUnit 2 has no traits for single cases.</summary>
 public sealed class MatrixTheoryDiscoverer(IMessageSink diagnosticMessageSink) : TheoryDiscoverer(diagnosticMessageSink)
 {
     public override IEnumerable<IXunitTestCase> Discover(

@@ -6,7 +6,7 @@ using Approvals.Domain.Requests;
 
 namespace Approvals.Host.Tests.Completeness;
 
-/// <summary>For each field that both a policy and a request can set, the policy's value applies and a requester cannot replace it.</summary>
+/// <summary>If both a policy and a request can set a field, the policy's value applies and a requester cannot replace it.</summary>
 public sealed class PolicyTermTests
 {
     private static readonly string[] Terms =

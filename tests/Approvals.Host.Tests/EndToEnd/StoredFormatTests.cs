@@ -56,7 +56,8 @@ public sealed class StoredFormatTests : IDisposable
         var lines = File.ReadLines(PathOf(format, provider + ".jsonl")).Select(line => JsonElement.Parse(line)).ToList();
         var database = await RestoreAsync(format, provider);
         await using var webhooks = await Receiver.StartAsync();
-        await using var service = Start(provider, database, webhooks, [await SetClockAsync(format, provider, database), .. SettingsOf(format)]);
+        var clock = await SetClockAsync(format, provider, database);
+        await using var service = Start(provider, database, webhooks, [clock, .. SettingsOf(format)]);
         var rebuilds = service.Services.GetRequiredService<IRebuildStatus>();
         await service.Services.GetRequiredService<Readiness>().WhenSchemaPrepared;
         await Eventually.Async(async () => (await rebuilds.PendingAsync(default)).Count == 0, because: "a rebuild did not finish");
@@ -220,7 +221,8 @@ public sealed class StoredFormatTests : IDisposable
     [
         ("Channels:Default", "in-app"),
         ("Approvals:Admin:Approvers:0", "user:carol@example.com"),
-        .. issuer.Settings("shop-deploy", "repository_id", "123456", ["run_id"], "{actor}@example.com").Select(pair => (pair.Key, pair.Value!)),
+        .. issuer.Settings("shop-deploy", "repository_id", "123456", ["run_id"], "{actor}@example.com")
+            .Select(pair => (pair.Key, pair.Value!)),
     ];
 
     private User WorkloadOf(JsonElement claims)
