@@ -50,10 +50,11 @@ internal sealed partial class GuideIndex : IDisposable
     public List<int> Find(string term, string? column = null) =>
         Query("SELECT rowid FROM sections WHERE sections MATCH @query", column is null ? term : $"{column}:{term}", row => row.GetInt32(0));
 
-    /// <summary>The BM25 score of the text of each section that contains any of the terms.</summary>
+    /// <summary>The BM25 score of the text of each of these sections that contains any of the terms.</summary>
     /// <remarks>The numbers are the weights of the columns. FTS5 negates its scores.</remarks>
-    public List<(int Id, double Score)> ScoreBodies(IEnumerable<string> terms) => Query(
-        "SELECT rowid, -bm25(sections, 0, 0, 1, 0.5) FROM sections WHERE sections MATCH @query", AnyOf(terms), row => (row.GetInt32(0), row.GetDouble(1)));
+    public List<(int Id, double Score)> ScoreBodies(IEnumerable<int> ids, IEnumerable<string> terms) => Query(
+        $"SELECT rowid, -bm25(sections, 0, 0, 1, 0.5) FROM sections WHERE sections MATCH @query AND +rowid IN ({string.Join(',', ids)})",
+        AnyOf(terms), row => (row.GetInt32(0), row.GetDouble(1)));
 
     /// <summary>For each of these matching sections, the passage that contains the most terms, in the format of <see cref="GuideHit.Excerpt"/>.</summary>
     /// <remarks>The plus sign keeps SQLite from repeating the full-text query for each ID.</remarks>

@@ -15,6 +15,9 @@ public sealed class GuideSearch : IDisposable
     private const int MaxHits = 15;
     private const int MaxHitsPerPage = 3;
 
+    /// <summary>Scoring a section's text is the slowest step, and a query of common words matches most of the guide.</summary>
+    private const int MaxCandidates = 100;
+
     /// <summary>A shorter word is the prefix of too many others.</summary>
     private const int MinPrefixLength = 3;
 
@@ -61,6 +64,14 @@ public sealed class GuideSearch : IDisposable
     /// <summary>The changelog and the architecture decision records mention every topic, but the manual has the answers, so they come last.</summary>
     private static bool IsHistory(GuidePage page) => page.Name == "changelog" || page.Name.StartsWith("adr-", StringComparison.Ordinal);
 
+    /// <summary>The sections that rank highest before their text is scored, and any that tie with the last of them.</summary>
+    private static IEnumerable<int> Candidates(double[] rarities, double[] bonuses)
+    {
+        var estimates = rarities.Zip(bonuses, (rarity, bonus) => (rarity + bonus) * rarity).ToArray();
+        var cutoff = estimates.OrderDescending().ElementAtOrDefault(MaxCandidates - 1);
+        return Enumerable.Range(0, estimates.Length).Where(id => estimates[id] > 0 && estimates[id] >= cutoff);
+    }
+
     private List<GuideHit> Rank(List<string> keywords)
     {
         var terms = new List<string>();
@@ -87,7 +98,8 @@ public sealed class GuideSearch : IDisposable
         if (terms.Count == 0)
             return [];
         // The second factor favors a section that covers the whole question over one that repeats a single word.
-        var ranked = index.ScoreBodies(terms).Select(section => (section.Id, Score: (section.Score + bonuses[section.Id]) * rarities[section.Id]))
+        var ranked = index.ScoreBodies(Candidates(rarities, bonuses), terms)
+            .Select(section => (section.Id, Score: (section.Score + bonuses[section.Id]) * rarities[section.Id]))
             .OrderByDescending(section => section.Score).ToList();
         var best = ranked.TakeWhile(section => section.Score >= ranked[0].Score * MinShareOfBest)
             .GroupBy(section => sections[section.Id].Page.Name, StringComparer.Ordinal).Select(page => page.Take(MaxHitsPerPage).ToList())
