@@ -111,7 +111,7 @@ public sealed class ReleaseFileTests(SqliteTestSite site) : IDisposable
             .ToList();
 
         shipped.ShouldContain(package => package.StartsWith("Microsoft.NETCore.App.Runtime", StringComparison.Ordinal));
-        shipped.Except(listed).ShouldBeEmpty();
+        shipped.Except(listed, StringComparer.Ordinal).ShouldBeEmpty();
         shipped.Where(package => !notices.Contains($"\n{package}: ", StringComparison.Ordinal)).ShouldBeEmpty();
     }
 

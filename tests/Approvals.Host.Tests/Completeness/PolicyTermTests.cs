@@ -12,7 +12,8 @@ public sealed class PolicyTermTests
     private static readonly string[] Terms =
         [.. typeof(RequestTerms).GetProperties().Select(property => JsonNamingPolicy.CamelCase.ConvertName(property.Name))];
 
-    public static TheoryData<string> Fields => [.. PolicyExamples.Fields.Where(path => Terms.Contains(TermOf(path)))];
+    public static TheoryData<string> Fields =>
+        [.. PolicyExamples.Fields.Where(path => Terms.Contains(TermOf(path), StringComparer.Ordinal))];
 
     [Theory]
     [MemberData(nameof(Fields))]

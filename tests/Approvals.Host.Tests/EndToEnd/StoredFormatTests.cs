@@ -123,7 +123,8 @@ public sealed class StoredFormatTests : IDisposable
         page.ShouldContain("Mark as read: change 3 to noticed");
         page.ShouldNotContain("Mark as read: change 2 to noticed");
         var mails = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => mailbox.NextAsync()));
-        mails.Select(mail => mail.To).Order().ShouldBe(["bob@example.com", "bob@example.com", "bob@example.com", "carol@example.com"]);
+        mails.Select(mail => mail.To).Order(StringComparer.Ordinal)
+            .ShouldBe(["bob@example.com", "bob@example.com", "bob@example.com", "carol@example.com"]);
         mails.Count(mail => mail.Subject.Contains("noticed", StringComparison.Ordinal)).ShouldBe(2);
     }
 

@@ -67,6 +67,14 @@ internal sealed class Node : IAsyncDisposable
     public static Task<Node> StartProgramAsync(string program, string directory, params (string Key, string Value)[] settings) =>
         ReadyAsync(new Node([program], directory, settings));
 
+    /// <summary>Kills the process (kill -9) and waits for its end.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        process.Kill();
+        await process.WaitForExitAsync();
+        process.Dispose();
+    }
+
     private static async Task<Node> ReadyAsync(Node node)
     {
         using var client = new HttpClient();
@@ -77,14 +85,6 @@ internal sealed class Node : IAsyncDisposable
             TimeSpan.FromSeconds(90),
             "the host did not become ready");
         return node;
-    }
-
-    /// <summary>Kills the process (kill -9) and waits for its end.</summary>
-    public async ValueTask DisposeAsync()
-    {
-        process.Kill();
-        await process.WaitForExitAsync();
-        process.Dispose();
     }
 
     private static async Task<bool> IsReadyAsync(HttpClient client, string url)
