@@ -10,8 +10,8 @@ COPY README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md ./
 COPY docs/ docs/
 COPY deploy/README.md deploy/
 COPY samples/ samples/
-# Compiled ahead of time: a start takes three quarters of the processor time.
-RUN dotnet publish src/Approvals.Host -c Release -a $TARGETARCH -p:AheadOfTime=true -o /app --nologo && mkdir /data
+# The core assemblies are compiled ahead of time, which shortens the start.
+RUN dotnet publish src/Approvals.Host -c Release -a $TARGETARCH -p:AheadOfTime=core -p:DebugType=none -p:RunAnalyzers=false -o /app --nologo && mkdir /data
 
 # The platform is said because buildah would go on with that of the first stage.
 FROM --platform=$TARGETPLATFORM mcr.microsoft.com/dotnet/aspnet:10.0
