@@ -1,5 +1,4 @@
 using Akka.Actor;
-using Akka.TestKit;
 using Akka.TestKit.Xunit2;
 using Approvals.Actors;
 using Approvals.Application.Cluster;
@@ -35,7 +34,7 @@ public sealed class ChannelPoolTests : TestKit
     private int starts;
 
     public ChannelPoolTests()
-        : base("akka.scheduler.implementation = \"Akka.TestKit.TestScheduler, Akka.TestKit\"\nakka.loglevel = WARNING")
+        : base(ManualScheduler.Setting + "\nakka.loglevel = WARNING")
     {
         var options = new ChannelsOptions { Delivery = new DeliveryOptions { Concurrency = 4, PerDestination = 4 }, Digest = new DigestOptions { After = 0 } };
         var planner = new DeliveryPlanner(new ChannelDirectory([email, slack], options));
@@ -66,7 +65,7 @@ public sealed class ChannelPoolTests : TestKit
         }, metrics))), "channels");
     }
 
-    private TestScheduler Scheduler => (TestScheduler)Sys.Scheduler;
+    private ManualScheduler Scheduler => (ManualScheduler)Sys.Scheduler;
 
     [Fact]
     public async Task Due_deliveries_are_sent_and_their_outcomes_are_written()
