@@ -178,6 +178,12 @@ public abstract record Approval
         /// <summary>Null unless the approval was revoked.</summary>
         public Revocation? Revocation { get; init; }
 
+        /// <summary>
+        /// When the requester collected the approval to start the action. Collecting is not an event, because older versions could not read
+        /// it. So only a state that was read from the database has this time, and no rule depends on it.
+        /// </summary>
+        public DateTimeOffset? CollectedAt { get; init; }
+
         /// <summary>Null until the requester reports how the approved action ended.</summary>
         public ReportedResult? Result { get; init; }
 

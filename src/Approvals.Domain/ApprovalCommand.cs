@@ -114,6 +114,10 @@ public abstract record ApprovalCommand
     /// <param name="Outcome">Approved or rejected.</param>
     public sealed record Override(Caller Caller, Outcome Outcome, string Reason) : ApprovalCommand
     {
+        /// <summary>A JSON object with the input values that replace those of the votes, or the defaults.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public RawJson? Inputs { get; init; }
+
         /// <inheritdoc cref="OperatorCall" path="/summary"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public OperatorCall? Call { get; init; }

@@ -42,7 +42,7 @@ public abstract record ApprovalEvent
 
         public string? Comment { get; init; }
 
-        /// <summary>A JSON object as it was sent.</summary>
+        /// <inheritdoc cref="Vote.Inputs"/>
         public RawJson? Inputs { get; init; }
 
         /// <summary>Zero-based index of the stage.</summary>
@@ -135,7 +135,7 @@ public abstract record ApprovalEvent
     {
         public string? Reason { get; init; }
 
-        /// <summary>The inputs of the last vote that counted; null if no vote decided.</summary>
+        /// <inheritdoc cref="Decision.Inputs"/>
         public RawJson? Inputs { get; init; }
 
         /// <summary>The newer approval that took the place of this one; null if none did.</summary>

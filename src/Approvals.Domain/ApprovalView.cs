@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Approvals.Domain.Agreement;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Highlights;
 using Approvals.Domain.Inputs;
@@ -147,6 +148,10 @@ public sealed record ApprovalView
     /// <summary>The values that people fill in when they vote.</summary>
     public required IReadOnlyList<InputDefinition> Inputs { get; init; }
 
+    /// <summary>While the request is pending, the values that an approving vote has fixed, with null for an absent one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RawJson? FixedInputs { get; init; }
+
     /// <summary>How urgent the approval is.</summary>
     public required Priority Priority { get; init; }
 
@@ -177,6 +182,9 @@ public sealed record ApprovalView
     /// <summary>Omitted unless the approval was revoked.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Revocation? Revoked { get; init; }
+
+    /// <summary>When the requester collected the approval to start the action; null if it has not.</summary>
+    public required DateTimeOffset? CollectedAt { get; init; }
 
     /// <summary>The requester's report of how the approved action ended; null if there is none.</summary>
     public required ReportedResult? Result { get; init; }
@@ -236,6 +244,7 @@ public sealed record ApprovalView
             Delegations = [.. approval.Delegations.Where(delegation => delegation.IsActive).Select(DelegationView.Of)],
             Comments = [.. approval.Comments.Select(CommentView.Of)],
             Inputs = request.Inputs,
+            FixedInputs = approval is Approval.Pending ? AgreedInputs.FixedIn(approval) : null,
             Priority = request.Priority,
             Deadline = approval.Deadline,
             TimeoutMs = request.FirstDeadlineMs,
@@ -246,6 +255,7 @@ public sealed record ApprovalView
             ValidForMs = request.ValidForMs,
             ValidUntil = (approval as Approval.Decided)?.ValidUntil,
             Revoked = (approval as Approval.Decided)?.Revocation,
+            CollectedAt = (approval as Approval.Decided)?.CollectedAt,
             Result = (approval as Approval.Decided)?.Result,
             Redeemed = [.. ((approval as Approval.Decided)?.Redemptions ?? []).Select(redemption => redemption.Audience)],
             Allowance = AllowanceView.Of(approval),

@@ -1,3 +1,4 @@
+using Approvals.Domain.Agreement;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Participants;
 using Approvals.Domain.PersonalData;
@@ -26,9 +27,11 @@ internal static class CompletionRules
         ?? DoneBefore(context, command.Outcome, Cause.Override, command.Caller)
         ?? Guard.MustMatchVersion(context, command)
         ?? Guard.MustBePending(context)
+        ?? InputRules.MustBeValid(context.Approval!, command.Inputs, complete: false)
         ?? context.Accept(command, command.Caller, new ApprovalEvent.Decided(command.Outcome, Cause.Override, [context.Approval!.NameOf(command.Caller)])
         {
             Reason = command.Reason,
+            Inputs = InputRules.OfOverride(context.Approval!, command),
             Call = command.Call,
         });
 

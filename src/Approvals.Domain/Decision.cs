@@ -11,7 +11,7 @@ public sealed record Decision(Outcome Outcome, Cause Cause, IReadOnlyList<Princi
     /// <summary>The reason that was given with the last vote, the cancellation or the override; null if there was none.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>The inputs of the last vote that counted; null if no vote decided.</summary>
+    /// <summary>The input values that were approved, or those of the last rejecting vote; null if there are none.</summary>
     public RawJson? Inputs { get; init; }
 
     public required DateTimeOffset At { get; init; }

@@ -74,4 +74,7 @@ public enum RefusalCode
 
     /// <summary>The approval has a different result.</summary>
     AlreadyReported,
+
+    /// <summary>An approving vote has another input value than an earlier one; see <see cref="Refusal.Errors"/>.</summary>
+    InputsConflict,
 }

@@ -1,3 +1,4 @@
+using Approvals.Domain.Agreement;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
@@ -18,11 +19,15 @@ public static class WaitingRequestRules
         TimerRules.ApplyDue(context);
         if (context.Approval is not Approval.Pending pending || pending.Votes.Any(vote => vote.Verdict == Verdict.Reject) || HasAnotherRequester(granting, pending))
             return null;
+        // The people who granted the allowance have not seen the values that a voter entered.
+        if (new VoteForm(pending).HasEarlierValues)
+            return null;
         var counted = Decider.Decide(granting.Id, granting, use with { Starters = [.. use.Starters, .. RecordedStarters(pending)] }, now);
         if (counted is not { Refusal: null, Changed: true })
             return null;
         context.NotAfter = pending.Deadline;
-        context.Raise(new ApprovalEvent.Decided(Outcome.Approved, Cause.Allowance, granting.Decision.By) { Allowance = granting.Id });
+        var approved = new ApprovalEvent.Decided(Outcome.Approved, Cause.Allowance, granting.Decision.By) { Allowance = granting.Id };
+        context.Raise(approved with { Inputs = AgreedInputs.ForDecision(pending) });
         return (counted, context.Conclude(null));
     }
 

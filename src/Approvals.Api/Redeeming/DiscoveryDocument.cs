@@ -32,7 +32,7 @@ internal sealed record DiscoveryDocument
         ClaimsSupported =
         [
             "iss", "sub", "aud", "iat", "nbf", "exp", "jti", "cause", "approval_id", "policy_version", "workflow", "job", "requester", "initiator", "approved_by",
-            "context_hash",
+            "context_hash", "inputs",
         ],
     };
 }

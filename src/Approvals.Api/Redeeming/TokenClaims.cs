@@ -1,5 +1,7 @@
 using System.Text.Json.Serialization;
 using Approvals.Domain;
+using Approvals.Domain.Agreement;
+using Approvals.Domain.Json;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Redeeming;
 
@@ -46,6 +48,10 @@ internal sealed record TokenClaims
 
     public required string ContextHash { get; init; }
 
+    /// <summary>The fixed input values that were approved.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RawJson? Inputs { get; init; }
+
     public static TokenClaims Of(Approval.Decided approval, Redemption redemption, string issuer)
     {
         var (request, policy, begin) = (approval.Request, approval.Request.Policy!, redemption.IssuedAt.ToUnixTimeSeconds());
@@ -68,6 +74,7 @@ internal sealed record TokenClaims
             Workload = WorkloadView.Of(request.Workload),
             ApprovedBy = [.. approval.Decision.By.Select(person => person.Text)],
             ContextHash = request.ContextHash,
+            Inputs = AgreedInputs.Attested(approval),
         };
     }
 }

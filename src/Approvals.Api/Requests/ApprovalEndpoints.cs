@@ -26,7 +26,7 @@ internal static class ApprovalEndpoints
             .WithQuery(PreviewRequest.SampleClaimsName, "A JSON object to use as the claims of a workload. Requires the operator role.")
             .Accepts<CreateApprovalRequest>(JsonAnswer.ContentType).ProducesProblem(ErrorKind.Forbidden, ErrorKind.PolicyViolation);
         approvals.MapGet("/{id}", Get).WithName("Get").WithSummary("Retrieves an approval.")
-            .Produces(304, "Not modified. The current version matches If-None-Match, and the approval has not expired.")
+            .Produces(304, "Not modified. The current version matches If-None-Match, and the approval is neither expired nor collected.")
             .WithResponseHeader("304", "ETag", ResponseHeader.Version)
             .ProducesProblem(ErrorKind.VersionMismatch)
             .WithHeader("If-None-Match", "ETags of the versions that you already have. Returns 304 if one of them is current.")
@@ -39,7 +39,7 @@ internal static class ApprovalEndpoints
             .ProducesProblem(HttpCommands.Refusals);
         approvals.MapPost("/{id}/override", Override).WithName("Override")
             .WithSummary("Approves or rejects a request without votes (break-glass override). Requires the operator role.")
-            .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.SelfApproval, ErrorKind.ApprovalRequired);
+            .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.SelfApproval, ErrorKind.ApprovalRequired, ErrorKind.InvalidInputs);
         approvals.MapPost("/{id}/revoke", Revoke).WithName("RevokeApproval").WithSummary("Revokes an approval, so that it opens no gate and cannot be redeemed.")
             .ProducesProblem(ErrorKind.Forbidden, ErrorKind.VersionMismatch, ErrorKind.NotDecided, ErrorKind.NotApproved);
         approvals.MapPost("/{id}/erase", Erase).WithName("Erase")
@@ -64,9 +64,10 @@ internal static class ApprovalEndpoints
             return Problems.NotFound;
         if (EntityTags.IfMatch(request.Context.Request) is { } wanted && !wanted.Contains(approval.Version))
             return Problems.Of(Refusal.OtherVersion(approval), approval);
-        // Expiry does not change the version, so a cached copy would still say that the approval holds.
-        var isExpired = request.Context.DatabaseClock().StatusOf(approval) == EffectiveStatus.Expired;
-        if (!EntityTags.IfNoneMatch(request.Context.Request, approval.Version) || isExpired)
+        // Expiry and collecting do not change the version, so a cached copy would still say that the approval can be used.
+        var isUsedUp = request.Context.DatabaseClock().StatusOf(approval) == EffectiveStatus.Expired
+            || approval is Approval.Decided { CollectedAt: not null };
+        if (!EntityTags.IfNoneMatch(request.Context.Request, approval.Version) || isUsedUp)
             return new ApprovalAnswer(approval);
         request.Context.Response.Headers.ETag = EntityTags.Of(approval.Version);
         return TypedResults.StatusCode(StatusCodes.Status304NotModified);

@@ -1,19 +1,28 @@
 using System.ComponentModel.DataAnnotations;
+using Approvals.Api.Voting;
 using Approvals.Domain;
+using Approvals.Domain.Json;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Http.Binding;
 
 namespace Approvals.Api.Requests;
 
-public sealed record OverrideBody([property: Required] string? Outcome, [property: Required] string? Reason, int? Revision) : ICommandBody
+public sealed record OverrideBody(
+    [property: Required] string? Outcome, [property: Required] string? Reason, int? Revision, RawJson? Inputs = null) : ICommandBody
 {
     public void Check(ValidationErrors errors)
     {
         errors.Add("outcome", "Must be one of: approved, rejected.", when: Outcome is not ("approved" or "rejected"));
         TextRules.Required(errors, "reason", Reason);
         TextRules.Lines(errors, "reason", Reason, TextRules.MaxRemark);
+        errors.Add("inputs", "Allowed only when the outcome is approved.", when: Inputs is not null && Outcome == "rejected");
+        VoteBodyValidator.Check(errors, "", null, null, Inputs);
     }
 
-    public ApprovalCommand CommandOf(Caller caller) => new ApprovalCommand.Override(caller, Outcome == "approved" ? Domain.Outcome.Approved : Domain.Outcome.Rejected, Reason!);
+    public ApprovalCommand CommandOf(Caller caller)
+    {
+        var outcome = Outcome == "approved" ? Domain.Outcome.Approved : Domain.Outcome.Rejected;
+        return new ApprovalCommand.Override(caller, outcome, Reason!) { Inputs = Inputs };
+    }
 }

@@ -31,7 +31,7 @@ internal static class VotingEndpoints
     private static readonly ErrorKind[] Refusals =
     [
         .. HttpCommands.Refusals, ErrorKind.NotAnApprover, ErrorKind.SelfApproval, ErrorKind.AlreadyVoted, ErrorKind.StageNotOpen,
-        ErrorKind.CommentRequired, ErrorKind.InvalidInputs,
+        ErrorKind.CommentRequired, ErrorKind.InvalidInputs, ErrorKind.InputsConflict,
     ];
 
     private static async Task<Results<JsonAnswer<VoteWarning>, Problem>> WarningAsync(

@@ -38,4 +38,7 @@ public enum NewFeature
 
     /// <summary>Workload identity, conditions on claims and results, which older versions would ignore or could not read.</summary>
     Workloads,
+
+    /// <summary>The input values of an override, which older versions would drop.</summary>
+    OverrideInputs,
 }

@@ -45,6 +45,8 @@ public sealed class ApprovalCommandService(
         {
             ApprovalCommand.Revoke revoke => await PrepareAsync(id, revoke, revoke.Caller, NewFeature.Revocations, cancellationToken),
             ApprovalCommand.ReportResult report => await PrepareAsync(id, report, report.Caller, NewFeature.Workloads, cancellationToken),
+            ApprovalCommand.Override { Inputs: not null } decide =>
+                await PrepareAsync(id, decide, decide.Caller, NewFeature.OverrideInputs, cancellationToken),
             _ => null,
         };
         if (refused is not null)
@@ -63,7 +65,10 @@ public sealed class ApprovalCommandService(
         // A retried vote also takes this path, so it completes the work of a node that stopped after the commit.
         if (command is ApprovalCommand.CastVote { Allowance: not null } && result is { Refusal: null, Approval: Approval.Decided granting })
             return result with { Approval = await waiting.ApproveAsync(granting) };
-        return result.Refusal is { Code: RefusalCode.NotFound } ? result with { Approval = null } : result;
+        if (result.Refusal is { Code: RefusalCode.NotFound })
+            return result with { Approval = null };
+        var hasJustDecided = result.Changed && command is ApprovalCommand.CastVote or ApprovalCommand.Override;
+        return hasJustDecided ? result : await result.WithCollectionTimeAsync(reader, cancellationToken);
     }
 
     /// <summary>Erases a request on the server's own behalf. That needs no second person and is not in the administration log.</summary>
@@ -104,7 +109,12 @@ public sealed class ApprovalCommandService(
             _ when await collected.CollectAsync(id, collector ?? Guid.NewGuid().ToString("N"), cancellationToken) => null,
             _ => new Refusal(RefusalCode.AlreadyCollected, "An earlier run already collected this decision. Create a new request for this run."),
         };
-        return new CommandResult(approval, refusal, Changed: refusal is null);
+        if (refusal is not null)
+            return new CommandResult(approval, refusal, Changed: false);
+        // A revocation that was committed in between has reported that the action had not started.
+        var current = await reader.FindAsync(id, cancellationToken) ?? approval;
+        var lapse = current is Approval.Decided late && clock.HasLapsed(late) ? Refusal.Expired(late) : null;
+        return new CommandResult(current, lapse, Changed: lapse is null);
     }
 
     /// <summary>

@@ -21,6 +21,8 @@ internal static class RequestChanges
         change.Before!["title"] = target.Request.Title;
         change.After!["title"] = target.Request.Title;
         change.After["reason"] = reason;
+        if (command is ApprovalCommand.Override { Inputs: { } inputs })
+            change.After["inputs"] = JsonNode.Parse(inputs.Text);
         // The approver can take the vote back. Replacing them again is then another change, which needs its own approval.
         var earlier = command is ApprovalCommand.Replace again ? target.Delegations.Count(made => made.From == again.From) : 0;
         if (earlier > 0)

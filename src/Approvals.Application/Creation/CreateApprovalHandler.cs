@@ -46,6 +46,13 @@ public sealed class CreateApprovalHandler(
                 await agents.CancelIfStoppedAsync(command, result);
             }
 
+            if (IdempotentRetries.OwnKeyOf(command, result) is { } ownKey)
+            {
+                command = command with { Key = ownKey };
+                id = new MintedId(gateway);
+                continue;
+            }
+
             if (result.Refusal is null)
                 return result;
 

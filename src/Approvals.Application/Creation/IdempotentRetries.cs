@@ -1,9 +1,11 @@
+using Approvals.Application.Commands;
 using Approvals.Application.Gateway;
 using Approvals.Application.Journal;
 using Approvals.Application.Keys;
 using Approvals.Application.Reading;
 using Approvals.Application.Timers;
 using Approvals.Domain;
+using Approvals.Domain.Creation;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 
@@ -47,15 +49,24 @@ public sealed class IdempotentRetries(IJournal journal, IApprovalReader reader, 
     {
         if (result is not { Changed: false, Approval: { } earlier })
             return result;
+        // The handler creates the caller's own request instead.
+        if (OwnKeyOf(command, result) is not null)
+            return result;
         if (IsOfPreviousOwner(earlier, command.Caller))
             return new CommandResult(null, KeyOfPreviousOwner, Changed: false);
         if (earlier is not Approval.Decided decided || !clock.HasLapsed(decided))
-            return result;
+            return await result.WithCollectionTimeAsync(reader, cancellationToken);
         // Such a decision cannot be collected, so the key is released here.
         if (command.UntilCollected)
-            await collected.CollectAsync(decided.Id, "expired", cancellationToken);
+            await collected.CollectAsync(decided.Id, ICollectedDecisions.Lapsed, cancellationToken);
         return new CommandResult(null, decided.Revocation is { } revocation ? Refusal.Revoked(revocation) : Refusal.Expired(decided), Changed: false);
     }
+
+    /// <returns>The key to continue with if the caller's key has found the request of another workload; otherwise null.</returns>
+    internal static IdempotencyKey? OwnKeyOf(CreateApprovalCommand command, CommandResult result) =>
+        result is { Changed: false, Approval: { } earlier } && command is { Caller.Workload: { } workload, Key: { } key }
+            ? WorkloadReplay.OwnKeyOf(workload, key, earlier.Request)
+            : null;
 
     /// <summary>Keys belong to user names, and a name can pass to another person.</summary>
     private static bool IsOfPreviousOwner(Approval approval, Caller caller) => caller.Person is not null && !approval.IsRequester(caller);

@@ -37,6 +37,10 @@ internal sealed class ArtifactFinder
         {
             found.Add(new ArtifactFact(place.Pointer, "", files));
         }
+        else if (place.Pointer == CommandFilesReader.Pointer && CommandFilesReader.Read(value, cancellationToken) is { } used)
+        {
+            found.Add(new ArtifactFact(place.Pointer, "", used));
+        }
         else if (!place.MayOpen || value.ValueKind != JsonValueKind.Object && !value.Items().Any(item => item.IsContainer()))
         {
             Add(place, ValueReader.Read(origin, value, cancellationToken));

@@ -3,20 +3,21 @@ using Approvals.Application.Journal;
 namespace Approvals.Application.Keys;
 
 /// <summary>
-/// Which decisions were handed over to the program that asked, because it may do only once what was approved. All methods throw
-/// <see cref="JournalUnavailableException"/> when the database does not answer.
+/// Records which decisions their requesters have collected, so that one approval starts one action. All methods throw
+/// <see cref="JournalUnavailableException"/> if the database is unavailable.
 /// </summary>
 public interface ICollectedDecisions
 {
-    /// <summary>
-    /// Returns the approval that a key leads to. If there is none, or its decision was collected, the key leads to <paramref name="id"/> from now on.
-    /// </summary>
-    /// <param name="key">Digest of caller, route and Idempotency-Key.</param>
-    /// <param name="id">A new id.</param>
+    /// <summary>The collector that releases the key of an expired or revoked approval. It does not start the action.</summary>
+    const string Lapsed = "expired";
+
+    /// <summary>Returns the approval of a key. If there is none, or it was collected, the key is given to <paramref name="id"/>.</summary>
+    /// <param name="key">A digest of the caller, the route and the Idempotency-Key.</param>
+    /// <param name="id">A new ID.</param>
     Task<Guid> FindOpenAsync(string key, Guid id, CancellationToken cancellationToken);
 
-    /// <summary>Hands a decision over. Returns true only for the first collector, and for its repeats.</summary>
+    /// <summary>Collects a decision, and updates the messages that show it. Returns true only for the first collector and its retries.</summary>
     /// <param name="id">A decided approval.</param>
-    /// <param name="collector">Unique for each request that is no repeat.</param>
+    /// <param name="collector">The same for all retries of one call, and different for any other call.</param>
     Task<bool> CollectAsync(Guid id, string collector, CancellationToken cancellationToken);
 }

@@ -9,6 +9,7 @@ using Approvals.Application.Keys;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.PersonalData;
 using Approvals.Domain;
+using Approvals.Domain.Json;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -161,7 +162,10 @@ public sealed class StoredCalls(IServiceProvider services, TimeProvider time)
         ApprovalCommand command = change.Type switch
         {
             "request.overridden" =>
-                new ApprovalCommand.Override(caller, Enum.Parse<Outcome>((string)after["status"]!, ignoreCase: true), reason!),
+                new ApprovalCommand.Override(caller, Enum.Parse<Outcome>((string)after["status"]!, ignoreCase: true), reason!)
+                {
+                    Inputs = after["inputs"] is { } inputs ? new RawJson(inputs.ToJsonString()) : null,
+                },
             "request.approver-replaced" => new ApprovalCommand.Replace(caller, ApproverIn(change.Before!), ApproverIn(after), reason),
             "request.erased" => new ApprovalCommand.Erase(caller, reason!),
             _ => throw new InvalidOperationException($"A change of type {change.Type} cannot be applied."),

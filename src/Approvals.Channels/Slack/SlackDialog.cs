@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Approvals.Domain;
+using Approvals.Domain.Agreement;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Text;
 
@@ -19,6 +20,7 @@ internal static class SlackDialog
     {
         var isRejection = verdict == Verdict.Reject;
         var isRequired = isRejection || approval.Request.RequireComment;
+        var form = new VoteForm(approval);
         var remark = new JsonObject { ["type"] = "plain_text_input", ["action_id"] = Field, ["multiline"] = true, ["max_length"] = MaxRemark };
         if (isRequired)
             remark["min_length"] = 1;
@@ -26,14 +28,14 @@ internal static class SlackDialog
         {
             ["type"] = "modal",
             ["callback_id"] = isRejection ? Reject : Approve,
-            ["private_metadata"] = question.ToMetadata(),
+            ["private_metadata"] = (question with { FixedInputs = isRejection ? null : form.Fixed?.Text }).ToMetadata(),
             ["title"] = Plain(isRejection ? "Reject" : "Approve"),
             ["submit"] = Plain(isRejection ? "Reject" : "Approve"),
             ["close"] = Plain("Cancel"),
             ["blocks"] = new JsonArray(
             [
                 new JsonObject { ["type"] = "section", ["text"] = Plain(SlackText.Of(Credentials.Mask(approval.Request.Title), MaxTitle)) },
-                .. isRejection ? [] : SlackInputs.Blocks(approval.Request.Inputs),
+                .. isRejection ? [] : SlackInputs.Blocks(approval.Request.Inputs, form),
                 new JsonObject { ["type"] = "input", ["block_id"] = Block, ["optional"] = !isRequired, ["label"] = Plain(isRejection ? "Reason" : "Comment"), ["element"] = remark },
             ]),
         };

@@ -1,7 +1,10 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Approvals.Channels.Formatting;
+using Approvals.Domain.Agreement;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.Json;
+using Approvals.Domain.Requests;
 
 namespace Approvals.Channels.Slack;
 
@@ -23,28 +26,41 @@ internal static class SlackInputs
     /// <summary>Slack's limit for the text of a choice.</summary>
     private const int MaxChoice = 75;
 
-    /// <summary>False if a field of Slack cannot hold a default.</summary>
-    public static bool Fit(IReadOnlyList<InputDefinition> inputs) => inputs.All(input => input.Default is not { Length: > MaxText });
+    /// <summary>Leaves room in the 3,000 characters of a section and of a dialog's metadata.</summary>
+    private const int MaxEarlierValues = 2500;
+
+    /// <summary>False if a dialog cannot show a default, a choice or an earlier approver's value in full.</summary>
+    public static bool Fit(VoteForm form) =>
+        form.Fields.All(input => input.Default is not { Length: > MaxText })
+        && form.Fields.SelectMany(input => input.Choices ?? []).All(choice => SlackText.Of(choice, MaxChoice) == SlackText.Of(choice, MaxText))
+        && form.Fixed is not { Text.Length: > MaxEarlierValues }
+        && EarlierValuesOf(form).Length <= MaxEarlierValues;
 
     public static string BlockOf(int number) => Prefix + number.ToString(CultureInfo.InvariantCulture);
 
-    public static IEnumerable<JsonNode> Blocks(IReadOnlyList<InputDefinition> inputs) => inputs.Select((input, number) => new JsonObject
+    public static IEnumerable<JsonNode> Blocks(IReadOnlyList<InputDefinition> inputs, VoteForm form)
     {
-        ["type"] = "input",
-        ["block_id"] = BlockOf(number),
-        ["optional"] = !input.Required,
-        ["label"] = SlackDialog.Plain(SlackText.Of(input.Label ?? input.Name, MaxLabel)),
-        ["element"] = ElementOf(input),
-    });
+        if (EarlierValuesOf(form) is { Length: > 0 } earlier)
+            yield return new JsonObject { ["type"] = "section", ["text"] = SlackDialog.Plain(earlier) };
+        foreach (var field in form.Fields)
+        {
+            yield return new JsonObject
+            {
+                ["type"] = "input",
+                ["block_id"] = BlockOf(inputs.TakeWhile(input => input.Name != field.Name).Count()),
+                ["optional"] = !field.Required,
+                ["label"] = SlackDialog.Plain(SlackText.Of(field.Label ?? field.Name, MaxLabel)),
+                ["element"] = ElementOf(field),
+            };
+        }
+    }
 
-    /// <param name="typed">What the person filled in, by the id of the block.</param>
-    public static RawJson? Read(IReadOnlyList<InputDefinition> inputs, IReadOnlyDictionary<string, string> typed)
+    /// <summary>The inputs of a submitted dialog.</summary>
+    public static RawJson? Read(ApprovalRequest request, SlackInteraction.ViewSubmission dialog)
     {
-        var numbers = inputs.Index().ToDictionary(pair => pair.Item.Name, pair => pair.Index, StringComparer.Ordinal);
-        return TypedInputs.Read(inputs, input => typed.GetValueOrDefault(BlockOf(numbers[input.Name])) is not { } text ? null
-            : input.Type == InputType.Boolean ? BooleanOf(input, text)
-            : input.Type != InputType.Choice ? text
-            : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var choice) ? input.Choices!.ElementAtOrDefault(choice) : null);
+        var numbers = request.Inputs.Index().ToDictionary(pair => pair.Item.Name, pair => pair.Index, StringComparer.Ordinal);
+        return VoteForm.Read(request, request.Inputs, dialog.Question.FixedInputs, input =>
+            dialog.Typed.GetValueOrDefault(BlockOf(numbers[input.Name])) is { } text ? TextOf(input, text) : null);
     }
 
     /// <summary>
@@ -60,6 +76,21 @@ internal static class SlackInputs
         .Select(block => (block.Key, Text: TextIn(block.Value, "value") ?? TextIn(block.Value?["selected_option"], "value") ?? CheckboxIn(block.Value)))
         .Where(block => block.Text is not null)
         .ToDictionary(block => block.Key, block => block.Text!, StringComparer.Ordinal);
+
+    private static string EarlierValuesOf(VoteForm form) => string.Join(
+        '\n', [.. Titled(InputWording.FixedHeading, form.FixedLines), .. Titled(InputWording.AnswersHeading, form.AnswerLines)]);
+
+    private static IEnumerable<string> Titled(string heading, IReadOnlyList<string> lines) =>
+        lines.Count == 0 ? [] : lines.Select(line => SlackText.Of(line, MaxText)).Prepend(heading + ":");
+
+    private static string? TextOf(InputDefinition input, string typed) => input.Type switch
+    {
+        InputType.Boolean => BooleanOf(input, typed),
+        InputType.Choice => int.TryParse(typed, NumberStyles.None, CultureInfo.InvariantCulture, out var choice)
+            ? input.Choices!.ElementAtOrDefault(choice)
+            : null,
+        _ => typed,
+    };
 
     private static string? CheckboxIn(JsonObject? state) => state?["selected_options"] is JsonArray ticked ? (ticked.Count > 0 ? Ticked : Unticked) : null;
 

@@ -44,7 +44,7 @@ public abstract record SlackInteraction(string PayloadId, string User, Verdict V
                 errors[SlackDialog.Block] = error;
             if (Verdict == Verdict.Approve && request is not null)
             {
-                var wrong = InputValidator.Validate(request.Inputs, SlackInputs.Read(request.Inputs, Typed), complete: true);
+                var wrong = InputValidator.Validate(request.Inputs, SlackInputs.Read(request, this), complete: true);
                 foreach (var (number, input) in request.Inputs.Index())
                 {
                     var block = SlackInputs.BlockOf(number);

@@ -7,8 +7,8 @@ using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Application.Stranding;
 using Approvals.Domain;
+using Approvals.Domain.Agreement;
 using Approvals.Domain.Inbox;
-using Approvals.Domain.Inputs;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.Logging;
@@ -63,6 +63,7 @@ public sealed class SlackInteractionHandler(
         var vote = interaction.Verdict == Verdict.Approve
             ? (await stranded.WithWarningAsync(approval, actions, cancellationToken)).Approve
             : actions.Reject;
+        var form = new VoteForm(approval);
         switch (interaction)
         {
             // Before anything else is asked, because the answer would be in vain.
@@ -70,7 +71,7 @@ public sealed class SlackInteractionHandler(
                 var reply = vote.Refusal is { } refusal ? Explain(refusal, interaction, approval, known) : approval is Approval.Decided ? "This request has already been decided." : null;
                 await ReplyAndRefreshAsync(interaction, reply, person, cancellationToken);
                 break;
-            case SlackInteraction.BlockAction { Verdict: Verdict.Approve } when !SlackInputs.Fit(approval.Request.Inputs):
+            case SlackInteraction.BlockAction { Verdict: Verdict.Approve } when !SlackInputs.Fit(form):
                 await ReplyAsync(interaction, $"This request needs information that can't be entered here. Vote on the request page{PageOf(interaction)}.", cancellationToken);
                 break;
             case { Verdict: Verdict.Approve } when vote.IsOpen && !updater.OffersApprove(approval, person, cancellationToken):
@@ -81,7 +82,7 @@ public sealed class SlackInteractionHandler(
             case { Verdict: Verdict.Approve } when vote.Warning is { } warning:
                 await ReplyAsync(interaction, $"{warning} Your vote wasn't recorded. You can still vote on the request page{PageOf(interaction)}.", cancellationToken);
                 break;
-            case SlackInteraction.BlockAction action when action.Verdict == Verdict.Reject || approval.Request.RequireComment || TypedInputs.NeedForm(approval.Request.Inputs):
+            case SlackInteraction.BlockAction action when action.Verdict == Verdict.Reject || approval.Request.RequireComment || form.IsNeeded:
                 await OpenDialogAsync(action, approval, cancellationToken);
                 break;
             default:
@@ -95,12 +96,12 @@ public sealed class SlackInteractionHandler(
     {
         var (dialog, isRejection) = (interaction as SlackInteraction.ViewSubmission, interaction.Verdict == Verdict.Reject);
         var text = string.IsNullOrWhiteSpace(dialog?.Text) ? null : dialog.Text;
-        var inputs = dialog is null || isRejection ? null : SlackInputs.Read(approval.Request.Inputs, dialog.Typed);
+        var inputs = dialog is null ? VoteForm.Unseen(approval.Request) : SlackInputs.Read(approval.Request, dialog);
         return new ApprovalCommand.CastVote(caller, interaction.Verdict)
         {
             Reason = isRejection ? text : null,
             Comment = isRejection ? null : text,
-            Inputs = inputs,
+            Inputs = isRejection ? null : inputs,
             Revision = interaction.Question.Revision,
             // The key is stored with the vote, so a payload that is sent again, to any node, has no second effect.
             Key = KeyOf(interaction),

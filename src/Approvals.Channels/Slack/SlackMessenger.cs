@@ -3,6 +3,7 @@ using Approvals.Channels.Minimal;
 using Approvals.Channels.Templates;
 using Approvals.Channels.Templates.Model;
 using Approvals.Domain;
+using Approvals.Domain.Agreement;
 using Approvals.Domain.Inbox;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
@@ -58,12 +59,15 @@ public sealed class SlackMessenger(SlackOptions options, ChannelsOptions channel
     private (string Json, bool NeedsReview) WriteFull(
         OutgoingMessage message, bool buttons, bool isBuiltIn, CancellationToken cancellationToken)
     {
+        var notice = !buttons || SlackInputs.Fit(new VoteForm(message.Approval)) ? null : "Not shown here: the full text of the inputs.";
         return ArtifactLimit.For("slack", channels.ApproveWhenTruncated).Fit(
             limit =>
             {
                 var model = MessageModel.Of(
                     message, links.Approval, buttons: buttons, mostItems: MaxItems, limit: limit,
                     render: draft => [SlackContent.TextOf(Render(draft))], cancellationToken: cancellationToken);
+                if (notice is not null && model["buttons"] is true)
+                    model = MessageModel.WithReview(model, notice);
                 return (Json: SlackContent.WithReview(Render(model), model), NeedsReview: model["needsReview"] is true);
             },
             written => written.Json.Length <= MaxLength);

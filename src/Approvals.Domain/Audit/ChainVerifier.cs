@@ -86,7 +86,9 @@ public static class ChainVerifier
             return "The audit log contains an event that this server version cannot read.";
         }
 
-        var different = MembersOf(approval).Zip(MembersOf(given))
+        // No event records the collection.
+        var recorded = approval is Approval.Decided decided ? decided with { CollectedAt = null } : approval;
+        var different = MembersOf(recorded).Zip(MembersOf(given))
             .Where(pair => pair.First.Value.GetRawText() != pair.Second.Value.GetRawText())
             .Select(pair => JsonNamingPolicy.KebabCaseLower.ConvertName(pair.First.Name).Replace('-', ' ')).ToList();
         // The conditions of an automatic approval are in no view, but receipts sign them.

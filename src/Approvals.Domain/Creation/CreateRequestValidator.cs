@@ -75,6 +75,7 @@ public static class CreateRequestValidator
             AutoApprove = draft.AutoApprove,
             AutoReject = ConditionSpecReader.AutoReject(draft),
             Inputs = InputSpecReader.Read(errors, draft.Inputs ?? []),
+            FixesInputs = draft.Inputs is { Count: > 0 },
             Priority = EnumParser.Read(errors, "priority", draft.Priority, EnumParser.Priorities, Priority.Normal),
             NotifyUsers = NotifyUsers(errors, draft),
             NotifyChannels = NotifyChannels(errors, draft, defaults),

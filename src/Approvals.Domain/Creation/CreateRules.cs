@@ -1,3 +1,4 @@
+using Approvals.Domain.Agreement;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Routing;
 
@@ -46,10 +47,17 @@ internal static class CreateRules
             IsHiddenFromListedStarters = !request.AllowSelfApproval && request.OtherStarters?.Intersect(request.Listed()).Any() == true,
         };
         var result = context.Accept(command, command.Caller, requested);
+        var defaults = automatic?.Outcome == Outcome.Rejected ? null : AgreedInputs.DefaultsOf(request);
         if (automatic is not null)
-            context.Raise(new ApprovalEvent.Decided(automatic.Outcome, Cause.Auto, []) { Reason = automatic.Reason });
+        {
+            context.Raise(new ApprovalEvent.Decided(automatic.Outcome, Cause.Auto, []) { Reason = automatic.Reason, Inputs = defaults });
+        }
         else if (command.Allowance is { } allowance)
-            context.Raise(new ApprovalEvent.Decided(Outcome.Approved, Cause.Allowance, allowance.By) { Allowance = allowance.Approval });
+        {
+            var approved = new ApprovalEvent.Decided(Outcome.Approved, Cause.Allowance, allowance.By) { Allowance = allowance.Approval };
+            context.Raise(approved with { Inputs = defaults });
+        }
+
         return result;
     }
 }

@@ -6,9 +6,6 @@ namespace Approvals.Domain.Inputs;
 /// <summary>Reads the fields of a form as the inputs of a vote.</summary>
 public static class TypedInputs
 {
-    /// <summary>True if people have to see a form before they approve: something is required, or has a default to which they would agree unseen.</summary>
-    public static bool NeedForm(IReadOnlyList<InputDefinition> definitions) => definitions.Any(definition => definition.Required || definition.Default is not null);
-
     /// <summary>
     /// True for a required boolean. Forms offer Yes and No for it and preselect neither, even if it has a default. An optional boolean is a checkbox.
     /// </summary>

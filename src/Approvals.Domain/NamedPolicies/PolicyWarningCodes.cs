@@ -19,6 +19,8 @@ public static class PolicyWarningCodes
 
     public const string UnsafePrefix = "unsafe-prefix";
 
+    public const string InputWithoutDefault = "input-without-default";
+
     public const string UnknownGroup = "unknown-group";
 
     public const string TooFewApprovers = "too-few-approvers";

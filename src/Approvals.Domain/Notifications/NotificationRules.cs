@@ -1,3 +1,4 @@
+using Approvals.Domain.Agreement;
 using Approvals.Domain.Inbox;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Preferences;
@@ -18,7 +19,7 @@ public static class NotificationRules
 
     /// <summary>
     /// The notifications for all events of one commit. For a vote that decides, only the decision is notified, so that people do not get two
-    /// messages.
+    /// messages. Approvers whose answer the vote changed are the exception.
     /// </summary>
     /// <param name="before">The state before the events; null for a new approval.</param>
     /// <param name="after">The state after the last event, if the caller has it already.</param>
@@ -32,6 +33,8 @@ public static class NotificationRules
             state = recorded.Version == after?.Version ? after : Evolver.Evolve(state, recorded);
             if (!decides || recorded.Event is not ApprovalEvent.VoteCast)
                 notifications.AddRange(For(state, recorded, asksNobody: decides));
+            else if (Overruled(state, recorded) is { Count: > 0 } overruled)
+                notifications.AddRange(For(state, recorded).Where(notification => overruled.Contains(notification.Recipient)));
         }
 
         return notifications;
@@ -80,6 +83,7 @@ public static class NotificationRules
     private static IEnumerable<string> Audience(Approval after, RecordedEvent recorded) => recorded.Event switch
     {
         ApprovalEvent.Requested => Voters(after).Concat(NotifiedUsers(after)),
+        ApprovalEvent.VoteCast => Overruled(after, recorded).Prepend(after.Request.Requester.Text),
         ApprovalEvent.StageOpened => Voters(after).Append(after.Request.Requester.Text),
         ApprovalEvent.Escalated { RemindsOnly: true } => Texts(QuorumProgress.Of(after).WaitingOn).Concat(VotersByRole(after)),
         ApprovalEvent.Escalated escalated => Texts(escalated.To).Concat(NotifiedUsers(after)).Append(after.Request.Requester.Text),
@@ -99,6 +103,14 @@ public static class NotificationRules
         ApprovalEvent.ResultReported => [],
         _ => [after.Request.Requester.Text],
     };
+
+    /// <summary>The earlier approvers, if a vote has changed their answer to an input.</summary>
+    private static List<string> Overruled(Approval after, RecordedEvent recorded) =>
+        recorded.Event is ApprovalEvent.VoteCast { Inputs: not null } cast
+        && after.Votes.FirstOrDefault(vote => vote.By == cast.By) is { } changing
+        && AgreedInputs.ChangedBy(after, changing).Count > 0
+            ? [.. Texts(after.Votes.Where(vote => vote.Verdict == Verdict.Approve && vote.By != cast.By).Select(vote => vote.By))]
+            : [];
 
     /// <summary>Those who may vote in the open stage. The requester is included only if self-approval is allowed.</summary>
     private static IEnumerable<string> Voters(Approval approval) =>

@@ -12,7 +12,7 @@ public sealed record Vote(Principal By, Principal? OnBehalfOf, Verdict Verdict)
 
     public string? Comment { get; init; }
 
-    /// <summary>A JSON object as it was sent.</summary>
+    /// <summary>A JSON object. An approving vote also has the fixed values to which it agreed.</summary>
     public RawJson? Inputs { get; init; }
 
     /// <summary>Zero-based index of the stage.</summary>

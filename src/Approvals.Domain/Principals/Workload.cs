@@ -17,4 +17,8 @@ public sealed record Workload(string Issuer, RawJson Claims, string Run)
     /// <summary>True if the claims identified the request's initiator.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasVerifiedInitiator { get; init; }
+
+    /// <summary>True if <c>SameRun</c> is not set, so that <see cref="Run"/> can cover many pipelines. It is not stored.</summary>
+    [JsonIgnore]
+    public bool HasDefaultRun { get; init; }
 }

@@ -1,4 +1,6 @@
 using System.Text.Json.Serialization;
+using Approvals.Domain.Agreement;
+using Approvals.Domain.Json;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 
@@ -41,6 +43,10 @@ public sealed record ReceiptView
 
     public required ReceiptHead Audit { get; init; }
 
+    /// <summary>The fixed input values that were approved. Omitted if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RawJson? Inputs { get; init; }
+
     /// <summary>The allowance that covers the approval; null if none does.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ReceiptAllowance? Allowance { get; init; }
@@ -76,6 +82,7 @@ public sealed record ReceiptView
         ContextHash = approval.Request.ContextHash,
         PolicyHash = PolicyView.Of(approval.Request).Hash(),
         Audit = new ReceiptHead(approval.Version, approval.HeadHash),
+        Inputs = AgreedInputs.Attested(approval),
         Allowance = approval.Decision.Allowance is { } allowing ? new ReceiptAllowance(allowing, approval.Decision.By) : null,
         Revoked = approval.Revocation is { } revocation ? new ReceiptRevocation(revocation.By, revocation.At) : null,
     };

@@ -145,6 +145,10 @@ public sealed record ApprovalRequest
     /// <summary>The values that people fill in when they vote.</summary>
     public IReadOnlyList<InputDefinition> Inputs { get; init; } = [];
 
+    /// <summary>True if the request has inputs that follow <see cref="Agreement.AgreedInputs"/>. Before 0.4.0, the deciding vote's inputs won.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool FixesInputs { get; init; }
+
     /// <summary>How urgent the approval is.</summary>
     public Priority Priority { get; init; } = Priority.Normal;
 
@@ -177,10 +181,7 @@ public sealed record ApprovalRequest
 
     /// <summary>True if a condition reads a claim, including the condition of a stage that does not apply.</summary>
     [JsonIgnore]
-    public bool UsesClaims =>
-        AutoApprove?.UsesClaims() == true
-        || AutoReject?.Any(rule => rule.When.UsesClaims()) == true
-        || Routing?.Stages.Any(stage => stage.When.UsesClaims()) == true;
+    public bool UsesClaims => Conditions().Any(condition => condition.UsesClaims());
 
     /// <summary>True if a mandatory stage applies, so that no rule or allowance can approve the request.</summary>
     [JsonIgnore]
@@ -189,6 +190,11 @@ public sealed record ApprovalRequest
     /// <summary>The person who started what asks; null if nobody is known.</summary>
     [JsonIgnore]
     public Principal? StartedBy => Initiator ?? (Requester.IsUser ? Requester : null);
+
+    /// <summary>All conditions of the request, including those of the stages that do not apply.</summary>
+    public IEnumerable<Condition> Conditions() => (AutoReject ?? []).Select(rule => rule.When)
+        .Concat((Routing?.Stages ?? []).Select(stage => stage.When))
+        .Concat(AutoApprove is null ? [] : [AutoApprove]);
 
     /// <summary>The principals that the rules of all stages name, once for each time that they are named.</summary>
     public IEnumerable<Principal> NamedInRules() =>

@@ -1,3 +1,4 @@
+using Approvals.Domain.Agreement;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Participants;
 
@@ -49,7 +50,7 @@ internal static class PolicyEvaluation
         context.Raise(new ApprovalEvent.Decided(Outcome.Approved, Cause.Votes, [.. approvals.Select(vote => vote.By)])
         {
             Reason = approvals[^1].Reason,
-            Inputs = approvals[^1].Inputs,
+            Inputs = AgreedInputs.ForDecision(approval) ?? approvals[^1].Inputs,
             // Nothing is allowed where no later request could be like this one, so that nobody is told that something is.
             Grants = AllowanceGrant.SmallestOf(approvals) is { } granted && CoveredCall.Of(approval.Request) is not null ? granted : null,
         });

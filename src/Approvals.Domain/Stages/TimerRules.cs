@@ -1,3 +1,4 @@
+using Approvals.Domain.Agreement;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Requests;
@@ -71,7 +72,8 @@ internal static class TimerRules
         }
 
         var outcome = pending.TimeoutAction == TimeoutAction.Approve ? Outcome.Approved : Outcome.Rejected;
-        context.Raise(new ApprovalEvent.Decided(outcome, Cause.Timeout, []), due);
+        var inputs = outcome == Outcome.Approved ? AgreedInputs.ForDecision(pending) : null;
+        context.Raise(new ApprovalEvent.Decided(outcome, Cause.Timeout, []) { Inputs = inputs }, due);
     }
 
     /// <summary>After an outage several reminders may be due at once. People get one for all of them.</summary>

@@ -1,6 +1,6 @@
+using Approvals.Domain.Agreement;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Delegations;
-using Approvals.Domain.Inputs;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Stages;
@@ -29,7 +29,9 @@ internal static class VoteRules
             ?? NotVotedYet(context, command.Caller)
             ?? InOpenStage(context, right)
             ?? Commented(context, command)
-            ?? InputsFit(context, command)
+            ?? InputRules.MustAgree(context.Approval!, command)
+            ?? InputRules.MustBeValid(context.Approval!, command)
+            ?? InputRules.MustKeepDefaultsToAllow(context.Approval!, command)
             ?? RecordVote(context, command, right);
     }
 
@@ -62,7 +64,9 @@ internal static class VoteRules
         context.Approval!.HasRetracted(caller) ? null : Entitled(context, caller, VotingRight.Of(context.Approval!, caller));
 
     private static GuardResult? VotedTheSameBefore(DecisionContext context, ApprovalCommand.CastVote command) =>
-        context.Approval!.OwnVoteOf(command.Caller)?.Verdict == command.Verdict ? GuardResult.Done : null;
+        context.Approval!.OwnVoteOf(command.Caller)?.Verdict == command.Verdict
+            ? InputRules.MustAgree(context.Approval!, command) ?? GuardResult.Done
+            : null;
 
     private static GuardResult? NotVotedYet(DecisionContext context, Caller caller) => context.Approval!.VoteOf(caller) is not { } vote
         ? null
@@ -91,15 +95,6 @@ internal static class VoteRules
             ? GuardResult.Refused(RefusalCode.CommentRequired, "This request requires a comment with every vote.")
             : null;
 
-    private static GuardResult? InputsFit(DecisionContext context, ApprovalCommand.CastVote command)
-    {
-        var definitions = context.Approval!.Request.Inputs;
-        if (definitions.Count == 0 && command.Inputs is null)
-            return null;
-        var errors = InputValidator.Validate(definitions, command.Inputs, command.Verdict == Verdict.Approve);
-        return errors.Count == 0 ? null : GuardResult.Refused(RefusalCode.InvalidInputs, "One or more inputs are missing or invalid.", errors);
-    }
-
     /// <summary>
     /// A vote counts with all delegated voting rights that count in the open stage, and each delegator can revoke, unless the vote or a closed stage needs the right.
     /// If a vote to approve leaves too few people to meet the policy, the missing rights go back by themselves.
@@ -113,7 +108,7 @@ internal static class VoteRules
         {
             Reason = command.Reason,
             Comment = command.Comment,
-            Inputs = command.Inputs,
+            Inputs = InputRules.OfVote(approval, command),
             Stage = approval.Stage,
             Principals = [.. right.Own, .. received.SelectMany(delegation => delegation.Principals)],
             Delegators = [.. received.Select(delegation => delegation.From)],

@@ -46,6 +46,7 @@ internal static class WorkloadSection
             Audience = audience,
             Claims = claims,
             SameRun = sameRun,
+            HasDefaultRun = !section.List(nameof(WorkloadOptions.SameRun)).Any(),
             Service = service,
             Initiator = initiator,
             JwksFile = jwksFile,

@@ -8,6 +8,9 @@ public static class InputField
 {
     public const string Prefix = "input";
 
+    /// <summary>The hidden field with the fixed values that a form showed.</summary>
+    public const string Fixed = "fixed";
+
     /// <summary>
     /// Returns <c>input.NAME</c>. Form fields are read without regard to case, so an input whose name differs from an earlier one only in case also
     /// gets its position: <c>input2.NAME</c>.

@@ -19,7 +19,7 @@ public static class Problems
 
     public static Problem Of(Refusal refusal, Approval? approval) => new(
         KindOf(refusal.Code), refusal.Detail, refusal.Errors,
-        refusal.Code is RefusalCode.AlreadyDecided or RefusalCode.IdempotencyKeyReused ? approval : null);
+        refusal.Code is RefusalCode.AlreadyDecided or RefusalCode.IdempotencyKeyReused or RefusalCode.InputsConflict ? approval : null);
 
     public static Problem Of(Exception failure) => failure switch
     {
@@ -91,6 +91,7 @@ public static class Problems
         RefusalCode.DelegationRefused => ErrorKind.DelegationRefused,
         RefusalCode.CommentRequired => ErrorKind.CommentRequired,
         RefusalCode.InvalidInputs => ErrorKind.InvalidInputs,
+        RefusalCode.InputsConflict => ErrorKind.InputsConflict,
         RefusalCode.AlreadyCollected => ErrorKind.AlreadyCollected,
         RefusalCode.NotApproved => ErrorKind.NotApproved,
         RefusalCode.AlreadyRedeemed => ErrorKind.AlreadyRedeemed,

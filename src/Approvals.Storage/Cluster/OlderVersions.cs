@@ -22,6 +22,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time) : I
         [NewFeature.StrictPolicies] = new(database, time, since: 38),
         [NewFeature.Administration] = new(database, time, since: 40),
         [NewFeature.Workloads] = new(database, time, since: 43),
+        [NewFeature.OverrideInputs] = new(database, time, since: 44),
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)

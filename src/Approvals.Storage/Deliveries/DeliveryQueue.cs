@@ -3,6 +3,7 @@ using System.Data.Common;
 using Approvals.Application.Deliveries;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Requests;
+using Approvals.Storage.Keys;
 
 namespace Approvals.Storage.Deliveries;
 
@@ -19,6 +20,7 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
           (SELECT d.reason FROM disabled_destinations d WHERE d.channel = n.channel AND d.destination = n.destination) AS disabled_reason,
           n.fallbacks, n.created_at, clock_timestamp() AS now, n.schedule_from, r.request, r.state, r.comments, r.remarks,
           (SELECT d.address FROM disabled_destinations d WHERE d.channel = n.channel AND d.destination = n.destination) AS disabled_address,
+          {CollectedDecisions.TimeSql} AS collected_at,
           {new CrashStatements(database.Dialect).Columns}
         """;
 
@@ -159,7 +161,7 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
                 CreatedAt = row.Time("created_at"),
                 DatabaseTime = row.Time("now"),
                 LeasedUntil = row.Time("lease_until"),
-                Approval = approval,
+                Approval = CollectedDecisions.WithTime(approval, row, row.GetOrdinal("collected_at")),
                 AttemptsBefore = row.GetInt32("schedule_from"),
                 DisabledAddress = row.TextOrNull("disabled_address"),
                 Evidence = CrashStatements.Read(row),

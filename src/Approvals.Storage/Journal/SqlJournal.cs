@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Approvals.Application.Journal;
 using Approvals.Domain;
+using Approvals.Storage.Keys;
 using Approvals.Storage.Postgres;
 using Npgsql;
 
@@ -12,7 +13,8 @@ internal sealed class SqlJournal(
 {
     /// <summary>If PostgreSQL sees how many ids there are, it plans every call anew, which takes longer than the reading. So we hide them in a subquery.</summary>
     private readonly string loadSql = $"""
-        SELECT date_trunc('milliseconds', now.at), r.id, r.request, r.state, r.comments, r.remarks, {database.Dialect.HasStandby}
+        SELECT date_trunc('milliseconds', now.at), r.id, r.request, r.state, r.comments, r.remarks, {database.Dialect.HasStandby},
+          {CollectedDecisions.TimeSql}
         FROM (SELECT clock_timestamp() AS at) now LEFT JOIN approval_requests r ON r.id {database.Dialect.In(database.Dialect.Either("CAST((SELECT @ids) AS uuid[])", "@ids"))}
         """;
 
@@ -20,7 +22,7 @@ internal sealed class SqlJournal(
     private const string LoadSettledSql = """
         WITH settled AS MATERIALIZED (
           SELECT r.id, r.request, r.state, r.comments, r.remarks FROM approval_requests r WHERE r.id = ANY (@ids) FOR SHARE OF r)
-        SELECT date_trunc('milliseconds', now.at), settled.*, false
+        SELECT date_trunc('milliseconds', now.at), settled.*, false, NULL
         FROM (SELECT statement_timestamp() AS at) now LEFT JOIN settled ON true
         """;
 
@@ -60,8 +62,14 @@ internal sealed class SqlJournal(
             sql, new { ids },
             row => (
                 At: row.Time(0), HasStandby: row.GetBoolean(6),
-                Approval: row.IsDBNull(1) ? null : StateRow.Restore(row.GetGuid(1), row.GetString(2), row.GetString(3), row.TextOrNull(4), row.TextOrNull(5))),
+                Approval: row.IsDBNull(1) ? null : StateOf(row)),
             cancellationToken);
         return new LoadResult(rows.Select(row => row.Approval).OfType<Approval>().ToDictionary(approval => approval.Id), rows[0].At, rows[0].HasStandby);
+    }
+
+    private static Approval StateOf(DbDataReader row)
+    {
+        var state = StateRow.Restore(row.GetGuid(1), row.GetString(2), row.GetString(3), row.TextOrNull(4), row.TextOrNull(5));
+        return CollectedDecisions.WithTime(state, row, 7);
     }
 }

@@ -1,9 +1,26 @@
+using System.Data.Common;
 using Approvals.Application.Keys;
+using Approvals.Domain;
+using Approvals.Domain.Preferences;
 
 namespace Approvals.Storage.Keys;
 
 internal sealed class CollectedDecisions(SqlDatabase database) : ICollectedDecisions
 {
+    /// <summary>
+    /// The time at which the approval <c>r</c> was collected, or null. Versions before 0.4.0 record no time, so the time of the decision
+    /// stands in for it.
+    /// </summary>
+    public const string TimeSql = $"""
+        CASE WHEN r.status = 'approved' THEN (
+          SELECT coalesce(c.collected_at, r.decided_at) FROM collected_decisions c
+          WHERE c.approval_id = r.id AND c.collected_by <> '{ICollectedDecisions.Lapsed}') END
+        """;
+
+    /// <summary>Adds the result of <see cref="TimeSql"/> in a column to a state.</summary>
+    public static Approval WithTime(Approval approval, DbDataReader row, int column) =>
+        approval is Approval.Decided decided && !row.IsDBNull(column) ? decided with { CollectedAt = row.Time(column) } : approval;
+
     public async Task<Guid> FindOpenAsync(string key, Guid id, CancellationToken cancellationToken) => (await database.Requests.WriteAsync(
         """
         INSERT INTO collected_decisions (approval_id, key) VALUES (@id, @key)
@@ -12,11 +29,35 @@ internal sealed class CollectedDecisions(SqlDatabase database) : ICollectedDecis
         """,
         new { id, key }, row => row.GetGuid(0), cancellationToken))[0];
 
-    public async Task<bool> CollectAsync(Guid id, string collector, CancellationToken cancellationToken) => await database.Requests.ExecuteAsync(
-        """
-        INSERT INTO collected_decisions (approval_id, collected_by) VALUES (@id, @collector)
-        ON CONFLICT (approval_id) DO UPDATE SET key = NULL, collected_by = excluded.collected_by
-        WHERE collected_decisions.collected_by IS NULL OR collected_decisions.collected_by = excluded.collected_by
+    public async Task<bool> CollectAsync(Guid id, string collector, CancellationToken cancellationToken)
+    {
+        var changed = await database.Requests.ExecuteAsync(
+            """
+            INSERT INTO collected_decisions (approval_id, collected_by, collected_at)
+            VALUES (@id, @collector, date_trunc('milliseconds', clock_timestamp()))
+            ON CONFLICT (approval_id) DO UPDATE SET key = NULL, collected_by = excluded.collected_by,
+              collected_at = coalesce(collected_decisions.collected_at, excluded.collected_at)
+            WHERE collected_decisions.collected_by IS NULL OR collected_decisions.collected_by = excluded.collected_by
+            """,
+            new { id, collector }, cancellationToken);
+        if (changed == 1 && collector != ICollectedDecisions.Lapsed)
+            await UpdateMessagesAsync(id, cancellationToken);
+        return changed == 1;
+    }
+
+    /// <summary>
+    /// Queues the same update as a successful result does, if a message can be updated. If the newest event is still in the outbox, its
+    /// deliveries are sent later and show the collection anyway.
+    /// </summary>
+    private Task<int> UpdateMessagesAsync(Guid id, CancellationToken cancellationToken) => database.Requests.ExecuteAsync(
+        $"""
+        INSERT INTO approval_intents (approval_id, created_at, version, shard, priority, event, channels, recipients)
+        SELECT r.id, clock_timestamp(), r.version, n.shard, n.priority, '{EnumNames.Of(NotificationKind.ResultReported)}',
+          {database.Dialect.Either("'{}', '{}'", "'[]', '[]'")}
+        FROM approval_requests r JOIN approval_notifications n ON n.approval_id = r.id
+        WHERE r.id = @id AND r.status = 'approved' AND (n.remote_reference IS NOT NULL OR n.status = 'pending')
+        LIMIT 1
+        ON CONFLICT DO NOTHING
         """,
-        new { id, collector }, cancellationToken) == 1;
+        new { id }, cancellationToken);
 }

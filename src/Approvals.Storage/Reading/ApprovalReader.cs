@@ -1,3 +1,4 @@
+using System.Data.Common;
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Application.Statistics;
@@ -5,6 +6,7 @@ using Approvals.Domain;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Storage.Keys;
 using Approvals.Storage.Statistics;
 using Microsoft.Data.Sqlite;
 
@@ -129,6 +131,22 @@ internal sealed class ApprovalReader(SqlDatabase database, IJournal journal, Tim
                     break;
             }
 
-            return page.ToList() with { IsSearchIncomplete = isIncomplete };
+            var found = page.ToList();
+            var items = await WithCollectionTimesAsync(connection, found.Items, cancellationToken);
+            return found with { Items = items, IsSearchIncomplete = isIncomplete };
         }, cancellationToken);
+
+    private async Task<IReadOnlyList<Approval>> WithCollectionTimesAsync(
+        DbConnection connection, IReadOnlyList<Approval> items, CancellationToken cancellationToken)
+    {
+        var approved = items.Where(item => item is Approval.Decided { Decision.Outcome: Outcome.Approved }).ToDictionary(item => item.Id);
+        if (approved.Count == 0)
+            return items;
+        var timed = await connection.QueryAsync(
+            $"SELECT r.id, {CollectedDecisions.TimeSql} FROM approval_requests r WHERE r.id {database.Dialect.In("@ids")}",
+            new { ids = approved.Keys.ToArray() }, row => CollectedDecisions.WithTime(approved[row.GetGuid(0)], row, 1), cancellationToken);
+        foreach (var item in timed)
+            approved[item.Id] = item;
+        return [.. items.Select(item => approved.GetValueOrDefault(item.Id, item))];
+    }
 }

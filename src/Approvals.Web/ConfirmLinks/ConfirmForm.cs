@@ -1,5 +1,7 @@
+using Approvals.Domain.Agreement;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.Json;
+using Approvals.Domain.Requests;
 using Approvals.Http.Binding;
 
 namespace Approvals.Web.ConfirmLinks;
@@ -29,13 +31,17 @@ public sealed class ConfirmForm(IFormCollection fields)
 
     private bool IsCommentTheReason => Verdict == "reject" && string.IsNullOrWhiteSpace(Field("reason"));
 
-    /// <summary>The inputs of the vote; null for a rejection, and if the request has no required boolean.</summary>
-    public RawJson? InputsFor(IReadOnlyList<InputDefinition> inputs) =>
-        Verdict == "approve" ? TypedInputs.Read([.. inputs.Where(TypedInputs.NeedsYesOrNo)], input => Field(InputField.NameOf(input, inputs))) : null;
+    /// <summary>The inputs of the vote; null for a rejection.</summary>
+    public RawJson? InputsFor(ApprovalRequest request) => Verdict == "approve"
+        ? VoteForm.Read(request, request.Inputs.Where(TypedInputs.NeedsYesOrNo), Field(InputField.Fixed), input => AnswerTo(input, request))
+        : null;
 
     /// <summary>The first required boolean that an approval leaves unanswered; null if there is none.</summary>
-    public InputDefinition? FindUnanswered(IReadOnlyList<InputDefinition> inputs) =>
-        Verdict == "approve" ? inputs.Where(TypedInputs.NeedsYesOrNo).FirstOrDefault(input => Field(InputField.NameOf(input, inputs)) is not ("true" or "false")) : null;
+    public InputDefinition? FindUnanswered(ApprovalRequest request) => Verdict == "approve" && Field(InputField.Fixed) is null
+        ? request.Inputs.Where(TypedInputs.NeedsYesOrNo).FirstOrDefault(input => AnswerTo(input, request) is not ("true" or "false"))
+        : null;
+
+    private string? AnswerTo(InputDefinition input, ApprovalRequest request) => Field(InputField.NameOf(input, request.Inputs));
 
     /// <summary>The values of a repeated field become paragraphs, so that the page that refuses the form can show all of them.</summary>
     private string? Field(string name) => fields[name] is { Count: > 0 } values ? string.Join("\n\n", values.Where(value => !string.IsNullOrEmpty(value))) : null;

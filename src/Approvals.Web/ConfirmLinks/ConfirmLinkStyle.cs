@@ -33,6 +33,8 @@ public static class ConfirmLinkStyle
         .brief,.verified,.verified-warnings,main>.value-list,main>.plain-artifact{margin:0 0 var(--s4)}
         .hidden-character{padding:0 .3em;border:1px dashed currentcolor;border-radius:4px;font-family:ui-monospace,monospace;font-size:.85em;direction:ltr;unicode-bidi:isolate}
         label{display:block;margin:0 0 var(--s1);font-size:var(--text-m);color:var(--ink-soft)}
+        .earlier-inputs p{margin:0;font-size:var(--text-m);color:var(--ink-soft)}
+        .earlier-inputs ul{margin:0 0 var(--s4);padding:0;list-style:none;font-weight:var(--bold);overflow-wrap:anywhere}
         .yes-or-no{display:flex;gap:0 24px;min-width:0;margin:0 0 var(--s3);padding:0;border:0}
         .yes-or-no legend{padding:0;font-size:var(--text-m);color:var(--ink-soft);overflow-wrap:anywhere}
         .yes-or-no label{display:flex;align-items:center;gap:8px;min-height:40px;margin:0;font-size:var(--text-l);color:inherit}

@@ -112,7 +112,7 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
     {
         // The vote is cast before the link is marked as used, because a link that is used without a vote would be lost. The idempotency key lets the
         // vote count only once.
-        var result = await approvals.SendAsync(token.ApprovalId, VoteOf(token, caller, form, form.InputsFor(approval.Request.Inputs), digest), CancellationToken.None);
+        var result = await approvals.SendAsync(token.ApprovalId, VoteOf(token, caller, form, form.InputsFor(approval.Request), digest), CancellationToken.None);
         if (result.Refusal is { } refusal)
             return refusal.Code == RefusalCode.IdempotencyKeyReused ? ConfirmLinkView.Used(approval) : ConfirmLinkView.Refused(approval, refusal);
         return await tokens.RedeemAsync(digest, CancellationToken.None) || result.Changed ? ConfirmLinkView.Done(result.Approval!, form.Verdict == "reject") : ConfirmLinkView.Used(approval);
@@ -137,7 +137,7 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
             return RepeatedFields.Describe(repeated);
         if (form.Verdict is not ("approve" or "reject"))
             return "Choose Approve or Reject.";
-        if (form.FindUnanswered(approval.Request.Inputs) is { } input)
+        if (form.FindUnanswered(approval.Request) is { } input)
             return $"Choose Yes or No for “{input.Label ?? input.Name}”.";
         return TextRules.ErrorInRemark(form.Reason, isRejection: form.Verdict == "reject") ?? TextRules.ErrorInRemark(form.Comment, isRejection: false);
     }

@@ -4,6 +4,8 @@ using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Application.Stranding;
 using Approvals.Domain;
+using Approvals.Domain.Agreement;
+using Approvals.Domain.Json;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Requests;
 using Approvals.Http.Answers;
@@ -45,18 +47,23 @@ internal static class BatchForms
         }
 
         var asked = body.VotesOf(context.Person(), key: null).ToList();
-        var setAside = await SetAsideAsync(
+        var (setAside, inputs) = await CheckAsync(
             context, reader, time, asked.Where(one => one.Vote.Verdict == Verdict.Approve).Select(one => one.Id));
-        var votes = await approvals.SendAllAsync(asked.Where(one => !setAside.ContainsKey(one.Id)), context.RequestAborted);
+        var sent = asked
+            .Where(one => !setAside.ContainsKey(one.Id))
+            .Select(one => (one.Id, one.Vote with { Inputs = inputs.GetValueOrDefault(one.Id) }));
+        var votes = await approvals.SendAllAsync(sent, context.RequestAborted);
         var results = await Task.WhenAll(votes.Select(vote => ResultOfAsync(vote, context, reader)));
         return await desk.ShowAsync(context, results.Concat(setAside.Values).ToArray(), ViewOf(form));
     }
 
     /// <summary>Refuses the requests that are too long or have a warning, because a form can name any request.</summary>
-    private static async Task<Dictionary<Guid, BatchEntryResult>> SetAsideAsync(
+    /// <returns>The refusals, and for the other requests the inputs with which a vote says that it has seen no values.</returns>
+    private static async Task<(Dictionary<Guid, BatchEntryResult> Refused, Dictionary<Guid, RawJson?> Inputs)> CheckAsync(
         HttpContext context, IApprovalReader reader, TimeProvider time, IEnumerable<Guid> ids)
     {
         var refused = new Dictionary<Guid, BatchEntryResult>();
+        var inputs = new Dictionary<Guid, RawJson?>();
         foreach (var id in ids)
         {
             var approval = await Part.TryAsync(reader.FindAsync(id, context.Person(), context.RequestAborted));
@@ -67,9 +74,11 @@ internal static class BatchForms
                 refused[id] = new BatchEntryResult(id.ToString(), pending, TooLong + " Open it to review.");
             else if (warning.Value is { } text)
                 refused[id] = new BatchEntryResult(id.ToString(), approval.Value, $"{text} {ReviewIndividually}");
+            else if (approval.Value is { } found)
+                inputs[id] = VoteForm.Unseen(found.Request);
         }
 
-        return refused;
+        return (refused, inputs);
     }
 
     private static async Task<string?> WarningAsync(HttpContext context, Approval? approval, TimeProvider time)
@@ -110,7 +119,7 @@ internal static class BatchForms
                 {
                     Shown = shown,
                     Summary = shown is { Offer.IsOffered: true } ? null : RowSummary.Of(approval.Request, context.RequestAborted),
-                    Obstacle = isRejection ? null : tooLong ?? BatchItem.ObstacleOf(view) ?? (warning is null ? null : ReviewIndividually),
+                    Obstacle = isRejection ? null : tooLong ?? BatchItem.ObstacleOf(approval) ?? (warning is null ? null : ReviewIndividually),
                 });
             }
         }

@@ -61,7 +61,8 @@ function check() {
   if (slept) comeBack();
   else if (socket && now - heard > (socket.readyState === WebSocket.CONNECTING ? 10000 : silence)) lose();
   // Without a stream everything on the page is read again, at most every 15 s. So is the cluster page, because a node can fail while no approval changes.
-  else if ((!root.dataset.live || document.querySelector("main [data-renews=often]")) && !document.hidden && now - caughtUp > 15000) catchUp();
+  // The stream does not report the start of an approved action either.
+  else if ((!root.dataset.live || document.querySelector("main :is([data-renews=often], [data-unstarted])")) && !document.hidden && now - caughtUp > 15000) catchUp();
 }
 
 function connect() {
@@ -178,7 +179,9 @@ async function renewReview({ moved, everything }) {
   // Meanwhile the page may show another approval or a newer version.
   if (!shown.isConnected || shown.dataset.review !== id || Number(fresh?.dataset.version) < Number(shown.dataset.version)) return;
   // The message after an action stays until the approval changes.
-  if (fresh?.dataset.version === shown.dataset.version && shown.querySelector("[data-result]")) return;
+  const hasStarted = shown.querySelector("[data-unstarted]") && fresh?.querySelector("[data-started]");
+  if (fresh?.dataset.version === shown.dataset.version && shown.querySelector("[data-result]") && !hasStarted) return;
+  const [fixed, freshFixed] = [shown, fresh].map((review) => review?.querySelector("[name=fixed]")?.value);
   const { status, revision } = shown.dataset;
   const before = shown.querySelector(".consequence")?.textContent;
   morphChildren(shown.closest("[data-slot]"), main.querySelector("[data-slot]") ?? main);
@@ -189,6 +192,9 @@ async function renewReview({ moved, everything }) {
   else if (fresh.dataset.revision !== revision && isAsked) {
     // Another stage has opened, so this is another question than the one that the person was about to answer.
     announce("The next stage has opened. " + vote.querySelector(".consequence").textContent);
+    stepBack();
+  } else if (fixed !== freshFixed && isAsked) {
+    announce("The values to approve have changed.");
     stepBack();
   } else if (isAsked && vote.querySelector(".consequence").textContent !== before) announce(vote.querySelector(`[data-step=${vote.dataset.asks}] .consequence`).textContent);
 }

@@ -1,4 +1,5 @@
 using Approvals.Domain;
+using Approvals.Domain.Agreement;
 using Approvals.Web.Offers;
 
 namespace Approvals.Web.Inbox;
@@ -20,8 +21,9 @@ public sealed record BatchItem(ApprovalView View, string Ticket, string? Warning
     public bool IsIncluded => View.Status == ApprovalStatus.Pending && Obstacle is null;
 
     /// <summary>Why somebody cannot approve this request together with others; null when they can.</summary>
-    public static string? ObstacleOf(ApprovalView view) =>
-        view.Inputs.Where(input => input.Required).Select(input => input.Label ?? input.Name).ToList() is { Count: > 0 } names ? $"Requires {string.Join(", ", names)}. Review this request individually."
-        : view.RequireComment ? "Requires a comment. Review this request individually."
+    public static string? ObstacleOf(Approval approval) =>
+        approval.Request.Inputs.Where(input => input.Required).Select(input => input.Label ?? input.Name).ToList() is { Count: > 0 } names ? $"Requires {string.Join(", ", names)}. Review this request individually."
+        : new VoteForm(approval).HasEarlierValues ? "An earlier approver entered values. Review this request individually."
+        : approval.Request.RequireComment ? "Requires a comment. Review this request individually."
         : null;
 }

@@ -2,6 +2,7 @@ using Approvals.Application.Notifications;
 using Approvals.Application.PolicyNotices;
 using Approvals.Channels.Formatting;
 using Approvals.Domain;
+using Approvals.Domain.Inputs;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Text;
@@ -71,6 +72,8 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
     private static string? ActionOf(ApprovalEvent cause, ShownNames names) => cause switch
     {
         ApprovalEvent.Requested => "requested approval",
+        ApprovalEvent.VoteCast { Verdict: Verdict.Approve, Inputs: { Text: not "{}" } inputs } =>
+            $"approved with {TextLimit.Cut(SafeText.Line(Credentials.Mask(InputValues.Summarize(inputs))), MaxReason)}",
         ApprovalEvent.VoteCast vote => vote.Verdict == Verdict.Approve ? "approved" : "rejected",
         ApprovalEvent.VoteRetracted => "retracted their vote",
         ApprovalEvent.Delegated delegated => $"delegated their vote to {names.Text(delegated.To)}",

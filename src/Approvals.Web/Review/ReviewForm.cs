@@ -6,7 +6,7 @@ using Approvals.Api.Delegations;
 using Approvals.Api.Requests;
 using Approvals.Api.Voting;
 using Approvals.Domain;
-using Approvals.Domain.Inputs;
+using Approvals.Domain.Agreement;
 using Approvals.Domain.Json;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -79,7 +79,11 @@ public sealed class ReviewForm(IFormCollection form)
         return text.Length == 0 ? null : text;
     }
 
-    private RawJson? Inputs(Approval approval) => TypedInputs.Read(approval.Request.Inputs, input => form[InputField.NameOf(input, approval.Request.Inputs)]);
+    private RawJson? Inputs(Approval approval)
+    {
+        var inputs = approval.Request.Inputs;
+        return VoteForm.Read(approval.Request, inputs, form[InputField.Fixed], input => form[InputField.NameOf(input, inputs)]);
+    }
 
     /// <summary>How many requests the person allows, for as long as the policy offers.</summary>
     private AllowanceBody Allowance(Approval approval) =>

@@ -11,6 +11,7 @@ internal static class Bodies
         var body = JsonSerializer.SerializeToNode(kind.Policy)!.AsObject();
         body["title"] = "Load " + label;
         body["context"] = new JsonObject { ["label"] = label, ["costUsd"] = 12.5 };
+        body["inputs"] = JsonNode.Parse("""[{"name": "amount", "type": "number", "default": "5000"}]""");
         return body;
     }
 }

@@ -50,7 +50,9 @@ internal sealed class Client(int number, LoadUsers users, SharedApprovals shared
             new(verb, by, method, path + rest) { Approval = known.Id, Body = body, Argument = argument };
         return roll switch
         {
-            < 48 => AnswerAsync(known, On(Verb.Approve, voter, HttpMethod.Post, "/approve"), cancellationToken),
+            < 40 => AnswerAsync(known, On(Verb.Approve, voter, HttpMethod.Post, "/approve"), cancellationToken),
+            < 48 => AnswerAsync(
+                known, On(Verb.Approve, voter, HttpMethod.Post, "/approve", Amount(roll % 2), $"{roll % 2}"), cancellationToken),
             < 53 => AnswerAsync(known, On(Verb.Reject, voter, HttpMethod.Post, "/reject", new { reason = "no" }), cancellationToken),
             < 58 => AnswerAsync(known, On(Verb.Retract, voter, HttpMethod.Delete, "/vote"), cancellationToken),
             < 61 => DelegateAsync(known, voter, cancellationToken),
@@ -62,6 +64,8 @@ internal sealed class Client(int number, LoadUsers users, SharedApprovals shared
             _ => AnswerAsync(known, On(Verb.Read, known.Requester, HttpMethod.Get, ""), cancellationToken),
         };
     }
+
+    private static object Amount(int amount) => new { inputs = new { amount } };
 
     private async Task CreateAsync(RequestKind kind, CancellationToken cancellationToken)
     {

@@ -50,6 +50,7 @@ public sealed class ModelTests
                 (expected, model.Status, model.Cause, model.Stage, model.Level, model.Version, model.Revision, model.Approved,
                     model.Deadline is { } ms ? Start.AddMilliseconds(ms) : null), move.ToString());
             ShouldCountNobodyTwice(approval);
+            ShouldNameOnlyApproversWhoAgreed(approval, model);
         }
 
         ShouldHaveConsistentJournal(journal, approval);
@@ -87,6 +88,15 @@ public sealed class ModelTests
         var voters = approval.Votes.Select(vote => vote.By).Concat(approval.Votes.SelectMany(vote => vote.Delegators)).ToList();
         voters.Distinct().Count().ShouldBe(voters.Count, "a person voted, or had a vote cast, twice");
         approval.Votes.Any(vote => !approval.Request.AllowSelfApproval && vote.By == approval.Request.Requester).ShouldBeFalse();
+    }
+
+    private static void ShouldNameOnlyApproversWhoAgreed(Approval approval, ReferenceModel model)
+    {
+        if (approval is not Approval.Decided { Erased: false, Decision: { Outcome: Outcome.Approved, Cause: Cause.Votes } decision })
+            return;
+        var amount = decision.Inputs?.Parse().GetProperty("amount").GetRawText() ?? "null";
+        foreach (var approver in decision.By)
+            model.AmountOf(approver.Text).ShouldBe(amount, $"{approver} is named in the decision");
     }
 
     private static void ShouldHaveConsistentJournal(List<RecordedEvent> journal, Approval approval)

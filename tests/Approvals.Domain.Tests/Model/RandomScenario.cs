@@ -1,3 +1,4 @@
+using Approvals.Domain.Inputs;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -24,6 +25,8 @@ internal sealed record RandomScenario(ReferencePolicy Plan, IReadOnlyList<ModelA
         TimeoutAction = Plan.Action,
         Escalation = Plan.Escalation,
         RemindBeforeMs = Plan.Reminders,
+        Inputs = [new InputDefinition { Name = "amount", Type = InputType.Number, Default = "5000" }],
+        FixesInputs = true,
     };
 
     /// <summary>The events before the commands. Two other people use all but one of the allowed comments, retractions and delegations.</summary>
@@ -72,7 +75,7 @@ internal sealed record RandomScenario(ReferencePolicy Plan, IReadOnlyList<ModelA
         var caller = new Caller(Principal.Parse(People[move.Who]), [.. GroupsOf(move).Select(Principal.Parse)], RolesOf(People[move.Who]));
         ApprovalCommand command = move.Kind switch
         {
-            ModelActionKind.Approve => Commands.Approve(caller),
+            ModelActionKind.Approve => Commands.Approve(caller, inputs: move.Amount is null ? null : $"{{\"amount\":{move.Amount}}}"),
             ModelActionKind.Reject => Commands.Reject(caller),
             ModelActionKind.Retract => Commands.Retract(caller),
             ModelActionKind.Delegate => Commands.DelegateTo(caller, Principal.Parse(Targets[move.To])),
@@ -94,7 +97,7 @@ internal sealed record RandomScenario(ReferencePolicy Plan, IReadOnlyList<ModelA
 
     public static string ScopeOf(ModelAction move) => $"{move.Who}/{move.Kind}/{move.Key}";
 
-    public static string BodyOf(ModelAction move) => $"{move.To}";
+    public static string BodyOf(ModelAction move) => $"{move.To}/{move.Amount}";
 
     public override string ToString() =>
         $"{string.Join(" | ", Plan.Stages.Select(stage => string.Join(" & ", stage.Rules.Select(rule => $"{rule.Min} of [{string.Join(',', rule.From)}]"))))}; "

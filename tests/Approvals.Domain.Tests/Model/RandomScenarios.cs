@@ -63,7 +63,8 @@ internal static class RandomScenarios
         from guard in Gen.Frequency((9, Gen.Constant(0)), (1, Gen.Choose(1, 4)))
         from key in Gen.Frequency((5, Gen.Constant(0)), (1, Gen.Choose(1, 2)))
         from left in Gen.Frequency((9, Gen.Constant(false)), (1, Gen.Constant(true)))
-        select new ModelAction(kind, who, to, minutes, guard, key, left);
+        from amount in Gen.Elements<string?>(null, null, "200", "200", "200", "200", "5000", "null")
+        select new ModelAction(kind, who, to, minutes, guard, key, left) { Amount = amount };
 
     private static Gen<IReadOnlyList<T>> Between<T>(int least, int most, Gen<T> one) =>
         Gen.Choose(least, most).SelectMany(count => one.ListOf(count)).Select(items => (IReadOnlyList<T>)[.. items]);

@@ -29,8 +29,11 @@ internal sealed partial class ReferenceModel
             return RefusalCode.SelfApproval;
         if (!votes.TryGetValue(me, out var earlier) && (activeDelegations.ContainsKey(me) || !CountsAnywhere(principals)))
             return RefusalCode.NotAnApprover;
+        var conflict = approve && !erased && move.Amount is not null && FixedAmount is not null && move.Amount != FixedAmount
+            ? RefusalCode.InputsConflict
+            : (RefusalCode?)null;
         if (earlier?.Approve == approve)
-            return null;
+            return conflict;
         if (IsStale(move))
             return RefusalCode.VersionMismatch;
         if (Decided)
@@ -39,9 +42,12 @@ internal sealed partial class ReferenceModel
             return RefusalCode.AlreadyVoted;
         if (!CountsIn(Stage, principals))
             return RefusalCode.StageNotOpen;
-        votes[me] = new Cast(
+        if (conflict is not null)
+            return conflict;
+        var cast = new Cast(
             approve, Stage, names,
             DelegatorsOf(me).Where(from => CountsIn(Stage, activeDelegations[from].Principals)).ToDictionary(from => from, from => activeDelegations[from].Principals));
+        votes[me] = cast with { Amount = move.Amount ?? FixedAmount ?? "null" };
         everVoted.Add(me);
         Version++;
         foreach (var delegator in returned)

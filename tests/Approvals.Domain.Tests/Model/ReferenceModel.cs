@@ -13,6 +13,9 @@ internal sealed partial class ReferenceModel(RandomScenario scenario)
     private sealed record Cast(bool Approve, int Stage, HashSet<string> Own, Dictionary<string, HashSet<string>> Delegated)
     {
         public HashSet<string> Principals => [.. Own, .. Delegated.Values.SelectMany(names => names)];
+
+        /// <summary>The JSON value that the voter sent, or that was fixed when they sent none.</summary>
+        public string Amount { get; init; } = "null";
     }
 
     private readonly ReferencePolicy plan = scenario.Plan;
@@ -47,6 +50,11 @@ internal sealed partial class ReferenceModel(RandomScenario scenario)
     public long? Deadline { get; private set; } = scenario.Plan.TimeoutMs;
 
     public int Approved => ApprovedIn(Stage);
+
+    /// <summary>The amount to which a person agreed with their approving vote.</summary>
+    public string AmountOf(string person) => votes[person].Amount;
+
+    private string? FixedAmount => votes.Values.FirstOrDefault(vote => vote.Approve)?.Amount;
 
     /// <summary>Returns null if the command was carried out now or before, else the refusal.</summary>
     /// <param name="returned">

@@ -444,6 +444,62 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         JsonElement.DeepEquals(vote.GetProperty("inputs"), JsonElement.Parse("""{"ticket":"INC-7","region":"us","share":12.5,"quiet":true}""")).ShouldBeTrue(vote.ToString());
     }
 
+    [Fact]
+    public async Task Slack_dialog_of_a_later_approver_shows_the_fixed_value_and_an_older_dialog_cannot_replace_it()
+    {
+        var approval = await AskAsync($$"""
+            {"title":"Refund","approvers":["user:{{ann.Email}}","user:{{bob.Email}}"],"requireMinApprovers":2,
+             "inputs":[{"name":"amount","type":"number","default":"5000"}]}
+            """);
+        var message = await PostAsync(approval);
+        await PressAsync("approve", approval, message, ann);
+        await Eventually.Async(() => ViewsOf(approval).Any());
+        var prefilled = ViewsOf(approval).Single();
+        (await approval.Approve(User.Approver(bob.Email), new { inputs = new { amount = 200 } })).Expect(200);
+
+        await SubmitAsync(prefilled, ann, "", FilledIn(prefilled));
+        await Eventually.Async(() => AnswersTo(ann).Any());
+        AnswersTo(ann).Single().ShouldContain("amount: 200");
+        await ShouldBeUndecidedAsync(approval);
+
+        await PressAsync("approve", approval, message, ann);
+        await Eventually.Async(() => ViewsOf(approval).Skip(1).Any());
+        var view = ViewsOf(approval).Single(one => one.ToString().Contains("amount: 200", StringComparison.Ordinal));
+        FilledIn(view).ShouldBeEmpty();
+        await SubmitAsync(view, ann, "");
+        (await approval.Decided(Ci)).Decision.GetProperty("inputs").GetRawText().ShouldBe("""{"amount":200}""");
+    }
+
+    [Theory]
+    [InlineData(70, "\"approve\"")]
+    [InlineData(75, "the full text of the inputs")]
+    public async Task Slack_offers_Review_if_it_would_cut_a_choice(int prefix, string expected)
+    {
+        var start = new string('x', prefix);
+        var approval = await AskAsync($$"""
+            {"title":"Deploy","approvers":["user:{{ann.Email}}"],
+             "inputs":[{"name":"to","type":"choice","choices":["{{start}}a","{{start}}b"]}]}
+            """);
+        var text = await TextOfMessageAsync(approval);
+        text.ShouldContain(expected, Case.Sensitive);
+        text.Contains("\"approve\"", StringComparison.Ordinal).ShouldBe(prefix < 75);
+    }
+
+    [Theory]
+    [InlineData("""{"name":"./deploy.sh","content":"#!/bin/sh\nset -e\nhelm upgrade shop ./chart\n","commit":"4f2a9c1"}""", true)]
+    [InlineData("""{"name":"values.yaml","notShown":"it can contain secrets."}""", true)]
+    [InlineData("""{"name":"-","notShown":"the command reads it from a pipe.","runs":true}""", false)]
+    public async Task Slack_offers_Approve_for_a_CI_step_unless_its_script_or_input_is_not_shown(string file, bool isOffered)
+    {
+        var approval = await AskAsync($$$"""
+            {"title":"./deploy.sh production","approvers":["user:{{{ann.Email}}}"],"link":"https://github.com/acme/shop/actions/runs/7",
+             "context":{"command":["./deploy.sh","production"],"workingDirectory":"/home/runner/work/shop","host":"runner-1",
+               "commandFiles":[{{{file}}}],"commit":"4f2a9c1","ref":"refs/heads/main","repository":"acme/shop"}}
+            """);
+        var text = await TextOfMessageAsync(approval);
+        text.Contains("\"approve\"", StringComparison.Ordinal).ShouldBe(isOffered, text);
+    }
+
     [Theory]
     [InlineData(0, true)]
     [InlineData(1, false)]
@@ -566,6 +622,12 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         var now = (await approval.Get(Auditor)).Json;
         now.GetProperty("status").GetString().ShouldBe("pending");
         now.GetProperty("votes").EnumerateArray().ShouldNotContain(vote => vote.GetProperty("channel").GetString() == "slack");
+    }
+
+    private async Task<string> TextOfMessageAsync(Approval approval)
+    {
+        var message = await PostAsync(approval);
+        return slack.Messages[message.ToString()].ToString();
     }
 
     /// <summary>Sends the message through the Slack channel, and returns its reference.</summary>

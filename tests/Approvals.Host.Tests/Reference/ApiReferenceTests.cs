@@ -47,6 +47,7 @@ public sealed class ApiReferenceTests
         [ErrorKind.IdempotencyKeyReused] = "Use a new key for a new request. `approval` contains the original request, if available.",
         [ErrorKind.CommentRequired] = "Add a comment.",
         [ErrorKind.EmailFailed] = "Fix the cause in `detail` and invite again, or omit `send` to get the link.",
+        [ErrorKind.InputsConflict] = "Approve with the values in `approval.fixedInputs`, or reject the request.",
         [ErrorKind.InvalidInputs] = "Correct the inputs listed in `errors`.",
         [ErrorKind.RateLimited] = "Retry after the delay in `Retry-After`.",
         [ErrorKind.Internal] = "Give the `traceId` to an operator, who can find the cause in the server log.",

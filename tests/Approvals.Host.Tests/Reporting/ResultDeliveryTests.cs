@@ -43,6 +43,10 @@ public sealed class ResultDeliveryTests
             (await approval.Approve(Ann)).Expect(200);
             await Eventually.Async(() => Shows(card, "Approved by") && WebhooksAbout(approval).Count == 2);
 
+            Shows(card, "No start has been reported.").ShouldBeTrue();
+            (await approval.Post(Ci, "/collect")).Expect(200);
+            await Eventually.Async(() => Shows(card, "Started."));
+
             (await approval.Post(Ci, "/result", new { outcome, message = "<!channel> Three hosts" })).Expect(200);
 
             await Eventually.Async(() => Shows(card, $"ci@example.com reported that the action {outcome}"));

@@ -80,7 +80,7 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
               VALUES ('0199aaaa-0001-7000-8000-000000000042', 'deploy', 2, 'user:a', 'email', 'a@b.c', 1, 21, 'busy', 22);
             INSERT INTO policy_notice_reads VALUES ('user:a', 'deploy', 2);
             INSERT INTO idempotency_keys VALUES ('s', 'h', 't', 11);
-            INSERT INTO collected_decisions VALUES ('0199aaaa-0001-7000-8000-000000000002', 'k', NULL)
+            INSERT INTO collected_decisions VALUES ('0199aaaa-0001-7000-8000-000000000002', 'k', NULL, 1769850000000)
             """);
     }
 

@@ -34,6 +34,9 @@ public sealed record Artifact(ArtifactKind Kind, IReadOnlyList<ArtifactBlock> Bl
     /// <summary>The number of blocks that an excerpt leaves out after <see cref="Blocks"/>.</summary>
     public int OmittedBlocks { get; init; }
 
+    /// <summary>True if the requester did not send a script or input that will run.</summary>
+    public bool HasUnshownCode { get; init; }
+
     public bool IsComplete => OmittedBlocks == 0 && Blocks.All(block => block.OmittedCharacters == 0);
 
     public string Format => Kind switch
@@ -45,6 +48,7 @@ public sealed record Artifact(ArtifactKind Kind, IReadOnlyList<ArtifactBlock> Bl
         ArtifactKind.Json => "JSON",
         ArtifactKind.Objects => "List",
         ArtifactKind.Csv => "CSV",
+        ArtifactKind.CommandFiles => "Files",
         ArtifactKind.PinnedFiles => "Pinned files",
         _ => Kind.ToString(),
     };

@@ -16,6 +16,9 @@ public enum ArtifactKind
 
     Csv,
 
+    /// <summary>The scripts, files and input of a command that <c>approvals run</c> will start.</summary>
+    CommandFiles,
+
     /// <summary>The names and digests of the files that <c>approvals run</c> checks.</summary>
     PinnedFiles,
 

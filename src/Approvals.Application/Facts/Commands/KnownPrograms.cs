@@ -11,21 +11,26 @@ internal static class KnownPrograms
 
     private const string ClusterOptions = "-n --namespace -c --container --context --kubeconfig --image --target --restart --env";
 
+    private static readonly ProgramSyntax Interpreter = new() { RunsFile = true };
     private static readonly ProgramSyntax Wrapper = new() { Wraps = true, PromptsAlone = false };
     private static readonly ProgramSyntax Remote = new() { Wraps = true, Targets = 1 };
 
     private static readonly Dictionary<string, ProgramSyntax> ByName = new (string Names, ProgramSyntax Syntax)[]
     {
         ("sh,bash,zsh,dash,ash,ksh,csh,tcsh,fish,nu,$shell,${shell}",
-            new() { Valued = "-o -O --rcfile --init-file", Shell = "-c", Prompting = "-s" }),
-        ("pwsh,powershell", new() { Valued = "-ExecutionPolicy -WorkingDirectory", Prompting = "-NoExit -noexit" }),
+            Interpreter with { Valued = "-o -O --rcfile --init-file", Shell = "-c", Prompting = "-s" }),
+        ("pwsh,powershell", Interpreter with { Valued = "-ExecutionPolicy -WorkingDirectory", Prompting = "-NoExit -noexit" }),
         ("cmd", new() { Prompting = "/k /K" }),
-        ("python,pypy,ipython,bpython,py", new() { Valued = "-W -X", Batch = "-c -m -V -h", Prompting = "-i" }),
+        ("python,pypy,ipython,bpython,py", Interpreter with { Valued = "-W -X", Batch = "-c -m -V -h", Prompting = "-i" }),
         ("node,nodejs,deno,ts-node,tsx",
-            new() { Valued = "-r --require --import", Batch = "-e -p --eval --print --test --run -v -h", Prompting = "-i --interactive" }),
-        ("ruby,perl", new() { Valued = "-I -r", Batch = "-e -E -v -V -h", Prompting = "-d" }),
-        ("php", new() { Valued = "-d -c", Batch = "-r -v -m -i -h -S --ini", Prompting = "-a" }),
-        ("lua,luajit,tclsh,julia,r,irb,pry,jshell,scala,groovysh", new() { Valued = "-r -l", Batch = "-e -v", Prompting = "-i" }),
+            Interpreter with
+            {
+                Valued = "-r --require --import", Batch = "-e -p --eval --print --test --run -v -h", Prompting = "-i --interactive",
+            }),
+        ("ruby,perl", Interpreter with { Valued = "-I -r", Batch = "-e -E -v -V -h", Prompting = "-d" }),
+        ("php", Interpreter with { Valued = "-d -c", Batch = "-r -v -m -i -h -S --ini", Prompting = "-a" }),
+        ("lua,luajit,tclsh,julia,r,irb,pry,jshell,scala,groovysh",
+            Interpreter with { Valued = "-r -l", Batch = "-e -v", Prompting = "-i" }),
         ("ghci,iex,erl,gdb,lldb,pdb", new() { Targets = AllOperands, Batch = "-batch --batch -noshell" }),
         ("psql,pgcli", new() { Targets = AllOperands, Valued = "-h -p -U -d -v", Batch = "-c --command -f --file -l --list -V" }),
         ("mysql,mariadb,mycli", new() { Targets = AllOperands, Valued = "-h -P -u -D -p", Batch = "-e --execute -V" }),

@@ -25,6 +25,9 @@ internal sealed record ProgramSyntax
     /// <summary>Whether the operands after the targets are another program call. Otherwise they are a script.</summary>
     public bool Wraps { get; init; }
 
+    /// <summary>Whether the first operand is a script file.</summary>
+    public bool RunsFile { get; init; }
+
     /// <summary>Whether the program prompts if it has no script and no other program to run.</summary>
     public bool PromptsAlone { get; init; } = true;
 }

@@ -14,6 +14,7 @@ internal sealed class ShellSplitter
     private bool isPiped;
     private bool isRedirected;
     private bool readsTerminal;
+    private string? inputFile;
 
     private ShellSplitter(string text) => this.text = text;
 
@@ -51,6 +52,8 @@ internal sealed class ShellSplitter
         var isTerminal = target is "/dev/tty" or "/dev/stdin" or "0";
         readsTerminal |= isInput && isTerminal;
         isRedirected |= isInput && !isTerminal;
+        if (isInput && !isTerminal && !isHereString && !isHereDocument)
+            inputFile = target;
         return true;
     }
 
@@ -161,11 +164,12 @@ internal sealed class ShellSplitter
     {
         if (words.Count == 0)
             return;
-        commands.Add(new SimpleCommand([.. words], isPiped, isRedirected));
+        commands.Add(new SimpleCommand([.. words], isPiped, isRedirected) { InputFile = inputFile });
         words.Clear();
         isPiped = false;
         isRedirected = false;
         readsTerminal = false;
+        inputFile = null;
     }
 
     private bool Take(string token)

@@ -24,6 +24,8 @@ public sealed record ApproveOffer(string? Notice)
         List<string> missing = [];
         if (content.Facts.Verified is { } verified && !Passage.Of(verified).All(text.Shows))
             missing.Add("the verified facts");
+        if (content.Artifacts.Any(fact => fact.Artifact.HasUnshownCode))
+            missing.Add("a script or input of the command");
         if (description > 0)
             missing.Add(Quantity.Of(description, "character") + " of the description");
         if (artifacts > 0)

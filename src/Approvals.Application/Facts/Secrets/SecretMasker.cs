@@ -96,10 +96,16 @@ public sealed class SecretMasker(CancellationToken cancellationToken)
             }
 
             var isDataFile = MemberNames.FilePaths.Select(name => members[name].AsString()).OfType<string>().ToList() is { Count: > 0 } paths
-                && paths.TrueForAll(path => Path.GetExtension(path) is ".yaml" or ".yml" or ".json");
+                && paths.TrueForAll(IsDataFile);
             var file = ValueOrigin.PathIn(name => members[name].AsString());
             foreach (var (name, value) in members.ToList())
             {
+                if (place.Depth == 0 && name == CommandFilesReader.Member && value is JsonArray used)
+                {
+                    VisitCommandFiles(used, Deeper(place), origin.Member(name, file));
+                    continue;
+                }
+
                 // Any argument of a tool call can be code, except for a manifest and the content of a data file.
                 var holdsCode = MemberNames.IsCommand(name) || MemberNames.IsSql(name) || MemberNames.IsToolCall(name)
                     || isCode && !(name is "manifest" or "yaml" || isDataFile && (MemberNames.IsFileContent(name) || MemberNames.IsEditText(name)));
@@ -107,6 +113,19 @@ public sealed class SecretMasker(CancellationToken cancellationToken)
                     members[name] = masked;
             }
         }
+
+        /// <summary>Everything that a command reads is code, except for a file that is named like a manifest.</summary>
+        private void VisitCommandFiles(JsonArray files, ContextPlace place, ValueOrigin origin)
+        {
+            for (var index = 0; index < files.Count; index++)
+            {
+                var isData = files[index] is JsonObject file && IsDataFile(file["name"].AsString());
+                if (Visit(files[index], Deeper(place), origin, isCode: !isData) is { } masked)
+                    files[index] = masked;
+            }
+        }
+
+        private static bool IsDataFile(string? path) => Path.GetExtension(path) is ".yaml" or ".yml" or ".json";
 
         private string MaskString(string text, ContextPlace place, ValueOrigin origin, bool isCode)
         {

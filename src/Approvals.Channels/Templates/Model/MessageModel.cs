@@ -2,6 +2,7 @@ using System.Text.Json;
 using Approvals.Application.Facts.Offers;
 using Approvals.Channels.Formatting;
 using Approvals.Domain;
+using Approvals.Domain.Agreement;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Participants;
@@ -76,6 +77,14 @@ public static class MessageModel
         return model;
     }
 
+    /// <summary>The variables of a message that offers Review instead of Approve, for a reason that only its channel knows.</summary>
+    public static IReadOnlyDictionary<string, object?> WithReview(IReadOnlyDictionary<string, object?> model, string notice)
+    {
+        var approval = new Dictionary<string, object?>((IReadOnlyDictionary<string, object?>)model["approval"]!, StringComparer.Ordinal);
+        approval["notShown"] ??= notice;
+        return new Dictionary<string, object?>(model, StringComparer.Ordinal) { ["approval"] = approval, ["needsReview"] = true };
+    }
+
     /// <summary>The sentence that says what a message leaves out, if it must offer Review instead of Approve; otherwise null.</summary>
     public static string? ReviewNoticeOf(IReadOnlyDictionary<string, object?> model) =>
         model["needsReview"] is true ? (string?)((IReadOnlyDictionary<string, object?>)model["approval"]!)["notShown"] : null;
@@ -129,6 +138,7 @@ internal static class EventSentence
             NotificationKind.StageOpened => approval.OpenStage.Name is { } stage ? $"The {stage} stage is now open" : $"Stage {approval.Stage + 1} is now open",
             NotificationKind.VoteCast => approval.Votes.LastOrDefault(vote => vote.At <= until) is { } cast
                 ? $"{names.Text(cast.By)} voted to {cast.Verdict.ToString().ToLowerInvariant()}{ProgressText.InStage(approval.Request.Stages, cast.Stage)}"
+                    + InputWording.ChangeBy(approval, cast)
                 : "A vote was cast",
             NotificationKind.VoteRetracted => approval.RetractedBy is [.., var person] ? $"{names.Text(person)} retracted their vote" : "A vote was retracted",
             NotificationKind.Delegated => approval.Delegations.LastOrDefault(delegation => delegation.At <= until) is { } given
@@ -204,7 +214,7 @@ internal static class ApprovalModel
             ["progress"] = ProgressText.Of(request.Stages, approval.Stage, progress.Approved, progress.Required),
             ["waitingOn"] = WaitingOn(progress.WaitingOn.Select(names.Text).ToList()),
             ["timeout"] = TimeoutOf(approval),
-            ["needsInputs"] = TypedInputs.NeedForm(request.Inputs),
+            ["needsInputs"] = new VoteForm(approval).IsNeeded,
             ["facts"] = facts,
             ["moreFacts"] = moreFacts,
             ["values"] = values,
@@ -260,6 +270,8 @@ internal static class DecisionModel
             ["skipped"] = SkippedStageView.Of(approval) is { } skipped
                 ? TextLimit.Cut(string.Join(' ', skipped.Select(stage => stage.Explanation)), MaxSkippedText)
                 : null,
+            ["inputs"] = decision.Outcome == Outcome.Approved ? InputsOf(approval) : null,
+            ["start"] = StartText.Of(approval),
             ["at"] = DisplayTime.Of(decision.At, zone),
             ["until"] = approval.ValidUntil is { } end ? DisplayTime.Of(end, zone) : null,
         };
@@ -273,6 +285,7 @@ internal static class DecisionModel
             ["by"] = names.Text(revocation.By),
             ["reason"] = Credentials.Mask(revocation.Reason),
             ["skipped"] = null,
+            ["inputs"] = null,
             ["at"] = DisplayTime.Of(revocation.At, zone),
             ["until"] = null,
         };
@@ -289,6 +302,11 @@ internal static class DecisionModel
         Cause.Override when decision.By.Count > 0 => $"by {Names(decision, names)}, who overrode the vote",
         _ => decision.By.Count > 0 ? "by " + Names(decision, names) : "by " + decision.Cause.ToString().ToLowerInvariant(),
     };
+
+    private static string? InputsOf(Approval.Decided approval) =>
+        InputValues.Describe(approval.Request.Inputs, approval.Decision.Inputs) is { Count: > 0 } lines
+            ? Credentials.Mask(string.Join("; ", lines))
+            : null;
 
     private static string Names(Decision decision, ShownNames names) => decision.By.Count <= 3
         ? string.Join(" and ", decision.By.Select(names.Text))

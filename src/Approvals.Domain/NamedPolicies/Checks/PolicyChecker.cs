@@ -1,3 +1,5 @@
+using Approvals.Domain.Requests;
+
 namespace Approvals.Domain.NamedPolicies.Checks;
 
 /// <summary>Finds the warnings that follow from a policy alone, without the directory or its members.</summary>
@@ -11,8 +13,30 @@ public static class PolicyChecker
             .Concat(EmptyListCheck.Of(policy))
             .Concat(PrefixCheck.Of(policy))
             .Concat(UnenforcedForm(policy))
+            .Concat(InputsWithoutDefault(policy))
             .Distinct(),
     ];
+
+    private static IEnumerable<PolicyWarning> InputsWithoutDefault(NamedPolicy policy)
+    {
+        var terms = policy.Terms();
+        var approvesAtTimeout = terms is { TimeoutAction: TimeoutAction.Approve, TimeoutMs: not null };
+        var alwaysNeedsVotes = policy.Document.Stages?.Any(stage => stage is { Mandatory: true, When: null }) == true;
+        var approvesAtOnce = !alwaysNeedsVotes && (terms.AutoApprove is not null || terms.Allowance is not null);
+        if (!approvesAtOnce && (!approvesAtTimeout || alwaysNeedsVotes))
+            yield break;
+        foreach (var (index, input) in terms.Inputs.Index().Where(entry => entry.Item is { Required: true, Default: null }))
+        {
+            yield return new PolicyWarning(
+                policy.Name,
+                $"The input “{input.Name}” is required, but it has no value when a request is approved without a vote.",
+                "Give the input a default.")
+            {
+                Code = PolicyWarningCodes.InputWithoutDefault,
+                Path = $"inputs[{index}].default",
+            };
+        }
+    }
 
     private static IEnumerable<PolicyWarning> UnenforcedForm(NamedPolicy policy)
     {

@@ -36,7 +36,7 @@ internal static class WorkloadClaims
             return (null, WorkloadRefusal.NoRun(entry, missing));
         var identity = new Identity(entry.Service, FrozenSet<Principal>.Empty, Roles.Requester)
         {
-            Workload = new Workload(issuer.Name, recorded, RunOf(entry, claims)),
+            Workload = new Workload(issuer.Name, recorded, RunOf(entry, claims)) { HasDefaultRun = entry.HasDefaultRun },
             RunActor = ActorOf(entry, claims),
         };
         return (identity, null);

@@ -19,6 +19,9 @@ public sealed record WorkloadOptions
     /// <summary>The claims that identify one run, together with the issuer.</summary>
     public required IReadOnlyList<ClaimName> SameRun { get; init; }
 
+    /// <summary>True if <see cref="SameRun"/> is not set in the configuration.</summary>
+    public bool HasDefaultRun { get; init; }
+
     public required Principal Service { get; init; }
 
     public InitiatorTemplate? Initiator { get; init; }

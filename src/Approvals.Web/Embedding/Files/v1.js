@@ -285,7 +285,10 @@
 
     inputs() {
       // A map, because the requester names the inputs, and a plain object already has members such as __proto__.
-      const values = new Map();
+      // It starts with the fixed values that the card shows, or else with nulls, so that the vote never agrees to a value unseen.
+      const form = this.place.querySelector("form");
+      const shown = form.elements.namedItem("fixed")?.value ?? form.dataset.unset ?? "{}";
+      const values = new Map(Object.entries(JSON.parse(shown)));
       for (const field of this.place.querySelectorAll("[data-input]")) {
         if (field.type === "radio" && !field.checked) continue;
         const value = field.type === "checkbox" ? field.checked : field.type === "radio" ? field.value === "true" : field.value;
@@ -300,7 +303,7 @@
       const form = this.place.querySelector("form");
       const text = form.elements.namedItem("comment").value.trim() || null;
       const body = { [verdict === "reject" ? "reason" : "comment"]: text, revision: Number(form.dataset.revision) };
-      if (verdict === "approve" && this.place.querySelector("[data-input]")) body.inputs = this.inputs();
+      if (verdict === "approve" && this.place.querySelector("[data-input], [data-unset]")) body.inputs = this.inputs();
       const id = this.getAttribute("request-id");
       const { recorded } = this;
       // A decision by this vote is not announced like one by others.

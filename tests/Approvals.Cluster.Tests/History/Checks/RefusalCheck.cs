@@ -20,6 +20,9 @@ internal static class RefusalCheck
         "already-decided" => replay.Decided is not null && operation.Version is not null,
         "already-voted" => replay.States.Any(state => state.VoteOf(operation.Person) is not null || state.Votes.Any(vote => replay.VotingRightsOf(vote.Person, state).Contains(operation.Person))),
         "not-an-approver" => replay.States.Any(state => replay.VotingRightsOf(operation.Person, state).Count == 0),
+        "inputs-conflict" => operation is { Verb: Verb.Approve, Argument: not null }
+            && replay.EventsOf("vote-cast")
+                .Any(vote => vote.Text("verdict") == "approve" && InputCheck.AmountOf(vote) != operation.Argument),
         "stage-not-open" => replay.Stages.Count > 1,
         "delegation-refused" => operation.Verb == Verb.Delegate,
         "not-decided" => operation.Verb is Verb.Redeem or Verb.RevokeApproval or Verb.ReportResult

@@ -1,0 +1,74 @@
+using System.Text.Json;
+using Approvals.Domain.Inputs;
+using Approvals.Domain.Json;
+using Approvals.Domain.Requests;
+
+namespace Approvals.Domain.Agreement;
+
+/// <summary>What every place with an Approve button shows of a request's inputs, and what it sends with the vote.</summary>
+public sealed class VoteForm
+{
+    public VoteForm(Approval approval)
+    {
+        var request = approval.Request;
+        Fixed = AgreedInputs.FixedIn(approval);
+        var values = InputValues.Read(Fixed);
+        var answers = request.Inputs.ToDictionary(input => input, input => AgreedInputs.AnswersTo(approval, input));
+        Fields = [.. request.Inputs
+            .Where(input => !values.ContainsKey(input.Name))
+            .Select(input => answers[input] is [.., var latest] ? input with { Default = latest } : input)];
+        FixedLines = [.. request.Inputs
+            .Where(input => values.ContainsKey(input.Name))
+            .Select(input => InputValues.LineOf(input, values[input.Name]))];
+        AnswerLines = [.. request.Inputs.SelectMany(input => answers[input]
+            .Distinct(StringComparer.Ordinal)
+            .Select(answer => $"{input.Label ?? input.Name}: {answer}"))];
+        HasEarlierValues = AnswerLines.Count > 0 || request.Inputs.Any(values.Has);
+    }
+
+    /// <summary>The fixed values. The form sends them back, so that the vote is refused if they have changed.</summary>
+    public RawJson? Fixed { get; }
+
+    /// <summary>The inputs that the approver can still fill in. The default of a string is its latest answer.</summary>
+    public IReadOnlyList<InputDefinition> Fields { get; }
+
+    /// <summary>One line for each fixed value.</summary>
+    public IReadOnlyList<string> FixedLines { get; }
+
+    /// <summary>One line for each different answer that earlier approvers gave to a string.</summary>
+    public IReadOnlyList<string> AnswerLines { get; }
+
+    /// <summary>True if an earlier approver entered a value. A place that does not show it must not offer Approve.</summary>
+    public bool HasEarlierValues { get; }
+
+    /// <summary>True if an approver must see the form, because there is a value to enter or to agree to.</summary>
+    public bool IsNeeded => HasEarlierValues || Fields.Any(input => input.Required || input.Default is not null);
+
+    /// <summary>The inputs of a vote that has no form. Such a vote is refused if an earlier approver has fixed a value.</summary>
+    public static RawJson? Unseen(ApprovalRequest request) => Read(request, [], null, _ => null);
+
+    /// <summary>Reads a submitted form. A fixable input without a value is a JSON null, because an omitted one always agrees.</summary>
+    /// <param name="fields">The inputs for which the form has a field unless they are fixed.</param>
+    /// <param name="shownFixed">The <see cref="Fixed"/> that the form showed; null if it showed none.</param>
+    /// <param name="typed">See <see cref="TypedInputs.Read"/>.</param>
+    public static RawJson? Read(
+        ApprovalRequest request, IEnumerable<InputDefinition> fields, string? shownFixed, Func<InputDefinition, string?> typed)
+    {
+        var fixable = AgreedInputs.FixableIn(request);
+        var shown = Parse(shownFixed);
+        var editable = fields.Except(fixable.Where(input => shown.ContainsKey(input.Name)));
+        return AgreedInputs.Merge(request, InputValues.Write(fixable, shown.ValueOf), TypedInputs.Read([.. editable], typed));
+    }
+
+    private static Dictionary<string, JsonElement> Parse(string? json)
+    {
+        try
+        {
+            return InputValues.Read(string.IsNullOrEmpty(json) ? null : new RawJson(json));
+        }
+        catch (JsonException)
+        {
+            return InputValues.Read(null);
+        }
+    }
+}
