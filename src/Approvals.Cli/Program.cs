@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using Approvals.Cli;
 using Approvals.Cli.Output;
+using Approvals.Cli.Running;
 using Approvals.Client.Transport;
 
 _ = ParentProcess.Id;
@@ -13,7 +14,12 @@ using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
 using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, Stop);
 
 var code = await commandLine.RunAsync(args, stop.Token);
-return code == ExitCodes.Interrupted ? stopCode : code;
+var exitCode = code == ExitCodes.Interrupted ? stopCode : code;
+// A shell reports 130 either way. Other parents get the documented exit code, unless the signal terminated the command that was run.
+var endsBySignal = commandLine.Signals.HasPassedOnInterrupt || (stop.IsCancellationRequested && ParentProcess.IsShell());
+if (exitCode == ExitCodes.Interrupted && endsBySignal)
+    Signals.ExitWithInterrupt();
+return exitCode;
 
 void Stop(PosixSignalContext signal)
 {

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Net;
 using System.Net.Http.Headers;
 using Approvals.Cli.Login;
 using Approvals.Cli.Output;
@@ -59,6 +60,9 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
 
     /// <summary>Whether JSON has line breaks and spaces. A terminal always gets them.</summary>
     public bool IndentsJson { get; set; }
+
+    /// <summary>True if the last JSON response says that its call created something. A call that repeats a key does not.</summary>
+    public bool HasJustCreated => lastAnswer.Status == HttpStatusCode.Created;
 
     /// <summary>The file of the saved login; null if the user has no home directory.</summary>
     public string? LoginPath => SavedLogin.PathIn(Environment);
@@ -181,6 +185,8 @@ internal sealed class LastAnswer
 {
     public string Json { get; private set; } = "null";
 
+    public HttpStatusCode Status { get; private set; }
+
     /// <summary>Records what comes back through a handler.</summary>
     public HttpMessageHandler Record(HttpMessageHandler inner) => new Recorder(this) { InnerHandler = inner };
 
@@ -193,6 +199,7 @@ internal sealed class LastAnswer
             {
                 await response.Content.LoadIntoBufferAsync(cancellationToken);
                 last.Json = await response.Content.ReadAsStringAsync(cancellationToken);
+                last.Status = response.StatusCode;
             }
 
             return response;

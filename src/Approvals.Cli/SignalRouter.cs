@@ -9,6 +9,12 @@ internal sealed class SignalRouter
     private Action<PosixSignal>? receiver;
     private bool isStopping;
 
+    /// <summary>The signal that is stopping the CLI; null if there is none.</summary>
+    public PosixSignal? StopSignal { get; private set; }
+
+    /// <summary>True if the CLI and the command that it ran have received Ctrl-C.</summary>
+    public bool HasPassedOnInterrupt { get; private set; }
+
     /// <summary>Sends all later signals to a receiver.</summary>
     /// <returns>False if a signal is already stopping the CLI.</returns>
     public bool TryRedirect(Action<PosixSignal> receive)
@@ -27,6 +33,8 @@ internal sealed class SignalRouter
         lock (gate)
         {
             isStopping = receiver is null;
+            StopSignal ??= isStopping ? signal : null;
+            HasPassedOnInterrupt |= !isStopping && signal == PosixSignal.SIGINT;
             receiver?.Invoke(signal);
             return !isStopping;
         }

@@ -69,6 +69,17 @@ public sealed class ApprovalsClient
     public Task<Approval> CreateAsync(CreateApproval request, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
         AskAsync(Call.Post("api/approvals", request, ClientJson.Default.CreateApproval, idempotencyKey), cancellationToken);
 
+    /// <summary>Creates a request that the key finds until the request is collected or has expired. After that, the key asks again.</summary>
+    /// <exception cref="ApprovalsException">409 <c>expired</c> or <c>revoked</c>, once. The next call creates a request.</exception>
+    internal Task<Approval> CreateUntilCollectedAsync(CreateApproval request, string key, CancellationToken cancellationToken) =>
+        ChangeAsync(Call.Post("api/approvals?untilCollected=true", request, ClientJson.Default.CreateApproval, key), cancellationToken);
+
+    /// <summary>Takes a decision for one run.</summary>
+    /// <param name="collector">A key with which that run can collect the decision again; null for a random key.</param>
+    /// <exception cref="ApprovalsException">409 <c>already-collected</c>, or 410 <c>expired</c>.</exception>
+    internal Task<Approval> CollectAsync(Guid id, string? collector, CancellationToken cancellationToken) =>
+        ChangeAsync(Call.Post(PathOf(id, "/collect"), collector), cancellationToken);
+
     /// <summary>Reads an approval with its context and its comments.</summary>
     /// <param name="id">The approval.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
@@ -103,8 +114,8 @@ public sealed class ApprovalsClient
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <returns>The approval after the vote.</returns>
     /// <exception cref="ApprovalsException">
-    /// 403 <c>not-an-approver</c> or <c>self-approval</c>, 409 <c>already-decided</c>, <c>already-voted</c> or <c>stage-not-open</c>, 412 when the
-    /// revision is not the current one, or 422 when the request needs a comment or other inputs.
+    /// 403 <c>not-an-approver</c> or <c>self-approval</c>, 409 <c>already-decided</c>, <c>already-voted</c>, <c>stage-not-open</c> or
+    /// <c>inputs-conflict</c>, 412 when the revision is not the current one, or 422 when the request needs a comment or other inputs.
     /// </exception>
     public Task<Approval> ApproveAsync(Guid id, ApproveBody? body = null, CancellationToken cancellationToken = default) =>
         ChangeAsync(Call.Post(PathOf(id, "/approve"), body ?? new ApproveBody(), ClientJson.Default.ApproveBody), cancellationToken);

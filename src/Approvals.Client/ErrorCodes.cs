@@ -33,6 +33,12 @@ public static class ErrorCodes
     /// <summary>409: the approval is decided; <see cref="Contracts.Problem.Approval"/> is the decided approval.</summary>
     public const string AlreadyDecided = "already-decided";
 
+    /// <summary>409: another run has used the approval.</summary>
+    public const string AlreadyCollected = "already-collected";
+
+    /// <summary>409: an earlier vote fixed other input values; see <see cref="Contracts.Approval.FixedInputs"/>.</summary>
+    public const string InputsConflict = "inputs-conflict";
+
     /// <summary>409: the approval is pending.</summary>
     public const string NotDecided = "not-decided";
 

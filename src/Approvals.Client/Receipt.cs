@@ -47,6 +47,9 @@ public sealed record Receipt(
     /// <summary>Who allowed this request with an earlier one; null for every other cause than <see cref="DecisionCauses.Allowance"/>.</summary>
     public ReceiptAllowance? Allowance { get; init; }
 
+    /// <summary>A JSON object with the approved numbers, booleans and choices; null if there are none.</summary>
+    public JsonElement? Inputs { get; init; }
+
     /// <summary>Null unless the approval was revoked before the receipt was signed.</summary>
     public ReceiptRevocation? Revoked { get; init; }
 

@@ -21,7 +21,7 @@ public sealed class WorkflowTests
         var run = await RunAsync(service, Workflow, "--run-id", "7", "-o", "json");
         run.Exit.ShouldBe(0, run.Error);
         JsonNode.Parse(run.Output)!["jobs"]!["deploy"]!["status"]!.GetValue<string>().ShouldBe("succeeded");
-        var created = service.Calls.Single(call => call.Line == "POST /api/approvals");
+        var created = service.Calls.Single(call => call.Line == "POST /api/approvals?untilCollected=true");
         JsonNode.Parse(created.Body)!["requireMinApprovers"]!.GetValue<int>().ShouldBe(2);
     }
 
@@ -127,7 +127,8 @@ public sealed class WorkflowTests
     public async Task A_file_that_is_not_there_is_a_wrong_argument() => (await Run.Async(new FakeService(), "workflow", "run", "/absent.json")).Exit.ShouldBe(2);
 
     private static FakeService Approving() =>
-        new FakeService().On("POST /api/approvals", FakeService.Approval("approved")).On(Report, FakeService.Approval("approved"));
+        new FakeService().On("POST /api/approvals", FakeService.Approval("approved")).On(Report, FakeService.Approval("approved"))
+            .On($"POST /api/approvals/{FakeService.Id}/collect", FakeService.Approval("approved"));
 
     private static Task<Run> RunAsync(FakeService service, string workflow, params string[] options) =>
         Run.Async(service, workflow, CancellationToken.None, ["workflow", "run", "-", .. options]);

@@ -33,9 +33,7 @@ public sealed class WorkflowOutputTests(ServiceProcess service) : IDisposable
     [Fact]
     public async Task Resumed_run_reuses_an_approval_only_for_the_same_output()
     {
-        var first = RunAsync();
-        await ann.ApproveAsync((await PendingAsync("one")).Id);
-        await first;
+        await ann.ApproveAsync(await AskAndCrashAsync("one"));
         (await RunAsync()).Succeeded.ShouldBeTrue();
 
         build.Output = """{"digest":"two"}""";

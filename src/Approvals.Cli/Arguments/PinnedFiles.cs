@@ -1,11 +1,10 @@
-using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Microsoft.Win32.SafeHandles;
 
 namespace Approvals.Cli.Arguments;
 
 /// <summary>The files whose content an approval covers, with the SHA-256 that each had when the request was created.</summary>
-internal sealed partial class PinnedFiles
+internal sealed class PinnedFiles
 {
     /// <summary>Hashing a file of this size takes only milliseconds.</summary>
     private const long LargestAlwaysHashed = 16 * 1024 * 1024;
@@ -14,7 +13,7 @@ internal sealed partial class PinnedFiles
 
     /// <summary>Pins a file to the bytes that were read from it for the request.</summary>
     public void Add(string path, byte[] content) =>
-        pins.Add(new Pin(path, content.Length, Convert.ToHexStringLower(SHA256.HashData(content))));
+        pins.Add(new Pin(path, content.Length, Convert.ToHexStringLower(SHA256.HashData(content)), () => RegularFile.Open(path)));
 
     /// <summary>Pins a file of any size to its current content.</summary>
     /// <returns>The SHA-256, as <c>sha256sum</c> prints it.</returns>
@@ -23,11 +22,7 @@ internal sealed partial class PinnedFiles
     {
         try
         {
-            using var file = path == "-" ? throw new NotSupportedException() : Open(path);
-            var length = RandomAccess.GetLength(file);
-            var sha256 = await HashAsync(file, length, cancellationToken) ?? throw new NotSupportedException();
-            pins.Add(new Pin(path, length, sha256));
-            return sha256;
+            return path == "-" ? throw new NotSupportedException() : await AddAsync(path, () => RegularFile.Open(path), cancellationToken);
         }
         catch (NotSupportedException)
         {
@@ -38,6 +33,20 @@ internal sealed partial class PinnedFiles
             throw new UsageException($"--pin cannot read '{path}': {fault.Message.TrimEnd('.')}.");
         }
     }
+
+    /// <summary>Pins what a handle reads. The position of the handle does not change.</summary>
+    /// <returns>The SHA-256.</returns>
+    /// <exception cref="NotSupportedException">The file is not a regular file, or is being written.</exception>
+    public async Task<string> AddAsync(string name, Func<SafeFileHandle> open, CancellationToken cancellationToken)
+    {
+        using var file = open();
+        var length = RandomAccess.GetLength(file);
+        var sha256 = await HashAsync(file, length, cancellationToken) ?? throw new NotSupportedException();
+        pins.Add(new Pin(name, length, sha256, open));
+        return sha256;
+    }
+
+    public bool Contains(string path) => pins.Exists(pin => Path.GetFullPath(pin.Path) == Path.GetFullPath(path));
 
     /// <summary>
     /// Compares each file with its pin. A repeated call is fast, because it skips a large file whose size and modification time are the
@@ -64,7 +73,7 @@ internal sealed partial class PinnedFiles
 
     private static async Task<bool> MatchesAsync(Pin pin, CancellationToken cancellationToken)
     {
-        using var file = Open(pin.Path);
+        using var file = pin.Open();
         var modifiedAt = File.GetLastWriteTimeUtc(file);
         if (pin.Length > LargestAlwaysHashed && modifiedAt == pin.VerifiedModifiedAt && RandomAccess.GetLength(file) == pin.Length)
             return true;
@@ -89,26 +98,8 @@ internal sealed partial class PinnedFiles
         return offset == length ? Convert.ToHexStringLower(hash.GetHashAndReset()) : null;
     }
 
-    /// <summary>The runtime would block on a named pipe, and would resolve <c>link/..</c> to another file than the command opens.</summary>
-    /// <exception cref="NotSupportedException">The path is a directory.</exception>
-    private static SafeFileHandle Open(string path)
-    {
-        if (Directory.Exists(path))
-            throw new NotSupportedException();
-        if (OperatingSystem.IsWindows())
-            return File.OpenHandle(path);
-        var readWithoutBlocking = OperatingSystem.IsLinux() ? 0x800 : 0x4;
-        var descriptor = OpenFile(path, readWithoutBlocking);
-        return descriptor < 0
-            ? throw new IOException(Marshal.GetLastPInvokeErrorMessage())
-            : new SafeFileHandle(descriptor, ownsHandle: true);
-    }
-
-    [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static partial int OpenFile(string path, int flags);
-
-    private sealed record Pin(string Path, long Length, string Sha256)
+    /// <param name="Open">Opens the file again.</param>
+    private sealed record Pin(string Path, long Length, string Sha256, Func<SafeFileHandle> Open)
     {
         public DateTime? VerifiedModifiedAt { get; set; }
     }

@@ -8,7 +8,7 @@ using Spectre.Console;
 
 namespace Approvals.Cli.Commands;
 
-/// <summary>Shows the warnings before an approval. A person at a terminal must then confirm, and a script continues.</summary>
+/// <summary>Shows the warnings and fixed values before an approval. A person at a terminal must confirm, and a script continues.</summary>
 internal static class ApproveConfirmation
 {
     /// <returns>False if the person declined.</returns>
@@ -22,9 +22,13 @@ internal static class ApproveConfirmation
         var warnings = await ReadWarningsAsync(api, approval, cancellationToken);
         foreach (var warning in warnings)
             terminal.Tell($"Warning: {HiddenCharacters.MarkLine(warning)}");
-        if ((rules is null && warnings.Count == 0) || !terminal.CanAsk)
+        var values = ApprovalView.ValuesOf(approval, approval.FixedInputs);
+        if (values is not null)
+            terminal.Tell(new Rows(new Text("You approve these values, which an earlier approver chose:"), values));
+        var hasWarning = rules is not null || warnings.Count > 0;
+        if ((!hasWarning && values is null) || !terminal.CanAsk)
             return true;
-        var answer = await terminal.AskAsync("Approve anyway? [y/N]", cancellationToken);
+        var answer = await terminal.AskAsync(hasWarning ? "Approve anyway? [y/N]" : "Approve? [y/N]", cancellationToken);
         return answer?.Trim().ToUpperInvariant() is "Y" or "YES";
     }
 

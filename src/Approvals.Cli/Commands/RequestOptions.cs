@@ -142,6 +142,14 @@ internal sealed class RequestOptions
             command.Options.Add(option);
     }
 
+    /// <summary>The file that each option reads, if any.</summary>
+    public IEnumerable<(string Option, string? Path)> FilesOf(ParseResult parsed) =>
+    [
+        .. new[] { file, descriptionFile, terraformPlan }.Select(option => (option.Name, parsed.GetValue(option))),
+        (highlights.Name, parsed.GetValue(highlights) is ['@', .. var highlightsFile] ? highlightsFile : null),
+        .. ContextOption.Files(parsed.GetValue(context) ?? []),
+    ];
+
     /// <param name="additions">What <c>approvals run</c> adds to the request; null for a plain request.</param>
     /// <exception cref="UsageException">The options make no request.</exception>
     public async Task<CreateApproval> ReadAsync(
@@ -149,12 +157,7 @@ internal sealed class RequestOptions
     {
         if (parsed.GetValue(description) is not null && parsed.GetValue(descriptionFile) is not null)
             throw new UsageException("Use either --description or --description-file, not both.");
-        StandardInputUse.RequireSingle(
-        [
-            .. new[] { file, descriptionFile, terraformPlan }.Select(option => (option.Name, parsed.GetValue(option))),
-            (highlights.Name, parsed.GetValue(highlights) is ['@', .. var highlightsFile] ? highlightsFile : null),
-            .. ContextOption.Files(parsed.GetValue(context) ?? []),
-        ]);
+        StandardInputUse.RequireSingle(FilesOf(parsed));
         CreateApproval request;
         try
         {

@@ -20,6 +20,8 @@ internal static class RevokeCommand
         {
             var approval = await session.Client(parsed).RevokeAsync(parsed.GetValue(id), parsed.GetValue(reason)!, cancellationToken);
             session.Print(parsed, ApprovalView.Details(approval, session.PageOf(approval.Id)));
+            if (approval.CollectedAt is not null)
+                session.Terminal.Tell("The revocation came too late: the requester had already picked up the approval.");
             if (approval.Redeemed.Count > 0)
                 session.Terminal.Tell("Tokens that were already issued cannot be recalled. They remain valid until they expire.");
             if (approval.Decision?.Allowance is { } granting)

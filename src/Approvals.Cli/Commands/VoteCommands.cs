@@ -28,8 +28,9 @@ internal static class VoteCommands
             var client = session.Client(parsed);
             var approval = await client.GetAsync(parsed.GetValue(options.Id), cancellationToken);
             var remarks = new[] { parsed.GetValue(options.Reason), parsed.GetValue(options.Comment) }.Where(text => !string.IsNullOrWhiteSpace(text)).ToList();
+            var inputs = WithShownValues(approval, options.Inputs(parsed, approval));
             var body = new ApproveBody(
-                remarks.Count == 0 ? null : string.Join("\n\n", remarks), options.Inputs(parsed, approval), parsed.GetValue(options.Revision))
+                remarks.Count == 0 ? null : string.Join("\n\n", remarks), inputs, parsed.GetValue(options.Revision))
             {
                 Allowance = uses is null ? null : new AllowanceGrant(uses.Value, (long)span!.Value.TotalMilliseconds),
             };
@@ -60,6 +61,20 @@ internal static class VoteCommands
             return Print(session, parsed, await client.RejectAsync(parsed.GetValue(options.Id), body, cancellationToken));
         });
         return command;
+    }
+
+    /// <summary>Adds the fixed values that the command shows, or nulls, so that the vote never agrees to a value that it did not show.</summary>
+    private static JsonElement? WithShownValues(Approval approval, JsonElement? given)
+    {
+        var fixable = approval.Inputs.Where(input => input.Type != "string").ToList();
+        // Servers before 0.4.0 fix no values.
+        if (fixable.Count == 0 || !approval.IsCollectionKnown || approval.Status != ApprovalStatus.Pending)
+            return given;
+        var shown = approval.FixedInputs is { } values ? JsonObject.Create(values)! : [];
+        var inputs = given is { } typed ? JsonObject.Create(typed)! : [];
+        foreach (var input in fixable)
+            inputs.TryAdd(input.Name, shown[input.Name]?.DeepClone());
+        return JsonElement.Parse(inputs.ToJsonString());
     }
 
     private static int Print(Session session, ParseResult parsed, Approval approval)

@@ -20,6 +20,7 @@ internal static class Examples
         "approvals request --title \"Migrate orders\" --policy database --context sql=@migration.sql --wait",
         Run,
         "approvals run --policy production-deploy --pin tfplan --terraform-plan plan.json -- terraform apply tfplan",
+        "approvals run --policy cluster --attach deployment.yaml -- kubectl apply -f deployment.yaml",
         $"approvals wait {Id} --wait-for 10m",
         $"approvals show {Id}",
         $"approvals cancel {Id} --reason \"Replaced by build 4712.\"",

@@ -1,28 +1,26 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Agents.Requests;
-using Approvals.Cli.Service;
 using Approvals.Client;
 using Approvals.Client.Contracts;
 
 namespace Approvals.Cli.Mcp;
 
 /// <summary>Calls the service over HTTP, with the token of the command line.</summary>
-/// <param name="service">The same service, for the calls that the client does not have.</param>
 /// <param name="address">The root of the service, with a slash at the end.</param>
-internal sealed class ClientApi(ApprovalsClient client, ServiceApi service, Uri address) : IToolGateApi
+internal sealed class ClientApi(ApprovalsClient client, Uri address) : IToolGateApi
 {
     public Task<Approval> CreateAsync(JsonObject body, string idempotencyKey, CancellationToken cancellationToken) =>
-        CallAsync(() => service.CreateUntilCollectedAsync(body.Deserialize(ClientJson.Default.CreateApproval)!, idempotencyKey, cancellationToken));
+        CallAsync(() => client.CreateUntilCollectedAsync(body.Deserialize(ClientJson.Default.CreateApproval)!, idempotencyKey, cancellationToken));
 
     public async Task<bool> CollectAsync(Guid id, CancellationToken cancellationToken)
     {
         try
         {
-            await CallAsync(() => service.CollectAsync(id, cancellationToken)).ConfigureAwait(false);
+            await CallAsync(() => client.CollectAsync(id, null, cancellationToken)).ConfigureAwait(false);
             return true;
         }
-        catch (RefusedException refused) when (refused.Code is ServiceApi.AlreadyCollected or ErrorCodes.Forbidden)
+        catch (RefusedException refused) when (refused.Code is ErrorCodes.AlreadyCollected or ErrorCodes.Forbidden)
         {
             return false;
         }

@@ -55,7 +55,7 @@ internal static class McpCommand
     }
 
     /// <summary>The service of the command line, as the tools and the hooks need it.</summary>
-    public static IToolGateApi ApiOf(Session session, ParseResult parsed) => new ClientApi(session.Client(parsed), session.Api(parsed), session.Address!);
+    public static IToolGateApi ApiOf(Session session, ParseResult parsed) => new ClientApi(session.Client(parsed), session.Address!);
 
     /// <exception cref="UsageException">They are no JSON array.</exception>
     private static async Task<JsonArray?> ReadInputsAsync(string? text, Session session, CancellationToken cancellationToken)

@@ -16,6 +16,8 @@ internal static class ApprovalView
         ("Title", Format.Text(approval.Title)),
         ("Status", new Text(StatusOf(approval), StyleOf(approval))),
         ("Reason", Format.Text(approval.Decision?.Reason)),
+        ("Approved with", approval.Decision is { Outcome: ApprovalStatus.Approved } given ? ValuesOf(approval, given.Inputs) : null),
+        ("Started", Format.Text(StartOf(approval))),
         ("Result", ResultOf(approval)),
         ("Unchecked", UncheckedRules(approval.Unchecked)),
         ("Revoked by", Format.Text(approval.Revoked is { } revoked ? $"{revoked.By}, {Format.Time(revoked.At)}{Suffix(revoked.Reason)}" : null)),
@@ -40,6 +42,7 @@ internal static class ApprovalView
         ("Allowance", Format.Text(AllowedBy(approval.Allowance))),
         ("Redeemed for", Format.Text(string.Join(", ", approval.Redeemed))),
         ("Inputs", Format.Text(string.Join(", ", approval.Inputs.Select(input => $"{input.Name} ({input.Type}{(input.Required ? ", required" : "")})")))),
+        ("Fixed inputs", ValuesOf(approval, approval.FixedInputs)),
         ("Description", Format.Text(approval.Description)),
         ("Context", approval.Context is { ValueKind: JsonValueKind.Object } context && context.EnumerateObject().Any() ? Format.Text(JsonText.Indent(context)) : null),
         ("Votes", Lines(approval.Votes.Select(VoteLine))),
@@ -102,6 +105,24 @@ internal static class ApprovalView
 
         return table;
     }
+
+    /// <summary>One line for each input that has a value in a JSON object; null if there is none.</summary>
+    public static Text? ValuesOf(Approval approval, JsonElement? values) => values is { ValueKind: JsonValueKind.Object } members
+        ? Lines(members.EnumerateObject().Select(member =>
+        {
+            var label = approval.Inputs.FirstOrDefault(input => input.Name == member.Name)?.Label ?? member.Name;
+            return $"{label}: {(member.Value.ValueKind == JsonValueKind.Null ? "not set" : member.Value.GetRawText())}";
+        }))
+        : null;
+
+    /// <summary>A requester can act without collecting, so the text does not claim that the action has not started.</summary>
+    private static string? StartOf(Approval approval) => approval switch
+    {
+        { CollectedAt: { } at, Revoked: null } => Format.Time(at),
+        { CollectedAt: { } at } => $"{Format.Time(at)}, before the revocation",
+        { Status: ApprovalStatus.Approved, IsCollectionKnown: true, Result: null } => "no start has been reported",
+        _ => null,
+    };
 
     private static Rows? ResultOf(Approval approval)
     {

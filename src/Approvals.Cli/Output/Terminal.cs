@@ -38,7 +38,10 @@ internal sealed partial class Terminal
 
     public bool IsOutputTerminal => results.Profile.Out.IsTerminal;
 
-    public bool CanAsk => ReferenceEquals(input, Console.In) && !Console.IsInputRedirected && messages.Profile.Out.IsTerminal;
+    /// <summary>False if a test has replaced standard input.</summary>
+    public bool HasProcessInput => ReferenceEquals(input, Console.In);
+
+    public bool CanAsk => HasProcessInput && !Console.IsInputRedirected && messages.Profile.Out.IsTerminal;
 
     /// <summary>Whether the program that read standard output has ended, as <c>head</c> does. A write does not tell, because the runtime hides that it failed.</summary>
     public bool HasLostReader()
@@ -174,7 +177,7 @@ internal sealed partial class Terminal
     }
 
     /// <summary>The console would replace what is not UTF-8.</summary>
-    private Stream OpenInput() => ReferenceEquals(input, Console.In) ? Console.OpenStandardInput() : new MemoryStream(Encoding.UTF8.GetBytes(input.ReadToEnd()));
+    private Stream OpenInput() => HasProcessInput ? Console.OpenStandardInput() : new MemoryStream(Encoding.UTF8.GetBytes(input.ReadToEnd()));
 
     private static IAnsiConsole ConsoleOf(TextWriter writer, bool isPlain)
     {

@@ -2,9 +2,11 @@ using System.ComponentModel;
 using System.Diagnostics;
 using System.Net;
 using System.Runtime.InteropServices;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using Approvals.Agents.ToolCalls;
-using Approvals.Cli.Arguments;
-using Approvals.Cli.Service;
+using Approvals.Cli.Output;
+using Approvals.Cli.Running.Files;
 using Approvals.Client;
 using Approvals.Client.Contracts;
 using Approvals.Domain.Text;
@@ -12,9 +14,11 @@ using Approvals.Domain.Text;
 namespace Approvals.Cli.Running;
 
 /// <summary>Collects an approval, checks it and the pinned files, runs the command and reports the result.</summary>
-internal sealed class ApprovedRun(Session session, ApprovalsClient client, ServiceApi api, Approval approval)
+internal sealed class ApprovedRun(Session session, ApprovalsClient client, Approval approval)
 {
     public const string TokenVariable = "APPROVALS_REDEEMED_TOKEN";
+
+    public const string AlreadyUsed = "Another run has already used this approval. To ask again, use a new idempotency key.";
 
     /// <summary>Half of the server's limit for a message.</summary>
     private const int LongestMessage = 1000;
@@ -35,21 +39,22 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Servi
 
     /// <param name="program">The full path of the program.</param>
     /// <returns>The command's exit code if it ran.</returns>
-    public async Task<int> RunAsync(string program, List<string> arguments, PinnedFiles pins, CancellationToken cancellationToken)
+    public async Task<int> RunAsync(string program, List<string> arguments, CommandFiles files, CancellationToken cancellationToken)
     {
         try
         {
-            await api.CollectAsync(approval.Id, cancellationToken);
+            await client.CollectAsync(approval.Id, null, cancellationToken);
         }
-        catch (ApprovalsException taken) when (taken.Code == ServiceApi.AlreadyCollected)
+        catch (ApprovalsException taken) when (taken.Code == ErrorCodes.AlreadyCollected)
         {
-            return Refuse("Another run has already used this approval. To ask again, use a new idempotency key.", ExitCodes.Expired);
+            return Refuse(AlreadyUsed, ExitCodes.Expired);
         }
 
+        new PinRecord(session.Environment, approval.Id).Delete();
         // No other run can use the approval from here on, so approvers are also told if the command cannot start.
         try
         {
-            return await RunCollectedAsync(new ProcessStartInfo(program, arguments) { UseShellExecute = false }, pins, cancellationToken);
+            return await RunCollectedAsync(new ProcessStartInfo(program, arguments) { UseShellExecute = false }, files, cancellationToken);
         }
         catch (ApprovalsException lapsed) when (lapsed.Code is ErrorCodes.Expired or ErrorCodes.Revoked)
         {
@@ -70,17 +75,22 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Servi
         }
     }
 
-    private async Task<int> RunCollectedAsync(ProcessStartInfo start, PinnedFiles pins, CancellationToken cancellationToken)
+    private async Task<int> RunCollectedAsync(ProcessStartInfo start, CommandFiles files, CancellationToken cancellationToken)
     {
         // Large files take long to hash, so they are hashed before the approval is checked.
-        if (await pins.FindChangeAsync(cancellationToken) is { } change)
+        if (await files.FindChangeAsync(cancellationToken) is { } change)
             return await AbandonAsync(change, ExitCodes.Expired);
+        start.Environment["APPROVALS_ID"] = approval.Id.ToString();
+        start.Environment["APPROVALS_APPROVED_BY"] = string.Join(',', approval.Decision!.By);
+        start.Environment["APPROVALS_INPUTS"] = approval.Decision.Inputs is { ValueKind: JsonValueKind.Object } inputs
+            ? JsonText.Of(JsonObject.Create(inputs)!)
+            : "{}";
         if (Audience is not null)
             start.Environment[TokenVariable] = (await client.RedeemAsync(approval.Id, Audience, approval.Context, cancellationToken)).Token;
-        using var child = new ChildProcess(start);
+        using var child = new ChildProcess(start, files.Input);
         await client.EnsureApprovedAsync(approval.Id, cancellationToken);
         // That check may have waited for the server to restart.
-        if (await pins.FindChangeAsync(cancellationToken) is { } lateChange)
+        if (await files.FindChangeAsync(cancellationToken) is { } lateChange)
             return await AbandonAsync(lateChange, ExitCodes.Expired);
         cancellationToken.ThrowIfCancellationRequested();
         if (!session.Signals.TryRedirect(child.Receive))

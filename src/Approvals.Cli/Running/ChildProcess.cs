@@ -5,13 +5,9 @@ using System.Threading.Channels;
 namespace Approvals.Cli.Running;
 
 /// <summary>A command that shares the CLI's standard streams and process group, and gets each of the CLI's signals once.</summary>
-internal sealed partial class ChildProcess(ProcessStartInfo start) : IDisposable
+/// <param name="input">The bytes that replace standard input; null to share it.</param>
+internal sealed class ChildProcess(ProcessStartInfo start, byte[]? input) : IDisposable
 {
-    private const int BrokenPipeSignal = 13;
-
-    /// <summary>Programs such as <c>timeout</c> signal the CLI and then its group. Signals this close together count as one.</summary>
-    private static readonly TimeSpan SettlingTime = TimeSpan.FromMilliseconds(100);
-
     private readonly Channel<PosixSignal> received = Channel.CreateUnbounded<PosixSignal>();
     private readonly GroupSignalDetector detector = new();
 
@@ -22,8 +18,11 @@ internal sealed partial class ChildProcess(ProcessStartInfo start) : IDisposable
     /// <exception cref="System.ComponentModel.Win32Exception">The command cannot be started.</exception>
     public async Task<int> RunAsync()
     {
-        LetChildrenReceiveBrokenPipe();
+        Signals.LetChildrenReceiveBrokenPipe();
+        start.RedirectStandardInput = input is not null;
         using var process = Process.Start(start)!;
+        if (input is not null)
+            _ = WriteInputAsync(process, input);
         using var exited = new CancellationTokenSource();
         var forwarding = ForwardAsync(process, exited.Token);
         await process.WaitForExitAsync(CancellationToken.None);
@@ -39,7 +38,7 @@ internal sealed partial class ChildProcess(ProcessStartInfo start) : IDisposable
         // A signal that arrived before the process existed has not reached it, even if it was sent to the group.
         for (var isEarly = received.Reader.Count > 0; await received.Reader.WaitToReadAsync(cancellationToken); isEarly = false)
         {
-            await Task.Delay(SettlingTime, cancellationToken);
+            await Task.Delay(Signals.SettlingTime, cancellationToken);
             var sentToGroup = await detector.TakeSignalAsync(cancellationToken);
             var signals = new List<PosixSignal>();
             while (received.Reader.TryRead(out var next))
@@ -61,37 +60,21 @@ internal sealed partial class ChildProcess(ProcessStartInfo start) : IDisposable
             return;
         }
 
-        var number = NumberOf(signal);
-        if (number != sentToGroup || GroupOf(process.Id) != GroupOf(Environment.ProcessId))
-            _ = SendSignal(process.Id, number);
+        var number = Signals.NumberOf(signal);
+        if (number != sentToGroup || !Signals.IsInOwnGroup(process.Id))
+            Signals.Send(process.Id, number);
     }
 
-    private static int NumberOf(PosixSignal signal) => signal switch
+    private static async Task WriteInputAsync(Process process, byte[] input)
     {
-        PosixSignal.SIGHUP => 1,
-        PosixSignal.SIGINT => 2,
-        _ => 15,
-    };
-
-    /// <summary>
-    /// The runtime ignores SIGPIPE, and children inherit that, so a script with <c>yes | head</c> would fail. Children do not inherit a
-    /// handler. A harmless C function as the handler therefore changes nothing for the CLI, and gives children the default action.
-    /// </summary>
-    private static void LetChildrenReceiveBrokenPipe()
-    {
-        if (!OperatingSystem.IsWindows() && NativeLibrary.TryGetExport(NativeLibrary.GetMainProgramHandle(), "getpid", out var harmless))
-            _ = SetHandler(BrokenPipeSignal, harmless);
+        try
+        {
+            await using var stream = process.StandardInput.BaseStream;
+            await stream.WriteAsync(input, CancellationToken.None);
+        }
+        catch (IOException)
+        {
+            // The command has exited without reading all of its input.
+        }
     }
-
-    [LibraryImport("libc", EntryPoint = "kill")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static partial int SendSignal(int process, int signal);
-
-    [LibraryImport("libc", EntryPoint = "getpgid")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static partial int GroupOf(int process);
-
-    [LibraryImport("libc", EntryPoint = "signal")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static partial nint SetHandler(int signal, nint handler);
 }

@@ -6,9 +6,8 @@ using Approvals.Cli.Arguments;
 using Approvals.Cli.Commands;
 using Approvals.Cli.Help;
 using Approvals.Cli.Output;
-using Approvals.Cli.Service;
-using Approvals.Client;
-using Approvals.Client.Contracts;
+using Approvals.Cli.Running.Ci;
+using Approvals.Cli.Running.Files;
 
 namespace Approvals.Cli.Running;
 
@@ -34,6 +33,23 @@ internal sealed class RunCommand(Session session)
         HelpName = "FILE",
     };
 
+    private readonly Option<string[]> attached = new("--attach")
+    {
+        Description = "Show a text file to the approvers, and pin it. Use - to show standard input and pass it on. Can be repeated.",
+        HelpName = "FILE",
+    };
+
+    private readonly Option<string[]> unpinned = new("--no-pin")
+    {
+        Description = "Let a script, SQL, YAML, JSON or Terraform file of the command change during the wait. Can be repeated.",
+        HelpName = "FILE",
+    };
+
+    private readonly Option<bool> hidesCode = new("--no-attach")
+    {
+        Description = "Do not send the content of the command's script and SQL files. They stay pinned.",
+    };
+
     private readonly Option<string?> key = new("--idempotency-key")
     {
         Description = "A key that makes retries safe. A run with the same key resumes the request, and never runs the command again.",
@@ -42,7 +58,8 @@ internal sealed class RunCommand(Session session)
 
     private readonly Option<bool> cancelsOnExit = new("--cancel-on-exit")
     {
-        Description = "Cancel the request if --wait-for elapses, the wait fails or the parent exits. A signal always cancels it.",
+        Description = "Cancel the request if --wait-for elapses, the wait fails or the parent exits. A signal always cancels it, "
+            + "and so does the parent's exit in CI.",
     };
 
     private readonly Option<string?> audience = new("--redeem")
@@ -62,7 +79,7 @@ internal sealed class RunCommand(Session session)
     {
         var command = new Command("run", "Request approval for a command, run it if it is approved, and report the result.")
         {
-            words, pins, key, wait, limit, cancelsOnExit, audience, dryRun, sampleClaims,
+            words, attached, pins, unpinned, hidesCode, key, wait, limit, cancelsOnExit, audience, dryRun, sampleClaims,
         };
         options.AddTo(command);
         command.SetAction(RunAsync);
@@ -75,25 +92,33 @@ internal sealed class RunCommand(Session session)
         if (parsed.GetValue(dryRun) && (parsed.GetValue(wait) || parsed.GetValue(limit) is not null))
             throw new UsageException("--dry-run cannot be combined with --wait or --wait-for.");
         var program = Executable.Find(line[0], session.Environment("PATH"));
-        var additions = await DescribeAsync(line, parsed.GetValue(pins) ?? [], cancellationToken);
+        var git = new Git(session.Environment("PATH"));
+        var (additions, files) = await DescribeAsync(parsed, line, git, cancellationToken);
         var request = await options.ReadAsync(parsed, session.Terminal, additions, cancellationToken);
         var claims = await SampleClaimsOption.ReadAsync(
             parsed.GetValue(sampleClaims), parsed.GetValue(dryRun), session.Terminal, cancellationToken);
+        var facts = await CiFacts.ReadAsync(session.Environment, git, cancellationToken);
+        var api = parsed.GetValue(dryRun) ? session.Api(parsed) : session.PatientApi(parsed);
+        var forms = await CiRequest.FormsAsync(request, facts, api, session.Terminal, cancellationToken);
         if (parsed.GetValue(dryRun))
         {
-            session.Print(parsed, ApprovalView.Preview(await session.Api(parsed).PreviewAsync(request, claims, cancellationToken)));
+            session.Print(parsed, ApprovalView.Preview(await api.PreviewAsync(forms[0], claims, cancellationToken)));
             return ExitCodes.Ok;
         }
 
         var client = session.PatientClient(parsed);
-        var api = session.PatientApi(parsed);
-        var (approval, code) = await AskAsync(parsed, client, api, request, cancellationToken);
-        var run = new ApprovedRun(session, client, api, approval) { Audience = parsed.GetValue(audience) };
+        var asking = new RunRequest(session, client, api, parsed.GetValue(key))
+        {
+            Limit = parsed.GetValue(limit),
+            CancelsOnExit = parsed.GetValue(cancelsOnExit),
+        };
+        var (approval, code, refusal) = await asking.AskAsync(forms, files.UnsentDigests, cancellationToken);
+        var run = new ApprovedRun(session, client, approval) { Audience = parsed.GetValue(audience) };
         if (code != ExitCodes.Ok)
-            return run.Refuse(code == ExitCodes.Pending ? null : ApprovalCheck.RefusalOf(approval)?.Message, code);
+            return run.Refuse(refusal, code);
         if (!additions.AreIn(approval.Context))
             return run.Refuse("The approved request does not contain this command and its pinned files.", ExitCodes.Error);
-        return await run.RunAsync(program, line[1..], additions.Pins, cancellationToken);
+        return await run.RunAsync(program, line[1..], files, cancellationToken);
     }
 
     /// <summary>The parser also assigns unknown words before <c>--</c> to the argument, so a typo would become the command.</summary>
@@ -115,50 +140,28 @@ internal sealed class RunCommand(Session session)
         return line;
     }
 
-    private static async Task<RequestAdditions> DescribeAsync(List<string> line, string[] paths, CancellationToken cancellationToken)
+    private async Task<(RequestAdditions Additions, CommandFiles Files)> DescribeAsync(
+        ParseResult parsed, List<string> line, Git git, CancellationToken cancellationToken)
     {
-        var files = new PinnedFiles();
-        var pinned = new JsonArray();
-        foreach (var path in paths.Distinct(StringComparer.Ordinal))
-            pinned.Add(new JsonObject { ["name"] = path, ["sha256"] = await files.AddAsync(path, cancellationToken) });
+        var choices = new FileChoices(parsed.GetValue(attached) ?? [], parsed.GetValue(unpinned) ?? [], !parsed.GetValue(hidesCode));
+        var read = options.FilesOf(parsed).ToList();
+        StandardInputUse.RequireSingle([.. read, (attached.Name, choices.IsAttached("-") ? "-" : null)]);
+        var hasInput = session.Terminal.HasProcessInput && !read.Exists(file => StandardInputUse.IsStandardInput(file.Path));
+        var input = hasInput ? CommandInput.Find(CiFacts.IsInCi(session.Environment)) : null;
+        var pinned = new PinnedFiles();
+        var digests = new JsonArray();
+        foreach (var path in (parsed.GetValue(pins) ?? []).Distinct(StringComparer.Ordinal))
+            digests.Add(new JsonObject { ["name"] = path, ["sha256"] = await pinned.AddAsync(path, cancellationToken) });
+        var files = new CommandFiles(session.Terminal, choices, pinned, git);
+        await files.ReadAsync(line, input, cancellationToken);
         var members = new JsonObject
         {
             ["command"] = new JsonArray([.. line.Select(word => JsonValue.Create(word))]),
             ["workingDirectory"] = Environment.CurrentDirectory,
             ["host"] = Dns.GetHostName(),
-            ["pinnedFiles"] = pinned.Count == 0 ? null : pinned,
+            [CommandFiles.Member] = files.Entries.Count == 0 ? null : files.Entries,
+            ["pinnedFiles"] = digests.Count == 0 ? null : digests,
         };
-        return new RequestAdditions(CommandTitle.Of(line), members, files);
-    }
-
-    private async Task<(Approval Approval, int Code)> AskAsync(
-        ParseResult parsed, ApprovalsClient client, ServiceApi api, CreateApproval request, CancellationToken cancellationToken)
-    {
-        var chosen = parsed.GetValue(key) ?? Guid.NewGuid().ToString("N");
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        await using var parent = parsed.GetValue(cancelsOnExit) ? ParentProcess.OnEnd(stop.Cancel) : null;
-        var approval = await RequestCreation.CreateAsync(
-            session, (next, token) => CreateAsync(api, request, next, token), chosen, mayWithdraw: true, stop.Token);
-        var decision = new DecisionWait(session, client, parsed.GetValue(limit), parsed.GetValue(cancelsOnExit))
-        {
-            CancelsOnSignal = true,
-            HowToResume = $"To resume waiting, run the same command with --idempotency-key {chosen}",
-        };
-        return await decision.DecideAsync(approval, stop.Token);
-    }
-
-    private static async Task<Approval> CreateAsync(ServiceApi api, CreateApproval request, string key, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await api.CreateOnceAsync(request, key, cancellationToken);
-        }
-        catch (ApprovalsException reused) when (reused.Code == ErrorCodes.IdempotencyKeyReused)
-        {
-            throw new InvalidOperationException(
-                "This idempotency key belongs to a request with another command, other files or other options, or from another "
-                + "directory or host. The command did not run. Use a new key.",
-                reused);
-        }
+        return (new RequestAdditions(CommandTitle.Of(line), members, pinned), files);
     }
 }

@@ -13,16 +13,10 @@ namespace Approvals.Cli.Service;
 /// <param name="http">Has the root of the service as its base address, and sends the token unless the options provide it.</param>
 internal sealed class ServiceApi(HttpClient http, ApprovalsClientOptions options)
 {
-    public const string AlreadyCollected = "already-collected";
-
     private readonly Repeater repeater = new(new Exchange(http, options), options);
 
     /// <summary>Runs when a change needs approval. If it returns, the call is repeated.</summary>
     public Func<Approval, CancellationToken, Task>? WaitForApproval { get; set; }
-
-    /// <summary>Creates a request that the key finds until its decision was collected. After that the key asks anew.</summary>
-    public Task<Approval> CreateUntilCollectedAsync(CreateApproval request, string key, CancellationToken cancellationToken) =>
-        repeater.SendAsync(Call.Post("api/approvals?untilCollected=true", request, ClientJson.Default.CreateApproval, key), ClientJson.Default.Approval, cancellationToken);
 
     /// <summary>Creates a request. Unlike the client, it does not create another request if the key's approval has expired.</summary>
     public Task<Approval> CreateOnceAsync(CreateApproval request, string key, CancellationToken cancellationToken)
@@ -30,10 +24,6 @@ internal sealed class ServiceApi(HttpClient http, ApprovalsClientOptions options
         var call = Call.Post("api/approvals", request, ClientJson.Default.CreateApproval, key);
         return repeater.SendAsync(call, ClientJson.Default.Approval, cancellationToken);
     }
-
-    /// <summary>Collects a decision with a random key, which only the retries of this call share.</summary>
-    public Task<Approval> CollectAsync(Guid id, CancellationToken cancellationToken) =>
-        PostAsync($"api/approvals/{id:D}/collect", ClientJson.Default.Approval, cancellationToken);
 
     public Task<RequestPreview> PreviewAsync(CreateApproval request, string? sampleClaims, CancellationToken cancellationToken)
     {

@@ -84,6 +84,16 @@ public sealed record Approval
     /// <summary>Null unless the approval was revoked. The status of a revoked approval stays approved, and <see cref="ValidUntil"/> is in the past.</summary>
     public Revocation? Revoked { get; set; }
 
+    /// <summary>When the requester collected the approval to start the action; null if it has not, and before server 0.4.0.</summary>
+    public DateTimeOffset? CollectedAt
+    {
+        get;
+        set => (field, IsCollectionKnown) = (value, true);
+    }
+
+    /// <summary>False if the server is too old to say whether the approval was collected.</summary>
+    internal bool IsCollectionKnown { get; private set; }
+
     /// <summary>What happened when the approved action ran; null until the requester reports it.</summary>
     public ReportedResult? Result { get; set; }
 
@@ -131,6 +141,11 @@ public sealed record Approval
 
     /// <summary>The values that an approver fills in.</summary>
     public IReadOnlyList<InputDefinition> Inputs { get; set; } = [];
+
+    /// <summary>
+    /// While the request is pending, a JSON object with the values that an approving vote has fixed. An absent value is a JSON null.
+    /// </summary>
+    public JsonElement? FixedInputs { get; set; }
 
     /// <summary>The priority that the requester chose.</summary>
     public Priority Priority { get; set; } = Priority.Normal;

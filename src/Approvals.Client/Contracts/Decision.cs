@@ -7,7 +7,7 @@ namespace Approvals.Client.Contracts;
 /// <param name="Cause">One of <see cref="DecisionCauses"/>.</param>
 /// <param name="By">The principals that voted for the outcome, cancelled, overrode, or allowed it before; empty for the other causes.</param>
 /// <param name="Reason">The reason of the deciding vote, of the cancellation or of the override; null when there is none.</param>
-/// <param name="Inputs">The inputs of the deciding vote; null when there are none.</param>
+/// <param name="Inputs">The input values that were approved, or those of the rejecting vote; null if there are none.</param>
 /// <param name="At">When the decision was made, in UTC.</param>
 public sealed record Decision(
     ApprovalStatus Outcome, string Cause, IReadOnlyList<string> By, string? Reason, JsonElement? Inputs, DateTimeOffset At)

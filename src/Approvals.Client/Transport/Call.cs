@@ -20,7 +20,7 @@ internal sealed record Call(HttpMethod Method, string Path, byte[]? Body = null,
 
     public static Call Get(string path) => new(HttpMethod.Get, path);
 
-    public static Call Post(string path) => new(HttpMethod.Post, path, null, NewKey());
+    public static Call Post(string path, string? key = null) => new(HttpMethod.Post, path, null, key is null ? NewKey() : Checked(key));
 
     public static Call Post<T>(string path, T body, JsonTypeInfo<T> json, string? key = null) =>
         new(HttpMethod.Post, path, Write(body, json), key is null ? NewKey() : Checked(key));

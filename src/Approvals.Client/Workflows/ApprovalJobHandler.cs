@@ -1,25 +1,19 @@
 using System.Net;
 using System.Text.Json;
 using Approvals.Client.Contracts;
-using Approvals.Client.Transport;
 using Approvals.Domain.Json;
 
 namespace Approvals.Client.Workflows;
 
 /// <summary>
 /// Creates an approval and waits for its decision. The job succeeds when the request is approved and fails otherwise. The create request carries the
-/// idempotency key of the job, so a process that is started again finds the same approval and continues to wait. An approval that has expired is asked for
+/// idempotency key of the job, so a restarted process resumes a pending or unused approval. An expired or used approval is requested
 /// again. When the run is cancelled, the approval stays pending. When no job can use the approval any more, the request is cancelled.
 /// The <c>contextFrom</c> field adds outputs of the job's dependencies to the context, as in <c>{"digest": "/build/digest"}</c>.
 /// </summary>
 /// <param name="client">The client that creates the approval.</param>
 public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHandler, IExpiringJobHandler
 {
-    // A resumed run compares this stored reason, so its wording must not change.
-    private const string WithdrawalReason = "No job of the workflow can use this approval any more.";
-
-    private static readonly TimeSpan WithdrawalTimeout = TimeSpan.FromSeconds(10);
-
     /// <summary>Checks the settings of the job as far as this is possible without the service.</summary>
     /// <param name="job">The job; its <see cref="Job.Config"/> is the body of the create request, with the fields of <see cref="CreateApproval"/>.</param>
     /// <returns>A sentence for each field that is wrong.</returns>
@@ -36,16 +30,19 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
         var request = config with { WorkflowId = config.WorkflowId ?? run.WorkflowId, JobId = config.JobId ?? run.Job.Id };
         if (ContextReferences.FindMissing(run.Job, run.Dependencies) is { } missing)
             return JobResult.Failure(missing);
-        if (ContextReferences.ValuesOf(run.Job, run.Dependencies) is not { } values)
-            return await AskAsync(request, run.IdempotencyKey, run, cancellationToken).ConfigureAwait(false);
+        var key = run.IdempotencyKey;
+        var values = ContextReferences.ValuesOf(run.Job, run.Dependencies);
+        if (values is { } referenced)
+        {
+            // Other values get another key, and so another request. That request supersedes a pending one for the earlier values.
+            key += $"-{CanonicalJson.Hash(referenced)}";
+            request.Context = ContextReferences.Merge(request.Context, referenced);
+            request.Concurrency ??= run.IdempotencyKey;
+        }
 
-        // Other values get another key, and so another request. That request supersedes a pending one for the earlier values.
-        var key = $"{run.IdempotencyKey}-{CanonicalJson.Hash(values)}";
-        request.Context = ContextReferences.Merge(request.Context, values);
-        request.Concurrency ??= run.IdempotencyKey;
         var result = await AskAsync(request, key, run, cancellationToken).ConfigureAwait(false);
         return result.Status == JobStatus.Succeeded
-            ? JobResult.Success(ToJson(ApprovalOutput.Of(result) with { Context = values }))
+            ? JobResult.Success(ToJson(ApprovalOutput.Of(result) with { Context = values, CommandsHash = run.Scope?.Commands.Hash }))
             : result;
     }
 
@@ -81,14 +78,18 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
 
     private async Task<JobResult> AskAsync(CreateApproval request, string key, JobRun run, CancellationToken cancellationToken)
     {
+        var requests = new JobRequests(client, run, request, key);
         for (var renewals = 0; ; renewals++)
         {
-            var result = await DecideAsync(request, key, run, cancellationToken).ConfigureAwait(false);
-            if (result.ErrorCode != ErrorCodes.Expired)
+            var result = await DecideAsync(requests, run, cancellationToken).ConfigureAwait(false);
+            if (result.ErrorCode is not (ErrorCodes.Expired or ErrorCodes.AlreadyCollected))
                 return result;
-            if (renewals == WorkflowRun.MaxRenewals)
+            var hasExpired = result.ErrorCode == ErrorCodes.Expired;
+            if (renewals == WorkflowRun.MaxRenewals && hasExpired)
                 return result with { Reason = $"{result.Reason} It expired before use {renewals + 1} times. Increase validForMs." };
-            run.Report("the approval has expired; requesting it again");
+            if (renewals == WorkflowRun.MaxRenewals)
+                return result;
+            run.Report($"{(hasExpired ? "the approval has expired" : "another run has used the approval")}; requesting it again");
         }
     }
 
@@ -98,13 +99,35 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
         return current.Status == JobStatus.Succeeded ? null : current;
     }
 
-    private async Task<JobResult> DecideAsync(CreateApproval request, string key, JobRun run, CancellationToken cancellationToken)
+    Task<JobResult?> IExpiringJobHandler.CollectAsync(JobResult result, string collector, CancellationToken cancellationToken) =>
+        CollectAsync(ApprovalOutput.Of(result).ApprovalId, collector, cancellationToken);
+
+    private async Task<JobResult?> CollectAsync(Guid id, string collector, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await client.CollectAsync(id, collector, cancellationToken).ConfigureAwait(false);
+            return null;
+        }
+        catch (ApprovalsException refusal) when (refusal.Code == ErrorCodes.Expired || refusal.Status == HttpStatusCode.NotFound)
+        {
+            // The check that follows fails too, unless the server is older than 0.1.0 and has no such route.
+            return null;
+        }
+        catch (ApprovalsException refusal)
+        {
+            var failure = JobResult.Of(refusal);
+            return failure with { Reason = $"The approval could not be collected: {failure.Reason}" };
+        }
+    }
+
+    private async Task<JobResult> DecideAsync(JobRequests requests, JobRun run, CancellationToken cancellationToken)
     {
         using var needed = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, run.Unneeded);
         Approval? approval = null;
         try
         {
-            approval = await CreateAsync(request, key, run, cancellationToken).ConfigureAwait(false);
+            approval = await requests.CreateAsync(cancellationToken).ConfigureAwait(false);
             if (approval.Status == ApprovalStatus.Pending)
             {
                 var approvers = approval.Progress?.WaitingOn is { Count: > 0 } names ? string.Join(", ", names) : "any approver";
@@ -114,6 +137,11 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
 
             if (approval.Status != ApprovalStatus.Approved)
                 return JobResult.Failure(ApprovalCheck.DescribeDecision(approval), OutputOf(approval));
+            if (run.Scope is { IsCollectedLater: false } scope
+                && await CollectAsync(approval.Id, scope.Collector, cancellationToken).ConfigureAwait(false) is { } refusal)
+            {
+                return refusal;
+            }
         }
         catch (ApprovalsException lapsed) when (approval is not null && lapsed.Code == ErrorCodes.Expired)
         {
@@ -122,39 +150,12 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
         catch (OperationCanceledException) when (run.Unneeded.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
         {
             if (approval is not null)
-                await WithdrawAsync(approval.Id, run).ConfigureAwait(false);
-            return new JobResult(JobStatus.Skipped, WithdrawalReason);
+                await requests.WithdrawAsync(approval.Id).ConfigureAwait(false);
+            return new JobResult(JobStatus.Skipped, JobRequests.WithdrawalReason);
         }
 
         return await CheckAsync(approval!.Id, cancellationToken).ConfigureAwait(false);
     }
-
-    /// <summary>Creates or finds the request. It continues while the server does not respond, as the wait for the decision does.</summary>
-    private async Task<Approval> CreateAsync(CreateApproval request, string key, JobRun run, CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            // A create that is in flight is not interrupted, because only its response identifies the request to cancel.
-            run.Unneeded.ThrowIfCancellationRequested();
-            try
-            {
-                var approval = await client.CreateAsync(request, key, cancellationToken).ConfigureAwait(false);
-                if (!WasCancelledByRun(approval, run))
-                    return approval;
-                // An earlier attempt of this run cancelled the request. That was not a decision, so this attempt asks again.
-                key += "+";
-            }
-            catch (ApprovalsException unanswered) when (Exchange.CanRetry(unanswered))
-            {
-                run.Report($"retrying: {unanswered.Message}");
-                await Task.Delay(unanswered.RetryAfter ?? TimeSpan.FromSeconds(1), cancellationToken).ConfigureAwait(false);
-            }
-        }
-    }
-
-    private static bool WasCancelledByRun(Approval approval, JobRun run) =>
-        approval is { Status: ApprovalStatus.Cancelled, Decision.Reason: WithdrawalReason }
-        || (approval.Decision?.SupersededBy is not null && approval.Concurrency == run.IdempotencyKey);
 
     private async Task<JobResult> CheckAsync(Guid id, CancellationToken cancellationToken)
     {
@@ -168,24 +169,6 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
             return refusal.Problem?.Approval is { Decision: not null } decided
                 ? failure with { Output = OutputOf(decided) }
                 : failure with { Reason = $"The approval could not be checked: {failure.Reason}" };
-        }
-    }
-
-    private async Task WithdrawAsync(Guid id, JobRun run)
-    {
-        using var timeout = new CancellationTokenSource(WithdrawalTimeout);
-        try
-        {
-            await client.CancelAsync(id, WithdrawalReason, timeout.Token).ConfigureAwait(false);
-            run.Report($"approval {id} was cancelled");
-        }
-        catch (ApprovalsException late) when (late.Code == ErrorCodes.AlreadyDecided)
-        {
-            // The request has left the inbox, and a resumed run finds its decision.
-        }
-        catch (Exception failure) when (failure is ApprovalsException or OperationCanceledException)
-        {
-            run.Report($"approval {id} could not be cancelled and may still be pending: {client.PageOf(id)}");
         }
     }
 

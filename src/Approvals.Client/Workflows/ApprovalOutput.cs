@@ -8,7 +8,7 @@ namespace Approvals.Client.Workflows;
 /// <param name="Outcome">Approved, rejected or cancelled.</param>
 /// <param name="Cause">One of <see cref="DecisionCauses"/>.</param>
 /// <param name="Voters">The principals that voted for the outcome; empty when no vote decided.</param>
-/// <param name="Inputs">A JSON object with the values that the deciding voter filled in; null when there are none.</param>
+/// <param name="Inputs">A JSON object with the input values of the decision; null if there are none.</param>
 /// <param name="Reason">The reason of the deciding vote; null when there is none.</param>
 /// <param name="DecidedAt">When the decision was made, in UTC.</param>
 public sealed record ApprovalOutput(
@@ -22,6 +22,9 @@ public sealed record ApprovalOutput(
 
     /// <summary>The approved values of the job's <c>contextFrom</c> field, as a JSON object; null if the job has no such field.</summary>
     public JsonElement? Context { get; init; }
+
+    /// <summary>A hash of the commands that the approval covers; null in a journal of a version before 0.4.0.</summary>
+    public string? CommandsHash { get; init; }
 
     /// <summary>Reads the output of an approval job.</summary>
     /// <param name="result">The result, such as <c>run.Dependencies["approval"]</c>.</param>

@@ -49,6 +49,12 @@ internal sealed class ApprovalResults
             used[job] = requests;
     }
 
+    public bool HasStarted(string job)
+    {
+        lock (gate)
+            return used.ContainsKey(job);
+    }
+
     /// <summary>One report for each request under which a job ran. An approval job has several requests if it was renewed.</summary>
     /// <param name="statuses">How each covered job ended.</param>
     public List<(Guid Request, ResultReport Report)> ReportsOf(string approvalJob, IReadOnlyDictionary<string, JobStatus> statuses)

@@ -5,7 +5,7 @@ namespace Approvals.Client.Workflows;
 
 /// <summary>
 /// Runs a program. The job succeeds when the program ends with 0. The lines that it writes are reported as progress. When the run is cancelled, the program
-/// is killed together with the processes that it started.
+/// and the processes that it started get SIGTERM, and are killed 30 seconds later.
 /// </summary>
 /// <remarks>
 /// The program finds its job in the environment: <c>APPROVALS_RUN_ID</c>, <c>APPROVALS_JOB_ID</c>, <c>APPROVALS_JOB_CONFIG</c> (<see cref="Job.Config"/> as
@@ -19,9 +19,29 @@ public sealed class CommandJobHandler(string program, params string[] arguments)
 {
     private static readonly TimeSpan RestTimeout = TimeSpan.FromSeconds(5);
 
+    /// <summary>Chooses the signal for a cancelled job; it returns null if the job has already received one.</summary>
+    internal Func<Task<int?>> StopSignal { get; init; } = () => Task.FromResult<int?>(ProcessTree.TerminateSignal);
+
+    /// <summary>Returns the command line, and the settings that the program gets.</summary>
+    /// <param name="job">The job.</param>
+    public string Describe(Job job) => WithConfig(string.Join(' ', arguments.Prepend(program).Select(Quote)), job.Config);
+
+    /// <summary>Adds the settings of a job to the description of its command, because the command can act on them.</summary>
+    /// <param name="except">A setting that the description already shows.</param>
+    internal static string WithConfig(string command, JsonElement config, string? except = null)
+    {
+        if (config.ValueKind != JsonValueKind.Object)
+            return command;
+        var settings = config.EnumerateObject()
+            .Where(setting => setting.Name != except)
+            .OrderBy(setting => setting.Name, StringComparer.Ordinal)
+            .Select(setting => $"# config.{setting.Name.ReplaceLineEndings(" ")}: {WorkflowHash.CanonicalTextOf(setting.Value)}");
+        return string.Join('\n', settings.Append(command));
+    }
+
     /// <summary>Runs the program and waits for its end.</summary>
     /// <param name="run">The job.</param>
-    /// <param name="cancellationToken">Kills the program.</param>
+    /// <param name="cancellationToken">Stops the program.</param>
     /// <returns>Success, with the program's output; or a failure that contains the exit code.</returns>
     /// <exception cref="System.ComponentModel.Win32Exception">There is no such program, or it cannot be started.</exception>
     public async Task<JobResult> RunAsync(JobRun run, CancellationToken cancellationToken)
@@ -49,7 +69,8 @@ public sealed class CommandJobHandler(string program, params string[] arguments)
         }
         catch (OperationCanceledException)
         {
-            process.Kill(entireProcessTree: true);
+            await ProcessTree.StopAsync(process, await StopSignal().ConfigureAwait(false)).ConfigureAwait(false);
+            await ReadRestAsync(process, CancellationToken.None).ConfigureAwait(false);
             throw;
         }
 
@@ -69,6 +90,11 @@ public sealed class CommandJobHandler(string program, params string[] arguments)
         {
         }
     }
+
+    private static string Quote(string word) =>
+        word.Length > 0 && word.All(letter => char.IsAsciiLetterOrDigit(letter) || "_@%+=:,./-".Contains(letter, StringComparison.Ordinal))
+            ? word
+            : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
     private static void Report(JobRun run, string? line)
     {

@@ -8,6 +8,11 @@ public interface IJobHandler
     /// <returns>A sentence for each thing that is wrong; none when the job can run.</returns>
     IEnumerable<string> Validate(Job job) => [];
 
+    /// <summary>Describes what a job runs. Approvers see the text, and an approval does not carry over to another text.</summary>
+    /// <param name="job">The job with its <see cref="Job.Config"/>.</param>
+    /// <returns>The command, without secrets; null if approvers see nothing of the job.</returns>
+    string? Describe(Job job) => null;
+
     /// <summary>
     /// Whether a success still counts when a job that depends on it is about to start. If not, this job runs again first.
     /// </summary>

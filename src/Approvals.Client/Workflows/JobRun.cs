@@ -24,6 +24,9 @@ public sealed partial record JobRun(string WorkflowId, string RunId, Job Job, IR
     /// <summary>For an approval job, cancelled when no job can use the approval any more.</summary>
     internal CancellationToken Unneeded { get; init; }
 
+    /// <summary>Null if the program calls a handler itself.</summary>
+    internal ApprovalScope? Scope { get; init; }
+
     /// <summary>Tells people what the job does or waits for. The text appears with the other progress of the workflow.</summary>
     /// <param name="message">One line.</param>
     public void Report(string message) => Reporter?.Invoke(message);

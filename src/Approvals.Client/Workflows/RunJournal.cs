@@ -19,6 +19,12 @@ internal sealed class RunJournal : IDisposable
 
     public string RunId { get; }
 
+    /// <summary>The key with which the run collects its approvals. Only a process that has the same journal can use them again.</summary>
+    public string Collector { get; private init; } = Guid.NewGuid().ToString("N");
+
+    /// <summary>True if a version before 0.4.0 began the journal.</summary>
+    public bool IsOfEarlierVersion { get; private init; }
+
     /// <summary>The records that earlier processes wrote, oldest first.</summary>
     public IReadOnlyList<JobRecord> Restored => restored;
 
@@ -74,7 +80,7 @@ internal sealed class RunJournal : IDisposable
             // The run id is on the disk before the first job starts, because the approvals are asked for under it.
             var started = new RunJournal(opened, runId ?? NewRunId());
             var header = new RunRecord(workflow.Id, started.RunId, WorkflowHash.OfText(workflow), WorkflowHash.OfDefinition(workflow));
-            started.Write(header, WorkflowJson.Default.RunRecord);
+            started.Write(header with { Collector = started.Collector }, WorkflowJson.Default.RunRecord);
             return started;
         }
 
@@ -84,7 +90,11 @@ internal sealed class RunJournal : IDisposable
         // Because people approved the jobs as they were, changed jobs need another approval.
         if (run.Jobs != WorkflowHash.OfText(workflow) && run.Definition != WorkflowHash.OfDefinition(workflow))
             throw new IOException($"The jobs in workflow '{run.Workflow}' have changed since {opened.Name} was created. Use a new file to request the approvals again.");
-        var journal = new RunJournal(opened, run.Run);
+        var journal = new RunJournal(opened, run.Run)
+        {
+            Collector = run.Collector ?? $"journal-{run.Jobs}",
+            IsOfEarlierVersion = run.Collector is null,
+        };
         journal.restored.AddRange(lines.Skip(1).Select(line => JsonSerializer.Deserialize(line, WorkflowJson.Default.JobRecord)!));
         foreach (var job in journal.restored)
             journal.succeeded[job.Job] = JobResult.Success(job.Output);

@@ -18,7 +18,7 @@ internal static class WorkflowHash
 
     private static string TextOf(JsonElement config) => config.ValueKind == JsonValueKind.Undefined ? "" : config.GetRawText();
 
-    private static string CanonicalTextOf(JsonElement config)
+    public static string CanonicalTextOf(JsonElement config)
     {
         try
         {

@@ -5,6 +5,7 @@ namespace Approvals.Client.Workflows;
 /// When a job fails, such as an approval that is rejected, the jobs that depend on it are skipped and the others go on.
 /// Immediately before each job, all approvals that it depends on are checked: a revoked approval stops the job, and an expired approval
 /// is requested again. A pending request is cancelled when no job can use it any more.
+/// Approvers see the commands that an approval covers. One run uses the approval, and only for these commands.
 /// When the jobs that an approval covers have finished, their result is reported to the server.
 /// </summary>
 /// <remarks>
@@ -42,8 +43,8 @@ public sealed class WorkflowOrchestrator(WorkflowOptions? options = null)
     /// <summary>Runs all jobs and waits for them.</summary>
     /// <param name="workflow">The jobs.</param>
     /// <param name="runId">
-    /// Identifies this run, and no other run of a workflow with this id. Null: the one of the journal, or a random one. Approvals are asked for once per run id,
-    /// also without a journal.
+    /// Identifies this run, and no other run of a workflow with this id. Null: the one of the journal, or a random one. The same ID resumes
+    /// pending and unused approvals. To continue under an approval that a job has used, the run needs its journal.
     /// </param>
     /// <param name="cancellationToken">Cancels the running jobs. Their approvals stay pending, and a later run continues to wait for them.</param>
     /// <returns>The results of all jobs. A rejected approval is a result and throws nothing.</returns>

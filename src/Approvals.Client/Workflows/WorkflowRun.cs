@@ -1,5 +1,5 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
-using Approvals.Client.Contracts;
 
 namespace Approvals.Client.Workflows;
 
@@ -19,12 +19,14 @@ internal sealed class WorkflowRun(
     /// <summary>If concurrent checks take longer, as in an outage, the first answer can be outdated when the last arrives.</summary>
     private static readonly TimeSpan MaxCheckAge = TimeSpan.FromSeconds(2);
 
-    /// <summary>A result is not worth holding up a finished run for longer.</summary>
-    private static readonly TimeSpan ResultTimeout = TimeSpan.FromSeconds(30);
-
     private readonly Dictionary<string, Job> jobs = workflow.Jobs.ToDictionary(job => job.Id, StringComparer.Ordinal);
     private readonly ApprovalDemand demand = new(workflow, job => handlers[job.Type] is IExpiringJobHandler);
     private readonly ApprovalResults approvalResults = new(workflow, job => handlers[job.Type] is ApprovalJobHandler);
+    private readonly ConcurrentDictionary<string, CoveredCommands> commands = new(StringComparer.Ordinal);
+
+    /// <summary>The runs of the approval jobs whose approvals this process has collected.</summary>
+    private readonly ConcurrentDictionary<Task<JobResult>, bool> collected = new();
+
     private readonly Lock gate = new();
 
     /// <summary>The newest run of each job.</summary>
@@ -39,6 +41,8 @@ internal sealed class WorkflowRun(
             demand.Start(job.Id);
         foreach (var record in journal.Restored)
             approvalResults.Use(record.Job, record.Approvals ?? new Dictionary<string, Guid>(StringComparer.Ordinal));
+        foreach (var id in approvalResults.ApprovalJobs.Where(id => !GatesJobs(id)))
+            Report(jobs[id], JobStage.Running, "warning: this approval gates no job. Add it to the 'dependencies' of the jobs it is for.");
         var first = new List<Task<JobResult>>();
         foreach (var job in workflow.InOrder())
         {
@@ -105,6 +109,7 @@ internal sealed class WorkflowRun(
         {
             Reporter = message => Report(job, JobStage.Running, message),
             Unneeded = demand.Unneeded(job.Id),
+            Scope = ScopeOf(job),
         };
         var result = await HandleAsync(run).ConfigureAwait(false);
         if (result.Status == JobStatus.Succeeded)
@@ -112,12 +117,31 @@ internal sealed class WorkflowRun(
         return await EndAsync(job, result).ConfigureAwait(false);
     }
 
+    /// <summary>Any handler gets a scope, because it may wrap an <see cref="ApprovalJobHandler"/>.</summary>
+    private ApprovalScope ScopeOf(Job job) => new(journal.Collector, CommandsOf(job))
+    {
+        IsCollectedLater = IsApproval(job) && GatesJobs(job.Id),
+        MayHaveEarlierRequest = journal.IsOfEarlierVersion && journal.Find(job.Id) is null,
+    };
+
+    private CoveredCommands CommandsOf(Job job) => commands.GetOrAdd(job.Id, _ =>
+    {
+        var covered = IsApproval(job) ? approvalResults.CoveredBy(job.Id) : [];
+        return new CoveredCommands(covered.Select(id => (id, handlers[jobs[id].Type].Describe(jobs[id]))));
+    });
+
+    private bool IsApproval(Job job) => handlers[job.Type] is ApprovalJobHandler;
+
+    private bool GatesJobs(string approvalJob) =>
+        approvalResults.CoveredBy(approvalJob).Count > 0
+        || workflow.Jobs.Any(job => !IsApproval(job) && demand.RequiredBy(job.Id).Contains(approvalJob, StringComparer.Ordinal));
+
     private static string? FirstUnsuccessful(Dictionary<string, JobResult> results) =>
         results.FirstOrDefault(result => result.Value.Status != JobStatus.Succeeded).Key;
 
     /// <summary>
-    /// Checks all approvals that a job depends on, and asks again for those that have expired. An approval can expire while another is
-    /// requested again, so every renewal is followed by a check of all of them.
+    /// Collects and checks all approvals that a job depends on, and asks again for those that are expired, outdated or used. An approval
+    /// can expire while another is requested again, so every renewal is followed by a check of all of them.
     /// </summary>
     /// <param name="dependencies">The results of the job's direct dependencies. Renewed approvals are replaced.</param>
     /// <param name="requests">Receives the ID of the request of each approval job.</param>
@@ -137,7 +161,7 @@ internal sealed class WorkflowRun(
                 var sources = await ResultsOfAsync(ContextReferences.SourcesOf(jobs[id])).ConfigureAwait(false);
                 if (FirstUnsuccessful(sources) is { } failed)
                     return failed;
-                approvals.Add(new Granted(jobs[id], run, result, ContextReferences.HaveChanged(jobs[id], result, sources)));
+                approvals.Add(new Granted(jobs[id], run, result, ChangeSince(jobs[id], result, sources)));
                 requests[id] = ApprovalOutput.Of(result).ApprovalId;
                 if (dependencies.ContainsKey(id))
                     dependencies[id] = result;
@@ -147,20 +171,49 @@ internal sealed class WorkflowRun(
             }
 
             var invalid = await CheckAsync(approvals).ConfigureAwait(false);
+            if (invalid.Count == 0 && !IsApproval(job))
+                invalid = await CollectAsync(approvals).ConfigureAwait(false);
             if (invalid.Count == 0)
                 return null;
-            if (invalid.Find(check => check.Failure.ErrorCode != ErrorCodes.Expired) is { } final)
+            if (invalid.Find(check => check.Failure.ErrorCode is not (ErrorCodes.Expired or ErrorCodes.AlreadyCollected)) is { } final)
                 return await FailAsync(final.Approval, final.Failure).ConfigureAwait(false);
             if (renewals == MaxRenewals)
             {
-                var advice = invalid[0].Approval.IsOutdated ? "" : " Increase validForMs.";
+                var advice = invalid[0].Cause == Lapse.Expiration ? " Increase validForMs." : "";
                 var reason = $"{invalid[0].Failure.Reason} The approvals for '{job.Id}' were requested again {MaxRenewals} times, "
                     + $"but were never all valid at the same time.{advice}";
                 return await FailAsync(invalid[0].Approval, invalid[0].Failure with { Reason = reason }).ConfigureAwait(false);
             }
 
-            Renew(invalid.Select(check => check.Approval));
+            Renew(invalid);
         }
+    }
+
+    /// <returns>Null if the approval is for what would run now.</returns>
+    private string? ChangeSince(Job job, JobResult approval, Dictionary<string, JobResult> sources)
+    {
+        if (ContextReferences.HaveChanged(job, approval, sources))
+            return "the approval is for an earlier output";
+        return ApprovalOutput.Of(approval).CommandsHash is { } approved && approved != CommandsOf(job).Hash
+            ? "the approval is for other commands"
+            : null;
+    }
+
+    /// <summary>Collects the approvals that have passed their check, and checks them again if that needed a call.</summary>
+    private async Task<List<Lapse>> CollectAsync(List<Granted> approvals)
+    {
+        var unused = approvals.FindAll(approval => !collected.ContainsKey(approval.Run));
+        foreach (var approval in unused)
+        {
+            var handler = (IExpiringJobHandler)handlers[approval.Job.Type];
+            if (await handler.CollectAsync(approval.Result, journal.Collector, stop.Token).ConfigureAwait(false) is { } refusal)
+                return [new Lapse(approval, refusal, "another run has used the approval")];
+        }
+
+        var invalid = unused.Count == 0 ? [] : await CheckAsync(approvals).ConfigureAwait(false);
+        foreach (var approval in invalid.Count == 0 ? unused : [])
+            collected[approval.Run] = true;
+        return invalid;
     }
 
     private async Task<List<Lapse>> CheckAsync(List<Granted> approvals)
@@ -181,27 +234,26 @@ internal sealed class WorkflowRun(
         var handler = (IExpiringJobHandler)handlers[approval.Job.Type];
         var failure = await handler.CheckAsync(approval.Result, stop.Token).ConfigureAwait(false);
         // An approval of other values is requested again like an expired one. A revocation still stops the job.
-        if (failure is null && approval.IsOutdated)
-            failure = JobResult.Failure("An output in the approved context has changed.") with { ErrorCode = ErrorCodes.Expired };
-        return failure is null ? null : new Lapse(approval, failure);
+        if (failure is null && approval.Change is not null)
+            failure = JobResult.Failure("An approved output or command has changed.") with { ErrorCode = ErrorCodes.Expired };
+        return failure is null ? null : new Lapse(approval, failure, approval.Change ?? Lapse.Expiration);
     }
 
     /// <summary>Replaces the runs under one lock, so that a renewed approval waits for the renewed approvals that it depends on.</summary>
-    private void Renew(IEnumerable<Granted> expired)
+    private void Renew(List<Lapse> lapses)
     {
         lock (gate)
         {
             // Another job may have started the renewal already.
-            foreach (var approval in expired.Where(approval => runs[approval.Job.Id] == approval.Run))
-                runs[approval.Job.Id] = Task.Run(() => AskAgainAsync(approval), stop.Token);
+            foreach (var lapse in lapses.Where(lapse => runs[lapse.Approval.Job.Id] == lapse.Approval.Run))
+                runs[lapse.Approval.Job.Id] = Task.Run(() => AskAgainAsync(lapse.Approval.Job, lapse.Cause), stop.Token);
         }
     }
 
-    private Task<JobResult> AskAgainAsync(Granted approval)
+    private Task<JobResult> AskAgainAsync(Job approval, string cause)
     {
-        var cause = approval.IsOutdated ? "the approval is for an earlier output" : "the approval has expired";
-        Report(approval.Job, JobStage.Running, $"{cause}; requesting it again");
-        return StartAsync(approval.Job);
+        Report(approval, JobStage.Running, $"{cause}; requesting it again");
+        return StartAsync(approval);
     }
 
     /// <summary>Replaces the success of an approval job with a failure, unless another job has replaced it already.</summary>
@@ -254,29 +306,8 @@ internal sealed class WorkflowRun(
         return result;
     }
 
-    /// <summary>Waits for the jobs that an approval covers. An interrupted run reports nothing, because it can be resumed.</summary>
-    private async Task ReportResultsAsync(string approvalJob)
-    {
-        var results = await ResultsOfAsync(approvalResults.CoveredBy(approvalJob)).ConfigureAwait(false);
-        var statuses = results.ToDictionary(result => result.Key, result => result.Value.Status, StringComparer.Ordinal);
-        foreach (var (request, report) in approvalResults.ReportsOf(approvalJob, statuses))
-            await ReportResultAsync(jobs[approvalJob], request, report).ConfigureAwait(false);
-    }
-
-    private async Task ReportResultAsync(Job approval, Guid request, ResultReport report)
-    {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stop.Token);
-        timeout.CancelAfter(ResultTimeout);
-        try
-        {
-            await ((ApprovalJobHandler)handlers[approval.Type]).ReportAsync(request, report, timeout.Token).ConfigureAwait(false);
-        }
-        catch (Exception failure)
-        {
-            // The jobs have run, so nothing that happens here may change the result of the workflow.
-            Report(approval, JobStage.Running, $"the result for approval {request} could not be reported: {failure.Message}");
-        }
-    }
+    private Task ReportResultsAsync(string id) => new ResultReporter(approvalResults, stop.Token).ReportAsync(
+        id, (ApprovalJobHandler)handlers[jobs[id].Type], RunOf, warning => Report(jobs[id], JobStage.Running, warning));
 
     private void Record(Job job, JobResult result, Dictionary<string, Guid> requests)
     {
@@ -309,9 +340,13 @@ internal sealed class WorkflowRun(
         progress?.Report(new JobProgress(workflow.Id, journal.RunId, job.Id, stage, message));
 
     /// <summary>An approval job that has succeeded.</summary>
-    /// <param name="IsOutdated">True if an output that the approved context includes has changed since.</param>
-    private sealed record Granted(Job Job, Task<JobResult> Run, JobResult Result, bool IsOutdated);
+    /// <param name="Change">Says why the approval is not for what would run now; null if it is.</param>
+    private sealed record Granted(Job Job, Task<JobResult> Run, JobResult Result, string? Change);
 
     /// <summary>An approval that did not pass its check.</summary>
-    private sealed record Lapse(Granted Approval, JobResult Failure);
+    /// <param name="Cause">Says why the approval is requested again, if it is.</param>
+    private sealed record Lapse(Granted Approval, JobResult Failure, string Cause)
+    {
+        public const string Expiration = "the approval has expired";
+    }
 }

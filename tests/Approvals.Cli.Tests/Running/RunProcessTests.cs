@@ -80,8 +80,8 @@ public sealed class RunProcessTests(RealService service) : IClassFixture<RealSer
         ((string?)(await ann.GetAsync(id))["result"]!["outcome"]).ShouldBe("succeeded");
         using var other = Start(Line + " again");
         var refused = await other.EndAsync();
-        (refused.Exit, refused.Output).ShouldBe((1, ""));
-        refused.Error.ShouldContain("belongs to a request with another command");
+        (refused.Exit, refused.Output).ShouldBe((14, ""));
+        refused.Error.ShouldContain("already used this approval");
     }
 
     [Fact]

@@ -234,7 +234,20 @@ public sealed class RunTests : IDisposable
             File.Delete(script);
             return Task.CompletedTask;
         };
-        (await Run.Async(service, "run", "--", script)).Exit.ShouldBe(1);
+        (await Run.Async(service, "run", "--", script)).Exit.ShouldBe(14);
+        ((string)Result!["message"]!).ShouldContain("was deleted");
+    }
+
+    [Fact]
+    public async Task Unpinned_program_that_disappears_during_the_wait_is_reported_as_a_failure()
+    {
+        var script = folder.Write("deploy", "#!/bin/sh\n", isExecutable: true);
+        before = _ =>
+        {
+            File.Delete(script);
+            return Task.CompletedTask;
+        };
+        (await Run.Async(service, "run", "--no-pin", script, "--", script)).Exit.ShouldBe(1);
         ((string)Result!["message"]!).ShouldContain("could not be started");
     }
 

@@ -25,9 +25,9 @@ internal sealed partial class Approver(RealService service) : IDisposable
 
     public async Task<JsonNode> GetAsync(string path) => JsonNode.Parse(await http.GetStringAsync(path))!;
 
-    public async Task ApproveAsync(string id)
+    public async Task ApproveAsync(string id, string body = "{}")
     {
-        using var answer = await http.PostAsync($"{id}/approve", new StringContent("{}", null, "application/json"));
+        using var answer = await http.PostAsync($"{id}/approve", new StringContent(body, null, "application/json"));
         answer.IsSuccessStatusCode.ShouldBeTrue(await answer.Content.ReadAsStringAsync());
     }
 

@@ -27,6 +27,8 @@ public sealed class RealService : IAsyncLifetime
         ["Testing__TimeLimitFactor"] = $"{TestTimeLimits.Factor}",
     };
 
+    public string Assembly { get; init; } = Built.Host;
+
     /// <summary>Further settings of the server.</summary>
     public IReadOnlyDictionary<string, string?> MoreSettings { get; init; } = new Dictionary<string, string?>(StringComparer.Ordinal);
 
@@ -44,7 +46,7 @@ public sealed class RealService : IAsyncLifetime
 
     public async Task StartAsync()
     {
-        var start = new ProcessStartInfo("dotnet", [Built.Host, "--urls", Url, .. MoreSettings.Select(more => $"--{more.Key}={more.Value}")]) { WorkingDirectory = folder.FullName, RedirectStandardOutput = true, RedirectStandardError = true, UseShellExecute = false };
+        var start = new ProcessStartInfo("dotnet", [Assembly, "--urls", Url, .. MoreSettings.Select(more => $"--{more.Key}={more.Value}")]) { WorkingDirectory = folder.FullName, RedirectStandardOutput = true, RedirectStandardError = true, UseShellExecute = false };
         foreach (var (key, value) in Settings)
             start.Environment[key] = value;
         process = Process.Start(start)!;

@@ -15,6 +15,9 @@ internal sealed class Shell : IDisposable
     {
         var start = new ProcessStartInfo("bash", ["-c", script]) { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true, UseShellExecute = false };
         start.Environment["PATH"] = Built.ToolFolder + ":" + start.Environment["PATH"];
+        // The tests may run in CI themselves.
+        foreach (var name in (string[])["CI", "GITHUB_ACTIONS", "GITLAB_CI", "TF_BUILD", "JENKINS_URL"])
+            start.Environment.Remove(name);
         foreach (var (name, value) in environment)
             start.Environment[name] = value;
         process = Process.Start(start)!;

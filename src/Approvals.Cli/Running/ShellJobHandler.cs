@@ -2,11 +2,11 @@ using System.Text.Json;
 using Approvals.Client.Workflows;
 using Approvals.Domain.Text;
 
-namespace Approvals.Cli.Commands;
+namespace Approvals.Cli.Running;
 
 /// <summary>Runs the shell command of a job.</summary>
 /// <param name="commands">The commands by job type, for jobs that have none in <c>config.run</c>.</param>
-internal sealed class ShellJobHandler(IReadOnlyDictionary<string, string>? commands) : IJobHandler
+internal sealed class ShellJobHandler(IReadOnlyDictionary<string, string>? commands, JobSignals signals) : IJobHandler
 {
     private const string NoopType = "noop";
 
@@ -30,6 +30,8 @@ internal sealed class ShellJobHandler(IReadOnlyDictionary<string, string>? comma
             + $"Pass --command {job.Type}=COMMAND, or use the type '{NoopType}' if this is intended."
         : null;
 
+    public string? Describe(Job job) => IsEmpty(job) ? null : CommandJobHandler.WithConfig(CommandOf(job)!, job.Config, except: "run");
+
     public async Task<JobResult> RunAsync(JobRun run, CancellationToken cancellationToken)
     {
         if (CommandOf(run.Job) is not { } text)
@@ -40,7 +42,7 @@ internal sealed class ShellJobHandler(IReadOnlyDictionary<string, string>? comma
 
         var shell = OperatingSystem.IsWindows()
             ? new CommandJobHandler("cmd.exe", "/d", "/c", text)
-            : new CommandJobHandler("/bin/sh", "-c", text);
+            : new CommandJobHandler("/bin/sh", "-c", text) { StopSignal = signals.ChooseAsync };
         return await shell.RunAsync(run, cancellationToken);
     }
 

@@ -9,7 +9,7 @@ using Approvals.Client.Workflows;
 using Spectre.Console;
 using YamlDotNet.Core;
 
-namespace Approvals.Cli.Commands;
+namespace Approvals.Cli.Running;
 
 /// <summary><c>approvals workflow run</c>: runs the jobs of a file, with approvals between them.</summary>
 internal static class WorkflowCommand
@@ -29,7 +29,7 @@ internal static class WorkflowCommand
         };
         var runId = new Option<string?>("--run-id")
         {
-            Description = "The run ID. Running the command again with the same ID reuses the existing requests. Use a new ID for each new run.",
+            Description = "The run ID. Running the command again with the same ID resumes pending and unused approvals.",
             HelpName = "NAME",
         };
         var command = new Command("run", "Run a workflow. Jobs that depend on a rejected request are skipped.") { file, commands, journal, runId };
@@ -41,7 +41,8 @@ internal static class WorkflowCommand
             // Because a job without a command may mark a step, a mistyped type would leave its jobs out and still succeed.
             if (parsed.GetValue(commands)?.Keys.FirstOrDefault(type => !types.Contains(type)) is { } unknown)
                 throw new UsageException($"--command specifies the type '{unknown}', but no command job has that type. Available types: {string.Join(", ", types)}.");
-            var shell = new ShellJobHandler(parsed.GetValue(commands));
+            using var signals = new JobSignals(session.Signals);
+            var shell = new ShellJobHandler(parsed.GetValue(commands), signals);
             foreach (var type in types)
                 orchestrator.RegisterHandler(type, shell);
             orchestrator.RegisterHandler(ApprovalType, new ApprovalJobHandler(session.PatientClient(parsed)));

@@ -1,0 +1,87 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+
+namespace Approvals.Cli.Running.Ci;
+
+/// <summary>What a CI platform says about its run. The values equal the claims in the platform's ID token.</summary>
+/// <param name="User">The name on the platform of the person who started the run.</param>
+internal sealed partial record CiFacts(string? Commit, string? Ref, string? Repository, string? Link, string? User)
+{
+    private static readonly string[] Platforms = ["CI", "GITHUB_ACTIONS", "GITLAB_CI", "TF_BUILD", "JENKINS_URL"];
+
+    public static bool IsInCi(Func<string, string?> variable) => Platforms.Any(name => variable(name) is not (null or "false" or "0"));
+
+    /// <returns>Null outside CI, and if <c>APPROVAL_FACTS</c> turns the facts off.</returns>
+    /// <exception cref="UsageException"><c>APPROVAL_FACTS</c> has an unknown value.</exception>
+    public static async Task<CiFacts?> ReadAsync(Func<string, string?> variable, Git git, CancellationToken cancellationToken)
+    {
+        var isOn = variable("APPROVAL_FACTS")?.Trim() switch
+        {
+            null or "" or "true" or "on" => true,
+            "false" or "off" => false,
+            _ => throw new UsageException("APPROVAL_FACTS must be true or false."),
+        };
+        if (!isOn || !IsInCi(variable))
+            return null;
+        var facts = OfPlatform(variable) ?? await OfCheckoutAsync(variable, git, cancellationToken);
+        return facts with { Link = facts.Link is { } link && WebAddress().IsMatch(link) ? link : null };
+    }
+
+    /// <summary>The members for the context.</summary>
+    public JsonObject ToMembers()
+    {
+        (string Name, string? Value)[] facts = [("commit", Commit), ("ref", Ref), ("repository", Repository)];
+        return new(facts.Where(fact => fact.Value is not null).Select(fact => KeyValuePair.Create(fact.Name, (JsonNode?)fact.Value)));
+    }
+
+    private static CiFacts? OfPlatform(Func<string, string?> variable)
+    {
+        if (variable("GITHUB_ACTIONS") == "true")
+        {
+            var repository = variable("GITHUB_REPOSITORY");
+            var link = $"{variable("GITHUB_SERVER_URL")}/{repository}/actions/runs/{variable("GITHUB_RUN_ID")}";
+            var user = variable("GITHUB_TRIGGERING_ACTOR") ?? variable("GITHUB_ACTOR");
+            return new(variable("GITHUB_SHA"), variable("GITHUB_REF"), repository, link, user);
+        }
+
+        if (variable("GITLAB_CI") is not null)
+        {
+            var (link, user) = (variable("CI_PIPELINE_URL"), variable("GITLAB_USER_LOGIN"));
+            return new(variable("CI_COMMIT_SHA"), variable("CI_COMMIT_REF_NAME"), variable("CI_PROJECT_PATH"), link, user);
+        }
+
+        if (variable("TF_BUILD") is not null)
+        {
+            var project = variable("SYSTEM_COLLECTIONURI") + variable("SYSTEM_TEAMPROJECTID");
+            var (link, user) = ($"{project}/_build/results?buildId={variable("BUILD_BUILDID")}", variable("BUILD_REQUESTEDFOREMAIL"));
+            return new(variable("BUILD_SOURCEVERSION"), variable("BUILD_SOURCEBRANCH"), variable("BUILD_REPOSITORY_NAME"), link, user);
+        }
+
+        return null;
+    }
+
+    /// <summary>Jenkins sets only some of the values, and other platforms set none.</summary>
+    private static async Task<CiFacts> OfCheckoutAsync(Func<string, string?> variable, Git git, CancellationToken cancellationToken)
+    {
+        var jenkins = variable("JENKINS_URL") is null ? _ => null : variable;
+        var branch = jenkins("GIT_BRANCH") is { } name && name.StartsWith("origin/", StringComparison.Ordinal)
+            ? name["origin/".Length..]
+            : jenkins("GIT_BRANCH");
+        var remote = jenkins("GIT_URL") ?? await git.ReadAsync(".", ["config", "--local", "--get", "remote.origin.url"], cancellationToken);
+        return new CiFacts(
+            jenkins("GIT_COMMIT") ?? await git.HeadAsync(".", cancellationToken),
+            jenkins("BRANCH_NAME") ?? branch ?? await git.ReadAsync(".", ["symbolic-ref", "-q", "--short", "HEAD"], cancellationToken),
+            RemotePath().Match(remote ?? "") is { Success: true } match ? match.Groups["path"].Value : null,
+            jenkins("BUILD_URL"),
+            jenkins("BUILD_USER_ID"));
+    }
+
+    [GeneratedRegex(@"^https?://[^\s@]+$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex WebAddress();
+
+    /// <summary>The path of a remote URL, such as acme/shop. An unusual URL does not match, because its path might be a password.</summary>
+    [GeneratedRegex(
+        @"^([a-z+]+://([^/?#]*@)?[\w.-]+(:[0-9]+)?/|(?!.*://)([^/?#]*@)?[\w.-]+:/?)(?<path>[\w.~%+/-]+?)(\.git)?/*([?#][^@]*)?$",
+        RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex RemotePath();
+}

@@ -1,0 +1,140 @@
+using Approvals.Application.Facts.Commands;
+using Approvals.Cli.Arguments;
+
+namespace Approvals.Cli.Running.Files;
+
+/// <summary>Finds the files that decide what a command does, also behind wrappers such as <c>sudo</c> and in <c>sh -c</c>.</summary>
+internal sealed class CommandScan
+{
+    private const int MaxDepth = 16;
+    private const int MaxDirectories = 16;
+
+    private static readonly string[] ValuePrefixes = ["@", "file://", "fileb://"];
+
+    private readonly List<UsedFile> files = [];
+
+    /// <summary>The directories that a relative path may start from.</summary>
+    private readonly List<string> directories = [""];
+
+    /// <summary>After a change of directory, a relative path may name another file than the one that was found, so none is shown.</summary>
+    private bool hasChangedDirectory;
+
+    public static List<UsedFile> Of(IReadOnlyList<string> command)
+    {
+        var scan = new CommandScan();
+        scan.ReadCall(command.ToArray(), depth: 0);
+        return [.. scan.files
+            .GroupBy(file => Path.GetFullPath(file.Path), StringComparer.Ordinal)
+            .Select(uses => uses.MaxBy(file => file.Role)!)];
+    }
+
+    private void ReadCall(ArraySegment<string> words, int depth)
+    {
+        while (words.Count > 0 && depth > 0 && IsAssignment(words[0]))
+            words = words[1..];
+        if (words.Count == 0 || depth > MaxDepth)
+            return;
+        var name = KnownPrograms.NameOf(words[0]);
+        if (KnownPrograms.FileNameOf(words[0]) != words[0])
+            Add(words[0], path => FileKinds.IsScript(path) ? RoleOfScript(path) : FileRole.Data);
+        if (name is "cd" or "pushd")
+            ChangeDirectory(words[^1]);
+        var subcommand = words.Count > 1 ? KnownPrograms.Find($"{name} {words[1]}") : null;
+        var arguments = words[(subcommand is null ? 1 : 2)..];
+        var syntax = subcommand ?? KnownPrograms.Find(name);
+        if (syntax is null || !ReadKnownCall(name, arguments, syntax, depth))
+            ReadArguments(name, arguments);
+    }
+
+    /// <returns>True if the arguments are another command, which has been read.</returns>
+    private bool ReadKnownCall(string name, ArraySegment<string> words, ProgramSyntax syntax, int depth)
+    {
+        var arguments = new ProgramArguments(words, syntax);
+        var rest = arguments.Rest;
+        var options = words[..^rest.Count];
+        var isLocal = syntax.RunsFile || syntax is { Wraps: true, PromptsAlone: false };
+        if (!isLocal || rest.Count == 0 || arguments.Has(syntax.Batch))
+            return false;
+        if (name is "env" or "sudo" && arguments.Has("-C -D --chdir --login") || name == "sudo" && arguments.Has("-i"))
+            ChangeDirectory(options[^1].Split('=', 2)[^1]);
+        if (arguments.Has(syntax.Shell))
+        {
+            ReadShellText(rest[0], depth + 1);
+            ReadArguments(name, rest[1..]);
+            return true;
+        }
+
+        if (syntax.Wraps)
+        {
+            ReadCall(rest, depth + 1);
+            return true;
+        }
+
+        // After an unknown option, the word may be that option's value, as in "node --env-file settings app.js".
+        var isCertain = options.Count == 0 || options[^1] is not ['-', '-', _, ..] || IsAssignment(options[^1].TrimStart('-'));
+        if (arguments.Has(syntax.Prompting) || !isCertain)
+            return false;
+        var script = name == "deno" && rest[0] == "run" ? rest.Skip(1).FirstOrDefault(word => !word.StartsWith('-')) : rest[0];
+        Add(script ?? "", path => options.Count == 0 || FileKinds.IsScript(path) ? RoleOfScript(path) : FileRole.UnshownCode);
+        return false;
+    }
+
+    private void ReadShellText(string text, int depth)
+    {
+        foreach (var command in ShellSplitter.Split(text))
+        {
+            ReadCall(command.Words, depth);
+            if (command.InputFile is { } input)
+                Add(input, path => FileKinds.IsLog(path) ? null : FileRole.UnshownCode);
+        }
+    }
+
+    private void ReadArguments(string program, ArraySegment<string> words)
+    {
+        foreach (var (index, word) in words.Index())
+        {
+            var parts = word.Split('=');
+            var option = parts.Length > 1 ? parts[0] : index > 0 && words[index - 1].StartsWith('-') ? words[index - 1] : "";
+            foreach (var value in new[] { word, parts[^1] }.SelectMany(WithoutPrefix).Distinct(StringComparer.Ordinal))
+                Add(value, path => RoleOfArgument(program, option, path));
+        }
+    }
+
+    private static FileRole? RoleOfArgument(string program, string option, string path)
+    {
+        // A dump program writes its SQL file, which holds the data of an earlier run.
+        if (FileKinds.IsSql(path))
+            return program.Contains("dump", StringComparison.Ordinal) ? null : FileRole.Code;
+        if (FileKinds.IsData(path))
+            return FileKinds.IsCredential(path, option) ? null : FileRole.Data;
+        return FileKinds.IsScript(path) ? FileRole.UnshownCode : null;
+    }
+
+    private static FileRole RoleOfScript(string path) => FileKinds.IsEnvironment(path) ? FileRole.UnshownCode : FileRole.Code;
+
+    private static IEnumerable<string> WithoutPrefix(string value) => ValuePrefixes
+        .Where(prefix => value.StartsWith(prefix, StringComparison.Ordinal))
+        .Select(prefix => value[prefix.Length..])
+        .Append(value);
+
+    private static bool IsAssignment(string word) =>
+        word.Split('=', 2) is [{ Length: > 0 } name, _] && name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '_' or '-');
+
+    private void ChangeDirectory(string target)
+    {
+        hasChangedDirectory = true;
+        var reachable = directories.Select(directory => Path.Combine(directory, target)).Where(Directory.Exists).ToList();
+        directories.AddRange(reachable.Take(MaxDirectories - directories.Count));
+    }
+
+    private void Add(string name, Func<string, FileRole?> roleOf)
+    {
+        foreach (var path in directories.Select(directory => Path.Combine(directory, name)).Where(RegularFile.Exists))
+        {
+            if (roleOf(path) is not { } role)
+                continue;
+            var isDoubtful = role == FileRole.Code && hasChangedDirectory && !Path.IsPathRooted(name);
+            files.Add(new UsedFile(path, isDoubtful ? FileRole.UnshownCode : role));
+        }
+    }
+}

@@ -1,0 +1,62 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Approvals.Cli.Running.Files;
+using Approvals.Client.Contracts;
+using Approvals.Domain.Text;
+
+namespace Approvals.Cli.Running;
+
+/// <summary>Explains why an idempotency key cannot resume its request.</summary>
+internal static class KeyConflict
+{
+    private const int LongestValue = 80;
+
+    /// <param name="earlier">The request of the key; null if the server did not return it.</param>
+    public static string Describe(Approval? earlier, CreateApproval request, Uri? page)
+    {
+        var differences = earlier is null ? [] : DifferencesOf(earlier, request).ToList();
+        var what = differences.Count == 0 ? "its options" : string.Join("; ", differences);
+        var next = earlier?.Status == ApprovalStatus.Pending ? $" The other request is still pending: {page}" : "";
+        return HiddenCharacters.MarkLine(
+            $"This idempotency key belongs to another request, which differs in {what}. The command did not run. "
+            + $"To ask again, use a new key, or omit --idempotency-key.{next}");
+    }
+
+    private static IEnumerable<string> DifferencesOf(Approval earlier, CreateApproval request)
+    {
+        var before = earlier.Context.ValueKind == JsonValueKind.Object ? JsonObject.Create(earlier.Context)! : [];
+        var now = JsonObject.Create(request.Context!.Value)!;
+        foreach (var name in before.Concat(now).Select(member => member.Key).Distinct(StringComparer.Ordinal))
+        {
+            if (!JsonNode.DeepEquals(before[name], now[name]))
+                yield return DifferenceOf(name, before[name], now[name]);
+        }
+
+        if (earlier.Title != request.Title && JsonNode.DeepEquals(before["command"], now["command"]))
+            yield return "the title";
+        if (earlier.Description != request.Description)
+            yield return "the description";
+        if (earlier.Link != request.Link)
+            yield return "the link";
+    }
+
+    /// <summary>Only the values that <c>approvals run</c> finds itself are printed. The others can be secrets.</summary>
+    private static string DifferenceOf(string name, JsonNode? before, JsonNode? now) => name switch
+    {
+        "command" => "the command",
+        "host" => $"the host ({Short(before)}, not {Short(now)})",
+        "workingDirectory" => $"the working directory ({Short(before)}, not {Short(now)})",
+        CommandFiles.Member or "pinnedFiles" => $"the content or commit of {string.Join(", ", ChangedFiles(before, now))}",
+        _ => $"the context key '{name}'",
+    };
+
+    private static IEnumerable<string?> ChangedFiles(JsonNode? before, JsonNode? now) => ItemsOf(before).Concat(ItemsOf(now))
+        .CountBy(file => file.ToJsonString(), StringComparer.Ordinal)
+        .Where(file => file.Value == 1)
+        .Select(file => JsonNode.Parse(file.Key)!["name"]?.ToString())
+        .Distinct(StringComparer.Ordinal);
+
+    private static IEnumerable<JsonObject> ItemsOf(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonObject>();
+
+    private static string Short(JsonNode? value) => Agents.ToolCalls.CallTitle.Cut(value?.ToString() ?? "none", LongestValue);
+}

@@ -1,0 +1,87 @@
+using System.Net;
+using Approvals.Cli.Commands;
+using Approvals.Cli.Running.Ci;
+using Approvals.Cli.Running.Files;
+using Approvals.Cli.Service;
+using Approvals.Client;
+using Approvals.Client.Contracts;
+
+namespace Approvals.Cli.Running;
+
+/// <summary>Creates or resumes the request of <c>approvals run</c>, and waits for its decision.</summary>
+/// <param name="givenKey">The user's idempotency key; null if there is none.</param>
+internal sealed class RunRequest(Session session, ApprovalsClient client, ServiceApi api, string? givenKey)
+{
+    private readonly string key = givenKey ?? Guid.NewGuid().ToString("N");
+
+    public TimeSpan? Limit { get; init; }
+
+    public bool CancelsOnExit { get; init; }
+
+    /// <param name="forms">See <see cref="CiRequest.FormsAsync"/>.</param>
+    /// <param name="digests">See <see cref="CommandFiles.UnsentDigests"/>.</param>
+    /// <returns>The exit code is 0 if the command may run. Otherwise the refusal says why, unless that has been printed.</returns>
+    public async Task<(Approval Approval, int Code, string? Refusal)> AskAsync(
+        List<CreateApproval> forms, Dictionary<string, string> digests, CancellationToken cancellationToken)
+    {
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        await using var parent = CancelsOnExit ? ParentProcess.OnEnd(stop.Cancel) : null;
+        await using var job = CiFacts.IsInCi(session.Environment) && session.Terminal.HasProcessInput ? new CiJobWatch(stop.Cancel) : null;
+        var created = await RequestCreation.CreateAsync(
+            session, (next, token) => CreateAsync(forms, next, token), key, mayWithdraw: true, stop.Token);
+        if (created.CollectedAt is not null)
+            return (created, ExitCodes.Expired, ApprovedRun.AlreadyUsed);
+        var record = new PinRecord(session.Environment, created.Id);
+        if (givenKey is null || session.HasJustCreated)
+            record.Write(digests);
+        else if (created.Status is ApprovalStatus.Pending or ApprovalStatus.Approved && record.FindChange(digests) is { } change)
+            return (created, ExitCodes.Expired, change);
+
+        var wait = new DecisionWait(session, client, Limit, CancelsOnExit)
+        {
+            CancelsOnSignal = true,
+            HowToResume = $"To resume waiting, run the same command with --idempotency-key {key}",
+        };
+        try
+        {
+            var (approval, code) = await wait.DecideAsync(created, stop.Token);
+            job?.Check();
+            stop.Token.ThrowIfCancellationRequested();
+            if (approval.Status is ApprovalStatus.Rejected or ApprovalStatus.Cancelled)
+                record.Delete();
+            return (approval, code, code == ExitCodes.Pending ? null : ApprovalCheck.RefusalOf(approval)?.Message);
+        }
+        catch (OperationCanceledException)
+        {
+            record.Delete();
+            throw;
+        }
+    }
+
+    private async Task<Approval> CreateAsync(List<CreateApproval> forms, string next, CancellationToken cancellationToken)
+    {
+        for (var index = 0; ; index++)
+        {
+            try
+            {
+                return await api.CreateOnceAsync(forms[index], next, cancellationToken);
+            }
+            catch (ApprovalsException reused) when (reused.Code == ErrorCodes.IdempotencyKeyReused)
+            {
+                if (reused.Problem?.Approval is { CollectedAt: not null } used)
+                    return used;
+                if (index < forms.Count - 1)
+                    continue;
+                var earlier = reused.Problem?.Approval;
+                var page = earlier is null ? null : session.PageOf(earlier.Id);
+                throw new InvalidOperationException(KeyConflict.Describe(earlier, forms[0], page), reused);
+            }
+            catch (ApprovalsException invalid)
+                when (index < forms.Count - 1 && invalid.Status is HttpStatusCode.BadRequest or HttpStatusCode.RequestEntityTooLarge)
+            {
+                // The facts of the run must not make a request invalid or too large, so the last form is sent next.
+                index = forms.Count - 2;
+            }
+        }
+    }
+}

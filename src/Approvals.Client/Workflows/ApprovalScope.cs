@@ -1,0 +1,13 @@
+namespace Approvals.Client.Workflows;
+
+/// <summary>What the orchestrator tells the handler of an approval job about its run.</summary>
+/// <param name="Collector">See <see cref="RunJournal.Collector"/>.</param>
+/// <param name="Commands">The commands that the approval covers.</param>
+internal sealed record ApprovalScope(string Collector, CoveredCommands Commands)
+{
+    /// <summary>True if the orchestrator collects the approval before a job. Otherwise the handler collects it immediately.</summary>
+    public bool IsCollectedLater { get; init; }
+
+    /// <summary>True if a version before 0.4.0 may have created the request, with another kind of key and without the commands.</summary>
+    public bool MayHaveEarlierRequest { get; init; }
+}

@@ -1,0 +1,61 @@
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+
+namespace Approvals.Client.Workflows;
+
+/// <summary>
+/// The commands that an approval covers. They are shown in the description, because programs compare the hash of the context with
+/// their own.
+/// </summary>
+internal sealed class CoveredCommands
+{
+    /// <summary>Leaves most of a request's 256 KiB to its other fields.</summary>
+    private const int MaxLength = 40_000;
+
+    private const int MaxNamedJobs = 10;
+
+    private readonly List<string> entries;
+
+    /// <param name="jobs">The ID of each covered job, and its handler's description of it.</param>
+    public CoveredCommands(IEnumerable<(string Id, string? Command)> jobs)
+    {
+        var described = jobs.Where(job => job.Command is not null).OrderBy(job => job.Id, StringComparer.Ordinal).ToList();
+        entries = [.. described.GroupBy(job => job.Command!, job => job.Id, StringComparer.Ordinal).Select(EntryOf)];
+        Hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', described))));
+    }
+
+    public string Hash { get; }
+
+    /// <summary>Puts the commands first, so that no Markdown in the description can hide them.</summary>
+    public string? AddTo(string? description)
+    {
+        if (entries.Count == 0)
+            return description;
+        var length = 0;
+        var shown = entries.TakeWhile(entry => (length += entry.Length) <= MaxLength).ToList();
+        var code = string.Join('\n', shown);
+        var fence = "```";
+        while (code.Contains(fence, StringComparison.Ordinal))
+            fence += fence;
+        string?[] parts =
+        [
+            shown.Count == entries.Count ? null : $"**{entries.Count - shown.Count} of the commands are too long to show** ({Hash}).",
+            shown.Count == 0 ? null : $"This approval runs:\n\n{fence}\n{code}\n{fence}",
+            description,
+        ];
+        return string.Join("\n\n", parts.OfType<string>());
+    }
+
+    private static string EntryOf(IGrouping<string, string> jobs)
+    {
+        var others = jobs.Count() > MaxNamedJobs ? $" and {jobs.Count() - MaxNamedJobs} more" : "";
+        var names = string.Join(", ", jobs.Take(MaxNamedJobs)).ReplaceLineEndings(" ");
+        return string.Concat($"# {names}{others}\n{jobs.Key.TrimEnd('\n')}".Select(Visible));
+    }
+
+    /// <summary>The server refuses control characters in a description.</summary>
+    private static string Visible(char character) => char.IsControl(character) && character is not ('\n' or '\t')
+        ? string.Create(CultureInfo.InvariantCulture, $"<U+{(int)character:X4}>")
+        : character.ToString();
+}

@@ -1,0 +1,138 @@
+using System.Text.Json.Nodes;
+using Approvals.Cli.Tests.Support;
+using static Approvals.Cli.Tests.Running.RunScripts;
+
+namespace Approvals.Cli.Tests.Running;
+
+/// <summary>What <c>approvals run</c> pins and shows without being asked.</summary>
+[Trait("Tier", "System")]
+public sealed class RunFileTests(RealService service) : IClassFixture<RealService>, IDisposable
+{
+    private const string Secret = "hunter2-do-not-upload";
+
+    /// <summary>The programs only stand in for the real ones, because the CLI reads nothing but their names.</summary>
+    private const string Files = $$"""
+        mkdir bin sub
+        for name in psql pg_dump kubectl helm ssh docker gcloud terraform curl sqlite3 node sudo scp; do ln -s /bin/true bin/$name; done
+        export PATH="$PWD/bin:$PATH"
+        printf '#!/bin/sh\necho deployed\n' | tee deploy.sh sub/deploy.sh > job; chmod +x deploy.sh sub/deploy.sh job
+        echo 'print(1)' > migrate.py; echo 'run()' > app.js; echo 'ALTER TABLE orders ADD note text;' > 0042.sql
+        echo 'export PASSWORD={{Secret}}' | tee .env settings > env.sh
+        printf '#!/bin/sh\ncurl -H "Authorization: ghp_%036d" # {{Secret}}\n' 7 > leaky.sh
+        printf 'apiVersion: v1\nkind: Secret\nstringData: {a: {{Secret}}}\n' > secret.yaml
+        printf 'apiVersion: v1\nkind: Config\nusers: [{token: {{Secret}}}]\n' > cluster.yaml
+        echo 'password: {{Secret}}' | tee values.yaml body.json main.tf id_ed25519 token.txt dump.sql shop.db app.log > sa.json
+
+        """;
+
+    private readonly RunScripts scripts = new(service);
+
+    /// <summary>A file is shown, named or hidden. Messages offer Review for a hidden file.</summary>
+    public static TheoryData<string, string, string, int> OrdinaryCommands => new()
+    {
+        { "-- ./deploy.sh production", "shown ./deploy.sh", "deploy.sh", 14 },
+        { "-- ./job", "shown ./job", "job", 14 },
+        { "-- bash -euo pipefail deploy.sh", "shown deploy.sh", "deploy.sh", 14 },
+        { "-- python3 migrate.py --config=values.yaml", "shown migrate.py, named values.yaml", "values.yaml", 14 },
+        { "-- sudo -u app env A=1 timeout 60 ./deploy.sh", "shown ./deploy.sh", "deploy.sh", 14 },
+        { "-- sh -c '. ./.env && ./deploy.sh'", "shown ./deploy.sh", ".env", 0 },
+        { "-- sh -c 'cd sub && ./deploy.sh'", "hidden ./deploy.sh, hidden sub/./deploy.sh", "sub/deploy.sh", 14 },
+        { "-- sh env.sh", "hidden env.sh", "env.sh", 14 },
+        { "-- sh leaky.sh", "hidden leaky.sh", "leaky.sh", 14 },
+        { "-- node --env-file settings app.js", "hidden app.js", "settings", 0 },
+        { "-- psql -f 0042.sql", "shown 0042.sql", "0042.sql", 14 },
+        { "-- pg_dump -f dump.sql shop", "", "dump.sql", 0 },
+        { "-- sqlite3 shop.db < 0042.sql", "hidden -", "0042.sql", 14 },
+        { "-- sqlite3 shop.db < 0042.sql", "hidden -", "shop.db", 0 },
+        { "-- sh -c 'psql < 0042.sql'", "hidden 0042.sql", "0042.sql", 14 },
+        { "-- kubectl --kubeconfig cluster.yaml apply -f secret.yaml", "named secret.yaml", "secret.yaml", 14 },
+        { "-- kubectl --kubeconfig=cluster.yaml get pods", "", "cluster.yaml", 0 },
+        { "-- helm upgrade shop ./chart -f values.yaml", "named values.yaml", "values.yaml", 14 },
+        { "-- gcloud auth activate-service-account --key-file=sa.json", "", "sa.json", 0 },
+        { "-- curl -d @body.json https://example.com", "named body.json", "body.json", 14 },
+        { "-- terraform fmt main.tf", "named main.tf", "main.tf", 14 },
+        { "-- ssh -i id_ed25519 host uptime", "", "id_ed25519", 0 },
+        { "-- docker login --password-stdin < token.txt", "hidden -", "token.txt", 14 },
+        { "-- docker login --password-stdin < <(cat token.txt)", "hidden -", "token.txt", 0 },
+        { "-- grep -c password app.log", "", "app.log", 0 },
+        { "-- grep -c password < app.log", "hidden -", "app.log", 0 },
+        { "-- scp $(truncate -s 2G site.tar.gz; echo site.tar.gz) host:", "", "site.tar.gz", 0 },
+        { "--no-attach -- ./deploy.sh", "hidden ./deploy.sh", "deploy.sh", 14 },
+        { "--no-pin values.yaml -- helm upgrade -f values.yaml", "named values.yaml", "values.yaml", 0 },
+        { "--attach 0042.sql -- sqlite3 shop.db < 0042.sql", "shown 0042.sql", "0042.sql", 14 },
+    };
+
+    public void Dispose() => scripts.Dispose();
+
+    [Theory]
+    [MemberData(nameof(OrdinaryCommands))]
+    public async Task Ordinary_command_shows_its_code_and_uploads_no_secret(string line, string files, string changed, int exitCode)
+    {
+        var (run, id) = await scripts.ApproveAfterAsync($"{Files}{Ask} {line}", $"echo >> {changed}");
+
+        run.Exit.ShouldBe(exitCode, run.Error);
+        var approval = await scripts.Ann.GetAsync(id);
+        Describe(approval).ShouldBe(files);
+        approval["context"]!.ToJsonString().ShouldNotMatch($"{Secret}|[0-9a-f]{{64}}");
+        foreach (var shown in files.Split(", ").Where(file => file.StartsWith("shown ", StringComparison.Ordinal)))
+            run.Error.ShouldContain($"Sending {shown["shown ".Length..]} to the approvers.");
+    }
+
+    [Fact]
+    public async Task Input_file_that_is_replaced_under_its_name_stops_the_command()
+    {
+        var (run, id) = await scripts.ApproveAfterAsync($"{Files}{Ask} -- cat < 0042.sql", "echo DROP > new; mv new 0042.sql");
+        (run.Exit, run.Output).ShouldBe((14, ""), run.Error);
+        ((string?)(await scripts.Ann.GetAsync(id))["result"]!["outcome"]).ShouldBe("failed");
+    }
+
+    [Theory]
+    [InlineData("", "hidden -", "To show it, add --attach -")]
+    [InlineData("--attach -", "shown -", "Sending standard input")]
+    public async Task Piped_input_is_announced_or_attached_and_reaches_the_command(string option, string files, string message)
+    {
+        var (run, id) = await scripts.ApproveAfterAsync($"echo 'kind: Pod' | {Ask} {option} -- cat", "true", ("CI", "true"));
+        (run.Exit, run.Output, Describe(await scripts.Ann.GetAsync(id))).ShouldBe((0, "kind: Pod\n", files), run.Error);
+        run.Error.ShouldContain(message);
+    }
+
+    [Theory]
+    [InlineData("$0 -- true < /dev/null", "")]
+    [InlineData("python3 -c 'import subprocess, sys; subprocess.Popen(sys.argv[1:], stdin=-1).wait()' $0 -- true", "")]
+    [InlineData("mkfifo done; cat done | $0 -- sh -c ': > done'", "hidden -")]
+    public async Task Pipe_of_a_CI_runner_is_not_input_but_that_of_a_slow_program_is(string line, string files)
+    {
+        var (run, id) = await scripts.ApproveAfterAsync(line.Replace("$0", Ask, StringComparison.Ordinal), "true", ("CI", "true"));
+        (run.Exit, Describe(await scripts.Ann.GetAsync(id))).ShouldBe((0, files), run.Error);
+    }
+
+    [Fact]
+    public async Task Commit_of_a_tracked_script_is_sent_and_pinned()
+    {
+        const string Commit = "git -c user.name=a -c user.email=a@example.com commit -q --allow-empty -m next";
+        var script = $"{Files}git init -q; git add deploy.sh; {Commit}; git rev-parse HEAD; {Ask} --pin deploy.sh -- ./deploy.sh";
+
+        var (run, id) = await scripts.ApproveAfterAsync(script, Commit);
+
+        var commit = (string?)(await scripts.Ann.GetAsync(id))["context"]!["commandFiles"]![0]!["commit"];
+        (run.Exit, run.Output).ShouldBe((14, commit + "\n"), run.Error);
+        run.Error.ShouldContain($"The request is for commit {commit}");
+    }
+
+    [Theory]
+    [InlineData("true", 0, "Running the command")]
+    [InlineData("echo >> values.yaml", 14, "'values.yaml' has changed")]
+    [InlineData("rm -r state", 14, "has no record of 'values.yaml'")]
+    public async Task Resumed_run_checks_the_files_whose_digests_were_not_sent(string change, int exitCode, string message)
+    {
+        var line = $"{Ask} --idempotency-key {Guid.NewGuid()} --wait-for 1s -- true values.yaml";
+        var pending = await scripts.RunAsync(Files + line);
+        await scripts.Ann.ApproveAsync(Approver.IdIn(pending.Error)!);
+        var resumed = await scripts.RunAsync($"{change}; {line}");
+        resumed.Exit.ShouldBe(exitCode, resumed.Error);
+        resumed.Error.ShouldContain(message);
+    }
+
+    private static string Describe(JsonNode approval) => string.Join(", ", (approval["context"]!["commandFiles"]?.AsArray() ?? []).Select(
+        file => $"{(file!["content"] is not null ? "shown" : file["runs"] is null ? "named" : "hidden")} {file["name"]}"));
+}

@@ -1,0 +1,148 @@
+using Approvals.Cli.Tests.Support;
+using Approvals.Testing;
+using static Approvals.Cli.Tests.Running.RunScripts;
+
+namespace Approvals.Cli.Tests.Running;
+
+/// <summary><c>approvals run</c> and <c>approvals workflow run</c> as steps of a script or a CI job.</summary>
+[Trait("Tier", "System")]
+public sealed class RunJobTests(RealService service) : IClassFixture<RealService>, IDisposable
+{
+    private static readonly (string, string)[] GitHub =
+    [
+        ("GITHUB_ACTIONS", "true"), ("GITHUB_SHA", "4f2a9c1"), ("GITHUB_REF", "refs/heads/main"), ("GITHUB_REPOSITORY", "acme/shop"),
+        ("GITHUB_SERVER_URL", "https://github.com"), ("GITHUB_RUN_ID", "7"), ("GITHUB_TRIGGERING_ACTOR", "octocat"),
+    ];
+
+    private readonly RunScripts scripts = new(service);
+
+    public void Dispose() => scripts.Dispose();
+
+    [Fact]
+    public async Task Command_gets_the_ID_the_approvers_and_the_inputs()
+    {
+        scripts.Folder.Write("request.json", """{"inputs": [{"name": "replicas", "type": "number", "default": "9"}]}""");
+        using var shell = scripts.Start($"{Ask} --file request.json -- printenv APPROVALS_ID APPROVALS_APPROVED_BY APPROVALS_INPUTS");
+        var id = await Approver.IdInAsync(shell);
+        await scripts.Ann.ApproveAsync(id, """{"inputs": {"replicas": 3}}""");
+        (await shell.EndAsync()).Output.ShouldBe($"{id}\nuser:ann\n{{\"replicas\":3}}\n");
+        (await scripts.RunAsync($"approvals show {id}")).Output.ShouldMatch(@"Approved with +replicas: 3\nStarted +\d{4}-");
+    }
+
+    [Fact]
+    public async Task CI_step_sends_the_facts_of_its_run()
+    {
+        var (run, id) = await scripts.ApproveAfterAsync($$"""{{Ask}} --context '{"ref":"mine"}' -- true""", "true", GitHub);
+        run.Exit.ShouldBe(0, run.Error);
+        var approval = await scripts.Ann.GetAsync(id);
+        var context = approval["context"]!;
+        $"{context["commit"]} {context["ref"]} {context["repository"]}".ShouldBe("4f2a9c1 mine acme/shop");
+        $"{approval["link"]} {approval["initiator"]}".ShouldBe("https://github.com/acme/shop/actions/runs/7 user:octocat");
+    }
+
+    [Fact]
+    public async Task Facts_do_not_approve_a_request_that_needed_a_vote_without_them()
+    {
+        scripts.Folder.Write("request.json", """{"autoApprove": {"path": "/ref", "op": "eq", "value": "refs/heads/main"}}""");
+        var (_, id) = await scripts.ApproveAfterAsync($"{Ask} --file request.json -- true", "true", GitHub);
+        var approval = await scripts.Ann.GetAsync(id);
+        $"{approval["decision"]!["cause"]} {approval["context"]!["ci"]!["ref"]}".ShouldBe("votes refs/heads/main");
+    }
+
+    [Theory]
+    [InlineData("INT")]
+    [InlineData("TERM")]
+    [InlineData("KILL")]
+    public async Task Signal_to_the_shell_of_a_CI_step_cancels_the_request(string signal)
+    {
+        scripts.Folder.Write("step.sh", $"{Ask} -- echo deployed\n");
+        using var shell = scripts.Start("exec env --default-signal bash -e step.sh", GitHub);
+        var id = await Approver.IdInAsync(shell);
+
+        shell.Send(signal);
+
+        (await shell.EndAsync()).Output.ShouldBeEmpty();
+        ((string?)(await scripts.Ann.GetAsync(id))["status"]).ShouldBe("cancelled");
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Interrupt_stops_the_script_around_a_waiting_or_running_command(bool isRunning)
+    {
+        scripts.Folder.Write("script.sh", $"{Ask} -- sh -c 'echo ready >&2; exec tail -f /dev/null'\necho continued\n");
+        using var shell = scripts.Start("exec setsid env --default-signal bash script.sh");
+        var id = await Approver.IdInAsync(shell);
+        if (isRunning)
+        {
+            await scripts.Ann.ApproveAsync(id);
+            await shell.SaysAsync("ready");
+        }
+
+        await shell.SendToGroupAsync("INT");
+
+        var run = await shell.EndAsync();
+        (run.Exit, run.Output).ShouldBe((130, ""), run.Error);
+    }
+
+    [Theory]
+    [InlineData("TERM", false, 143)]
+    [InlineData("INT", true, 130)]
+    public async Task Workflow_gives_its_job_the_signal_once_and_reports_the_result(string signal, bool isToGroup, int exitCode)
+    {
+        scripts.Folder.Write("job.sh", $"trap 'echo cleaning up' {signal}\nsh -c 'echo ready; exec tail -f /dev/null'\nexit 1\n");
+        scripts.Folder.Write("w.json", """
+            {"id":"w","jobs":[{"id":"gate","type":"approval","config":{"title":"Deploy","approvers":["group:ops"]}},
+              {"id":"deploy","type":"deploy","dependencies":["gate"],"config":{"run":"sh job.sh; true"}}]}
+            """);
+        using var shell = scripts.Start("exec setsid env --default-signal approvals workflow run w.json");
+        var id = await Approver.IdInAsync(shell);
+        await scripts.Ann.ApproveAsync(id);
+        await shell.SaysAsync("ready");
+
+        if (isToGroup)
+            await shell.SendToGroupAsync(signal);
+        else
+            shell.Send(signal);
+
+        var run = await shell.EndAsync();
+        (run.Exit, run.Error.AsSpan().Count("cleaning up")).ShouldBe((exitCode, 1), run.Error);
+        ((string?)(await scripts.Ann.GetAsync(id))["result"]?["outcome"]).ShouldBe("failed");
+    }
+
+    [Fact]
+    public async Task Key_of_a_request_from_another_place_is_refused_with_what_differs()
+    {
+        var line = $"{Ask} --idempotency-key {Guid.NewGuid()} --wait-for 1s -- true";
+        (await scripts.RunAsync(line)).Exit.ShouldBe(13);
+        var run = await scripts.RunAsync($"cd /; {line}");
+        run.Exit.ShouldBe(1);
+        run.Error.ShouldContain($"differs in the working directory ({scripts.Folder.Root}, not /).");
+        run.Error.ShouldContain("use a new key");
+    }
+
+    [Fact]
+    public async Task Run_and_workflow_work_with_a_server_of_version_0_3()
+    {
+        var older = new RealService { Assembly = ReleasedServer.Of("0.3.0") };
+        await older.InitializeAsync();
+        try
+        {
+            using var against = new RunScripts(older);
+            against.Folder.Write("deploy.sh", "#!/bin/sh\necho deployed $APPROVALS_APPROVED_BY\n", isExecutable: true);
+            against.Folder.Write("w.json", """
+                {"id":"w","jobs":[{"id":"gate","type":"approval","config":{"title":"Deploy","approvers":["group:ops"]}},
+                  {"id":"deploy","type":"deploy","dependencies":["gate"],"config":{"run":"./deploy.sh"}}]}
+                """);
+            var (run, id) = await against.ApproveAfterAsync($"{Ask} -- ./deploy.sh", "true", GitHub);
+            run.Output.ShouldBe("deployed user:ann\n", run.Error);
+            (await against.RunAsync($"approvals show {id}")).Output.ShouldNotMatch("(?m)^Started +(?!by)\\S");
+            for (var round = 0; round < 2; round++)
+                (await against.ApproveAfterAsync("approvals workflow run w.json --run-id 7", "true")).Run.Exit.ShouldBe(0);
+        }
+        finally
+        {
+            await older.DisposeAsync();
+        }
+    }
+}
