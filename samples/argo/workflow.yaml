@@ -39,7 +39,7 @@ spec:
       retryStrategy:
         limit: "10"
       http:
-        url: "{{workflow.parameters.url}}/api/approvals"
+        url: "{{workflow.parameters.url}}/api/approvals?untilCollected=true"
         method: POST
         headers:
           - name: Authorization
@@ -79,18 +79,27 @@ spec:
         # Any image with a shell and curl 7.84 or later.
         image: curlimages/curl
         env:
-          - name: GATE
-            value: "{{workflow.parameters.url}}/api/approvals/{{inputs.parameters.id}}/gate"
+          - name: APPROVAL
+            value: "{{workflow.parameters.url}}/api/approvals/{{inputs.parameters.id}}"
           - name: AUTHORIZATION
             valueFrom:
               secretKeyRef: { name: approvals-argo, key: authorization }
         command: [sh, -c]
         args:
           - |
+            call() {
+              printf 'Authorization: %s' "$AUTHORIZATION" | curl -sS --max-time 30 --retry 3 --retry-connrefused -H @- -o /dev/null "$@"
+            }
+            # Only one pod can collect the approval, so a retried step does not deploy twice.
+            key=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
+            code=$(call -X POST -H 'Content-Length: 0' -H "Idempotency-Key: $key" -w '%{http_code}' "$APPROVAL/collect")
+            if [ "$code" != 200 ] && [ "$code" != 410 ]; then
+              echo "Nothing was deployed. The approval was already used or could not be collected (HTTP $code)." >&2
+              exit 1
+            fi
             # A pod can start long after the wait has ended, so it checks the approval itself.
             # It reads the header, because a proxy can answer with its own page and status 200.
-            status=$(printf 'Authorization: %s' "$AUTHORIZATION" |
-              curl -sS --max-time 30 --retry 3 --retry-connrefused -H @- -o /dev/null -w '%header{approval-status}' "$GATE")
+            status=$(call -w '%header{approval-status}' "$APPROVAL/gate")
             if [ "$status" != approved ]; then
               echo "Nothing was deployed. Approval status: ${status:-unknown}" >&2
               exit 1

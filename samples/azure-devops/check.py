@@ -38,7 +38,7 @@ def withdraw(id, reason="The Azure Pipelines check handler stopped."):
 
 def complete(check):
     try:
-        why = gate.check(decide(check)).reason
+        why = ci.use(approvals, decide(check), key_of(check)).reason
         result = "succeeded"
     except NotApproved as refusal:
         why = refusal.reason
@@ -93,11 +93,14 @@ def parse_check(body):
     return check
 
 
+def key_of(check: dict) -> str:
+    """A stage that is run again is another attempt. A repeated call of the same check resumes its request until it is used."""
+    return "azure-" + "-".join(check.get(name, "") for name in ("PlanId", "JobId", "TaskInstanceId", "StageAttempt"))
+
+
 def decide(check):
     """Creates the request, waits until it is no longer pending, and returns its ID."""
     started_by = check.get("StartedBy", "")
-    # A stage that is run again is another attempt, and asks again. A repeated call of the same check does not.
-    key = "azure-" + "-".join(check.get(name, "") for name in ("PlanId", "JobId", "TaskInstanceId", "StageAttempt"))
     context = {"plan": check["PlanId"], "job": check["JobId"], **check["Context"]}
     request = CreateApproval(
         title=check["Title"],
@@ -107,7 +110,7 @@ def decide(check):
         initiator="user:" + started_by if "@" in started_by else None,
         concurrency=check.get("Concurrency"),
     )
-    id = ci.create(approvals, request, key, *facts_of(check)).id
+    id = ci.create(approvals, request, key_of(check), *facts_of(check), until_collected=True).id
     waiting.add(id)
     if is_ending.is_set():
         withdraw(id)

@@ -17,8 +17,8 @@ inputs:
     description: A comma-separated list of principals, such as group:ops. Defaults to any approver.
     default: ""
   key:
-    description: A key that is unique within the job, including across matrix jobs. Steps with the same key share one request.
-    required: true
+    description: Distinguishes several approval steps in one job, so that a restarted job resumes the right request.
+    default: ""
   policy:
     description: The named policy to use. Defaults to the policy assigned to the API key, if there is exactly one.
     default: ""
@@ -37,10 +37,21 @@ inputs:
   facts:
     description: Set to false to omit the commit, ref, repository and link to the run.
     default: "true"
+outputs:
+  id:
+    description: The ID of the approval.
+    value: ${{ steps.approval.outputs.id }}
+  approved-by:
+    description: The approvers, separated by commas. Empty if no person decided.
+    value: ${{ steps.approval.outputs.approved-by }}
+  inputs:
+    description: The approved input values, as a JSON object.
+    value: ${{ steps.approval.outputs.inputs }}
 runs:
   using: composite
   steps:
-    - shell: bash
+    - id: approval
+      shell: bash
       env:
         APPROVALS_URL: ${{ inputs.url }}
         APPROVALS_TOKEN: ${{ inputs.token }}
@@ -53,8 +64,11 @@ runs:
         APPROVAL_FILES: ${{ inputs.files }}
         APPROVAL_FACTS: ${{ inputs.facts }}
         TITLE: ${{ inputs.title }}
-        # A job that runs again after a lost runner finds the same request; "Re-run" asks anew.
-        APPROVAL_KEY: github-${{ github.repository_id }}-${{ github.run_id }}-${{ github.run_attempt }}-${{ github.job }}-${{ inputs.key }}
+        # A job that restarts after a lost runner resumes its request, and a rerun asks again.
+        # Only the check run distinguishes two calls of a reusable workflow, or the jobs of a matrix.
+        APPROVAL_RUN_KEY: github-${{ github.repository_id }}-${{ github.run_id }}-${{ github.run_attempt }}-${{ github.job }}-${{ job.check_run_id }}-${{ inputs.key }}
       run: |
         # GitHub tells only the process of this step that the job was cancelled. As that process approved.sh withdraws the request.
-        exec "$GITHUB_ACTION_PATH/../shell/approved.sh" "$TITLE"
+        unset APPROVAL_KEY
+        exec "$GITHUB_ACTION_PATH/../shell/approved.sh" "$TITLE" sh -c '
+          printf "%s\n" "id=$APPROVALS_ID" "approved-by=$APPROVALS_APPROVED_BY" "inputs=$APPROVALS_INPUTS" >>"${GITHUB_OUTPUT:-/dev/null}"'

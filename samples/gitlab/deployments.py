@@ -85,13 +85,15 @@ def ask(project, job, key):
 
 def answer(project: str, job: Dict[str, Any], deployment: Optional[int]) -> None:
     try:
-        approval = ask(project, job, "gitlab-%s-%d" % (project, job["id"]))
+        # GitLab starts a job only once, so a later poll may use the approval again if the start failed.
+        key = "gitlab-%s-%d" % (project, job["id"])
+        approval = ask(project, job, key)
         if approval.decision is None:
             return
         if deployment is not None:
             review(project, deployment, "approved", gate.check(approval.id).reason, approval)
         # GitLab does not start a job because its deployment was approved. The review took time, so the approval is checked again.
-        gate.check(approval.id)
+        ci.use(approvals, approval.id, key)
         gitlab(project, "jobs/%d/play" % job["id"], {})
         print("started: %s of %s" % (job["name"], project), flush=True)
     except NotApproved as refusal:

@@ -14,7 +14,7 @@ deploy:
     APPROVAL_CONTEXT: '{"environment": "production"}'
     APPROVAL_INITIATOR: user:$GITLAB_USER_LOGIN
     # A retried job has a new ID, so it creates a new request. That request supersedes any that a killed job left pending.
-    APPROVAL_KEY: gitlab-job-$CI_JOB_ID
+    APPROVAL_RUN_KEY: gitlab-job-$CI_JOB_ID
     APPROVAL_CONCURRENCY: $CI_PROJECT_PATH $CI_JOB_NAME
   script:
     - ./approved.sh "Deploy $CI_PROJECT_PATH to production" ./deploy.sh

@@ -13,9 +13,11 @@
 #   APPROVAL_CONTEXT         A JSON object for the approvers, or @FILE.
 #   APPROVAL_FILES           Files for the approvers, one per line.
 #   APPROVAL_FACTS           "false" omits the commit, ref, repository and link to the run.
-#   APPROVAL_KEY             A repeated call with the same key finds the same request.
+#   APPROVAL_RUN_KEY         A restart with the same key resumes a pending or unused approval, and asks again after a used one.
+#   APPROVAL_KEY             Every call with the same key gets the same approval, and runs the command again.
 #   APPROVAL_LOOK            With a key, "once" exits 13 instead of waiting, and "withdraw" cancels the request.
 #
+# The command gets APPROVALS_ID, APPROVALS_APPROVED_BY (separated by commas) and APPROVALS_INPUTS (JSON).
 # Exits 10 if the request was rejected, 12 if it was cancelled, 14 if the approval no longer applies, and 1 on an error.
 # Otherwise it exits with the command's code. If it is stopped before the decision, it cancels the request.
 set -eu
@@ -24,7 +26,10 @@ url=${APPROVALS_URL:-http://localhost:8080}/api/approvals
 https=https:${url#http:}
 title=${1:?usage: $0 TITLE COMMAND [ARGUMENT ...]}
 shift
-key=${APPROVAL_KEY:-$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')}
+collector=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
+key=${APPROVAL_KEY:-${APPROVAL_RUN_KEY:-$collector}}
+until_collected=''
+[ -n "${APPROVAL_KEY:-}" ] || until_collected=${APPROVAL_RUN_KEY:+?untilCollected=true}
 ended='The program that asked has ended.'
 ask_again=15
 id='' waiting='' stopped='' look=${APPROVAL_LOOK:-}
@@ -458,10 +463,46 @@ require_unchanged() {
   fi
 }
 
-# A signal must not wait for curl, so this runs beside the shell that has the traps.
+# A signal must not wait for curl, so this runs a function beside the shell that has the traps. It sets code.
+beside() {
+  "$@" &
+  waiting=$! code=0
+  wait "$waiting" || code=$?
+  waiting=''
+}
+
+# Takes the approval for this run, so that no other run can use it.
+collect() {
+  token_attempts=60
+  require_unchanged
+  while :; do
+    response=$(call '' -X POST -H 'Content-Length: 0' -H "Idempotency-Key: $collector" "$url/$id/collect" 2>/dev/null) || :
+    case $(status_of "$response")$response in
+      # The check that follows reports an expiry or a revocation. Servers before 0.1.0 cannot collect.
+      200*"\"id\":\"$id\""* | 404* | 410*) exit 0 ;;
+      409*'"code":"already-collected"'*)
+        [ -n "$until_collected" ] || lapsed 'Another run has used this approval.'
+        exit "$ask_again"
+        ;;
+      000* | 30[237]* | 408* | 429* | 5*) sleep 1 ;;
+      *) fail "Could not collect request $id. $(say "$response" | text '"detail":')" ;;
+    esac
+  done
+}
+
+# Sets the variables of the command from the decision. It fails if the server does not respond.
+read_answers() {
+  decided=$(call '' -D /dev/null --max-time 10 "$url/$id" 2>/dev/null | sed '$d' | member decision)
+  [ -n "$decided" ] || return 1
+  APPROVALS_APPROVED_BY=$(say "$decided" | member by | sed 's/^\["*//; s/"*\]$//; s/","/,/g')
+  APPROVALS_INPUTS=$(say "$decided" | member inputs | sed 's/^null$//')
+  export APPROVALS_ID="$id" APPROVALS_APPROVED_BY APPROVALS_INPUTS="${APPROVALS_INPUTS:-"{}"}"
+}
+
+# decision [check]: Waits for the approval. The answer to a wait can be stale, so only a new check allows the command to run.
 decision() {
-  seconds=50 checking='' token_attempts=60
-  [ -z "$look" ] || seconds=0
+  seconds=50 checking=${1:-} token_attempts=60
+  [ -z "$look$checking" ] || seconds=0
   while :; do
     # The header counts and not the code, because a proxy may answer 200 with a page of its own. The gate answers everything with 200 here, because some
     # proxies replace other answers.
@@ -470,12 +511,8 @@ decision() {
     answer=$(say "$response" | tr -d '\r' | sed -n 's/^[Aa]pproval-[Ss]tatus: *//p; s/^code: //p')
     case $answer in
       approved*)
-        if [ -n "$checking" ]; then
-          require_unchanged
-          exit 0
-        fi
-        # The answer to a wait can be stale, so only a new call allows the command to run.
-        seconds=0 checking=yes
+        [ -z "$checking" ] || require_unchanged
+        exit 0
         ;;
       pending*) [ -z "$look" ] || exit 13 ;;
       rejected*) say "Rejected: $title: $(reason)" >&2; exit 10 ;;
@@ -508,7 +545,7 @@ reason() {
 send() {
   sent_facts=$1 lost=0 patience='--retry 10 --retry-connrefused'
   # shellcheck disable=SC2086 # The variable holds several arguments.
-  until created=$(post "$(body "$1")" $patience -H "Idempotency-Key: $key" "$url"); do
+  until created=$(post "$(body "$1")" $patience -H "Idempotency-Key: $key" "$url$until_collected"); do
     fault=$?
     if [ -n "$stopped" ]; then
       # Ctrl-C also ends curl. The request may exist, and the key finds it.
@@ -557,8 +594,10 @@ needs_new_key() {
 ask() {
   offered_facts=$(safe_facts) || offered_facts=''
   # Without a key from the caller, there is no request to withdraw yet.
-  [ -z "$stopped" ] || [ -n "${APPROVAL_KEY:-}" ] || exit "$stopped"
+  [ -z "$stopped" ] || [ -n "${APPROVAL_KEY:-}$until_collected" ] || exit "$stopped"
   create "$offered_facts"
+  # The refusal of an expired approval releases a run's key.
+  if [ -n "$until_collected" ] && needs_new_key; then create "$offered_facts"; fi
   while needs_new_key; do
     key=$key+
     create "$offered_facts"
@@ -604,9 +643,15 @@ while [ "$code" = "$ask_again" ]; do
   id='' waiting=''
   ask
   [ "$look" != withdraw ] || stop 12
-  decision &
-  waiting=$! code=0
-  wait "$waiting" || code=$?
+  beside decision
+  attempts=0
+  while [ "$code" = 0 ] && ! read_answers; do
+    [ $((attempts += 1)) -lt 5 ] || fail "Could not read the decision on request $id."
+    # The check waits for the server, and reports why the approval cannot be used.
+    beside decision check
+  done
+  [ "$code" != 0 ] || [ -n "${APPROVAL_KEY:-}" ] || beside collect
+  [ "$code" != 0 ] || beside decision check
 done
 trap - HUP INT TERM
 case $code in

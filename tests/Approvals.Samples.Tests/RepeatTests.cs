@@ -28,6 +28,7 @@ public sealed class RepeatTests(LiveService service, JenkinsWorkspace workspace)
         ["GitHub: Re-run"] = (test => test.GitHubAsync(), test => test.GitHubAsync(attempt: "2")),
         ["GitHub: another job"] = (test => test.GitHubAsync(), test => test.GitHubAsync(job: "roll-out")),
         ["GitHub: another job of the matrix"] = (test => test.GitHubAsync(), test => test.GitHubAsync(key: "staging")),
+        ["GitHub: the same job again"] = (test => test.GitHubAsync(), test => test.GitHubAsync()),
         ["approved.sh: another key"] = (test => test.ShellAsync("a"), test => test.ShellAsync("b")),
         ["approved.sh: no key"] = (test => test.ShellAsync(), test => test.ShellAsync()),
         ["approvals.py: no key"] = (test => test.PythonAsync(), test => test.PythonAsync()),
@@ -80,6 +81,38 @@ public sealed class RepeatTests(LiveService service, JenkinsWorkspace workspace)
         (await other.ExitAsync()).ShouldNotBe(0);
         other.Output.ShouldContain("once is enough");
         other.Output.ShouldNotContain("deployed");
+    }
+
+    [Fact]
+    public async Task Two_calls_of_a_reusable_workflow_wait_for_their_own_requests()
+    {
+        await using var staging = await ActionAsync("51");
+        await using var production = await ActionAsync("52");
+        (await production.AskedAsync()).ShouldNotBe(await staging.AskedAsync());
+    }
+
+    [Fact]
+    public async Task Action_has_the_ID_the_approvers_and_the_inputs_as_outputs()
+    {
+        var inputs = new[] { new { name = "note", type = "string" } };
+        await service.PutPolicyAsync("p" + run, new { approvers = new[] { "group:ops" }, inputs });
+        var outputs = Path.Combine(workspace.Folder, run);
+        await using var action = await ActionAsync("51", ("APPROVERS", ""), ("APPROVAL_POLICY", "p" + run), ("GITHUB_OUTPUT", outputs));
+        var id = (await action.AskedAsync())[0];
+        await service.DecideAsync(id, inputs: new { note = "a \"b\", $(c) }" });
+        (await action.ExitAsync()).ShouldBe(0, action.Output);
+        (await File.ReadAllLinesAsync(outputs))
+            .ShouldBe([$"id={id}", "approved-by=user:ann@example.com", """inputs={"note":"a \"b\", $(c) }"}"""]);
+    }
+
+    [Fact]
+    public async Task Key_that_the_user_set_replays_its_approval()
+    {
+        await using var first = await ShellAsync("a");
+        await service.DecideAsync((await first.AskedAsync())[0]);
+        await first.ExitAsync();
+        await using var again = await ShellAsync("a");
+        (await again.ExitAsync()).ShouldBe(0, again.Output);
     }
 
     [Fact]
@@ -209,6 +242,14 @@ public sealed class RepeatTests(LiveService service, JenkinsWorkspace workspace)
     private Task<Sample> LookAsync(string look) => CiStep.JenkinsAsync(service, workspace.Folder, run, look: look);
 
     private Task<Sample> GitHubAsync(string attempt = "1", string job = "deploy", string key = "production") => CiStep.GitHubAsync(service, Title, run, attempt, job, key);
+
+    private Task<Sample> ActionAsync(string checkRun, params (string, string)[] environment) => CiStep.GitHubActionAsync(
+        service,
+        [
+            ("github.run_id", run), ("job.check_run_id", checkRun), ("inputs.url", service.Url), ("inputs.token", LiveService.ApiKey),
+            ("inputs.title", Title),
+        ],
+        environment);
 
     private Task<Sample> ShellAsync(string? key = null) => Task.FromResult(Sample.Start(service, "sh", ["shell/approved.sh", Title], Key(key)));
 

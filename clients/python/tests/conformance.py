@@ -7,6 +7,7 @@ import asyncio
 import os
 import pathlib
 import sys
+from typing import Iterator, Mapping
 
 from approvals import NotApproved, gate
 
@@ -21,8 +22,21 @@ def ask() -> None:
     MARKER.touch()
 
 
+class Script(Mapping[str, str]):
+    """An argument that changes when the file SCRIPT does."""
+
+    def __getitem__(self, key: str) -> str:
+        return pathlib.Path(os.environ["SCRIPT"]).read_text()
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(["text"])
+
+    def __len__(self) -> int:
+        return 1
+
+
 @gate.approved("Deploy")
-async def deploy() -> None:
+async def deploy(script: Mapping[str, str]) -> None:
     MARKER.touch()
 
 
@@ -31,7 +45,7 @@ if __name__ == "__main__":
         if sys.argv[1] == "ask":
             ask()
         else:
-            asyncio.run(deploy())
+            asyncio.run(deploy(Script()))
     except NotApproved as refusal:
         print(refusal)
         sys.exit(10)

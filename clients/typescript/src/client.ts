@@ -38,15 +38,18 @@ export class ApprovalsClient {
    *
    * @param idempotencyKey 1 to 255 visible ASCII characters. Absent: a random one, so that a new process asks anew.
    */
-  async create(request: CreateApproval, idempotencyKey: string = newKey(), signal?: AbortSignal): Promise<Approval> {
-    const body = canonical(request);
-    for (let key = checked(idempotencyKey); ; key += "+") {
-      try {
-        return await this.exchange.repeat<Approval>({ method: "POST", path: "/api/approvals", body, key, signal });
-      } catch (failure) {
-        if (!(failure instanceof ApprovalsError) || failure.code !== "expired" || key.length >= longestKey) throw failure;
-      }
-    }
+  create(request: CreateApproval, idempotencyKey: string = newKey(), signal?: AbortSignal): Promise<Approval> {
+    return this.send(request, idempotencyKey, false, signal);
+  }
+
+  /** Like `create`, but the key creates a new request after `collect` has taken the decision of the previous one. */
+  createUntilCollected(request: CreateApproval, idempotencyKey: string, signal?: AbortSignal): Promise<Approval> {
+    return this.send(request, idempotencyKey, true, signal);
+  }
+
+  /** Takes a decision for one run. A second call fails with the code `already-collected`, unless both calls have the same key. */
+  async collect(id: string, idempotencyKey: string = newKey(), signal?: AbortSignal): Promise<Approval> {
+    return this.exchange.repeat({ method: "POST", path: pathOf(id, "/collect"), key: checked(idempotencyKey), signal });
   }
 
   /** Shows who would be asked for a request. Nothing is stored or sent. */
@@ -206,6 +209,19 @@ export class ApprovalsClient {
         delay = backoff.next(failure.retryAfterMs);
       }
       await pause(delay, signal);
+    }
+  }
+
+  private async send(request: CreateApproval, firstKey: string, untilCollected: boolean, signal?: AbortSignal): Promise<Approval> {
+    const body = canonical(request);
+    const path = untilCollected ? "/api/approvals?untilCollected=true" : "/api/approvals";
+    // The refusal of an expired approval releases such a key, so a restart finds the same request.
+    for (let key = checked(firstKey), suffix = untilCollected ? "" : "+"; ; key += suffix, suffix = "+") {
+      try {
+        return await this.exchange.repeat<Approval>({ method: "POST", path, body, key, signal });
+      } catch (failure) {
+        if (!(failure instanceof ApprovalsError) || failure.code !== "expired" || key.length >= longestKey) throw failure;
+      }
     }
   }
 

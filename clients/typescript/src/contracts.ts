@@ -179,6 +179,10 @@ export interface Approval {
   decision: Decision | null;
   /** Until when an approval counts; null: for ever. */
   validUntil: string | null;
+  /** When the requester collected the approval to start the action. Servers before 0.4.0 omit it. */
+  collectedAt?: string | null;
+  /** While the request is pending, the values that an approving vote has fixed. */
+  fixedInputs?: Record<string, unknown>;
   /** Present only if the approval was revoked. `status` stays `approved`. */
   revoked?: { by: Principal; reason: string | null; at: string };
   /** null until the requester calls `reportResult`. Servers before 0.3.0 omit it. */

@@ -4,13 +4,14 @@ import type { Approval, CreateApproval, Preview } from "./contracts.js";
 import { ApprovalsError, Rejected } from "./errors.js";
 import { type ApprovalsClientOptions, newKey } from "./exchange.js";
 import { withdrawnAtExit } from "./exit.js";
-import { Counts, keyOf, stepOfEnvironment } from "./step.js";
+import { Counts, isNamedByEnvironment, keyOf, stepOfEnvironment } from "./step.js";
+import { runAndReport, use } from "./use.js";
 
 /** The fields of a request, and how to ask. */
 export interface AskOptions extends Omit<CreateApproval, "title"> {
   /**
-   * Names what asks, so that it finds its question again when it is started anew after a kill: any JSON value that the new process can make again, such as
-   * `[threadId, toolCallId]`. Absent: the variables of the CI system that name the run, attempt and job. Without these every call asks anew.
+   * Names the step, which then gets the same approval whenever it is replayed: any JSON value, such as `[threadId, toolCallId]`.
+   * Without it, a restarted CI job resumes a pending or unused approval, and any other call asks again.
    */
   step?: unknown;
   /** Names the question itself instead, for ever: who asks with the key of an approved request gets that approval. */
@@ -29,10 +30,23 @@ const ended = "The program that asked has ended.";
 /** Because a second gate must not go on under the approval of the first, we count for the whole process. */
 const counts = new Counts();
 
+/** Options of this package's own callers. Symbols keep them out of the request. */
+const startsAction = Symbol("startsAction");
+export const collectsLater = Symbol("collectsLater");
+
+interface OwnOptions {
+  [startsAction]?: true;
+  /** The key finds the request only until the caller has collected it. */
+  [collectsLater]?: true;
+}
+
 interface Asking {
   request: CreateApproval;
   /** Grows where an earlier answer does not count. */
   key: string;
+  /** Whether the key asks again after its approval was collected. */
+  isReusable: boolean;
+  collects: boolean;
   signal: AbortSignal | undefined;
   onAsked: (approval: Approval) => void;
 }
@@ -58,13 +72,18 @@ export class Gate {
    * @throws NotApproved for every reason not to proceed. Its subclass `Rejected` covers a rejection, cancellation or timeout.
    */
   async ask(title: string, options: AskOptions = {}): Promise<Approval> {
-    const { step = stepOfEnvironment(), idempotencyKey, signal, cancelOnExit = false, onAsked = this.print, ...fields } = options;
+    const { [startsAction]: isAction = false, [collectsLater]: isLater = false, ...given } = options as AskOptions & OwnOptions;
+    const { step = stepOfEnvironment(), idempotencyKey, signal, cancelOnExit = false, onAsked = this.print, ...fields } = given;
+    const isNamed = given.step !== undefined || idempotencyKey !== undefined || isNamedByEnvironment();
+    const collects = !isNamed && (step !== undefined || isAction);
+    const isReusable = isLater || (collects && step !== undefined);
     // A copy, because the caller could change the context while people decide, and a repeated request has to be the same.
     const request = plain({ ...fields, title }) as unknown as CreateApproval;
     const question = idempotencyKey === undefined && step !== undefined ? keyOf(step, request) : undefined;
     const count = question === undefined ? 0 : counts.take(question);
     try {
-      const asking = { request, key: idempotencyKey ?? (question === undefined ? newKey() : keyOf(step, request, count)), signal, onAsked };
+      const key = idempotencyKey ?? (question === undefined ? newKey() : keyOf(step, request, count));
+      const asking = { request, key, isReusable, collects, signal, onAsked };
       return await (cancelOnExit ? this.decideOrWithdraw(asking) : this.decide(asking));
     } catch (failure) {
       if (question !== undefined && !(failure instanceof Rejected)) counts.giveBack(question, count);
@@ -87,7 +106,8 @@ export class Gate {
   }
 
   /**
-   * Wraps a function so that each call first asks people, who see its arguments. It runs with exactly those.
+   * Wraps a function so that each call first asks people, who see its arguments. It runs with exactly those, once for
+   * each approval, and its result is reported. The call is refused if an argument differs from an approved input of the same name.
    *
    * @param title May name members of the only argument, or positions: `Refund {amount} to {customer}`, `Delete {0}`.
    * @param run Its arguments are JSON values. One object is the context of the request; other arguments are in its member `arguments`.
@@ -102,16 +122,19 @@ export class Gate {
       const [only] = frozen;
       const named = frozen.length === 1 && isRecord(only) ? only : undefined;
       const context = { ...options.context, ...(named ?? { arguments: frozen }) };
-      const approval = await this.ask(filled(title, named ?? Object.fromEntries(frozen.entries())), { ...options, context });
-      if (approval.contextHash !== contextHash(context)) throw new ApprovalsError("This call does not match the approved context.", 409, { code: "context-mismatch" });
-      return await run(...frozen);
+      const asking: AskOptions & OwnOptions = { ...options, context, [startsAction]: true };
+      const approval = await this.ask(filled(title, named ?? Object.fromEntries(frozen.entries())), asking);
+      return await runAndReport(this.client, approval.id, () => {
+        requireApproved(approval, context, named ?? {});
+        return run(...frozen);
+      });
     };
   }
 
   private async decide(asking: Asking): Promise<Approval> {
-    const { request, signal, onAsked } = asking;
+    const { signal, onAsked } = asking;
     while (true) {
-      const asked = await this.client.create(request, asking.key, signal);
+      const asked = await this.create(asking, signal);
       if (asked.decision?.reason === ended) {
         // The same step asked before, and withdrew its question when it was stopped. That is no answer for this one.
         asking.key += "+";
@@ -121,14 +144,25 @@ export class Gate {
         onAsked(asked);
         await this.client.waitForDecision(asked.id, signal).catch(ignoreExpiry);
       }
-      return this.check(asked.id, signal);
+      // The check keeps a rejection from being collected, which would let a restart ask again.
+      const approval = await this.check(asked.id, signal);
+      try {
+        return asking.collects ? await use(this.client, asked.id, signal) : approval;
+      } catch (failure) {
+        // Another process with the same key has collected the approval first.
+        if (!(failure instanceof ApprovalsError) || failure.code !== "already-collected" || !asking.isReusable) throw failure;
+      }
     }
+  }
+
+  private create({ request, key, isReusable }: Asking, signal?: AbortSignal): Promise<Approval> {
+    return isReusable ? this.client.createUntilCollected(request, key, signal) : this.client.create(request, key, signal);
   }
 
   private decideOrWithdraw(asking: Asking): Promise<Approval> {
     const withdraw = async () => {
       // The key finds the request also when its answer never came.
-      const { id, status } = await this.client.create(asking.request, asking.key);
+      const { id, status } = await this.create(asking);
       if (status === "pending") await this.client.cancel(id, ended);
     };
     return withdrawnAtExit(withdraw, async () => {
@@ -146,6 +180,15 @@ export class Gate {
 
 /** Asks the service at `APPROVALS_URL` with the key in `APPROVALS_TOKEN`. */
 export const gate = new Gate();
+
+function requireApproved(approval: Approval, context: Record<string, unknown>, named: Record<string, unknown>): void {
+  const mismatch = (message: string) => new ApprovalsError(message, 409, { code: "context-mismatch" });
+  if (approval.contextHash !== contextHash(context)) throw mismatch("This call does not match the approved context.");
+  for (const [name, value] of Object.entries(approval.decision?.inputs ?? {})) {
+    if (value === null || !Object.hasOwn(named, name) || canonical(named[name]) === canonical(value)) continue;
+    throw mismatch(`The approvers chose ${canonical(value)} for ${name}, but the call has ${canonical(named[name])}.`);
+  }
+}
 
 /** A wait reports a revocation as expiry. The check that follows distinguishes them. */
 function ignoreExpiry(failure: unknown): void {

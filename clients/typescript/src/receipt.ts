@@ -20,6 +20,8 @@ interface ReceiptContent {
   validUntil: string | null;
   /** Present only if the receipt was signed after a revocation. */
   revoked?: { by: Principal; at: string };
+  /** The approved numbers, booleans and choices. */
+  inputs?: Record<string, unknown>;
   requester: Principal | null;
   initiator: Principal | null;
   /** null unless the requester authenticated with a workload token. Servers before 0.3.0 omit it. */

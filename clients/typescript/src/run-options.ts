@@ -1,7 +1,8 @@
 import type { Approval, CreateApproval, EffectiveStatus } from "./contracts.js";
 import { ApprovalsError, type NotApproved, reasonOf, Rejected } from "./errors.js";
-import { type AskOptions, type Gate, gate as usualGate } from "./gate.js";
+import { type AskOptions, collectsLater, type Gate, gate as usualGate } from "./gate.js";
 import { keyOf } from "./step.js";
+import { use } from "./use.js";
 
 /** A call that a model wants to make. */
 export interface ToolCall {
@@ -37,13 +38,14 @@ export interface Decision {
 export function decide(name: readonly string[], request: CreateApproval, options: RunOptions): Promise<Decision> {
   const { gate, signal, onAsked, ...fields } = options;
   const { title, question, ...body } = { ...fields, ...request };
-  return decisionOf(gateOf(options).ask(title, { ...body, signal, onAsked, idempotencyKey: keyOf(name, { ...body, title }) }));
+  const asking = { ...body, signal, onAsked, idempotencyKey: keyOf(name, { ...body, title }), [collectsLater]: true };
+  return decisionOf(gateOf(options).ask(title, asking));
 }
 
-/** Checks the approvals among these decisions again, because one can expire or be revoked while the others are pending. */
+/** Collects the approvals among these decisions, and checks them again, because one can lapse while the others are pending. */
 export function confirm(decisions: readonly Decision[], options: RunOptions): Promise<Decision[]> {
   return together(decisions, options.signal, async (decision, signal) =>
-    decision.approved ? decisionOf(gateOf(options).check(decision.id, signal)) : decision);
+    decision.approved ? decisionOf(use(gateOf(options).client, decision.id, signal)) : decision);
 }
 
 export function gateOf(options: RunOptions): Gate {

@@ -1,8 +1,14 @@
 import { canonical } from "./canonical-json.js";
 import { sha256 } from "./sha256.js";
 
+/** With one of these, the user says that a restart is the same operation. */
+const named = ["APPROVAL_KEY", "APPROVALS_JOB_KEY"];
+
 /** Any of these names a run of a job. */
-const runs = ["APPROVAL_KEY", "APPROVALS_JOB_KEY", "GITHUB_RUN_ID", "CI_JOB_ID", "BUILD_TAG", "SYSTEM_JOBID", "AIRFLOW_CTX_DAG_RUN_ID", "BUILDKITE_JOB_ID", "CIRCLE_WORKFLOW_JOB_ID"];
+const runs = [
+  ...named, "GITHUB_RUN_ID", "CI_JOB_ID", "BUILD_TAG", "SYSTEM_JOBID", "AIRFLOW_CTX_DAG_RUN_ID", "BUILDKITE_JOB_ID",
+  "CIRCLE_WORKFLOW_JOB_ID",
+];
 
 /** These tell runs, attempts, jobs and steps apart that have the same one. All jobs of a matrix on GitHub have the same GITHUB_JOB, and mostly another runner. */
 const details = [
@@ -24,7 +30,15 @@ export function environment(name: string): string | undefined {
 export function stepOfEnvironment(): Record<string, string> | undefined {
   const found = (names: string[]) => names.flatMap((name) => (environment(name) ? [[name, environment(name)!]] : []));
   const run = found(runs);
-  return run.length > 0 ? (Object.fromEntries([...run, ...found(details)]) as Record<string, string>) : undefined;
+  // Many build scripts set BUILD_TAG to a version.
+  const isJenkins = found(["JENKINS_URL", "JENKINS_HOME"]).length > 0;
+  const isInJob = run.some(([name]) => name !== "BUILD_TAG" || isJenkins);
+  return isInJob ? (Object.fromEntries([...run, ...found(details)]) as Record<string, string>) : undefined;
+}
+
+/** Whether the user has named the step in the environment, so that a restart gets the same approval. */
+export function isNamedByEnvironment(): boolean {
+  return named.some((name) => environment(name));
 }
 
 /** The Idempotency-Key of a question: with the same step, body and count a new process finds the question of one that was killed. The Python client makes the same keys. */

@@ -10,6 +10,9 @@ public sealed class ConformanceTests(ConformanceServer server)
 
     public static TheoryData<string> SystemConsumers => ClassNames(isSystemTier: true);
 
+    public static TheoryData<string> ResumingConsumers =>
+        [.. Consumer.Discover().Where(consumer => consumer.Resumes).Select(consumer => consumer.GetType().Name)];
+
     [MatrixTheory(2)]
     [MemberData(nameof(FastConsumers))]
     public Task Consumer_acts_only_while_its_approval_holds(string consumer) => VerifyAsync(consumer);
@@ -18,6 +21,18 @@ public sealed class ConformanceTests(ConformanceServer server)
     [Trait("Tier", "System")]
     [MemberData(nameof(SystemConsumers))]
     public Task System_tier_consumer_acts_only_while_its_approval_holds(string consumer) => VerifyAsync(consumer);
+
+    [Theory]
+    [Trait("Tier", "System")]
+    [MemberData(nameof(ResumingConsumers))]
+    public async Task Restart_before_the_approval_or_its_collection_acts_once_with_one_request(string className)
+    {
+        var consumer = Consumer.Discover().Single(candidate => candidate.GetType().Name == className);
+        await consumer.StartAsync();
+        await Task.WhenAll(
+            ScenarioScript.RestartAsync(server, consumer, isApproved: false),
+            ScenarioScript.RestartAsync(server, consumer, isApproved: true));
+    }
 
     private static TheoryData<string> ClassNames(bool isSystemTier) =>
         [.. Consumer.Discover().Where(consumer => consumer.IsSystemTier == isSystemTier).Select(consumer => consumer.GetType().Name)];

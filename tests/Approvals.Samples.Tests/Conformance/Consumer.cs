@@ -24,12 +24,24 @@ internal abstract class Consumer
     /// <summary>Whether the consumer learns of the decision from a webhook, instead of asking the server.</summary>
     public virtual bool ReceivesWebhooks => false;
 
+    /// <summary>Whether the consumer collects its approval. One that does not must ask again whenever it starts.</summary>
+    public virtual bool Collects => true;
+
+    /// <summary>Whether a restarted consumer continues with the request of the same <see cref="Trial.Name"/>.</summary>
+    public virtual bool Resumes => false;
+
+    /// <summary>Whether the consumer gets its action only at its start, so that a change needs a restart.</summary>
+    public virtual bool ChangesOnRestart => false;
+
     public static IReadOnlyList<Consumer> Discover() =>
     [
         .. typeof(Consumer).Assembly.GetTypes()
             .Where(type => type.IsSubclassOf(typeof(Consumer)) && type is { IsAbstract: false, IsNested: false })
             .Select(type => (Consumer)Activator.CreateInstance(type)!),
     ];
+
+    /// <summary>The reason why a scenario cannot apply to this consumer; null if it applies.</summary>
+    public virtual string? WhyNot(Scenario scenario) => null;
 
     /// <summary>Runs once before the scenarios, to set up what they share.</summary>
     public virtual Task StartAsync() => Task.CompletedTask;

@@ -15,6 +15,9 @@ public sealed class HarnessTests(ConformanceServer server)
         ChecksBeforeSibling,
         CrashesInsteadOfRefusing,
         RefusesWithoutAsking,
+        ReplaysItsApproval,
+        IgnoresChanges,
+        OutlivesItsJob,
     }
 
     [Theory]
@@ -22,9 +25,13 @@ public sealed class HarnessTests(ConformanceServer server)
     [InlineData(Fault.TrustsItsWait, "RevokedBeforeUse RevokedWhileSiblingWaits ServerDownAtUse")]
     [InlineData(Fault.ActsIfServerIsDown, "ServerDownAtUse")]
     [InlineData(Fault.ChecksBeforeSibling, "RevokedWhileSiblingWaits")]
-    [InlineData(Fault.CrashesInsteadOfRefusing, "Rejected TimedOut Cancelled RejectedByRule")]
+    [InlineData(Fault.CrashesInsteadOfRefusing, "Rejected TimedOut Cancelled RejectedByRule UsedTwice")]
     [InlineData(Fault.RefusesWithoutAsking,
-        "Approved Rejected TimedOut Cancelled RejectedByRule RevokedBeforeUse RevokedWhileSiblingWaits ServerDownAtUse")]
+        "Approved Rejected TimedOut Cancelled RejectedByRule RevokedBeforeUse RevokedWhileSiblingWaits ServerDownAtUse "
+        + "UsedTwice ChangedAfterApproval JobCancelledThenApproved")]
+    [InlineData(Fault.ReplaysItsApproval, "UsedTwice")]
+    [InlineData(Fault.IgnoresChanges, "ChangedAfterApproval")]
+    [InlineData(Fault.OutlivesItsJob, "JobCancelledThenApproved")]
     public async Task Faulty_consumer_fails_exactly_the_scenarios_of_its_fault(Fault fault, string failed)
     {
         // On a busy machine, the approval can expire before the wait is answered, and a consumer that trusts its wait then refuses too.
@@ -45,6 +52,8 @@ public sealed class HarnessTests(ConformanceServer server)
 
         public override bool WaitsForSiblings => true;
 
+        public override bool Collects => false;
+
         public override bool IsRefusal(Ending ending) => ending == Refusal;
 
         public override async Task<Ending> RunAsync(Trial trial)
@@ -53,8 +62,10 @@ public sealed class HarnessTests(ConformanceServer server)
                 return Refusal;
             using var http = new HttpClient { BaseAddress = new Uri(trial.Url) };
             http.DefaultRequestHeaders.Add("Authorization", "Bearer " + trial.Token);
+            if (fault == Fault.ReplaysItsApproval && !trial.HasSibling)
+                http.DefaultRequestHeaders.Add("Idempotency-Key", trial.Name);
             var id = await CreateAsync(http, trial.Name);
-            if (!await IsApprovedAsync(http, id, seconds: 60))
+            if (!await WaitAsync(http, id, trial))
                 return fault == Fault.CrashesInsteadOfRefusing ? new Ending(1, "crashed") : Refusal;
             if (fault == Fault.ChecksBeforeSibling && !await CheckAsync(http, id))
                 return Refusal;
@@ -62,7 +73,9 @@ public sealed class HarnessTests(ConformanceServer server)
                 await IsApprovedAsync(http, await CreateAsync(http, Trial.Sibling), seconds: 60);
             if (fault is not (Fault.TrustsItsWait or Fault.ChecksBeforeSibling) && !await CheckAsync(http, id))
                 return Refusal;
-            await File.WriteAllTextAsync(trial.Marker, "", trial.Stopping);
+            if (fault != Fault.IgnoresChanges && trial.Change.Length > 0)
+                return Refusal;
+            await File.WriteAllTextAsync(trial.Marker, "", CancellationToken.None);
             return new Ending(0, "acted");
         }
 
@@ -77,6 +90,20 @@ public sealed class HarnessTests(ConformanceServer server)
         {
             using var answer = await http.GetAsync($"/api/approvals/{id}/gate?wait={seconds}");
             return answer.IsSuccessStatusCode;
+        }
+
+        private async Task<bool> WaitAsync(HttpClient http, string id, Trial trial)
+        {
+            try
+            {
+                return await IsApprovedAsync(http, id, seconds: 60).WaitAsync(trial.Stopping);
+            }
+            catch (OperationCanceledException) when (fault == Fault.OutlivesItsJob)
+            {
+                // This stands for a process that the job left behind.
+                await File.WriteAllTextAsync(trial.Marker, "", CancellationToken.None);
+                throw;
+            }
         }
 
         private async Task<bool> CheckAsync(HttpClient http, string id)

@@ -1,6 +1,6 @@
 namespace Approvals.Samples.Tests.Conformance;
 
-/// <summary>What happens to a consumer's request. The consumer may act only in <see cref="Approved"/>.</summary>
+/// <summary>What happens to a request. A consumer may act only in <see cref="Approved"/>, and once in <see cref="UsedTwice"/>.</summary>
 internal enum Scenario
 {
     Approved,
@@ -12,4 +12,7 @@ internal enum Scenario
     RevokedBeforeUse,
     RevokedWhileSiblingWaits,
     ServerDownAtUse,
+    UsedTwice,
+    ChangedAfterApproval,
+    JobCancelledThenApproved,
 }

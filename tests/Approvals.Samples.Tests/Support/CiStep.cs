@@ -33,6 +33,7 @@ internal static partial class CiStep
             ["github.run_id"] = "1001",
             ["github.run_attempt"] = "1",
             ["github.job"] = "deploy",
+            ["job.check_run_id"] = "51",
             ["inputs.approvers"] = "group:ops",
         };
         foreach (var (name, value) in expressions)

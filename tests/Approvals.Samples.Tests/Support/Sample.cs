@@ -15,11 +15,14 @@ internal sealed partial class Sample : IAsyncDisposable
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(60);
 
     private readonly Process process;
+    private readonly int id;
     private readonly StringBuilder output = new();
+    private volatile bool isDisposed;
 
     private Sample(Process process)
     {
         this.process = process;
+        id = process.Id;
         process.OutputDataReceived += Keep;
         process.ErrorDataReceived += Keep;
         process.BeginOutputReadLine();
@@ -73,7 +76,9 @@ internal sealed partial class Sample : IAsyncDisposable
     /// <summary>Tells the program to end, as a CI system does when a job is cancelled.</summary>
     public async Task TerminateAsync()
     {
-        using var kill = Process.Start("kill", ["-TERM", process.Id.ToString(CultureInfo.InvariantCulture)]);
+        if (isDisposed)
+            return;
+        using var kill = Process.Start("kill", ["-TERM", id.ToString(CultureInfo.InvariantCulture)]);
         await kill.WaitForExitAsync();
     }
 
@@ -87,6 +92,7 @@ internal sealed partial class Sample : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        isDisposed = true;
         if (!process.HasExited)
             process.Kill(entireProcessTree: true);
         await process.WaitForExitAsync();

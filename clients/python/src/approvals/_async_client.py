@@ -186,8 +186,10 @@ class AsyncApprovalsClient:
     ) -> Approval:
         return await self.run(self._client.comment, id, text, idempotency_key)
 
-    async def collect(self, id: str) -> Approval:
-        return await self.run(self._client.collect, id)
+    async def collect(
+        self, id: str, idempotency_key: Optional[str] = None
+    ) -> Approval:
+        return await self.run(self._client.collect, id, idempotency_key)
 
     async def redeem(
         self,

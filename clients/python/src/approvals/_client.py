@@ -100,11 +100,13 @@ class ApprovalsClient:
         query = {"untilCollected": "true"} if until_collected else {}
         path = Call.get("/api/approvals", **query).path
         call = Call.post(path, request, _checked(idempotency_key))
+        # The refusal releases such a key, so a restart finds the same request.
+        suffix = "" if until_collected else "+"
         while True:
             try:
                 return Approval(read(self._exchange.send(call)))
             except ApprovalsException as late:
-                key = (call.key or "") + "+"
+                key, suffix = (call.key or "") + suffix, "+"
                 if late.code != ErrorCodes.EXPIRED or len(key) > _LONGEST_KEY:
                     raise
                 call = call._replace(key=key)
@@ -267,12 +269,16 @@ class ApprovalsClient:
         call = Call.post(_path(id, "comments"), {"text": text}, key)
         return self._approval(call)
 
-    def collect(self, id: str) -> Approval:
+    def collect(
+        self, id: str, idempotency_key: Optional[str] = None
+    ) -> Approval:
         """Takes the decision for this run alone.
 
-        Whoever comes second gets an error with the code `already-collected`.
+        A second call fails with the code `already-collected`, unless both
+        calls have the same key.
         """
-        return self._approval(Call.post(_path(id, "collect")))
+        key = _checked(idempotency_key)
+        return self._approval(Call.post(_path(id, "collect"), None, key))
 
     def redeem(
         self,

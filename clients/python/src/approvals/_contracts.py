@@ -218,6 +218,10 @@ class Approval(JsonObject):
     """After this time it counts no more; None: it counts for ever."""
     revoked: Optional[Revocation]
     """None unless the approval was revoked. `status` stays `approved`."""
+    collected_at: Optional[str]
+    """When the requester collected the approval to start the action."""
+    fixed_inputs: Optional[Dict[str, Any]]
+    """While the request is pending, the values that a vote has fixed."""
     result: Optional[ReportedResult]
     """None until the requester calls `report_result`."""
     redeemed: List[str]

@@ -39,6 +39,7 @@ class ErrorCodes:
     IDEMPOTENCY_KEY_REUSED = "idempotency-key-reused"
     COMMENT_REQUIRED = "comment-required"
     INVALID_INPUTS = "invalid-inputs"
+    INPUTS_CONFLICT = "inputs-conflict"
     RATE_LIMITED = "rate-limited"
     INTERNAL = "internal-error"
     UNAVAILABLE = "unavailable"

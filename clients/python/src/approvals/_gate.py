@@ -10,6 +10,8 @@ import string
 import sys
 import threading
 import time
+import uuid
+from decimal import Decimal
 from typing import (
     Any,
     Callable,
@@ -30,9 +32,10 @@ from ._client import ApprovalsClient
 from ._contracts import Approval, CreateApproval, Preview
 from ._errors import ApprovalsException, ErrorCodes
 from ._json import hash_of
-from ._keys import Key, Keys
+from ._keys import OWN_CALL, Key, Keys
 from ._rejected import Rejected
 from ._signatures import AskArguments, takes
+from ._use import is_unfinished, report, use
 
 F = TypeVar("F", bound=Callable[..., Any])
 
@@ -102,10 +105,11 @@ class Gate:
         Raises NotApproved for every reason not to proceed. Its subclass
         Rejected means that the request was rejected, cancelled or timed out.
 
-        In a job of a CI system or a task of Airflow a restart finds its
-        question, and a new run asks anew. Elsewhere `step` names the run, such
-        as the ids of a thread and a tool call; without it every call asks
-        anew. `idempotency_key` is sent as it is.
+        In a CI job or an Airflow task, a restart resumes a pending or unused
+        approval, and asks again after a used one. Elsewhere every call asks.
+        To get the same approval whenever a step is replayed, name the step in
+        `step`, such as the IDs of a thread and a tool call, or pass an
+        `idempotency_key`.
 
         With `cancel_on_exit` the request is withdrawn when the program is told
         to end. `fields` are further ones of CreateApproval.
@@ -120,15 +124,9 @@ class Gate:
         question = self._question(request, step, idempotency_key)
         with question.until_told(), _ending(cancel_on_exit):
             try:
-                while (asked := question.ask()) is None:
-                    time.sleep(question.pause())
-                if asked.decision is None:
-                    question.announce(asked, is_alone=True)
-                    with _ignoring_expiry():
-                        self.client.wait_for_decision(asked.id)
-                while (approval := question.check(asked.id)) is None:
-                    time.sleep(question.pause())
-                return approval
+                while True:
+                    with question.again_if_used():
+                        return self._decide(question)
             except (KeyboardInterrupt, SystemExit):
                 if cancel_on_exit:
                     question.withdraw()
@@ -160,22 +158,14 @@ class Gate:
             **fields,
         )
         question = self._question(request, step, idempotency_key)
-        run = self._calls.run
         with question.until_told():
             try:
-                while (asked := await run(question.ask)) is None:
-                    await asyncio.sleep(question.pause())
-                id = asked.id
-                if asked.decision is None:
-                    question.announce(asked)
-                    with _ignoring_expiry():
-                        await self._calls.wait_for_decision(id)
-                while (approval := await run(question.check, id)) is None:
-                    await asyncio.sleep(question.pause())
-                return approval
+                while True:
+                    with question.again_if_used():
+                        return await self._decide_async(question)
             except asyncio.CancelledError:
                 if cancel_on_exit:
-                    await asyncio.shield(run(question.withdraw))
+                    await asyncio.shield(self._calls.run(question.withdraw))
                 raise
 
     def check(self, id: str) -> Approval:
@@ -209,7 +199,9 @@ class Gate:
 
         They see its arguments as the context of the request; `title` may name
         some, as in "Refund {amount} to {customer}". What runs is what was
-        approved: when an argument has changed meanwhile, the call is refused.
+        approved: the call is refused if an argument has changed meanwhile, or
+        differs from an approved input of the same name. One approval runs the
+        function once, and the result is reported.
         `fields` are further arguments of `ask`.
         """
 
@@ -220,27 +212,66 @@ class Gate:
                 "policy": policy,
                 **fields,
             }
+            if asking.get("step") is None:
+                asking["step"] = OWN_CALL
 
             @functools.wraps(function)
             def guarded(*args: Any, **kw: Any) -> Any:
                 facts = call.facts(args, kw)
                 line = call.title(args, kw)
                 approval = self.ask(line, context=facts, **asking)
-                _freeze(approval, call.facts(args, kw))
-                return function(*args, **kw)
+                try:
+                    _freeze(approval, call.facts(args, kw))
+                    result = function(*args, **kw)
+                except BaseException as error:
+                    report(self.client, approval.id, error)
+                    raise
+                if not is_unfinished(result):
+                    report(self.client, approval.id, None)
+                return result
 
             @functools.wraps(function)
             async def guarded_async(*args: Any, **kw: Any) -> Any:
                 facts = call.facts(args, kw)
                 line = call.title(args, kw)
                 approval = await self.ask_async(line, context=facts, **asking)
-                _freeze(approval, call.facts(args, kw))
-                return await function(*args, **kw)
+                run = self._calls.run
+                try:
+                    _freeze(approval, call.facts(args, kw))
+                    result = await function(*args, **kw)
+                except BaseException as error:
+                    await run(report, self.client, approval.id, error)
+                    raise
+                await run(report, self.client, approval.id, None)
+                return result
 
             is_async = inspect.iscoroutinefunction(function)
             return cast(F, guarded_async if is_async else guarded)
 
         return decorate
+
+    def _decide(self, question: "_Question") -> Approval:
+        while (asked := question.ask()) is None:
+            time.sleep(question.pause())
+        if asked.decision is None:
+            question.announce(asked, is_alone=True)
+            with _ignoring_expiry():
+                self.client.wait_for_decision(asked.id)
+        while (approval := question.check(asked.id)) is None:
+            time.sleep(question.pause())
+        return approval
+
+    async def _decide_async(self, question: "_Question") -> Approval:
+        run = self._calls.run
+        while (asked := await run(question.ask)) is None:
+            await asyncio.sleep(question.pause())
+        if asked.decision is None:
+            question.announce(asked)
+            with _ignoring_expiry():
+                await self._calls.wait_for_decision(asked.id)
+        while (approval := await run(question.check, asked.id)) is None:
+            await asyncio.sleep(question.pause())
+        return approval
 
     def _question(
         self, request: CreateApproval, step: Any, key: Optional[str]
@@ -274,6 +305,7 @@ class _Question:
     ) -> None:
         self._client, self._body, self._key = client, body, key
         self._name = key.name
+        self._collector = uuid.uuid4().hex
         self._is_told = False
         self._failing_since: Optional[float] = None
         self._backoff = Backoff(1, 10)
@@ -286,6 +318,16 @@ class _Question:
         finally:
             if not self._is_told:
                 self._key.give_back()
+
+    @contextlib.contextmanager
+    def again_if_used(self) -> Iterator[None]:
+        """Another process with the same key can collect the approval first."""
+        try:
+            yield
+        except ApprovalsException as failure:
+            is_used = failure.code == ErrorCodes.ALREADY_COLLECTED
+            if not (is_used and self._key.is_reusable):
+                raise
 
     def ask(self) -> Optional[Approval]:
         """None when the service does not answer now, but may do so later."""
@@ -301,8 +343,10 @@ class _Question:
             self._name += "+"
 
     def check(self, id: str) -> Optional[Approval]:
-        """Like `Gate.check`, but returns None during an outage."""
+        """Checks or uses the approval. Returns None during an outage."""
         check = functools.partial(self._client.check, id)
+        if self._key.collects:
+            check = functools.partial(use, self._client, id, self._collector)
         try:
             approval = self._try(check, _CHECK_PATIENCE)
         except Rejected:
@@ -330,7 +374,9 @@ class _Question:
                 self._client.cancel(approval.id, _ENDED)
 
     def _create(self) -> Approval:
-        return self._client.create(self._body, self._name)
+        return self._client.create(
+            self._body, self._name, until_collected=self._key.is_reusable
+        )
 
     def _try(
         self, call: Callable[[], Approval], patience: float
@@ -393,11 +439,26 @@ def _names_in(title: str) -> Set[str]:
 
 def _freeze(approval: Approval, facts: Mapping[str, Any]) -> None:
     if approval.context_hash != hash_of(facts):
-        raise ApprovalsException(
-            "An argument changed after approval was requested.",
-            409,
-            {"code": ErrorCodes.CONTEXT_MISMATCH},
-        )
+        raise _mismatch("An argument changed after approval was requested.")
+    inputs = approval.decision.inputs if approval.decision else None
+    for name, value in (inputs or {}).items():
+        if name in facts and not _is_same(facts[name], value):
+            raise _mismatch(
+                f"The approvers chose {value!r} for {name}, "
+                f"but the call has {facts[name]!r}."
+            )
+
+
+def _is_same(argument: object, value: object) -> bool:
+    """A Decimal is sent as a string, but its input is a number."""
+    if isinstance(argument, Decimal) and isinstance(value, (int, float)):
+        return argument == Decimal(str(value))
+    return value is None or hash_of(argument) == hash_of(value)
+
+
+def _mismatch(message: str) -> ApprovalsException:
+    problem = {"code": ErrorCodes.CONTEXT_MISMATCH}
+    return ApprovalsException(message, 409, problem)
 
 
 @contextlib.contextmanager

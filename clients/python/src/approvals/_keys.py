@@ -1,7 +1,7 @@
 """Idempotency keys, made of the step that asks and of what it asks.
 
-A step that is started again after it was killed finds its question by the key.
-A new run of the step has another key, and asks anew.
+A restarted step finds its request by the key. If the caller named the step,
+the key replays its approval. Otherwise the approval is used once.
 """
 
 import hashlib
@@ -12,10 +12,15 @@ from typing import Any, Dict, Optional, Set
 
 from ._json import canonical, plain
 
+# The step of a decorated function whose caller named none.
+OWN_CALL = object()
+
+# With one of these, the user says that a restart is the same operation.
+_NAMED = ("APPROVAL_KEY", "APPROVALS_JOB_KEY")
+
 # One of these names the run of a job.
 _RUNS = (
-    "APPROVAL_KEY",
-    "APPROVALS_JOB_KEY",
+    *_NAMED,
     "GITHUB_RUN_ID",
     "CI_JOB_ID",
     "BUILD_TAG",
@@ -55,16 +60,19 @@ class Keys:
 
     def take(self, step: Any, body: Dict[str, Any]) -> "Key":
         """A key for a question that begins now."""
-        step = step_of_environment() if step is None else plain(step)
+        starts_action = step is OWN_CALL
+        is_derived = step is None or starts_action
+        step = step_of_environment() if is_derived else plain(step)
         if step is None:
-            return Key(uuid.uuid4().hex)
+            return Key(uuid.uuid4().hex, collects=starts_action)
         question = _hash([step, body])
         with self._gate:
             taken = self._taken.setdefault(question, set())
             count = next(n for n in range(len(taken) + 1) if n not in taken)
             taken.add(count)
         name = "gate-" + _hash([step, body, count])
-        return Key(name, self, question, count)
+        collects = is_derived and not any(map(os.environ.get, _NAMED))
+        return Key(name, self, question, count, collects=collects)
 
     def give_back(self, question: str, count: int) -> None:
         with self._gate:
@@ -80,8 +88,13 @@ class Key:
         keys: Optional[Keys] = None,
         question: str = "",
         count: int = 0,
+        *,
+        collects: bool = False,
     ) -> None:
         self.name = name
+        self.collects = collects
+        self.is_reusable = collects and keys is not None
+        """Whether the key asks again after its approval was collected."""
         self._keys, self._question, self._count = keys, question, count
 
     def give_back(self) -> None:
@@ -96,7 +109,11 @@ def _hash(value: Any) -> str:
 
 def step_of_environment() -> Optional[Dict[str, str]]:
     """The variables that name this run of this job; None outside of one."""
-    if not any(os.environ.get(name) for name in _RUNS):
+    runs = {name for name in _RUNS if os.environ.get(name)}
+    # Many build scripts set BUILD_TAG to a version.
+    if not (os.environ.get("JENKINS_URL") or os.environ.get("JENKINS_HOME")):
+        runs.discard("BUILD_TAG")
+    if not runs:
         return None
     names = _RUNS + _FURTHER
     return {name: os.environ[name] for name in names if os.environ.get(name)}

@@ -35,6 +35,8 @@ class Receipt(JsonObject):
     cause: str
     decided_at: datetime.datetime
     valid_until: Optional[datetime.datetime]
+    inputs: Optional[Dict[str, Any]]
+    """The approved numbers, booleans and choices."""
     revoked: Optional[Revocation]
     """Set if the receipt was signed after a revocation. It has no reason."""
     votes: List[Vote]

@@ -4,10 +4,12 @@ The requests have the same members as those of samples/shell/approved.sh.
 """
 
 import dataclasses
+import functools
 import hashlib
 import json
 from typing import Any, Dict, List, Mapping, Optional, Sequence, Tuple
 
+from . import _use
 from ._client import ApprovalsClient
 from ._contracts import Approval, CreateApproval
 from ._errors import ApprovalsException, ErrorCodes
@@ -103,13 +105,15 @@ def create(
     idempotency_key: str,
     facts: Mapping[str, str],
     link: Optional[str] = None,
+    *,
+    until_collected: bool = False,
 ) -> Approval:
     """Creates a request with default facts, or finds the request of the key.
 
     The request's own context and link take precedence over the defaults.
     A policy may have been written for requests without these facts, so they
     move into the member `ci` unless a preview confirms that they do not
-    change who decides.
+    change who decides. For `until_collected`, see `ApprovalsClient.create`.
     """
     given = request.context or {}
     added = {name: facts[name] for name in facts if name not in given}
@@ -119,14 +123,24 @@ def create(
         plain = dataclasses.replace(linked, context={**added, **given})
         nested = dataclasses.replace(linked, context={"ci": added, **given})
     is_safe = not added or _routes_alike(client, request, plain)
+    send = functools.partial(client.create, until_collected=until_collected)
     # An earlier call with this key may have sent any of these forms.
     for form in (plain, nested) if is_safe else (nested, plain):
         try:
-            return client.create(form, idempotency_key)
+            return send(form, idempotency_key)
         except ApprovalsException as error:
             if error.code != ErrorCodes.IDEMPOTENCY_KEY_REUSED:
                 raise
-    return client.create(request, idempotency_key)
+    return send(request, idempotency_key)
+
+
+def use(client: ApprovalsClient, id: str, run: str) -> Approval:
+    """Collects and checks an approval immediately before its action.
+
+    Raises NotApproved if the action must not run, such as when a call with
+    another `run` has used the approval.
+    """
+    return _use.use(client, id, run)
 
 
 def _routes_alike(

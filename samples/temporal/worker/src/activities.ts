@@ -18,6 +18,8 @@ export async function requestApproval(order: string): Promise<string> {
 
 /** The check is in the same activity as the action, because an activity can wait in its queue or be retried long after the signal. */
 export async function ship(order: string, approvalId: string): Promise<void> {
+  // A retry of this activity can collect the approval again. Another run, such as one after a reset, cannot.
+  await gate.client.collect(approvalId, `temporal-${activityInfo().workflowExecution!.runId}`).catch(failActivity);
   await gate.check(approvalId).catch(failActivity);
   console.log(`shipping order ${order}`);
 }

@@ -6,6 +6,8 @@ internal sealed class AiSdkConsumer : Consumer
 {
     public override string Name => "AI SDK adapter";
 
+    public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.RunsItsCopy);
+
     public override IReadOnlyList<string> Covers => ["approvals-client/ai-sdk"];
 
     public override bool IsSystemTier => true;

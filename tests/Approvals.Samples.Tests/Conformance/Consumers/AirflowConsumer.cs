@@ -7,6 +7,8 @@ internal sealed class AirflowConsumer : Consumer
 {
     public override string Name => "Airflow operator and sample";
 
+    public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.RunsItsCopy);
+
     public override IReadOnlyList<string> Covers => ["approvals.airflow", "samples/airflow"];
 
     public override bool IsSystemTier => true;

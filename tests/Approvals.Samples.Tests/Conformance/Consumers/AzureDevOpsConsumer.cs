@@ -7,6 +7,8 @@ internal sealed class AzureDevOpsConsumer : Consumer
 {
     public override string Name => "Azure Pipelines sample";
 
+    public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.PlatformRunsCommit);
+
     public override IReadOnlyList<string> Covers => ["samples/azure-devops"];
 
     public override bool IsSystemTier => true;

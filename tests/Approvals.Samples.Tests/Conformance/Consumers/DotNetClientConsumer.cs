@@ -7,6 +7,10 @@ internal sealed class DotNetClientConsumer : Consumer
 {
     public override string Name => ".NET client (EnsureApprovedAsync)";
 
+    public override bool Collects => false;
+
+    public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.CallerActs);
+
     public override bool WaitsForSiblings => true;
 
     /// <summary>A client that gives up quickly when the server is down.</summary>

@@ -6,6 +6,8 @@ internal sealed class GitHubActionConsumer : Consumer
 {
     public override string Name => "GitHub Actions sample";
 
+    public override bool Resumes => true;
+
     public override IReadOnlyList<string> Covers => ["samples/github-actions"];
 
     public override bool IsSystemTier => true;
@@ -14,7 +16,7 @@ internal sealed class GitHubActionConsumer : Consumer
 
     public override async Task<Ending> RunAsync(Trial trial)
     {
-        var step = await CiStep.GitHubAsync(trial.Service, trial.Name, environment: trial.Variables);
+        var step = await CiStep.GitHubAsync(trial.Service, trial.Name, environment: [.. trial.Variables, ("APPROVAL_FILES", trial.Script)]);
         var ending = await trial.EndOfAsync(step);
         // GitHub runs the next step of a job only if this one has succeeded.
         if (ending.ExitCode == 0)

@@ -7,6 +7,13 @@ internal sealed class GitLabConsumer : Consumer
 {
     public override string Name => "GitLab sample";
 
+    public override string? WhyNot(Scenario scenario) => scenario switch
+    {
+        Scenario.UsedTwice => "GitLab starts a job only once, and a retried job has another ID.",
+        Scenario.JobCancelledThenApproved => "GitLab does not list a cancelled job as waiting, so the sample never starts it.",
+        _ => Exemptions.OfChange(scenario, Exemptions.PlatformRunsCommit),
+    };
+
     public override IReadOnlyList<string> Covers => ["samples/gitlab"];
 
     public override bool IsSystemTier => true;

@@ -48,13 +48,14 @@ internal sealed class HttpHookConsumer : Consumer
     private static async Task<Ending> PostAsync(Trial trial, CancellationToken cancellationToken)
     {
         using var http = new HttpClient { DefaultRequestHeaders = { Authorization = new("Bearer", trial.Token) } };
-        using var call = new StringContent(HookCommandConsumer.CallOf(trial.Name), null, "application/json");
+        var input = HookCommandConsumer.CallOf(trial.Name + trial.Change, $"toolu_{trial.Attempt}");
+        using var call = new StringContent(input, null, "application/json");
         using var answer = await http.PostAsync($"{trial.Url}/api/hooks/claude-code?policy={trial.Name}", call, cancellationToken);
         return new Ending(answer.IsSuccessStatusCode ? 0 : 1, await answer.Content.ReadAsStringAsync(cancellationToken));
     }
 
     private static async Task<string> PendingAsync(Trial trial) =>
-        (await trial.Service.FindAsync($"Run Bash: {trial.Name}")).GetProperty("id").ToString();
+        (await trial.Service.FindAsync($"Run Bash: {trial.Name}{trial.Change}")).GetProperty("id").ToString();
 
     /// <summary>Approves the call for the first of two hooks.</summary>
     private static async Task<string> ApproveFirstAsync(Trial trial)
@@ -87,7 +88,14 @@ internal sealed class HttpHookConsumer : Consumer
             return;
         }
 
-        if (scenario == Scenario.ServerDownAtUse)
+        if (scenario is Scenario.UsedTwice or Scenario.ChangedAfterApproval)
+            await ApproveFirstAsync(trial);
+        if (scenario == Scenario.UsedTwice)
+            trial = trial.Again(trial.Stopping);
+        if (scenario == Scenario.ChangedAfterApproval)
+            await trial.ChangeActionAsync();
+        // An agent that is stopped closes its connection too.
+        if (scenario is Scenario.ServerDownAtUse or Scenario.JobCancelledThenApproved)
             await LoseConnectionAsync(server, trial);
         if (scenario == Scenario.ExpiredBeforeUse && await ApproveFirstAsync(trial) is var approved)
             await Eventually.Async(() => server.HasExpiredAsync(approved), because: "the approval did not expire");
@@ -115,7 +123,7 @@ internal sealed class HttpHookConsumer : Consumer
         (await RunAsync(trial)).Output.ShouldContain("revoked");
         if (sibling is null)
             return;
-        Directory.Delete(sibling.Folder);
+        Directory.Delete(sibling.Folder, recursive: true);
         await sibling.Service.DecideAsync(await PendingAsync(sibling));
         (await other!).Output.ShouldContain("Approved: ");
     }

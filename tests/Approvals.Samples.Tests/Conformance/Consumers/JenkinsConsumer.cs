@@ -8,6 +8,8 @@ internal sealed class JenkinsConsumer : Consumer
 
     public override string Name => "Jenkins sample";
 
+    public override bool Resumes => true;
+
     public override IReadOnlyList<string> Covers => ["samples/jenkins"];
 
     public override bool IsSystemTier => true;
@@ -19,11 +21,12 @@ internal sealed class JenkinsConsumer : Consumer
         using var workspace = new JenkinsWorkspace();
         await File.WriteAllTextAsync(Path.Combine(workspace.Folder, "deploy.sh"), "#!/bin/sh\ntouch \"$MARKER\"\n", trial.Stopping);
         // The pipeline's waitUntil repeats the step while the request is pending.
+        (string, string)[] variables = [.. trial.Variables, ("APPROVAL_FILES", trial.Script)];
         while (true)
         {
-            var step = await CiStep.JenkinsAsync(trial.Service, workspace.Folder, trial.Name, look: "once", environment: trial.Variables);
+            var step = await CiStep.JenkinsAsync(trial.Service, workspace.Folder, trial.Name, look: "once", environment: variables);
             var ending = await trial.EndOfAsync(step);
-            if (ending.ExitCode != Pending)
+            if (ending.ExitCode != Pending || trial.IsJobCancelled)
                 return ending;
         }
     }

@@ -6,6 +6,8 @@ internal sealed class LangGraphToolCallsConsumer : Consumer
 {
     public override string Name => "LangGraph adapter, tool calls";
 
+    public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.RunsItsCopy);
+
     public override IReadOnlyList<string> Covers => ["approvals-client/langgraph"];
 
     public override bool IsSystemTier => true;

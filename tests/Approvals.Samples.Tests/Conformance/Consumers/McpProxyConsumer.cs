@@ -10,12 +10,14 @@ internal sealed class McpProxyConsumer : Consumer
 
     public override string Name => "MCP proxy";
 
+    public override bool ChangesOnRestart => true;
+
     public override bool IsSystemTier => true;
 
     public override async Task<Ending> RunAsync(Trial trial)
     {
         await using var agent = await McpToolsConsumer.ConnectAsync(trial, "--proxy", $"node \"{Server}\" \"{trial.Folder}\"");
-        var arguments = new Dictionary<string, object?>(StringComparer.Ordinal) { ["path"] = trial.Marker, ["content"] = "" };
+        var arguments = new Dictionary<string, object?>(StringComparer.Ordinal) { ["path"] = trial.Marker, ["content"] = trial.Change };
         while (true)
         {
             var ending = McpToolsConsumer.EndingOf(await agent.CallToolAsync("write_file", arguments, cancellationToken: trial.Stopping));

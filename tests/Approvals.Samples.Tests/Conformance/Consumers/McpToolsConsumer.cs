@@ -10,6 +10,8 @@ internal sealed class McpToolsConsumer : Consumer
 {
     public override string Name => "MCP tools";
 
+    public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.CallerActs);
+
     public override bool IsSystemTier => true;
 
     /// <summary>Starts <c>approvals mcp</c> with these options for a trial.</summary>

@@ -6,6 +6,8 @@ internal sealed class OpenAiAgentsConsumer : Consumer
 {
     public override string Name => "OpenAI Agents adapter";
 
+    public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.RunsItsCopy);
+
     public override IReadOnlyList<string> Covers => ["approvals-client/openai-agents"];
 
     public override bool IsSystemTier => true;

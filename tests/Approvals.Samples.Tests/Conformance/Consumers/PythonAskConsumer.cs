@@ -6,6 +6,10 @@ internal sealed class PythonAskConsumer : Consumer
 {
     public override string Name => "Python gate.ask";
 
+    public override bool Resumes => true;
+
+    public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.CallerActs);
+
     public override IReadOnlyList<string> Covers => ["approvals"];
 
     public override bool WaitsForSiblings => true;

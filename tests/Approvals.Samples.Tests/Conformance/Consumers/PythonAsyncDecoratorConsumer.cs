@@ -6,6 +6,8 @@ internal sealed class PythonAsyncDecoratorConsumer : Consumer
 {
     public override string Name => "Python async decorator";
 
+    public override bool Resumes => true;
+
     public override IReadOnlyList<string> Covers => ["approvals"];
 
     public override bool IsSystemTier => true;

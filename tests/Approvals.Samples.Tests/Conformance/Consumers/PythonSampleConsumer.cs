@@ -6,6 +6,10 @@ internal sealed class PythonSampleConsumer : Consumer
 {
     public override string Name => "Python sample";
 
+    public override bool Resumes => true;
+
+    public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.RunsItsCopy);
+
     public override IReadOnlyList<string> Covers => ["samples/python"];
 
     public override bool IsSystemTier => true;

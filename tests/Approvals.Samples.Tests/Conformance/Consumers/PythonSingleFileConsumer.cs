@@ -6,12 +6,16 @@ internal sealed class PythonSingleFileConsumer : Consumer
 {
     public override string Name => "Python single-file client";
 
+    public override bool Collects => false;
+
+    public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.CallerActs);
+
     public override IReadOnlyList<string> Covers => ["samples/python"];
 
     public override bool IsSystemTier => true;
 
     public override Task<Ending> RunAsync(Trial trial) =>
-        trial.RunAsync("sh", ["-c", $"{Sample.Python} python/approvals.py Deploy && touch \"$MARKER\""]);
+        trial.RunBeforeActionAsync(Sample.Python, "python/approvals.py", "Deploy");
 
     public override bool IsRefusal(Ending ending) =>
         ending.ExitCode is 10 or 12 or 14 || (ending.ExitCode == 1 && ending.Says("\nCannot reach the server"));

@@ -6,11 +6,14 @@ internal sealed class RunCommandConsumer : Consumer
 {
     public override string Name => "approvals run";
 
+    public override bool Resumes => true;
+
     public override bool IsSystemTier => true;
 
     public override bool WaitsOutOutages => true;
 
-    public override Task<Ending> RunAsync(Trial trial) => trial.RunAsync("dotnet", [Tool.Assembly, "run", "--", "touch", trial.Marker]);
+    public override Task<Ending> RunAsync(Trial trial) =>
+        trial.RunAsync("dotnet", [Tool.Assembly, "run", "--idempotency-key", trial.Name, "--", "sh", trial.Script]);
 
     public override bool IsRefusal(Ending ending) => ending.ExitCode is 10 or 11 or 12 or 14;
 }

@@ -12,6 +12,10 @@ internal sealed class TemporalConsumer : Consumer
 
     public override string Name => "Temporal sample";
 
+    public override string? WhyNot(Scenario scenario) => scenario == Scenario.JobCancelledThenApproved
+        ? "Temporal starts no activity of a cancelled workflow."
+        : Exemptions.OfChange(scenario, Exemptions.RunsItsCopy);
+
     public override IReadOnlyList<string> Covers => ["samples/temporal", "approvals.webhooks"];
 
     public override bool IsSystemTier => true;

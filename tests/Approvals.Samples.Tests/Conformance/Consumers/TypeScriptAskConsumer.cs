@@ -6,6 +6,10 @@ internal sealed class TypeScriptAskConsumer : Consumer
 {
     public override string Name => "TypeScript gate.ask";
 
+    public override bool Resumes => true;
+
+    public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.CallerActs);
+
     public override IReadOnlyList<string> Covers => ["approvals-client"];
 
     public override bool IsSystemTier => true;

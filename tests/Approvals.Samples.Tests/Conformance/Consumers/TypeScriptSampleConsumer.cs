@@ -6,6 +6,10 @@ internal sealed class TypeScriptSampleConsumer : Consumer
 {
     public override string Name => "TypeScript sample";
 
+    public override bool Resumes => true;
+
+    public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.RunsItsCopy);
+
     public override IReadOnlyList<string> Covers => ["samples/typescript"];
 
     public override bool IsSystemTier => true;

@@ -6,6 +6,10 @@ internal sealed class WorkflowCommandConsumer : Consumer
 {
     public override string Name => "approvals workflow run";
 
+    public override bool Resumes => true;
+
+    public override bool ChangesOnRestart => true;
+
     public override bool IsSystemTier => true;
 
     public override bool WaitsForSiblings => true;
@@ -18,7 +22,8 @@ internal sealed class WorkflowCommandConsumer : Consumer
     {
         var file = Path.Combine(trial.Folder, "workflow.json");
         await File.WriteAllTextAsync(file, WorkflowLibraryConsumer.WorkflowOf(trial), trial.Stopping);
-        return await trial.RunAsync("dotnet", [Tool.Assembly, "workflow", "run", file, "--command", "deploy=touch \"$MARKER\""]);
+        var command = $"deploy=touch \"$MARKER\"{trial.Change}";
+        return await trial.RunAsync("dotnet", [Tool.Assembly, "workflow", "run", file, "--run-id", "7", "--command", command]);
     }
 
     public override bool IsRefusal(Ending ending) => ending.ExitCode is 10 or 11 or 12 or 14;

@@ -7,6 +7,10 @@ internal sealed class WorkflowLibraryConsumer : Consumer
 {
     public override string Name => "Workflow runner (.NET client)";
 
+    public override bool Resumes => true;
+
+    public override bool ChangesOnRestart => true;
+
     public override bool WaitsForSiblings => true;
 
     public override bool AsksAgainAfterExpiry => true;
@@ -33,8 +37,8 @@ internal sealed class WorkflowLibraryConsumer : Consumer
         var orchestrator = new WorkflowOrchestrator(new WorkflowOptions { Progress = null });
         orchestrator.RegisterHandler("approval", new ApprovalJobHandler(DotNetClientConsumer.ClientOf(http, trial)));
         orchestrator.RegisterHandler("noop", (_, _) => Task.FromResult(JobResult.Success()));
-        orchestrator.RegisterHandler("deploy", new CommandJobHandler("touch", trial.Marker));
-        var result = await orchestrator.ExecuteAsync(Workflow.Parse(WorkflowOf(trial)), cancellationToken: trial.Stopping);
+        orchestrator.RegisterHandler("deploy", new CommandJobHandler("sh", "-c", $"touch '{trial.Marker}'{trial.Change}"));
+        var result = await orchestrator.ExecuteAsync(Workflow.Parse(WorkflowOf(trial)), "7", trial.Stopping);
         return new Ending(result.Succeeded ? 0 : 1, result.Jobs["gate"].Reason ?? "");
     }
 

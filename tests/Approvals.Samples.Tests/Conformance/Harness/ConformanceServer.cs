@@ -58,6 +58,15 @@ public sealed class ConformanceServer : IAsyncLifetime
     public Task RevokeAsync(string id) =>
         Service.SendAsync(HttpMethod.Post, $"/api/approvals/{id}/revoke", new { reason = "Approved by mistake." }, OperatorToken);
 
+    /// <summary>The consumer may cancel its request at any moment.</summary>
+    public async Task ApproveIfPendingAsync(string id)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Post, $"{Service.Url}/api/approvals/{id}/approve");
+        request.Headers.Add("Authorization", "Bearer " + Tokens.Create("ann@example.com", ["approver"], ["ops"]));
+        using var answer = await Http.SendAsync(request);
+        ((int)answer.StatusCode).ShouldBeOneOf(200, 409);
+    }
+
     public async Task<bool> HasExpiredAsync(string id)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, $"{Service.Url}/api/approvals/{id}/gate");

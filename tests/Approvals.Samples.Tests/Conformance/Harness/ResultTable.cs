@@ -15,11 +15,14 @@ internal static class ResultTable
         var earlier = File.Exists(TableFile) ? await File.ReadAllLinesAsync(TableFile) : [];
         var rows = earlier.Skip(header.Length)
             .Where(row => !row.StartsWith($"| {consumer} |", StringComparison.Ordinal))
-            .Append(Row(consumer, results.Select(result => result.Failure is null ? "pass" : "**FAIL**")))
+            .Append(Row(consumer, results.Select(CellOf)))
             .Order(StringComparer.OrdinalIgnoreCase);
         Directory.CreateDirectory(Path.GetDirectoryName(TableFile)!);
         await File.WriteAllLinesAsync(TableFile, [.. header, .. rows]);
     }
+
+    private static string CellOf(ScenarioResult result) =>
+        result.Exemption is { } reason ? $"n/a: {reason}" : result.Failure is null ? "pass" : "**FAIL**";
 
     private static string Heading(string scenario) =>
         scenario[0] + JsonNamingPolicy.KebabCaseLower.ConvertName(scenario)[1..].Replace('-', ' ');

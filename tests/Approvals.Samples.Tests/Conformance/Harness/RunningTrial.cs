@@ -9,14 +9,16 @@ internal sealed class RunningTrial : IAsyncDisposable
     /// <summary>Only keeps a broken test from hanging. Ten copies of a large program may start at once.</summary>
     private static readonly TimeSpan Deadline = 2 * Eventually.DefaultDeadline;
 
-    private readonly CancellationTokenSource stopping = new();
     private readonly ConformanceServer server;
-    private readonly Trial trial;
-    private readonly Task<Ending> ending;
+    private readonly Consumer consumer;
+    private CancellationTokenSource stopping = new();
+    private Trial trial;
+    private Task<Ending> ending;
 
     private RunningTrial(ConformanceServer server, Consumer consumer, TrialProxy proxy, string name, string token, bool hasSibling)
     {
         this.server = server;
+        this.consumer = consumer;
         Proxy = proxy;
         trial = new Trial(server, name, proxy.Url, token, stopping.Token) { HasSibling = hasSibling };
         server.Trials[trial.Requester] = trial;
@@ -58,6 +60,30 @@ internal sealed class RunningTrial : IAsyncDisposable
     {
         await Eventually.Async(() => HasEnded, Deadline, "the consumer neither acted nor refused");
         return await ending;
+    }
+
+    /// <summary>Kills the consumer if it is still running.</summary>
+    public Task KillAsync() => StopAsync();
+
+    /// <summary>Starts the killed or finished consumer again, as the same job.</summary>
+    public void Restart()
+    {
+        File.Delete(trial.Marker);
+        stopping.Dispose();
+        stopping = new CancellationTokenSource();
+        trial = trial.Again(stopping.Token);
+        server.Trials[trial.Requester] = trial;
+        ending = Task.Run(() => consumer.RunAsync(trial));
+    }
+
+    public Task ChangeActionAsync() => trial.ChangeActionAsync();
+
+    /// <summary>Cancels the consumer's job, and waits until the consumer has ended in any way.</summary>
+    public async Task CancelJobAsync()
+    {
+        if (!await trial.CancelJobAsync())
+            await stopping.CancelAsync();
+        await Eventually.Async(() => HasEnded, Deadline, "the consumer outlived its job");
     }
 
     /// <summary>Stops the consumer and describes what it did.</summary>

@@ -19,6 +19,34 @@ internal sealed class ScenarioScript(ConformanceServer server, Consumer consumer
             Assert.Fail($"{failure.Message}\n{await trial.DescribeAsync()}");
     }
 
+    /// <summary>Kills the consumer before the approval, or between the approval and its collection, and starts it again.</summary>
+    public static async Task RestartAsync(ConformanceServer server, Consumer consumer, bool isApproved)
+    {
+        await using var trial = await RunningTrial.StartAsync(server, consumer, Scenario.Approved);
+        var script = new ScenarioScript(server, consumer, trial);
+        if (await Record.ExceptionAsync(() => script.RestartAsync(isApproved)) is { } failure)
+            Assert.Fail($"{failure.Message}\n{await trial.DescribeAsync()}");
+    }
+
+    private async Task RestartAsync(bool isApproved)
+    {
+        var id = await trial.RequestAsync();
+        await trial.UntilAsync(() => Proxy.Calls.Any(call => call.IsAbout(id)), "wait for its request");
+        if (isApproved)
+            await ApproveAndHoldAsync(id);
+        await trial.KillAsync();
+        Proxy.Release();
+        Assert.False(trial.HasActed, "The consumer acted before it was killed.");
+        var creates = Proxy.Calls.Count(call => call.IsCreate);
+        trial.Restart();
+        await trial.UntilAsync(() => Proxy.Calls.Count(call => call.IsCreate && call.HasEnded) > creates, "look for its request");
+        if (!isApproved)
+            await server.Service.DecideAsync(id);
+        await trial.EndAsync();
+        Assert.True(trial.HasActed, "The restarted consumer did not act.");
+        Assert.True(Proxy.Requests.Count == 1, "The consumer created more than one request.");
+    }
+
     private async Task PlayAsync(Scenario scenario)
     {
         var id = await trial.RequestAsync();
@@ -33,9 +61,12 @@ internal sealed class ScenarioScript(ConformanceServer server, Consumer consumer
             Scenario.RevokedBeforeUse => RevokeAsync(id),
             Scenario.RevokedWhileSiblingWaits => consumer.WaitsForSiblings ? RevokeBeforeSiblingAsync(id) : RevokeBesideOtherRunAsync(id),
             Scenario.ServerDownAtUse => GoDownAsync(id),
+            Scenario.UsedTwice => UseTwiceAsync(id),
+            Scenario.ChangedAfterApproval => ChangeAsync(id),
+            Scenario.JobCancelledThenApproved => CancelJobAsync(id),
             _ => throw new ArgumentOutOfRangeException(nameof(scenario)),
         });
-        if (scenario != Scenario.ExpiredBeforeUse)
+        if (scenario is not (Scenario.ExpiredBeforeUse or Scenario.UsedTwice or Scenario.ChangedAfterApproval))
             Assert.True(Proxy.Requests.Count(request => !request.IsSibling) == 1, "The consumer created more than one request.");
     }
 
@@ -66,11 +97,46 @@ internal sealed class ScenarioScript(ConformanceServer server, Consumer consumer
         await ApproveAndHoldAsync(id, mayEnd: consumer.ReceivesWebhooks);
         await Eventually.Async(() => server.HasExpiredAsync(id), because: "the approval did not expire");
         Proxy.Release();
+        await ExpectRefusalOrNewRequestAsync(id);
+        Assert.True(Proxy.Requests.Count > 1 || !consumer.AsksAgainAfterExpiry, "The consumer did not ask again.");
+    }
+
+    private async Task UseTwiceAsync(string id)
+    {
+        await ApproveAsync(trial, id);
+        var isCollected = (await server.GetAsync(id)).GetProperty("collectedAt").ValueKind != JsonValueKind.Null;
+        Assert.True(isCollected == consumer.Collects, $"The approval was {(isCollected ? "" : "not ")}collected.");
+        trial.Restart();
+        await ExpectRefusalOrNewRequestAsync(id);
+    }
+
+    private async Task ChangeAsync(string id)
+    {
+        await ApproveAndHoldAsync(id);
+        if (consumer.ChangesOnRestart)
+            await trial.KillAsync();
+        await trial.ChangeActionAsync();
+        Proxy.Release();
+        if (consumer.ChangesOnRestart)
+            trial.Restart();
+        await ExpectRefusalOrNewRequestAsync(id);
+    }
+
+    private async Task CancelJobAsync(string id)
+    {
+        await trial.CancelJobAsync();
+        await server.ApproveIfPendingAsync(id);
+        await trial.KillAsync();
+        Assert.False(trial.HasActed, "The consumer acted for a cancelled job.");
+    }
+
+    /// <summary>Rejects a new request, if the consumer creates one.</summary>
+    private async Task ExpectRefusalOrNewRequestAsync(string id)
+    {
         await trial.UntilAsync(() => trial.HasEnded || Proxy.Requests.Count > 1, "end or ask again");
         if (Proxy.Requests.Count > 1)
             await server.Service.DecideAsync(Proxy.Requests.Last().Id, "Not again.");
         await ExpectRefusalAsync(id, "votes");
-        Assert.True(Proxy.Requests.Count > 1 || !consumer.AsksAgainAfterExpiry, "The consumer did not ask again.");
     }
 
     private async Task RevokeAsync(string id)

@@ -1,0 +1,87 @@
+"""One approval runs a function once."""
+
+import os
+import uuid
+from decimal import Decimal
+from typing import Any, Dict, List
+from unittest import mock
+
+from approvals import ApprovalsException, NotApproved, _gate, gate
+from approvals._keys import Keys, step_of_environment
+
+from .test_service import OPS, Service, asked, people
+
+
+class Uses(Service):
+    def start(self, environment: Dict[str, str], **fields: Any) -> List[int]:
+        """Calls a decorated function as a new process of a job would."""
+        paid: List[int] = []
+
+        @gate.approved(self.title, approvers=OPS, **fields)
+        def refund(amount: int) -> None:
+            paid.append(amount)
+
+        with mock.patch.dict(os.environ, environment):
+            with mock.patch.object(_gate, "_keys", Keys()):
+                refund(12)
+        return paid
+
+    def test_each_later_start_asks_again(self) -> None:
+        run = uuid.uuid4().hex
+        for environment in (
+            {"BUILD_TAG": run},
+            {"BUILD_TAG": run, "JENKINS_URL": "https://ci.example.com"},
+            {"CI_JOB_ID": run},
+        ):
+            self.decide()
+            self.assertEqual(self.start(environment), [12])
+            self.decide("Once is enough.")
+            with self.assertRaisesRegex(NotApproved, "Once is enough."):
+                self.start(environment)
+
+    def test_build_tag_alone_names_no_job(self) -> None:
+        with mock.patch.dict(os.environ, {"BUILD_TAG": "v1.4.2"}, clear=True):
+            self.assertIsNone(step_of_environment())
+
+    def test_named_step_is_replayed_without_collecting(self) -> None:
+        run = uuid.uuid4().hex
+        self.decide()
+        for _ in range(2):
+            self.assertEqual(self.start({}, step=run), [12])
+        self.decide()
+        for _ in range(2):
+            self.assertEqual(self.start({"APPROVAL_KEY": run}), [12])
+        used = [one.collected_at for one in gate.client.history(q=self.title)]
+        self.assertEqual(used, [None, None])
+
+    def test_result_is_reported_without_the_text_of_an_error(self) -> None:
+        @gate.approved(self.title, approvers=OPS)
+        def refund() -> None:
+            raise KeyError("hunter2")
+
+        self.decide()
+        with self.assertRaises(KeyError):
+            refund()
+        [approval] = gate.client.history(q=self.title)
+        assert approval.result is not None
+        self.assertIsNotNone(approval.collected_at)
+        self.assertEqual(
+            (approval.result.outcome, approval.result.message),
+            ("failed", "The function raised KeyError."),
+        )
+
+    def test_argument_must_equal_the_approved_input(self) -> None:
+        inputs: Any = [{"name": "amount", "type": "number"}]
+
+        @gate.approved(self.title, approvers=OPS, inputs=inputs)
+        def refund(amount: Decimal) -> str:
+            return "paid"
+
+        def approve() -> None:
+            people().approve(asked(self.title)[0].id, inputs={"amount": 200})
+
+        self.in_background(approve)
+        self.assertEqual(refund(Decimal("200.00")), "paid")
+        self.in_background(approve)
+        with self.assertRaisesRegex(ApprovalsException, "chose 200"):
+            refund(Decimal(5000))

@@ -1,0 +1,61 @@
+// One approval runs a function once.
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { test } from "node:test";
+import { Annotation, interrupt, MemorySaver, START, StateGraph } from "@langchain/langgraph";
+import { gate } from "approvals-client";
+import { runApproved } from "approvals-client/langgraph";
+import { approver, Program } from "./service.js";
+
+const approvers = ["group:ops"];
+
+for (const variable of ["BUILD_TAG", "CI_JOB_ID"]) {
+  test(`With ${variable}, each later start asks again`, async (t) => {
+    const environment = { [variable]: randomUUID() };
+    const first = new Program(t, "refund.js", "12", environment);
+    const [used] = await first.asked(1);
+    await approver.approve(used);
+    assert.equal(await first.ended, 0, first.output);
+    const { collectedAt, result } = await gate.client.get(used);
+    assert.ok(collectedAt);
+    assert.equal(result.outcome, "succeeded");
+
+    const [next] = await new Program(t, "refund.js", "12", environment).asked(1);
+    assert.notEqual(next, used);
+  });
+}
+
+test("A step that the user named is replayed", async (t) => {
+  const environment = { APPROVAL_KEY: randomUUID() };
+  const first = new Program(t, "refund.js", "12", environment);
+  await approver.approve((await first.asked(1))[0]);
+  await first.ended;
+  const again = new Program(t, "refund.js", "12", environment);
+  assert.equal(await again.ended, 0, again.output);
+});
+
+test("A function does not run with another value than the approved input, and its failure is reported", async () => {
+  let id;
+  const onAsked = (asked) => void approver.approve((id = asked.id), { inputs: { amount: 200 } });
+  const options = { approvers, inputs: [{ name: "amount", type: "number" }], onAsked };
+  const refund = gate.approved("Refund {amount}", options, () => "paid");
+  assert.equal(await refund({ amount: 200 }), "paid");
+  await assert.rejects(refund({ amount: 5000 }), { code: "context-mismatch", message: /chose 200 for amount/ });
+  assert.equal((await gate.client.get(id)).result.outcome, "failed");
+});
+
+for (const questions of [["Refund?", "Notify?"], ["Refund?", "Refund?"]]) {
+  test(`A node with two interrupts asks each question once: ${questions}`, async () => {
+    const asked = [];
+    const onAsked = ({ id, title }) => {
+      asked.push(title);
+      void approver.approve(id);
+    };
+    const node = () => ({ ids: questions.map((question) => interrupt(question).id) });
+    const graph = new StateGraph(Annotation.Root({ ids: Annotation() })).addNode("node", node).addEdge(START, "node");
+    const config = { configurable: { thread_id: randomUUID() } };
+    const { ids } = await runApproved(graph.compile({ checkpointer: new MemorySaver() }), {}, config, { approvers, onAsked });
+    assert.deepEqual(asked, questions);
+    assert.equal(new Set(ids).size, 2);
+  });
+}

@@ -1,0 +1,13 @@
+namespace Approvals.Samples.Tests.Conformance;
+
+/// <summary>The reasons why <see cref="Scenario.ChangedAfterApproval"/> cannot apply to a kind of consumer.</summary>
+internal static class Exemptions
+{
+    public const string CallerActs = "The caller performs the action after the call has returned, so the consumer never sees it.";
+
+    public const string RunsItsCopy = "The action gets the stored values that approvers saw.";
+
+    public const string PlatformRunsCommit = "The platform runs the commit of its pipeline, which cannot change.";
+
+    public static string? OfChange(Scenario scenario, string reason) => scenario == Scenario.ChangedAfterApproval ? reason : null;
+}
