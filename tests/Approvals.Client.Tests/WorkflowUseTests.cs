@@ -65,7 +65,7 @@ public sealed class WorkflowUseTests(ServiceProcess service) : IDisposable
 
         (await ApproveAsync()).Description!.ShouldContain("echo other");
         (await changed).Succeeded.ShouldBeTrue();
-        lines.ShouldContain("the approval is for other commands; requesting it again");
+        lines.ShouldContain("the approval is for other commands or files; requesting it again");
     }
 
     [Fact]

@@ -81,6 +81,7 @@ public sealed class ClientSampleTests(LiveService service)
                     ? Expired(StatusCodes.Status409Conflict)
                     : Results.Created($"/api/approvals/{key.Length}", new { id = $"{key.Length}" });
             });
+            app.MapGet("/api/approvals/{id}", (string id) => Results.Json(new { id, decision = new { by = Array.Empty<string>() } }));
             app.MapGet("/api/approvals/{id}/{wait}", (string id, HttpContext context) =>
             {
                 var isExpired = id == $"{"build+".Length}";

@@ -47,6 +47,8 @@ public sealed class IdempotentRetries(IJournal journal, IApprovalReader reader, 
     /// <summary>Replaces the result with a refusal if the key led to another person's approval or to an expired or revoked approval.</summary>
     internal async ValueTask<CommandResult> VerifyAsync(CreateApprovalCommand command, CommandResult result, CancellationToken cancellationToken)
     {
+        if (result is { Approval: null, Refusal.Code: RefusalCode.IdempotencyKeyReused })
+            return result with { Approval = await FindHolderAsync(command, cancellationToken) };
         if (result is not { Changed: false, Approval: { } earlier })
             return result;
         // The handler creates the caller's own request instead.
@@ -67,6 +69,17 @@ public sealed class IdempotentRetries(IJournal journal, IApprovalReader reader, 
         result is { Changed: false, Approval: { } earlier } && command is { Caller.Workload: { } workload, Key: { } key }
             ? WorkloadReplay.OwnKeyOf(workload, key, earlier.Request)
             : null;
+
+    /// <summary>The caller's request that has the key, so that the caller can see what differs.</summary>
+    private async Task<Approval?> FindHolderAsync(CreateApprovalCommand command, CancellationToken cancellationToken)
+    {
+        var caller = command.Caller;
+        if (command is not { UntilCollected: false, Key: { } key })
+            return null;
+        var holder = await journal.FindByKeyAsync(caller.Name.Text, key.Text, cancellationToken);
+        var approval = holder is null ? null : await reader.FindAsync(holder.Id, caller, cancellationToken);
+        return approval?.IsRequester(caller) == true ? approval : null;
+    }
 
     /// <summary>Keys belong to user names, and a name can pass to another person.</summary>
     private static bool IsOfPreviousOwner(Approval approval, Caller caller) => caller.Person is not null && !approval.IsRequester(caller);

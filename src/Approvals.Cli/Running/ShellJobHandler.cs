@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Approvals.Cli.Running.Files;
 using Approvals.Client.Workflows;
 using Approvals.Domain.Text;
 
@@ -6,7 +7,7 @@ namespace Approvals.Cli.Running;
 
 /// <summary>Runs the shell command of a job.</summary>
 /// <param name="commands">The commands by job type, for jobs that have none in <c>config.run</c>.</param>
-internal sealed class ShellJobHandler(IReadOnlyDictionary<string, string>? commands, JobSignals signals) : IJobHandler
+internal sealed class ShellJobHandler(IReadOnlyDictionary<string, string>? commands, JobSignals signals) : IJobHandler, IFileJobHandler
 {
     private const string NoopType = "noop";
 
@@ -30,7 +31,11 @@ internal sealed class ShellJobHandler(IReadOnlyDictionary<string, string>? comma
             + $"Pass --command {job.Type}=COMMAND, or use the type '{NoopType}' if this is intended."
         : null;
 
-    public string? Describe(Job job) => IsEmpty(job) ? null : CommandJobHandler.WithConfig(CommandOf(job)!, job.Config, except: "run");
+    public string? Describe(Job job) => IsEmpty(job)
+        ? null
+        : CommandJobHandler.WithConfig(CommandOf(job)!.TrimEnd('\n'), job.Config, except: "run") + new JobFiles(CommandOf(job)!).Describe();
+
+    public string DigestOfFiles(Job job) => IsEmpty(job) ? "" : new JobFiles(CommandOf(job)!).Digest();
 
     public async Task<JobResult> RunAsync(JobRun run, CancellationToken cancellationToken)
     {
@@ -43,7 +48,11 @@ internal sealed class ShellJobHandler(IReadOnlyDictionary<string, string>? comma
         var shell = OperatingSystem.IsWindows()
             ? new CommandJobHandler("cmd.exe", "/d", "/c", text)
             : new CommandJobHandler("/bin/sh", "-c", text) { StopSignal = signals.ChooseAsync };
-        return await shell.RunAsync(run, cancellationToken);
+        var result = await shell.RunAsync(run, cancellationToken);
+        // A success must reach the journal, or a resumed run would repeat the job.
+        if (result.Status != JobStatus.Succeeded)
+            await signals.SettleAsync(cancellationToken);
+        return result;
     }
 
     private static bool ResemblesApproval(string type) =>

@@ -24,7 +24,8 @@ internal static class WorkflowCommand
         var commands = Pairs.Option("--command", "The shell command for a job type, such as build='make all'. Can be repeated.");
         var journal = new Option<string?>("--journal")
         {
-            Description = "A file that records completed jobs. Run the command again with the same file to resume. Use a new file for each new run.",
+            Description = "A file that records completed jobs. Run the command again with the same file to resume. "
+                + "Use a new file for each new run.",
             HelpName = "FILE",
         };
         var runId = new Option<string?>("--run-id")
@@ -32,15 +33,24 @@ internal static class WorkflowCommand
             Description = "The run ID. Running the command again with the same ID resumes pending and unused approvals.",
             HelpName = "NAME",
         };
-        var command = new Command("run", "Run a workflow. Jobs that depend on a rejected request are skipped.") { file, commands, journal, runId };
+        var command = new Command("run", "Run a workflow. Jobs that depend on a rejected request are skipped.")
+        {
+            file, commands, journal, runId,
+        };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var workflow = Read(await session.Terminal.ReadAsync(parsed.GetValue(file)!, cancellationToken), parsed.GetValue(file)!);
-            var orchestrator = new WorkflowOrchestrator(new WorkflowOptions { JournalFile = parsed.GetValue(journal), Progress = new TextProgress(session.Terminal.Error) });
+            var progress = new TextProgress(session.Terminal.Error);
+            var options = new WorkflowOptions { JournalFile = parsed.GetValue(journal), Progress = progress };
+            var orchestrator = new WorkflowOrchestrator(options);
             var types = workflow.Jobs.Select(job => job.Type).Where(type => type != ApprovalType).Distinct().ToList();
             // Because a job without a command may mark a step, a mistyped type would leave its jobs out and still succeed.
             if (parsed.GetValue(commands)?.Keys.FirstOrDefault(type => !types.Contains(type)) is { } unknown)
-                throw new UsageException($"--command specifies the type '{unknown}', but no command job has that type. Available types: {string.Join(", ", types)}.");
+            {
+                throw new UsageException($"--command specifies the type '{unknown}', but no command job has that type. "
+                    + $"Available types: {string.Join(", ", types)}.");
+            }
+
             using var signals = new JobSignals(session.Signals);
             var shell = new ShellJobHandler(parsed.GetValue(commands), signals);
             foreach (var type in types)
@@ -52,7 +62,11 @@ internal static class WorkflowCommand
                 session.Terminal.Tell(warning);
             var name = parsed.GetValue(runId);
             if (name is null && parsed.GetValue(journal) is null)
-                session.Terminal.Tell($"To resume after an interruption, run the command again with --run-id {name = Guid.CreateVersion7().ToString()}");
+            {
+                name = Guid.CreateVersion7().ToString();
+                session.Terminal.Tell($"To resume after an interruption, run the command again with --run-id {name}");
+            }
+
             var result = await orchestrator.ExecuteAsync(workflow, name, cancellationToken);
             session.Print(parsed, View(result), () => JsonSerializer.Serialize(result, AnswerJson.Default.WorkflowResult));
             return ExitCodeOf(workflow, result);

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Security.Cryptography;
 using System.Text.Json;
 
 namespace Approvals.Client.Workflows;
@@ -15,7 +16,7 @@ namespace Approvals.Client.Workflows;
 /// </remarks>
 /// <param name="program">The name of the program, or its path.</param>
 /// <param name="arguments">Its arguments. They are passed on as they are, without a shell.</param>
-public sealed class CommandJobHandler(string program, params string[] arguments) : IJobHandler
+public sealed class CommandJobHandler(string program, params string[] arguments) : IJobHandler, IFileJobHandler
 {
     private static readonly TimeSpan RestTimeout = TimeSpan.FromSeconds(5);
 
@@ -25,6 +26,20 @@ public sealed class CommandJobHandler(string program, params string[] arguments)
     /// <summary>Returns the command line, and the settings that the program gets.</summary>
     /// <param name="job">The job.</param>
     public string Describe(Job job) => WithConfig(string.Join(' ', arguments.Prepend(program).Select(Quote)), job.Config);
+
+    /// <summary>Only a program that is given by its path is a file of the job.</summary>
+    string IFileJobHandler.DigestOfFiles(Job job)
+    {
+        try
+        {
+            using var file = Path.GetFileName(program) == program ? Stream.Null : File.OpenRead(program);
+            return Convert.ToHexString(SHA256.HashData(file));
+        }
+        catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException)
+        {
+            return "unreadable";
+        }
+    }
 
     /// <summary>Adds the settings of a job to the description of its command, because the command can act on them.</summary>
     /// <param name="except">A setting that the description already shows.</param>

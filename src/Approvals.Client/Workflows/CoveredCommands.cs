@@ -17,8 +17,8 @@ internal sealed class CoveredCommands
 
     private readonly List<string> entries;
 
-    /// <param name="jobs">The ID of each covered job, and its handler's description of it.</param>
-    public CoveredCommands(IEnumerable<(string Id, string? Command)> jobs)
+    /// <param name="jobs">The ID of each covered job, its handler's description of it, and the digest of its files.</param>
+    public CoveredCommands(IEnumerable<(string Id, string? Command, string? Files)> jobs)
     {
         var described = jobs.Where(job => job.Command is not null).OrderBy(job => job.Id, StringComparer.Ordinal).ToList();
         entries = [.. described.GroupBy(job => job.Command!, job => job.Id, StringComparer.Ordinal).Select(EntryOf)];

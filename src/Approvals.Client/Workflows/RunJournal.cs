@@ -35,7 +35,7 @@ internal sealed class RunJournal : IDisposable
     {
         if (path is null)
             return new RunJournal(null, runId ?? NewRunId());
-        var opened = new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+        var opened = OpenExclusively(path);
         try
         {
             return Read(opened, workflow, runId);
@@ -65,6 +65,18 @@ internal sealed class RunJournal : IDisposable
     }
 
     public void Dispose() => file?.Dispose();
+
+    private static FileStream OpenExclusively(string path)
+    {
+        try
+        {
+            return new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+        }
+        catch (IOException locked) when (locked.GetType() == typeof(IOException) && File.Exists(path))
+        {
+            throw new IOException($"The journal {path} cannot be opened. Check whether another run is using it.", locked);
+        }
+    }
 
     private static RunJournal Read(FileStream opened, Workflow workflow, string? runId)
     {

@@ -22,7 +22,9 @@ internal sealed class WorkflowRun(
     private readonly Dictionary<string, Job> jobs = workflow.Jobs.ToDictionary(job => job.Id, StringComparer.Ordinal);
     private readonly ApprovalDemand demand = new(workflow, job => handlers[job.Type] is IExpiringJobHandler);
     private readonly ApprovalResults approvalResults = new(workflow, job => handlers[job.Type] is ApprovalJobHandler);
-    private readonly ConcurrentDictionary<string, CoveredCommands> commands = new(StringComparer.Ordinal);
+
+    /// <summary>The commands of each approval job as its first job found them. The jobs can change the files themselves.</summary>
+    private readonly ConcurrentDictionary<string, Lazy<CoveredCommands>> commands = new(StringComparer.Ordinal);
 
     /// <summary>The runs of the approval jobs whose approvals this process has collected.</summary>
     private readonly ConcurrentDictionary<Task<JobResult>, bool> collected = new();
@@ -124,11 +126,13 @@ internal sealed class WorkflowRun(
         MayHaveEarlierRequest = journal.IsOfEarlierVersion && journal.Find(job.Id) is null,
     };
 
-    private CoveredCommands CommandsOf(Job job) => commands.GetOrAdd(job.Id, _ =>
+    private CoveredCommands CommandsOf(Job job)
     {
-        var covered = IsApproval(job) ? approvalResults.CoveredBy(job.Id) : [];
-        return new CoveredCommands(covered.Select(id => (id, handlers[jobs[id].Type].Describe(jobs[id]))));
-    });
+        var covered = (IsApproval(job) ? approvalResults.CoveredBy(job.Id) : []).Select(id => (Job: jobs[id], By: handlers[jobs[id].Type]));
+        return new(covered.Select(one => (one.Job.Id, one.By.Describe(one.Job), (one.By as IFileJobHandler)?.DigestOfFiles(one.Job))));
+    }
+
+    private bool IsUnused(Granted approval) => !collected.ContainsKey(approval.Run);
 
     private bool IsApproval(Job job) => handlers[job.Type] is ApprovalJobHandler;
 
@@ -161,7 +165,7 @@ internal sealed class WorkflowRun(
                 var sources = await ResultsOfAsync(ContextReferences.SourcesOf(jobs[id])).ConfigureAwait(false);
                 if (FirstUnsuccessful(sources) is { } failed)
                     return failed;
-                approvals.Add(new Granted(jobs[id], run, result, ChangeSince(jobs[id], result, sources)));
+                approvals.Add(new Granted(jobs[id], run, result, ChangeSince(jobs[id], result, sources, isUsed: !IsApproval(job))));
                 requests[id] = ApprovalOutput.Of(result).ApprovalId;
                 if (dependencies.ContainsKey(id))
                     dependencies[id] = result;
@@ -185,24 +189,28 @@ internal sealed class WorkflowRun(
                 return await FailAsync(invalid[0].Approval, invalid[0].Failure with { Reason = reason }).ConfigureAwait(false);
             }
 
+            // The files can change while approvers decide again.
+            foreach (var approval in invalid.Select(lapse => lapse.Approval).Union(approvals.Where(IsUnused)))
+                commands.TryRemove(approval.Job.Id, out _);
             Renew(invalid);
         }
     }
 
     /// <returns>Null if the approval is for what would run now.</returns>
-    private string? ChangeSince(Job job, JobResult approval, Dictionary<string, JobResult> sources)
+    private string? ChangeSince(Job job, JobResult approval, Dictionary<string, JobResult> sources, bool isUsed)
     {
         if (ContextReferences.HaveChanged(job, approval, sources))
             return "the approval is for an earlier output";
-        return ApprovalOutput.Of(approval).CommandsHash is { } approved && approved != CommandsOf(job).Hash
-            ? "the approval is for other commands"
-            : null;
+        if (!isUsed || ApprovalOutput.Of(approval).CommandsHash is not { } approved)
+            return null;
+        var current = commands.GetOrAdd(job.Id, _ => new(() => CommandsOf(job))).Value;
+        return approved == current.Hash ? null : "the approval is for other commands or files";
     }
 
     /// <summary>Collects the approvals that have passed their check, and checks them again if that needed a call.</summary>
     private async Task<List<Lapse>> CollectAsync(List<Granted> approvals)
     {
-        var unused = approvals.FindAll(approval => !collected.ContainsKey(approval.Run));
+        var unused = approvals.FindAll(IsUnused);
         foreach (var approval in unused)
         {
             var handler = (IExpiringJobHandler)handlers[approval.Job.Type];

@@ -19,7 +19,7 @@ public sealed class VoteForm
             .Select(input => answers[input] is [.., var latest] ? input with { Default = latest } : input)];
         FixedLines = [.. request.Inputs
             .Where(input => values.ContainsKey(input.Name))
-            .Select(input => InputValues.LineOf(input, values[input.Name]))];
+            .Select(input => InputValues.LineOf(input, values[input.Name]) + DifferenceOf(request, input, values[input.Name]))];
         AnswerLines = [.. request.Inputs.SelectMany(input => answers[input]
             .Distinct(StringComparer.Ordinal)
             .Select(answer => $"{input.Label ?? input.Name}: {answer}"))];
@@ -58,6 +58,14 @@ public sealed class VoteForm
         var shown = Parse(shownFixed);
         var editable = fields.Except(fixable.Where(input => shown.ContainsKey(input.Name)));
         return AgreedInputs.Merge(request, InputValues.Write(fixable, shown.ValueOf), TypedInputs.Read([.. editable], typed));
+    }
+
+    /// <summary>The page also shows the context, so a value that replaces a member of the same name says so.</summary>
+    private static string DifferenceOf(ApprovalRequest request, InputDefinition input, JsonElement value)
+    {
+        var requested = InputValues.Read(request.Context).ValueOf(input);
+        var isComparable = value.ValueKind == JsonValueKind.Number && requested.ValueKind == JsonValueKind.Number;
+        return isComparable && !JsonElement.DeepEquals(value, requested) ? $" (requested: {InputValues.TextOf(requested)})" : "";
     }
 
     private static Dictionary<string, JsonElement> Parse(string? json)

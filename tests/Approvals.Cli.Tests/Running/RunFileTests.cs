@@ -13,10 +13,12 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
     /// <summary>The programs only stand in for the real ones, because the CLI reads nothing but their names.</summary>
     private const string Files = $$"""
         mkdir bin sub
-        for name in psql pg_dump kubectl helm ssh docker gcloud terraform curl sqlite3 node sudo scp; do ln -s /bin/true bin/$name; done
+        for name in psql pg_dump kubectl helm ssh docker gcloud terraform curl sqlite3 node sudo scp make
+        do ln -s /bin/true bin/$name; done
         export PATH="$PWD/bin:$PATH"
         printf '#!/bin/sh\necho deployed\n' | tee deploy.sh sub/deploy.sh > job; chmod +x deploy.sh sub/deploy.sh job
         echo 'print(1)' > migrate.py; echo 'run()' > app.js; echo 'ALTER TABLE orders ADD note text;' > 0042.sql
+        echo 'deploy:' | tee sub/rules.mk > Makefile; echo "CREATE USER app PASSWORD '{{Secret}}';" > user.sql
         echo 'export PASSWORD={{Secret}}' | tee .env settings > env.sh
         printf '#!/bin/sh\ncurl -H "Authorization: ghp_%036d" # {{Secret}}\n' 7 > leaky.sh
         printf 'apiVersion: v1\nkind: Secret\nstringData: {a: {{Secret}}}\n' > secret.yaml
@@ -35,7 +37,15 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
         { "-- bash -euo pipefail deploy.sh", "shown deploy.sh", "deploy.sh", 14 },
         { "-- python3 migrate.py --config=values.yaml", "shown migrate.py, named values.yaml", "values.yaml", 14 },
         { "-- sudo -u app env A=1 timeout 60 ./deploy.sh", "shown ./deploy.sh", "deploy.sh", 14 },
-        { "-- sh -c '. ./.env && ./deploy.sh'", "shown ./deploy.sh", ".env", 0 },
+        { "-- sh -c '. ./.env && ./deploy.sh'", "named ./.env, shown ./deploy.sh", ".env", 14 },
+        { "-- make deploy", "shown Makefile", "Makefile", 14 },
+        { "-- make -C sub -frules.mk", "shown sub/rules.mk", "sub/rules.mk", 14 },
+        { "-- python3 -m migrate", "shown migrate.py", "migrate.py", 14 },
+        { "-- sh -c 'cat 00*.sql'", "shown 0042.sql", "0042.sql", 14 },
+        { "-- sh -c 'cat 00*.sql'", "shown 0042.sql", "0043.sql", 14 },
+        { "-- psql -f0042.sql", "shown 0042.sql", "0042.sql", 14 },
+        { "-- psql -f user.sql", "hidden user.sql", "user.sql", 14 },
+        { "-- terraform apply -auto-approve", "named main.tf", "main.tf", 14 },
         { "-- sh -c 'cd sub && ./deploy.sh'", "hidden ./deploy.sh, hidden sub/./deploy.sh", "sub/deploy.sh", 14 },
         { "-- sh env.sh", "hidden env.sh", "env.sh", 14 },
         { "-- sh leaky.sh", "hidden leaky.sh", "leaky.sh", 14 },

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 using static Approvals.Cli.Tests.Running.RunScripts;
@@ -32,7 +33,10 @@ public sealed class RunJobTests(RealService service) : IClassFixture<RealService
     [Fact]
     public async Task CI_step_sends_the_facts_of_its_run()
     {
-        var (run, id) = await scripts.ApproveAfterAsync($$"""{{Ask}} --context '{"ref":"mine"}' -- true""", "true", GitHub);
+        var admin = ("APPROVALS_TOKEN", Tokens.Create("oliver", ["operator"], []));
+        var key = await scripts.RunAsync("approvals key create ci --role requester -o json", admin);
+        var token = ("APPROVALS_TOKEN", (string)JsonNode.Parse(key.Output)!["key"]!);
+        var (run, id) = await scripts.ApproveAfterAsync($$"""{{Ask}} --context '{"ref":"mine"}' -- true""", "true", [.. GitHub, token]);
         run.Exit.ShouldBe(0, run.Error);
         var approval = await scripts.Ann.GetAsync(id);
         var context = approval["context"]!;
@@ -119,6 +123,39 @@ public sealed class RunJobTests(RealService service) : IClassFixture<RealService
         run.Exit.ShouldBe(1);
         run.Error.ShouldContain($"differs in the working directory ({scripts.Folder.Root}, not /).");
         run.Error.ShouldContain("use a new key");
+    }
+
+    [Fact]
+    public async Task Workflow_shows_its_script_and_asks_again_if_the_script_changes_during_the_wait()
+    {
+        scripts.Folder.Write("deploy.sh", "#!/bin/sh\necho deployed\n", isExecutable: true);
+        scripts.Folder.Write("w.json", """
+            {"id":"edited","jobs":[{"id":"gate","type":"approval","config":{"title":"Deploy","approvers":["group:ops"]}},
+              {"id":"deploy","type":"deploy","dependencies":["gate"],"config":{"run":"./deploy.sh > ran; echo >> deploy.sh"}},
+              {"id":"again","type":"deploy","dependencies":["deploy"],"config":{"run":"./deploy.sh >> ran"}}]}
+            """);
+        using var shell = scripts.Start("approvals workflow run w.json && cat ran >&2");
+        var first = await Approver.IdInAsync(shell);
+        ((string?)(await scripts.Ann.GetAsync(first))["description"]).ShouldNotBeNull().ShouldContain("    echo deployed");
+        scripts.Folder.Write("deploy.sh", "#!/bin/sh\necho edited\n", isExecutable: true);
+        await scripts.Ann.ApproveAsync(first);
+
+        var second = await NextRequestAsync();
+        File.Exists(scripts.Folder.PathOf("ran")).ShouldBeFalse();
+        ((string?)(await scripts.Ann.GetAsync(second))["description"]).ShouldNotBeNull().ShouldContain("    echo edited");
+        await scripts.Ann.ApproveAsync(second);
+        (await shell.EndAsync()).Error.ShouldEndWith("edited\nedited\n");
+
+        async Task<string> NextRequestAsync()
+        {
+            JsonArray? items = null;
+            await Eventually.Async(async () =>
+            {
+                items = JsonNode.Parse((await scripts.RunAsync("approvals list --workflow edited -o json")).Output)!["items"]!.AsArray();
+                return items.Count == 1;
+            });
+            return (string)items![0]!["id"]!;
+        }
     }
 
     [Fact]

@@ -35,6 +35,8 @@ internal static class FakeProxy
         return StartAsync(proxy =>
         {
             proxy.MapPost("/api/approvals", () => Results.Created("/api/approvals/4711", new { id = "4711" }));
+            proxy.MapPost("/api/approvals/4711/collect", () => Results.Json(new { id = "4711" }));
+            proxy.MapGet("/api/approvals/4711", () => Results.Json(new { id = "4711", decision = new { by = Array.Empty<string>() } }));
             proxy.MapGet("/api/approvals/4711/{wait}", (HttpContext context) =>
             {
                 if (waits++ == 0)

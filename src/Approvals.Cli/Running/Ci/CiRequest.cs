@@ -28,11 +28,19 @@ internal static class CiRequest
             added.Remove(name);
         var initiator = request.Initiator ?? (facts.User is { } user ? $"user:{user}" : null);
         var linked = request with { Link = request.Link ?? facts.Link, Initiator = initiator };
+        var without = await PreviewAsync(linked, api, cancellationToken);
+        // A person who uses their own token is the initiator, whatever the platform calls them.
+        if (without.RefusesInitiator && request.Initiator is null)
+        {
+            linked = linked with { Initiator = null };
+            without = await PreviewAsync(linked, api, cancellationToken);
+        }
+
         if (added.Count == 0)
             return [linked, request];
         var plain = linked with { Context = Merge(added, context) };
         var nested = linked with { Context = Merge(new JsonObject { [NestedMember] = added.DeepClone() }, context) };
-        if (await PreviewAsync(linked, api, cancellationToken) is not { } without)
+        if (without.Json is null)
             return [nested, plain, request];
         if (await PreviewAsync(plain, api, cancellationToken) == without)
             return [plain, nested, request];
@@ -48,19 +56,20 @@ internal static class CiRequest
         return JsonElement.Parse(JsonText.Of(merged));
     }
 
-    /// <returns>Null if the server gave no preview.</returns>
-    private static async Task<string?> PreviewAsync(CreateApproval request, ServiceApi api, CancellationToken cancellationToken)
+    /// <returns>No JSON if the server gave no preview.</returns>
+    private static async Task<(string? Json, bool RefusesInitiator)> PreviewAsync(
+        CreateApproval request, ServiceApi api, CancellationToken cancellationToken)
     {
         try
         {
             var path = "api/approvals/preview";
             var preview = await api.PostAsync(
                 path, request, ClientJson.Default.CreateApproval, AnswerJson.Default.JsonElement, cancellationToken);
-            return preview.GetRawText();
+            return (preview.GetRawText(), false);
         }
-        catch (ApprovalsException)
+        catch (ApprovalsException refused)
         {
-            return null;
+            return (null, refused.Code == ErrorCodes.InvalidRequest && refused.Problem?.Errors?.ContainsKey("initiator") == true);
         }
     }
 }

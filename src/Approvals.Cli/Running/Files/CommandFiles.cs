@@ -17,6 +17,8 @@ internal sealed class CommandFiles(Terminal terminal, FileChoices choices, Pinne
 
     private readonly List<(string Directory, string Commit)> checkouts = [];
 
+    private (IReadOnlyList<string> Command, List<UsedFile> Files) scanned = ([], []);
+
     /// <summary>The value of the context member.</summary>
     public JsonArray Entries { get; } = [];
 
@@ -30,6 +32,7 @@ internal sealed class CommandFiles(Terminal terminal, FileChoices choices, Pinne
     public async Task ReadAsync(IReadOnlyList<string> command, CommandInput? input, CancellationToken cancellationToken)
     {
         var used = CommandScan.Of(command);
+        scanned = (command, used);
         foreach (var file in used.Where(file => !choices.IsAttached(file.Path)))
             Entries.Add(await WithCommitAsync(await DescribeAsync(file, cancellationToken), file, cancellationToken));
         foreach (var path in choices.Attached.Distinct(StringComparer.Ordinal))
@@ -51,14 +54,21 @@ internal sealed class CommandFiles(Terminal terminal, FileChoices choices, Pinne
                 return $"The request is for commit {commit}, but the checkout is at {current ?? "an unknown commit"}.";
         }
 
+        var added = CommandScan.Of(scanned.Command).Find(file =>
+            file.Role != FileRole.Data && !choices.IsUnpinned(file.Path) && !scanned.Files.Exists(known => known.Path == file.Path));
+        if (added is not null)
+            return $"'{added.Path}' did not exist when the request was created.";
         return await pins.FindChangeAsync(cancellationToken);
     }
 
     private async Task<JsonObject> DescribeAsync(UsedFile file, CancellationToken cancellationToken)
     {
-        var (bytes, reason) = file.Role == FileRole.Code ? ReadCode(file.Path) : (null, "it can contain secrets");
+        // A file that may change is not shown, because approvers would take its content for what runs.
+        var isLeftOut = file.Role == FileRole.Code && (!choices.ShowsCode || choices.IsUnpinned(file.Path));
+        var (bytes, reason) = isLeftOut ? (null, "the requester left it out") : CodeFile.Read(file, Math.Min(LargestShown, room));
         if (bytes is not null)
         {
+            room -= bytes.Length;
             pins.Add(file.Path, bytes);
             return Shown(file.Path, bytes);
         }
@@ -70,31 +80,6 @@ internal sealed class CommandFiles(Terminal terminal, FileChoices choices, Pinne
         return Unshown(file.Path, isPinned ? reason : $"{reason}. It can change after the approval", runs);
     }
 
-    /// <returns>The content, or the reason why it is not shown.</returns>
-    private (byte[]? Bytes, string Reason) ReadCode(string path)
-    {
-        // A file that may change is not shown, because approvers would take its content for what runs.
-        if (!choices.ShowsCode || choices.IsUnpinned(path))
-            return (null, "the requester left it out");
-        if (RegularFile.ReadStart(path, LargestShown + 1) is not { } bytes)
-            return (null, "it cannot be read");
-        if (bytes.Length > Math.Min(LargestShown, room))
-            return (null, "it is too large");
-        try
-        {
-            var text = TextInput.Decode(bytes, path);
-            if (Credentials.Mask(text) != text || text.Contains("PRIVATE KEY-----", StringComparison.Ordinal))
-                return (null, "it contains a credential");
-        }
-        catch (UsageException)
-        {
-            return (null, "it is not UTF-8 text");
-        }
-
-        room -= bytes.Length;
-        return (bytes, "");
-    }
-
     private async Task<JsonObject> AttachAsync(string path, CommandInput? input, CancellationToken cancellationToken)
     {
         if (path != "-" && File.Exists(path) && !RegularFile.Exists(path))
@@ -104,6 +89,8 @@ internal sealed class CommandFiles(Terminal terminal, FileChoices choices, Pinne
             Input = bytes;
         if (path == "-" && input?.Path is { } source && RegularFile.ReadStart(source, TextInput.MaxBytes) is { } whole)
             pins.Add(source, whole);
+        if (ScriptSecrets.AreIn(TextInput.Decode(bytes, TextInput.NameOf(path))))
+            Tell($"Warning: {TextInput.NameOf(path)} seems to contain a credential, which everyone who can read the request will see.");
         return Shown(path, bytes);
     }
 

@@ -8,6 +8,7 @@ internal sealed class CommandScan
 {
     private const int MaxDepth = 16;
     private const int MaxDirectories = 16;
+    private const int MaxMatches = 500;
 
     private static readonly string[] ValuePrefixes = ["@", "file://", "fileb://"];
 
@@ -18,6 +19,9 @@ internal sealed class CommandScan
 
     /// <summary>After a change of directory, a relative path may name another file than the one that was found, so none is shown.</summary>
     private bool hasChangedDirectory;
+
+    /// <summary>The number of shells around the current word. Only a shell expands wildcards.</summary>
+    private int shells;
 
     public static List<UsedFile> Of(IReadOnlyList<string> command)
     {
@@ -39,6 +43,8 @@ internal sealed class CommandScan
             Add(words[0], path => FileKinds.IsScript(path) ? RoleOfScript(path) : FileRole.Data);
         if (name is "cd" or "pushd")
             ChangeDirectory(words[^1]);
+        foreach (var (file, role) in ImplicitFiles.Of(words[0] == "." ? "." : name, words[1..]))
+            Add(file, _ => role, expands: true);
         var subcommand = words.Count > 1 ? KnownPrograms.Find($"{name} {words[1]}") : null;
         var arguments = words[(subcommand is null ? 1 : 2)..];
         var syntax = subcommand ?? KnownPrograms.Find(name);
@@ -81,12 +87,15 @@ internal sealed class CommandScan
 
     private void ReadShellText(string text, int depth)
     {
+        shells++;
         foreach (var command in ShellSplitter.Split(text))
         {
             ReadCall(command.Words, depth);
             if (command.InputFile is { } input)
                 Add(input, path => FileKinds.IsLog(path) ? null : FileRole.UnshownCode);
         }
+
+        shells--;
     }
 
     private void ReadArguments(string program, ArraySegment<string> words)
@@ -95,7 +104,8 @@ internal sealed class CommandScan
         {
             var parts = word.Split('=');
             var option = parts.Length > 1 ? parts[0] : index > 0 && words[index - 1].StartsWith('-') ? words[index - 1] : "";
-            foreach (var value in new[] { word, parts[^1] }.SelectMany(WithoutPrefix).Distinct(StringComparer.Ordinal))
+            var joined = word is ['-', not '-', _, ..] ? word[2..] : word;
+            foreach (var value in new[] { word, parts[^1], joined }.SelectMany(WithoutPrefix).Distinct(StringComparer.Ordinal))
                 Add(value, path => RoleOfArgument(program, option, path));
         }
     }
@@ -117,6 +127,19 @@ internal sealed class CommandScan
         .Select(prefix => value[prefix.Length..])
         .Append(value);
 
+    /// <summary>The files that a shell would find for wildcards in the last part of a path.</summary>
+    private static IEnumerable<string> Expand(string path)
+    {
+        var (folder, pattern) = (Path.GetDirectoryName(path) ?? "", Path.GetFileName(path));
+        var listed = folder.Length == 0 ? "." : folder;
+        if (!pattern.AsSpan().ContainsAny('*', '?') || !Directory.Exists(listed))
+            return [path];
+        return Directory.EnumerateFiles(listed, pattern, new EnumerationOptions())
+            .Select(file => Path.Combine(folder, Path.GetFileName(file)))
+            .Order(StringComparer.Ordinal)
+            .Take(MaxMatches);
+    }
+
     private static bool IsAssignment(string word) =>
         word.Split('=', 2) is [{ Length: > 0 } name, _] && name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '_' or '-');
 
@@ -127,14 +150,15 @@ internal sealed class CommandScan
         directories.AddRange(reachable.Take(MaxDirectories - directories.Count));
     }
 
-    private void Add(string name, Func<string, FileRole?> roleOf)
+    private void Add(string name, Func<string, FileRole?> roleOf, bool expands = false)
     {
-        foreach (var path in directories.Select(directory => Path.Combine(directory, name)).Where(RegularFile.Exists))
+        var paths = directories.Select(directory => Path.Combine(directory, name));
+        foreach (var path in (expands || shells > 0 ? paths.SelectMany(Expand) : paths).Where(RegularFile.Exists))
         {
             if (roleOf(path) is not { } role)
                 continue;
             var isDoubtful = role == FileRole.Code && hasChangedDirectory && !Path.IsPathRooted(name);
-            files.Add(new UsedFile(path, isDoubtful ? FileRole.UnshownCode : role));
+            files.Add(new UsedFile(path, isDoubtful ? FileRole.UnshownCode : role, isDoubtful));
         }
     }
 }

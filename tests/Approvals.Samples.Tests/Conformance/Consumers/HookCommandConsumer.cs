@@ -11,6 +11,9 @@ internal sealed class HookCommandConsumer : Consumer
 
     public override string Name => "Coding agent hook (command)";
 
+    /// <summary>The call's ID names the step, so a second hook for that call finds the decision. Another call asks again.</summary>
+    public override bool Collects => false;
+
     public override bool ChangesOnRestart => true;
 
     public override bool WaitsOutOutages => true;
