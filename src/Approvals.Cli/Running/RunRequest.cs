@@ -77,10 +77,10 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
                 throw new InvalidOperationException(KeyConflict.Describe(earlier, forms[0], page), reused);
             }
             catch (ApprovalsException invalid)
-                when (index < forms.Count - 1 && invalid.Status is HttpStatusCode.BadRequest or HttpStatusCode.RequestEntityTooLarge)
+                when (index < forms.Count - 2 && invalid.Status is HttpStatusCode.BadRequest or HttpStatusCode.RequestEntityTooLarge)
             {
-                // The facts of the run must not make a request invalid or too large, so the last form is sent next.
-                index = forms.Count - 2;
+                // The facts of the run must not make a request invalid or too large, so the form with only its initiator is next.
+                index = forms.Count - 3;
             }
         }
     }

@@ -31,11 +31,17 @@ public sealed class RunJobTests(RealService service) : IClassFixture<RealService
     }
 
     [Fact]
+    public async Task CI_step_fails_if_only_the_person_who_started_it_could_approve()
+    {
+        var run = await scripts.RunAsync("approvals run --approver user:octocat --wait-for 1s -- true", [.. GitHub, await KeyAsync()]);
+        run.Exit.ShouldBe(1, run.Error);
+        run.Error.ShouldContain("not enough approvers");
+    }
+
+    [Fact]
     public async Task CI_step_sends_the_facts_of_its_run()
     {
-        var admin = ("APPROVALS_TOKEN", Tokens.Create("oliver", ["operator"], []));
-        var key = await scripts.RunAsync("approvals key create ci --role requester -o json", admin);
-        var token = ("APPROVALS_TOKEN", (string)JsonNode.Parse(key.Output)!["key"]!);
+        var token = await KeyAsync();
         var (run, id) = await scripts.ApproveAfterAsync($$"""{{Ask}} --context '{"ref":"mine"}' -- true""", "true", [.. GitHub, token]);
         run.Exit.ShouldBe(0, run.Error);
         var approval = await scripts.Ann.GetAsync(id);
@@ -181,5 +187,12 @@ public sealed class RunJobTests(RealService service) : IClassFixture<RealService
         {
             await older.DisposeAsync();
         }
+    }
+
+    private async Task<(string, string)> KeyAsync()
+    {
+        var admin = ("APPROVALS_TOKEN", Tokens.Create("oliver", ["operator"], []));
+        var key = await scripts.RunAsync("approvals key create ci --role requester -o json", admin);
+        return ("APPROVALS_TOKEN", (string)JsonNode.Parse(key.Output)!["key"]!);
     }
 }

@@ -16,7 +16,10 @@ internal static class CiRequest
     /// A policy may have been written for requests without the facts, so they must not change who decides. Unless a preview confirms that,
     /// they move into the member <c>ci</c>.
     /// </summary>
-    /// <returns>The forms of the request, the best first. An earlier run with the same key may have sent any of them.</returns>
+    /// <returns>
+    /// The forms of the request, the best first. An earlier run with the same key may have sent any of them. The last one lacks the run's
+    /// initiator, who could then vote, so it may only resume a request.
+    /// </returns>
     public static async Task<List<CreateApproval>> FormsAsync(
         CreateApproval request, CiFacts? facts, ServiceApi api, Terminal terminal, CancellationToken cancellationToken)
     {
@@ -36,16 +39,17 @@ internal static class CiRequest
             without = await PreviewAsync(linked, api, cancellationToken);
         }
 
+        var least = request with { Initiator = linked.Initiator };
         if (added.Count == 0)
-            return [linked, request];
+            return [linked, least, request];
         var plain = linked with { Context = Merge(added, context) };
         var nested = linked with { Context = Merge(new JsonObject { [NestedMember] = added.DeepClone() }, context) };
         if (without.Json is null)
-            return [nested, plain, request];
+            return [nested, plain, least, request];
         if (await PreviewAsync(plain, api, cancellationToken) == without)
-            return [plain, nested, request];
+            return [plain, nested, least, request];
         terminal.Tell("The policy reads the commit, ref or repository, so they are sent under 'ci'. To route on them, use --context.");
-        return [nested, plain, request];
+        return [nested, plain, least, request];
     }
 
     private static JsonElement Merge(JsonObject defaults, JsonObject context)
