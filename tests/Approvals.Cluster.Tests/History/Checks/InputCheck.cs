@@ -11,7 +11,7 @@ internal static class InputCheck
     {
         if (replay.Decided is not { } decided || decided.Text("cause") != "votes" || decided.Text("outcome") != "approved")
             yield break;
-        foreach (var approver in decided.Event.GetProperty("by").EnumerateArray().Select(name => name.GetString()))
+        foreach (var approver in decided.Event.Member("by")?.EnumerateArray().Select(name => name.GetString()) ?? [])
         {
             var vote = replay.EventsOf("vote-cast").LastOrDefault(cast => cast.Text("by") == approver);
             if (vote is not null && AmountOf(vote) != AmountOf(decided))
