@@ -29,7 +29,9 @@ public static class Eraser
                 Description = null,
                 Context = RawJson.EmptyObject,
                 Routing = approval.Request.Routing?.WithoutValues(),
-                Workload = approval.Request.Workload is { } workload ? workload with { Claims = RawJson.EmptyObject } : null,
+                Workload = approval.Request.Workload is { } workload
+                    ? workload with { Claims = RawJson.EmptyObject, AllClaims = null, OutsiderEvent = null }
+                    : null,
                 Highlights = null,
                 Link = null,
                 NotifyUsers = [],

@@ -1,6 +1,7 @@
 using Approvals.Actors;
 using Approvals.Actors.Cluster;
 using Approvals.Api;
+using Approvals.Api.Accounts;
 using Approvals.Api.Agents;
 using Approvals.Api.Embedding;
 using Approvals.Api.Hooks;
@@ -92,6 +93,7 @@ try
     app.MapReceipts();
     app.MapRedeeming();
     app.MapUi();
+    app.MapDeviceFlow();
     app.MapEmbedTokens();
     app.MapEmbedded();
 

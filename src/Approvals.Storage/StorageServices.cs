@@ -117,6 +117,7 @@ public static class StorageServices
             .AddSingleton<IConfirmTokens, ConfirmTokens>()
             .AddSingleton<IEndedSessionStore, EndedSessionStore>()
             .AddSingleton<ISessionStore, SessionStore>()
+            .AddSingleton<IDeviceCodeStore, DeviceCodeStore>()
             .AddSingleton<ISessionRenewalStore, SessionRenewalStore>()
             .AddSingleton<IIdempotencyKeyStore, IdempotencyKeyStore>()
             .AddSingleton<ICollectedDecisions, CollectedDecisions>()

@@ -100,6 +100,7 @@ public static class UiSetup
         pages.MapPersonalDataPages();
         pages.MapAccountPages();
         pages.MapChangePassword();
+        pages.MapDevicePages();
         pages.MapChecklistForms();
         pages.MapKeyPages();
         pages.MapApplyForm();

@@ -10,6 +10,7 @@ internal static class CommandSetup
     {
         services.TryAddSingleton<RequestChangeLog>();
         services.TryAddSingleton<KeyLineage>();
+        services.TryAddSingleton<KeyCreatorNotes>();
         services.AddSingleton<OperatorCommandSender>();
         return services.AddSingleton<InFlightRequests>().AddSingleton<ApprovalCommandService>().AddSingleton<HttpCommands>();
     }

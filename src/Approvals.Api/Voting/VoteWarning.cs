@@ -3,4 +3,5 @@ namespace Approvals.Api.Voting;
 /// <summary>What the caller should know before approving.</summary>
 /// <param name="Warning">A message for people, whose wording can change; null if there is none.</param>
 /// <param name="ClaimWarnings">Messages about text that contradicts or imitates verified claims.</param>
-public sealed record VoteWarning(string? Warning, IReadOnlyList<string> ClaimWarnings);
+/// <param name="Note">A message that needs no confirmation; null if there is none.</param>
+public sealed record VoteWarning(string? Warning, IReadOnlyList<string> ClaimWarnings, string? Note);

@@ -1,6 +1,7 @@
 using Approvals.Api.Commands;
 using Approvals.Application.Commands;
 using Approvals.Application.Facts;
+using Approvals.Application.Keys;
 using Approvals.Application.Reading;
 using Approvals.Application.Stranding;
 using Approvals.Domain;
@@ -35,14 +36,15 @@ internal static class VotingEndpoints
     ];
 
     private static async Task<Results<JsonAnswer<VoteWarning>, Problem>> WarningAsync(
-        ReadRequest request, IApprovalReader reader, [FromServices] StrandedRequests stranded)
+        ReadRequest request, IApprovalReader reader, [FromServices] StrandedRequests stranded, [FromServices] KeyCreatorNotes notes)
     {
         if (await request.FindAsync(reader) is not { } approval)
             return Problems.NotFound;
         var actions = AvailableActions.Of(approval, request.Caller, request.Context.DatabaseClock().Now);
         var warned = await stranded.WithWarningAsync(approval, actions, request.Context.RequestAborted);
         var facts = RequestFacts.Of(approval.Request, request.Context.RequestAborted);
-        return JsonAnswer.Of(new VoteWarning(warned.Approve.Warning, facts.Warnings));
+        var note = actions.Approve.IsOpen ? await notes.FindAsync(approval, request.Caller, request.Context.RequestAborted) : null;
+        return JsonAnswer.Of(new VoteWarning(warned.Approve.Warning, facts.Warnings, note));
     }
 
     private static Task<Results<ApprovalAnswer, Problem>> Approve(CommandRequest<ApproveBody> request, HttpCommands commands) =>

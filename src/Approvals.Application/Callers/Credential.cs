@@ -44,11 +44,17 @@ public record Credential(Principal Self, FrozenSet<Principal> Groups, Roles Role
     /// <summary>See <see cref="Caller.RunActor"/>.</summary>
     public Principal? RunActor { get; init; }
 
+    /// <summary>See <see cref="Caller.RunUsers"/>.</summary>
+    public RunUsers? RunUsers { get; init; }
+
     /// <summary>For a session of a local account, the <see cref="People.AccountAccess.PasswordId"/> at sign-in. The account then supplies the groups and roles.</summary>
     public Guid? PasswordId { get; init; }
 
     /// <summary>True for an embed token. It gets no roles from the settings, and its claims are not recorded as the person's newest.</summary>
     public virtual bool IsEmbedToken => false;
+
+    /// <summary>True for a token of <c>approvals login</c>, which can outlive the roles that it shows.</summary>
+    public virtual bool IsPersonalToken => false;
 
     /// <summary>The permissions that this credential shows, in the form in which they are recorded.</summary>
     internal KnownRights Rights => ShowsGroups

@@ -23,6 +23,7 @@ public sealed class PermissionRules(
         Workload = credential.Workload,
         Run = credential.Workload?.Run,
         RunActor = credential.RunActor,
+        RunUsers = credential.RunUsers,
         AgentOwner = Principal.TryParse(credential.Agent?.Owner, out var owner) ? owner : null,
     };
 
@@ -49,6 +50,10 @@ public sealed class PermissionRules(
 
         if (credential.IsEmbedToken)
             return caller with { IsUnconfirmed = true };
+        if (credential is { IsPersonalToken: true, PasswordId: null } && access.Permissions is { } latest)
+            caller = caller with { Roles = caller.Roles & latest.Rights.Roles };
+        if (credential.IsPersonalToken)
+            caller = caller with { IsUnconfirmed = true };
         if (adminApprovers?.Include(caller) == true)
             caller = caller with { IsAdminApprover = true };
         var roles = caller.Roles | grants.Of(caller.Self, caller.Groups);

@@ -41,4 +41,7 @@ public enum NewFeature
 
     /// <summary>The input values of an override, which older versions would drop.</summary>
     OverrideInputs,
+
+    /// <summary>Conditions on claims that are distrusted or not recorded, which older versions would evaluate differently.</summary>
+    GuardedClaims,
 }

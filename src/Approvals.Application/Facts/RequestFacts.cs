@@ -23,13 +23,15 @@ public sealed class RequestFacts
         Values = [.. ContextFacts.Of(masked.Context).All.Where(fact => !displayed.Covers(fact.Pointer))];
         Verified = VerifiedFacts.Of(masked.Workload);
         var mismatches = Verified is null ? [] : ClaimMismatches.WarningsOf(masked, context, Verified, found, cancellationToken);
+        if (Verified is not null && masked.Workload!.OutsiderEvent is { } start)
+            mismatches = [$"Outsiders can start this run. Its event is {start}, so it may run unreviewed code.", .. mismatches];
         Warnings = VerifiedLookalikes.AreIn(masked, Highlights, Values) ? [.. mismatches, VerifiedLookalikes.Warning] : mismatches;
     }
 
     /// <summary>Null unless the request was created with a workload token.</summary>
     public VerifiedFacts? Verified { get; }
 
-    /// <summary>The warnings about text that contradicts or imitates verified facts. Each artifact has its own warnings.</summary>
+    /// <summary>The warnings about the run and about text that contradicts or imitates its claims. Artifacts have their own.</summary>
     public IReadOnlyList<string> Warnings { get; }
 
     public IReadOnlyList<BriefItem> Highlights { get; }

@@ -23,12 +23,7 @@ public sealed class AdmissionService(
         var initiator = Principal.TryParse(draft.Initiator, out var named) ? await people.FindAsync(named, cancellationToken).ConfigureAwait(false) : null;
         var owner = await NamesOfAsync(caller.AgentOwner, cancellationToken).ConfigureAwait(false);
         var starters = new Starters(caller, initiator) { Others = excluded, Owner = owner };
-        if (caller.RunActor is not { } actor)
-            return starters;
-        var person = await people.FindAsync(actor, cancellationToken).ConfigureAwait(false);
-        // A user whose credentials have no subject is recorded by name only.
-        var isKnown = person?.NamesNow.Contains(actor) ?? await credentials.IsKnownAsync(actor, cancellationToken).ConfigureAwait(false);
-        return starters.WithActor(actor, person, isKnown, named);
+        return caller.Workload is null ? starters : await WithRunAsync(starters, named, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Admits or refuses the request under the given policies. The result is valid only while those policies are current.</summary>
@@ -37,7 +32,9 @@ public sealed class AdmissionService(
     public async ValueTask<Admission> AdmitAsync(CreateApprovalRequest draft, Starters starters, PolicySet policies, CancellationToken cancellationToken)
     {
         var admission = await EvaluateAsync(draft, starters, policies, cancellationToken).ConfigureAwait(false);
-        if (admission.Request is { Workload: not null } or { UsesClaims: true })
+        if (admission.Request is { UsesClaims: true, Workload: { OutsiderEvent: not null } or { AllClaims: not null } })
+            await older.ShutOutAsync(NewFeature.GuardedClaims, cancellationToken).ConfigureAwait(false);
+        else if (admission.Request is { Workload: not null } or { UsesClaims: true })
             await older.ShutOutAsync(NewFeature.Workloads, cancellationToken).ConfigureAwait(false);
         else if (admission.Request is { } strict && (strict.ForbidsOverride || minimum?.ForbidsOverride(strict) == true))
             await older.ShutOutAsync(NewFeature.Administration, cancellationToken).ConfigureAwait(false);
@@ -57,9 +54,37 @@ public sealed class AdmissionService(
         var effective = installation is null
             ? defaults
             : await installation.ApplyToAsync(defaults, cancellationToken).ConfigureAwait(false);
-        return Admission.Of(
-            draft, caller, policies, effective, options.IsPolicyRequired, starters.Initiator, starters.Others, starters.Owner,
-            starters.VerifiedInitiator);
+        return Admission.Of(draft, starters with { Requester = caller }, policies, effective, options.IsPolicyRequired);
+    }
+
+    /// <summary>Adds the token's actor, and the user behind a login that the request names, such as that of whoever re-ran a job.</summary>
+    private async Task<Starters> WithRunAsync(Starters starters, Principal? named, CancellationToken cancellationToken)
+    {
+        var caller = starters.Requester;
+        if (named is { IsUser: true } && caller.RunUsers?.UserOf(named.Name) is { } user && user != named)
+        {
+            var (person, isKnown) = await LookUpAsync(user, cancellationToken).ConfigureAwait(false);
+            starters = starters.WithLogin(named, user, person, isKnown);
+            named = starters.MappedInitiator ?? named;
+        }
+
+        if (caller.RunActor is { } actor)
+        {
+            var (person, isKnown) = await LookUpAsync(actor, cancellationToken).ConfigureAwait(false);
+            starters = starters.WithActor(actor, person, isKnown, named);
+        }
+
+        if (starters.VerifiedInitiator is not null || caller.RunUsers?.Remedy is not { } remedy)
+            return starters;
+        var isNamedKnown = named is not null && (await LookUpAsync(named, cancellationToken).ConfigureAwait(false)).IsKnown;
+        return isNamedKnown ? starters : starters with { UnknownInitiatorRemedy = remedy };
+    }
+
+    private async Task<(Person? Person, bool IsKnown)> LookUpAsync(Principal user, CancellationToken cancellationToken)
+    {
+        var person = await people.FindAsync(user, cancellationToken).ConfigureAwait(false);
+        // A user whose credentials have no subject is recorded by name only.
+        return (person, person?.NamesNow.Contains(user) ?? await credentials.IsKnownAsync(user, cancellationToken).ConfigureAwait(false));
     }
 
     private async ValueTask<IReadOnlyList<Principal>> NamesOfAsync(Principal? user, CancellationToken cancellationToken)

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using Approvals.Domain.Json;
+using Approvals.Domain.Principals;
 
 namespace Approvals.Domain.Conditions;
 
@@ -27,6 +28,17 @@ public sealed class ConditionEvaluator(RawJson context, RawJson? claims = null)
 
     /// <summary>All evaluators of one request share this budget.</summary>
     internal MatchBudget Patterns { get; init; } = new();
+
+    /// <summary>True if every comparison of a claim is unknown although there are claims.</summary>
+    private bool DistrustsClaims { get; init; }
+
+    /// <summary>An evaluator for a request.</summary>
+    internal static ConditionEvaluator For(RawJson context, Workload? workload, MatchBudget patterns) =>
+        new(context, workload?.AllClaims ?? workload?.Claims)
+        {
+            Patterns = patterns,
+            DistrustsClaims = workload?.OutsiderEvent is not null,
+        };
 
     /// <inheritdoc cref="Evaluate(Condition)"/>
     public static ConditionEvaluation Evaluate(Condition condition, RawJson context, RawJson? claims = null) =>
@@ -92,10 +104,11 @@ public sealed class ConditionEvaluator(RawJson context, RawJson? claims = null)
         claimResults ??= new(ReferenceEqualityComparer.Instance);
         if (claimResults.TryGetValue(condition, out var known))
             return known;
-        var result = claims is null
-            ? new ConditionResult(null, condition.Op!, condition.Value, null) { Held = false, Unknown = true }
+        var result = claims is null || DistrustsClaims
+            ? new ConditionResult(null, condition.Op!, condition.Value, null) { Held = false, Unknown = true, Untrusted = DistrustsClaims }
             : Leaf(condition, claimsRoot ??= Canonical(claims));
-        return claimResults[condition] = result with { Claim = condition.Claim };
+        var recorded = Workload.IsPrivate(condition.Claim!) ? null : result.Actual;
+        return claimResults[condition] = result with { Claim = condition.Claim, Actual = recorded };
     }
 
     private ConditionResult Leaf(Condition condition, JsonElement scope)

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Approvals.Domain.Json;
+using Approvals.Domain.Principals;
 using Approvals.Domain.Text;
 
 namespace Approvals.Domain.Conditions;
@@ -13,6 +14,8 @@ public static partial class ConditionExplanation
 
     /// <summary>Longer values are not quoted, because the context shows them.</summary>
     private const int MaxQuoted = 80;
+
+    private const string Distrusted = "outsiders can start this run, so its claims are not trusted";
 
     private const string NoWorkload = "the request has no verified claims (it was not created with a workload token)";
 
@@ -63,7 +66,7 @@ public static partial class ConditionExplanation
             return new Explained(null, []);
         bool? held = finding.Unknown ? null : finding.Held;
         if (condition.Claim is { } claim)
-            return new Explained(held, [ClaimFact(condition, held, claim, values.Claims)]);
+            return new Explained(held, [finding.Untrusted ? Distrusted : ClaimFact(condition, held, claim, values.Claims)]);
         var pointer = root + finding.Path;
         if (finding is { Entry: { } entry, Findings: { } ofEntry })
             return new Explained(held, Explain(condition.Where!, new Queue<ConditionResult>(ofEntry), $"{pointer}/{entry}", values).Facts);
@@ -74,6 +77,8 @@ public static partial class ConditionExplanation
     {
         if (claims is not { } verified)
             return NoWorkload;
+        if (Workload.IsPrivate(claim) && held is not null && JsonPointer.Find(verified, claim) is null)
+            return $"{ConditionText.NameOfClaim(claim)}, which is not recorded, {(held is true ? "matches" : "does not match")}";
         return JsonPointer.Find(verified, claim) is { } actual
             ? Fact(condition, held, ConditionText.NameOfClaim(claim), actual)
             : $"the workload token has no claim {ConditionText.NameOf(claim)}";

@@ -14,6 +14,10 @@ public sealed record ConditionResult(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Claim { get; init; }
 
+    /// <summary>True if the claim was not compared, because outsiders can start the run.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Untrusted { get; init; }
+
     public required bool Held { get; init; }
 
     /// <summary>

@@ -31,7 +31,11 @@ public static class CreateRequestValidator
         var errors = new ValidationErrors();
         CheckTexts(errors, draft);
         var request = Read(errors, draft, requester, defaults) with { Policy = policy, Initiator = InitiatorOf(errors, draft, requester, starters) };
-        request = request with { Workload = starters?.Workload, Initiator = starters?.VerifiedInitiator ?? request.Initiator };
+        var initiator = starters?.VerifiedInitiator ?? starters?.MappedInitiator ?? request.Initiator;
+        request = request with { Workload = starters?.Workload, Initiator = initiator };
+        // An outsider's run can have the subject of a run for which people granted an allowance.
+        if (request.Workload?.OutsiderEvent is not null && policy is not null)
+            request = request with { Allowance = null };
         request = request with { OtherStarters = starters?.OtherNamesIn(request), InitiatorPerson = request.Initiator is null ? null : starters?.Initiator?.Id };
         request = request with { HasPolicyHighlights = !hasOwnHighlights && request.Highlights is not null };
         if (hasOwnHighlights && request.ContextHash.Length > 0)

@@ -38,6 +38,8 @@ internal static class CreateRules
         // The event records the result, so the state does not keep it.
         if (request.EvaluatedAutoApproval is not null)
             request = request with { EvaluatedAutoApproval = null };
+        if (request.Workload is { AllClaims: not null } workload)
+            request = request with { Workload = workload with { AllClaims = null } };
         var automatic = AutomaticDecision.Of(request, evaluation);
         if (automatic is null && request.Stages.Count == 0)
             return GuardResult.Refused(Refusal.NoStageApplies);

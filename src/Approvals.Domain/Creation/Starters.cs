@@ -16,6 +16,12 @@ public sealed record Starters(Caller Requester, Person? Initiator)
     /// <summary>The known person whom the requester's workload token names as its actor. It replaces the request's own initiator.</summary>
     public Principal? VerifiedInitiator { get; init; }
 
+    /// <summary>The known user behind the platform login that the request names as its initiator.</summary>
+    public Principal? MappedInitiator { get; init; }
+
+    /// <summary>Set if the workload's entry maps actors, but no known user started the run. It says which setting to change.</summary>
+    public string? UnknownInitiatorRemedy { get; init; }
+
     /// <summary>The workload that the request records; null unless the requester authenticated with a workload token.</summary>
     public Workload? Workload =>
         Requester.Workload is { } workload ? workload with { HasVerifiedInitiator = VerifiedInitiator is not null } : null;
@@ -33,6 +39,11 @@ public sealed record Starters(Caller Requester, Person? Initiator)
         var others = claimed is null || isSameUser ? Others : OthersAnd(claimed, Initiator, except: actor);
         return this with { Initiator = person, VerifiedInitiator = actor, Others = others };
     }
+
+    /// <summary>Adds the user whom the entry finds for the login that the request names. Both names are excluded from deciding.</summary>
+    public Starters WithLogin(Principal login, Principal user, Person? person, bool isKnown) => isKnown
+        ? this with { Initiator = person, MappedInitiator = user, Others = OthersAnd(login, Initiator, except: user) }
+        : this with { Others = OthersAnd(user, person, except: login) };
 
     /// <summary>True if the requester has this name now.</summary>
     public bool IsRequester(Principal initiator) => Requester.Is(initiator);

@@ -10,6 +10,8 @@ namespace Approvals.Domain.Creation;
 /// <summary>Keeps a job from getting another job's approval because both send the same idempotency key.</summary>
 public static class WorkloadReplay
 {
+    private static readonly string[] JobClaims = ["/environment", "/event_name", "/pipeline_source"];
+
     private static readonly string[] RunClaims = ["/run_id", "/pipeline_id"];
 
     /// <summary>Compares the caller with the workload of the request that its key has found.</summary>
@@ -22,7 +24,7 @@ public static class WorkloadReplay
             .SelectMany(condition => condition.Nodes())
             .Select(node => node.Claim)
             .OfType<string>()
-            .Append("/environment")
+            .Concat(JobClaims)
             .Concat(caller.HasDefaultRun ? RunClaims : [])
             .ToList();
         var values = ValuesOf(caller, pointers);

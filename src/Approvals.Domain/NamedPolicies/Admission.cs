@@ -43,8 +43,13 @@ public sealed record Admission
             Owner = owner ?? [],
             VerifiedInitiator = verifiedInitiator,
         };
-        return Judge(draft, caller, policies, defaults, isPolicyRequired, starters) with { PolicyChanges = policies.Changes };
+        return Of(draft, starters, policies, defaults, isPolicyRequired);
     }
+
+    /// <summary>The same for a requester whose starters have been looked up.</summary>
+    public static Admission Of(
+        CreateApprovalRequest draft, Starters starters, PolicySet policies, RequestDefaults defaults, bool isPolicyRequired) =>
+        Judge(draft, starters.Requester, policies, defaults, isPolicyRequired, starters) with { PolicyChanges = policies.Changes };
 
     private static Admission Judge(CreateApprovalRequest draft, Caller caller, PolicySet policies, RequestDefaults defaults, bool isPolicyRequired, Starters starters)
     {
@@ -106,6 +111,12 @@ public sealed record Admission
         }
 
         request = request with { ExcludesResetAccounts = policy.RestrictsOverrides, ForbidsOverride = policy.Document.AllowOverride == false };
+        if (policy.Document.RequireInitiator == true && starters.UnknownInitiatorRemedy is { } remedy)
+        {
+            var fields = new Dictionary<string, string[]>(StringComparer.Ordinal) { ["initiator"] = [remedy] };
+            return Refuse(caller, $"Policy {policy.Name} requires an initiator, but no known user started this run. {remedy}", fields);
+        }
+
         return policy.Document.RequireInitiator == true && request.StartedBy is null
             ? Refuse(caller, $"Policy {policy.Name} requires an initiator.", new Dictionary<string, string[]>(StringComparer.Ordinal) { ["initiator"] = ["Specify the user who started the run, as user:NAME."] })
             : Accept(WithVetoChannels(request, policy, defaults), caller);

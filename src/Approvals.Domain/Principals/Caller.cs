@@ -45,7 +45,11 @@ public sealed record Caller(Principal Self, IReadOnlyCollection<Principal> Group
     [JsonIgnore]
     public Principal? RunActor { get; init; }
 
-    /// <summary>True for an embed token, and for a signed-out user who shows only a name, as in Slack or an email link.</summary>
+    /// <summary>Set for a caller with a workload token. Only admission reads it.</summary>
+    [JsonIgnore]
+    public RunUsers? RunUsers { get; init; }
+
+    /// <summary>True for an embed token, a personal token, and a signed-out user who shows only a name, as in Slack or email.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsUnconfirmed { get; init; }
 

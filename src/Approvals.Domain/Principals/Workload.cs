@@ -14,6 +14,17 @@ public sealed record Workload(string Issuer, RawJson Claims, string Run)
     /// <summary>The claims that <see cref="Claims"/> omits, because they describe the token rather than the workload.</summary>
     public static IReadOnlyList<string> UnrecordedClaims { get; } = ["aud", "jti", "iat", "nbf", "exp"];
 
+    /// <summary>The claims that conditions can read, but that are too large or too personal to record.</summary>
+    public static IReadOnlyList<string> PrivateClaims { get; } = ["groups_direct", "user_identities"];
+
+    /// <summary><see cref="Claims"/> with the <see cref="PrivateClaims"/>, if the token has any. The created request drops it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RawJson? AllClaims { get; init; }
+
+    /// <summary>The run's event, if outsiders can start it and the entry does not name it. Conditions then distrust the claims.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? OutsiderEvent { get; init; }
+
     /// <summary>True if the claims identified the request's initiator.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasVerifiedInitiator { get; init; }
@@ -21,4 +32,8 @@ public sealed record Workload(string Issuer, RawJson Claims, string Run)
     /// <summary>True if <c>SameRun</c> is not set, so that <see cref="Run"/> can cover many pipelines. It is not stored.</summary>
     [JsonIgnore]
     public bool HasDefaultRun { get; init; }
+
+    /// <summary>True for a JSON Pointer into one of the <see cref="PrivateClaims"/>.</summary>
+    public static bool IsPrivate(string pointer) =>
+        pointer.Split('/') is [_, var name, ..] && PrivateClaims.Contains(name, StringComparer.Ordinal);
 }

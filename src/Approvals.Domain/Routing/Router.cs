@@ -15,17 +15,24 @@ internal static class Router
         if (routed.AutoApprove is not { } condition)
             return routed;
         // This condition comes last, so that its patterns cannot use up the budget of the rejection rules.
-        var claims = routed.Workload?.Claims;
-        var result = new ConditionEvaluator(routed.Context, claims) { Patterns = patterns }.Evaluate(condition);
-        return routed with { EvaluatedAutoApproval = new EvaluatedCondition(condition, routed.Context, claims, result) };
+        var result = ConditionEvaluator.For(routed.Context, routed.Workload, patterns).Evaluate(condition);
+        return routed with { EvaluatedAutoApproval = new EvaluatedCondition(condition, routed.Context, routed.Workload?.Claims, result) };
     }
 
     private static ApprovalRequest Route(ApprovalRequest request, MatchBudget patterns)
     {
         if (request.AutoReject is null && request.Stages.All(stage => stage.When is null))
             return request;
-        var evaluator = new ConditionEvaluator(request.Context, request.Workload?.Claims) { Patterns = patterns };
-        List<ConditionEvaluation> rejections = [.. (request.AutoReject ?? []).Select(rule => evaluator.Evaluate(rule.When))];
+        var evaluator = ConditionEvaluator.For(request.Context, request.Workload, patterns);
+        // Distrusted claims can still reject a request, but cannot show that a rule does not apply.
+        var trusting = request.Workload is { OutsiderEvent: not null } outside
+            ? ConditionEvaluator.For(request.Context, outside with { OutsiderEvent = null }, patterns)
+            : null;
+        List<ConditionEvaluation> rejections =
+        [
+            .. (request.AutoReject ?? [])
+                .Select(rule => trusting?.Evaluate(rule.When) is { Held: true } match ? match : evaluator.Evaluate(rule.When)),
+        ];
         List<StageCondition> conditions =
         [
             .. request.Stages.Index().Where(stage => stage.Item.When is not null)

@@ -20,6 +20,7 @@ public static class ServerChecks
         new TimeLimitsCheck(),
         new AdminApproversCheck(),
         new AdminSettingsCheck(),
+        new WorkloadOwnerCheck(),
     ];
 
     public static IReadOnlyList<ServerCheck> For(ServiceSettings settings) => [.. All.Where(check => check.AppliesTo(settings))];

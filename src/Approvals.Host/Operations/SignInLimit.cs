@@ -14,7 +14,7 @@ public static class SignInLimit
     /// <summary>A request for a reset link can send an email, so it has a lower limit.</summary>
     private const int RecoveriesPerMinute = 10;
 
-    private static readonly PathString[] Forms = ["/sign-in", "/invite"];
+    private static readonly PathString[] Forms = ["/sign-in", "/invite", "/api/device/code"];
 
     /// <summary>Must come before authentication, which carries out the sign-in at a provider.</summary>
     public static void UseSignInLimit(this IApplicationBuilder app, RateLimitOptions options)

@@ -1,5 +1,6 @@
 using Approvals.Http.Authentication.ApiKeys;
 using Approvals.Http.Authentication.Embedding;
+using Approvals.Http.Authentication.Personal;
 using Approvals.Http.Authentication.Scim;
 using Approvals.Http.Authentication.Sessions;
 using Approvals.Http.Authentication.Tokens;
@@ -37,6 +38,7 @@ public static class BearerToken
         var token = Of(request);
         return token.StartsWith(ApiKeyOptions.Prefix, StringComparison.Ordinal) ? ApiKeyHandler.SchemeName
             : token.StartsWith(EmbedTokens.Prefix, StringComparison.Ordinal) ? EmbedTokenHandler.SchemeName
+            : token.StartsWith(PersonalTokenHandler.Prefix, StringComparison.Ordinal) ? PersonalTokenHandler.SchemeName
             : null;
     }
 }

@@ -69,7 +69,9 @@ public sealed class CallerMiddleware(RequestDelegate next, CallerResolver caller
             return EmbedScope.Refusal;
         if (identity.IsSession && IsForged(context.Request))
             return Problems.CrossSite;
-        Store(context, identity, caller);
+        if (identity.Personal?.RefusalOf(context.Request) is { } beyondScope)
+            return beyondScope;
+        Store(context, identity, identity.Personal?.Restrict(caller, context.Request) ?? caller);
         return null;
     }
 

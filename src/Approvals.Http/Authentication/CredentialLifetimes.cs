@@ -16,8 +16,9 @@ public sealed class CredentialLifetimes(CallerWatcher watcher, TimeProvider time
     {
         var identity = context.GetIdentity();
         var end = context.GetCallerEnd();
-        // The provider is asked about the person only when the cookie is sent. So the client has to send it again.
-        DateTimeOffset? again = identity is { IsSession: true } ? time.GetUtcNow() + Session.LongestWithoutCookie : null;
+        // The provider is asked about the person only when the credential is sent, so the client has to send it again.
+        var isRechecked = identity is { IsSession: true } or { Personal: not null, PasswordId: null };
+        DateTimeOffset? again = isRechecked ? time.GetUtcNow() + Session.LongestWithoutCookie : null;
         // A key from the settings cannot be revoked while the node runs.
         var canChange = identity is { KeyDigest: not null } or { Self.IsUser: true };
         return new CredentialLifetime(context.GetCaller()!, UntilOf(end), UntilOf(again), time, canChange ? resolved => watcher.Watch(identity!, resolved) : null);

@@ -2,6 +2,7 @@ using System.Collections.Frozen;
 using Approvals.Application.Callers;
 using Approvals.Domain.Principals;
 using Approvals.Http.Authentication.Embedding;
+using Approvals.Http.Authentication.Personal;
 
 namespace Approvals.Http.Authentication;
 
@@ -21,6 +22,11 @@ public sealed record Identity(Principal Self, FrozenSet<Principal> Groups, Roles
     public EmbedScope? Scope { get; init; }
 
     public override bool IsEmbedToken => Scope is not null;
+
+    /// <summary>Set for a token of <c>approvals login</c>.</summary>
+    public PersonalScope? Personal { get; init; }
+
+    public override bool IsPersonalToken => Personal is not null;
 
     /// <summary>Whether the operator trusts the holder to say which person uses its pages.</summary>
     public bool MayEmbed { get; init; }

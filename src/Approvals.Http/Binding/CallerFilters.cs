@@ -34,17 +34,23 @@ public static class CallerFilters
     }
 
     /// <summary>
-    /// Refuses a session cookie some minutes after the sign-in, so that whoever finds an open browser cannot change who decides. Keys and tokens have no sign-in.
+    /// Refuses a session cookie or a personal token some minutes after the sign-in, so that whoever finds an unlocked machine cannot change
+    /// who decides. Other credentials have no sign-in.
     /// </summary>
     public static TBuilder RequireRecentSignIn<TBuilder>(this TBuilder routes)
         where TBuilder : IEndpointConventionBuilder
     {
-        var refusal = new Problem(ErrorKind.Forbidden, $"This action requires a sign-in within the last {Recently.TotalMinutes:0} minutes. Sign out, sign in again, and retry.");
-        return routes.AddEndpointFilter((context, next) => HasRecentSignIn(context.HttpContext) ? next(context) : ValueTask.FromResult<object?>(refusal));
+        var rule = $"This action requires a sign-in within the last {Recently.TotalMinutes:0} minutes.";
+        var refusal = new Problem(ErrorKind.Forbidden, $"{rule} Sign out, sign in again, and retry.");
+        var forCli = new Problem(ErrorKind.Forbidden, $"{rule} Run 'approvals login --allow admin' again, and retry.");
+        return routes.AddEndpointFilter((context, next) => HasRecentSignIn(context.HttpContext)
+            ? next(context)
+            : ValueTask.FromResult<object?>(context.HttpContext.GetIdentity()!.IsSession ? refusal : forCli));
     }
 
-    /// <summary>False for a session cookie some minutes after the sign-in.</summary>
-    public static bool HasRecentSignIn(HttpContext context) => context.GetIdentity() is not { IsSession: true } session
+    /// <summary>False for a session cookie or a personal token some minutes after the sign-in.</summary>
+    public static bool HasRecentSignIn(HttpContext context) =>
+        context.GetIdentity() is not (({ IsSession: true } or { Personal: not null }) and var session)
         || session.IssuedAt > context.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow() - Recently;
 
     /// <summary>

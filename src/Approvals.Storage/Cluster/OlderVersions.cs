@@ -23,6 +23,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time) : I
         [NewFeature.Administration] = new(database, time, since: 40),
         [NewFeature.Workloads] = new(database, time, since: 43),
         [NewFeature.OverrideInputs] = new(database, time, since: 44),
+        [NewFeature.GuardedClaims] = new(database, time, since: 45),
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)

@@ -32,6 +32,9 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
     /// <summary>The warning for an approver whom a later stage needs; otherwise null.</summary>
     public string? Warning { get; init; }
 
+    /// <inheritdoc cref="Review.ReviewModel.KeyNote"/>
+    public string? KeyNote { get; init; }
+
     /// <summary>What follows from an approval, and until when it counts; null where the page does not ask.</summary>
     public Sentence? Consequence { get; init; }
 

@@ -91,7 +91,8 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
         var names = ShownNames.WholeOf(people, await displayNames.TryFindAsync(people, approval.CreatedAt, context.RequestAborted));
         var actions = await stranded.WithWarningAsync(approval, AvailableActions.Of(approval, caller, now), context.RequestAborted);
         var view = ConfirmLinkView.Ask(approval, caller, actions.Approve, names, now, leansToReject);
-        return view with { Shown = await RenderAsync(context, approval) };
+        var note = await context.RequestServices.GetRequiredService<KeyCreatorNotes>().FindAsync(approval, caller, context.RequestAborted);
+        return view with { Shown = await RenderAsync(context, approval), KeyNote = note };
     }
 
     /// <summary>Compares nothing, because the recipient of the link may not be allowed to see earlier requests.</summary>

@@ -27,6 +27,8 @@ public sealed record PolicyFields(
 
     public bool ExcludeOwner { get; init; }
 
+    public bool RequireInitiator { get; init; }
+
     /// <summary>The opposite of <c>allowOverride</c>, so that an unchecked box means the default.</summary>
     public bool ForbidOverride { get; init; }
 
@@ -55,6 +57,7 @@ public sealed record PolicyFields(
             RequireComment = policy.RequireComment == true,
             AllowSelfApproval = policy.AllowSelfApproval == true,
             ExcludeOwner = policy.ExcludeOwner == true,
+            RequireInitiator = policy.RequireInitiator == true,
             ForbidOverride = policy.AllowOverride == false,
             Inputs = [.. form.Select(InputFields.Of)],
             EnforceForm = policy.EnforceForm == true,
@@ -71,6 +74,7 @@ public sealed record PolicyFields(
             RequireComment = form.ContainsKey("requireComment"),
             AllowSelfApproval = form.ContainsKey("allowSelfApproval"),
             ExcludeOwner = form.ContainsKey("excludeOwner"),
+            RequireInitiator = form.ContainsKey("requireInitiator"),
             ForbidOverride = form.ContainsKey("forbidOverride"),
             Inputs = [.. Indexes("field-name", MaxInputs).Select(index => InputFields.Read(form, index))],
             EnforceForm = form.ContainsKey("enforceForm"),
@@ -103,6 +107,7 @@ public sealed record PolicyFields(
             RequireComment = TypedValues.Flag(RequireComment, policy.RequireComment),
             AllowSelfApproval = TypedValues.Flag(AllowSelfApproval, policy.AllowSelfApproval),
             ExcludeOwner = TypedValues.Flag(ExcludeOwner, policy.ExcludeOwner),
+            RequireInitiator = TypedValues.Flag(RequireInitiator, policy.RequireInitiator),
             AllowOverride = !TypedValues.Flag(ForbidOverride, !policy.AllowOverride),
             Form = form.Count > 0 || policy.Form is [] ? form : null,
             EnforceForm = TypedValues.Flag(EnforceForm, policy.EnforceForm),

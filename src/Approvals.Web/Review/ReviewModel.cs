@@ -22,6 +22,9 @@ public sealed record ReviewModel
 
     public required AvailableActions Actions { get; init; }
 
+    /// <summary>Tells the creator of the requester's API key that the request may be their own; otherwise null.</summary>
+    public string? KeyNote { get; init; }
+
     public required DateTimeOffset Now { get; init; }
 
     public required Part<CheckedJournal> Journal { get; init; }

@@ -1,5 +1,6 @@
 using Approvals.Application.Allowances;
 using Approvals.Application.Deliveries;
+using Approvals.Application.Keys;
 using Approvals.Application.People;
 using Approvals.Application.Reading;
 using Approvals.Application.Stranding;
@@ -38,8 +39,11 @@ internal sealed class ReviewReader(
         var shortage = shortages.Value?.GetValueOrDefault(approval.Id);
         var actions = AvailableActions.Of(minimum.RestrictOverrides(approval), context.Person(), Now);
         var warned = await Part.TryAsync(stranded.WithWarningAsync(approval, actions, context.RequestAborted));
+        var notes = context.RequestServices.GetRequiredService<KeyCreatorNotes>();
+        var note = actions.Approve.IsOpen ? await Part.TryAsync(notes.FindAsync(approval, context.Person(), context.RequestAborted)) : null;
         return new ReviewModel
         {
+            KeyNote = note?.Value,
             Approval = approval,
             View = clock.ViewOf(approval),
             Caller = context.Person(),

@@ -27,8 +27,8 @@ public sealed class VerifiedFactsTests
         verified.Issuer.ShouldBe("git.example.com:8443");
         LinesOf(verified.KeyClaims).ShouldBe(
         [
-            "Repository: acme/shop", "Ref: refs/heads/main", $"Commit: {PlatformClaims.Commit}", "Workflow: Deploy", "Actor: octocat",
-            "Event: push", "Environment: production",
+            "Repository: acme/shop", "Ref: refs/heads/main", $"Commit: {PlatformClaims.Commit}",
+            "Workflow: acme/shop/.github/workflows/deploy.yml@refs/heads/main", "Actor: octocat", "Event: push", "Environment: production",
         ]);
         verified.Omission.ShouldBe($"{claims.Count - 7} more claims");
         verified.AllClaims.Select(claim => claim.Name).ShouldBe(claims.Select(claim => claim.Key));
@@ -68,7 +68,7 @@ public sealed class VerifiedFactsTests
     public void A_long_claim_is_shortened_with_a_count_and_a_line_break_is_escaped()
     {
         var claims = PlatformClaims.GitHub(gitRef: new string('x', 1_000));
-        claims["workflow"] = "Deploy\nActor: ann";
+        claims["workflow_ref"] = "Deploy\nActor: ann";
         var verified = FactsOf(claims, GitHub);
 
         verified.KeyClaims[1].Text.ShouldBe(new string('x', 256) + "… (744 more characters)");

@@ -19,9 +19,10 @@ public sealed class OperatorActionTests
     {
         var rows = File.ReadLines(Path.Combine(AppContext.BaseDirectory, "../../../Golden/authorization.txt"))
             .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
-            .Where(cells => cells is ["POST" or "PUT" or "PATCH" or "DELETE", ..]);
+            .Where(cells => cells is ["POST" or "PUT" or "PATCH" or "DELETE", ..])
+            .Select(cells => cells[..^3]);
 
-        // The first two statuses are those of callers who are not signed in, and the last one is the operator's.
+        // Without the three personal tokens, the last status is the operator's. The first two callers are not signed in.
         var found = rows.GroupBy(cells => $"{cells[0]} {cells[1]}", StringComparer.Ordinal)
             .Where(route => route.All(cells => cells[4..^1].All(IsRefusal)))
             .Where(route => route.Any(cells => cells[^1] != "403" && cells[4..^1].Any(status => status != "404")))

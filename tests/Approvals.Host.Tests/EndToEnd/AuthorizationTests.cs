@@ -3,8 +3,13 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
 using System.Text.RegularExpressions;
+using Approvals.Application.Keys;
+using Approvals.Http.Authentication;
+using Approvals.Http.Authentication.Personal;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
+using Principal = Approvals.Domain.Principals.Principal;
+using Roles = Approvals.Domain.Principals.Roles;
 
 namespace Approvals.Host.Tests.EndToEnd;
 
@@ -24,7 +29,7 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
     private static readonly User Voter = User.Approver("vera@company.com");
 
     /// <summary>The columns of the table. Null: no credential.</summary>
-    private static readonly (string Name, User? User)[] Callers =
+    private readonly List<(string Name, User? User)> callers =
     [
         ("nobody", null),
         ("invalid", new User("invalid", "invalid")),
@@ -42,6 +47,14 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
         ("auditor", User.Of("audit@company.com", ["auditor"])),
         ("operator", User.Of("ops@company.com", ["operator"])),
     ];
+
+    /// <summary>Further columns: the personal tokens of a member of the group payments who has every role.</summary>
+    private static readonly Dictionary<string, string> PersonalScopes = new(StringComparer.Ordinal)
+    {
+        ["cli"] = "",
+        ["cli-vote"] = "vote",
+        ["cli-admin"] = "admin",
+    };
 
     /// <summary>What the routes of the API that change something are sent. {id} is the approval.</summary>
     internal static readonly Dictionary<string, string?> Bodies = new(StringComparer.Ordinal)
@@ -85,6 +98,9 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
         ["POST /api/templates/preview"] = """{"template":"approval-requested","channel":"email"}""",
         ["POST /api/webhooks/{name}/test"] = null,
         ["POST /api/embed-tokens"] = null,
+        ["POST /api/device/code"] = null,
+        ["POST /api/device/token"] = null,
+        ["DELETE /api/device/token"] = null,
         ["CONNECT /api/stream"] = null,
         ["POST /mcp"] = """{"jsonrpc":"2.0","id":1,"method":"ping"}""",
         ["POST /api/slack/interactions"] = null,
@@ -146,6 +162,7 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
         ["POST /invite/{token}"] = "password=walnut+ferry+lantern",
         ["POST /sign-in"] = "name=root%40company.com&roles=operator",
         ["POST /sign-out"] = "",
+        ["POST /device"] = "code=BCDF-GHJK",
         ["POST /r/{token}"] = "verdict=approve",
     };
 
@@ -161,11 +178,14 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
     public async Task InitializeAsync()
     {
         client = service.NewClient(followsRedirects: false);
-        foreach (var (name, user) in Callers.Where(caller => caller.User is { Name: not "invalid" }))
+        foreach (var (name, user) in callers.Where(caller => caller.User is { Name: not "invalid" }))
         {
             using var page = await SendAsync(user, HttpMethod.Get, "/settings");
             formTokens[name] = TokenField().Match(await page.Content.ReadAsStringAsync()).Groups["token"].Value;
         }
+
+        foreach (var (name, scope) in PersonalScopes)
+            callers.Add((name, await SignInAsync(scope)));
 
         // One table shows the policy routes for a policy that exists, and the other for one that does not.
         if (isDecided)
@@ -184,13 +204,13 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
     {
         var state = isDecided ? "decided" : "pending";
         var table = new StringBuilder($"approval is {state}".PadRight(48));
-        table.AppendJoin("", Callers.Select(caller => caller.Name.PadLeft(10)));
+        table.AppendJoin("", callers.Select(caller => caller.Name.PadLeft(10)));
         var approval = await CreateAsync();
         foreach (var route in RoutesOf(service))
         {
             table.Append(CultureInfo.InvariantCulture, $"\n{route,-48}");
             var onlyReads = route.StartsWith("GET ", StringComparison.Ordinal);
-            foreach (var (name, user) in Callers)
+            foreach (var (name, user) in callers)
             {
                 var status = await StatusAsync(route, name, user, approval);
                 status.ShouldBeLessThan(500, $"{name}, {state}: {route}");
@@ -216,7 +236,7 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
         foreach (var route in (string[])["GET /api/approvals/{id}", "POST /api/approvals/{id}/approve"])
         {
             var statuses = new List<string>();
-            foreach (var (name, user) in Callers)
+            foreach (var (name, user) in callers)
                 statuses.Add((await StatusAsync(route, name, user, await CreateAsync())).ToString(CultureInfo.InvariantCulture));
 
             var row = table.Single(line => line.StartsWith(route + " ", StringComparison.Ordinal));
@@ -281,6 +301,8 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
     private async Task<int> StatusAsync(string route, string name, User? user, Approval approval)
     {
         var parts = route.Split(' ');
+        if (route == "DELETE /api/device/token" && PersonalScopes.TryGetValue(name, out var scope))
+            user = await SignInAsync(scope);
         var path = parts[1].Replace("{id}", approval.Id, StringComparison.Ordinal).Replace("{action}", "approve", StringComparison.Ordinal)
             .Replace("{documentName}", "v1", StringComparison.Ordinal).Replace("{name}", "unknown", StringComparison.Ordinal).Replace("{token}", "unknown", StringComparison.Ordinal)
             .Replace("{**agent}", "claude-code", StringComparison.Ordinal);
@@ -288,6 +310,17 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
         return response.IsSuccessStatusCode && path == "/api/approvals/batch"
             ? new Reply(200, await response.Content.ReadAsStringAsync()).Json.GetProperty("results")[0].GetProperty("status").GetInt32()
             : (int)response.StatusCode;
+    }
+
+    private async Task<User> SignInAsync(string scope)
+    {
+        var tokens = service.Services.GetRequiredService<PersonalTokens>();
+        var roles = Roles.Requester | Roles.Approver | Roles.Auditor | Roles.Operator;
+        var person = new Identity(Principal.User("pat@company.com"), [Principal.Group("payments")], roles)
+        {
+            AsOf = TimeProvider.System.GetUtcNow(),
+        };
+        return new User(person.Self.Name, tokens.Write(await tokens.StartAsync(person, new DeviceRequest("", scope, null, null), default)));
     }
 
     private StringContent? ContentOf(string route, string name, Approval approval)

@@ -33,7 +33,21 @@ internal static class CheckScenarios
             ["time-limits"] = ExtendTimeLimitsAsync,
             ["admin-approvers"] = ListApproverWhoCannotSignInAsync,
             ["admin-settings"] = StartNodeWithOtherAdminSettingsAsync,
+            ["workload-owner"] = AcceptEveryRepositoryAsync,
         };
+
+    private static async Task AcceptEveryRepositoryAsync(CheckedSite server)
+    {
+        using var issuer = new LocalIssuer();
+        await server.StartAsync(Entry("ref", "refs/heads/main"));
+        await server.ShouldFailAsync("Auth:Workloads:0", "name no repository or owner");
+
+        await server.StartAsync(Entry("repository_id", PlatformClaims.RepositoryId));
+        await server.ShouldPassAsync();
+
+        (string, string)[] Entry(string claim, string value) =>
+            [.. issuer.Settings("deploy", claim, value).Select(setting => (setting.Key, setting.Value!))];
+    }
 
     private static async Task ZeroPageAsync(CheckedSite server)
     {

@@ -86,6 +86,14 @@ public sealed class PolicyEditorTrialTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    public async Task Form_can_require_an_initiator()
+    {
+        using var editor = await EditorSession.OpenAsync(shared.Site, "needs-initiator", "'approvers':['user:sue']");
+        await editor.SaveAsync(("requireInitiator", "true"));
+        await editor.ShouldHaveStoredAsync("requireInitiator", "true");
+    }
+
+    [Fact]
     public async Task Past_request_is_tried_with_its_requester_and_without_showing_its_secrets()
     {
         const string Secret = "aHVudGVyMg==";

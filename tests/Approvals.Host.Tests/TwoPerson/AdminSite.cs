@@ -22,7 +22,7 @@ public sealed class AdminSite : IAsyncLifetime
     public async Task InitializeAsync() => Site = await LocalSite.StartAsync(
         "sqlite",
         Mailbox,
-        ("Approvals:Admin:Approvers", "user:olga@example.com,user:sam@example.com,user:sue@example.com"),
+        ("Approvals:Admin:Approvers", "user:olga@example.com,user:sam@example.com,user:sue@example.com,user:uma@example.com"),
         ("Channels:Email:ConfirmLinks", "true"),
         ("RateLimits:PermitsPerMinute", "0"));
 

@@ -12,6 +12,8 @@ public sealed class TwoPersonTests(AdminSite admin) : IClassFixture<AdminSite>
 {
     private const string Keys = "/api/keys";
 
+    private static readonly string[] Roles = ["operator", "approver"];
+
     private static readonly object Override = new { outcome = "approved", reason = "Incident 77." };
 
     [Fact]
@@ -24,6 +26,25 @@ public sealed class TwoPersonTests(AdminSite admin) : IClassFixture<AdminSite>
         RequestOf(await admin.PostAsync(Olga, request + "/apply")).ShouldBe(request);
         (await admin.Site.SqlAsync("SELECT count(*) FROM local_accounts WHERE name LIKE '%puppet%'")).ShouldBe(0L);
         (await admin.PostAsync(Olga, "/api/invitations", new { name = "no-address" })).Status.ShouldBe(400, "a link must be emailed");
+    }
+
+    [Fact]
+    public async Task Change_with_a_personal_token_is_the_change_of_its_person_and_the_token_cannot_vote()
+    {
+        using var browser = admin.Site.Host.Visitor();
+        await admin.ApproveAndApplyAsync(await admin.PostAsync(Olga, "/api/invitations", new { name = "uma@example.com", roles = Roles }));
+        await LocalSite.SubmitAsync(browser, await admin.Mailbox.NextLinkAsync(), ("password", LocalSite.Password));
+        var token = await DeviceClient.SignInAsync(admin.Site.Host, browser, "vote admin");
+
+        var own = RequestOf(await admin.PutPolicyAsync("by-uma", 1, token));
+        (await admin.ReadAsync(own)).GetProperty("requester").GetString().ShouldBe("user:uma@example.com");
+        (await browser.CallAsync(HttpMethod.Post, own + "/approve")).Status.ShouldBe(403);
+        await admin.ApproveAsync(own);
+        (await admin.PutPolicyAsync("by-uma", 1, token)).Status.ShouldBe(201);
+
+        var other = RequestOf(await admin.PutPolicyAsync("by-olga", 1));
+        (await admin.PostAsync(token, other + "/approve")).Status.ShouldBe(403);
+        (await browser.CallAsync(HttpMethod.Post, other + "/approve")).Status.ShouldBe(200);
     }
 
     [Fact]

@@ -41,6 +41,7 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
             INSERT INTO approval_intents VALUES ('0199aaaa-0001-7000-8000-000000000002', 1, 3, 2, 1767600000123, 'requested', '["email"]', '["user:ann"]');
             INSERT INTO notification_reads VALUES ('0199aaaa-0001-7000-8000-000000000001', 'user:ann', 1767600000124);
             INSERT INTO disabled_destinations VALUES ('webhook', 'x', 'gone', 1767600000125, 'a');
+            INSERT INTO device_codes VALUES ('d', 'BCDFGHJK', 'vote', 'laptop', '127.0.0.1', 9, 8, '0199aaaa-0001-7000-8000-000000000004');
             INSERT INTO confirm_tokens VALUES ('d', '0199aaaa-0001-7000-8000-000000000002', 'user:ann', 1, 1767600000126, NULL);
             INSERT INTO user_preferences VALUES ('user:ann', '{}', 1767600000127, NULL);
             INSERT INTO known_people VALUES ('user:ann', '["group:a","group:b"]', 3, 1, 0, 2, NULL, 1);

@@ -32,7 +32,7 @@ internal sealed class ClaimExpectations
         AddRepository();
         AddRef();
         Add(Key("Commit") ?? Claim("/sha"), _ => false, "commit", "sha", "commit_sha", "commit_id", "commit_hash");
-        Add(Key("Workflow"), IsWorkflowFile, "workflow");
+        Add(Claim("/workflow") ?? Key("Workflow"), IsWorkflowFile, "workflow");
         Add(Key("Actor"), text => text == initiator || text == TextAt("/user_email"), "actor");
         Add(Key("Environment") ?? Claim("/environment"), _ => false, "environment", "env");
         foreach (var fact in verified.KeyFacts.Concat(verified.Facts))

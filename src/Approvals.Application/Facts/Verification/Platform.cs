@@ -15,13 +15,14 @@ public sealed record Platform(string Name, IReadOnlyList<(string Label, string[]
             ("Repository", ["/repository"]),
             ("Ref", ["/ref"]),
             ("Commit", ["/sha"]),
-            ("Workflow", ["/workflow", "/workflow_ref", "/job_workflow_ref"]),
+            // Any file can give its workflow any name.
+            ("Workflow", ["/workflow_ref", "/job_workflow_ref", "/workflow"]),
             ("Actor", ["/actor"]),
             ("Event", ["/event_name"]),
             ("Environment", ["/environment"]),
         ]);
 
-    private static readonly Platform GitLab = new(
+    public static readonly Platform GitLab = new(
         "GitLab",
         [
             ("Repository", ["/project_path"]),

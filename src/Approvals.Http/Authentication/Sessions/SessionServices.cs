@@ -1,5 +1,6 @@
 using Approvals.Application.Callers;
 using Approvals.Http.Addresses;
+using Approvals.Http.Authentication.Personal;
 using Approvals.Http.Authentication.SignIn;
 using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Authentication;
@@ -20,6 +21,8 @@ public static class SessionServices
         services.AddSingleton<SessionTickets>().AddOptions<CookieAuthenticationOptions>(Session.Scheme)
             .Configure<SessionTickets>((cookie, tickets) => cookie.SessionStore = tickets)
             .PostConfigure(cookie => cookie.TicketDataFormat = new EarlierCookies(cookie.TicketDataFormat));
+        services.AddSingleton<PersonalTokens>().AddSingleton<DeviceFlow>();
+        services.AddAuthentication().AddScheme<AuthenticationSchemeOptions, PersonalTokenHandler>(PersonalTokenHandler.SchemeName, null);
         services.AddAntiforgery(forgery => Configure(forgery, publicUrl));
         return services;
     }

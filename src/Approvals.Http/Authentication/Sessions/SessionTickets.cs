@@ -23,6 +23,8 @@ public sealed class SessionTickets(
     /// <summary>The claim in which the framework writes the key of a ticket into the cookie.</summary>
     public const string KeyClaim = "Microsoft.AspNetCore.Authentication.Cookies-SessionId";
 
+    private const string NeverIdleKey = "never_idle";
+
     private static readonly MemoryCacheEntryOptions ForTenMinutes = new() { AbsoluteExpirationRelativeToNow = TimeSpan.FromMinutes(10), Size = 1 };
     private static readonly TimeSpan BetweenUses = TimeSpan.FromMinutes(1);
 
@@ -51,6 +53,12 @@ public sealed class SessionTickets(
             return;
         }
 
+        await ReplaceAsync(session, ticket);
+    }
+
+    /// <summary>Replaces the ticket of a session, unless the session was removed.</summary>
+    public async Task ReplaceAsync(Guid session, AuthenticationTicket ticket)
+    {
         // Not cancelled with the request, because a refresh token that is used up must be replaced.
         await store.RenewAsync(session, format.Protect(ticket), ticket.Properties.ExpiresUtc!.Value, CancellationToken.None);
         await cache.CommittedAsync();
@@ -66,22 +74,7 @@ public sealed class SessionTickets(
             return null;
         try
         {
-            var found = Open(session, await sessions.GetAsync(session));
-            // The session may have been used on another node, so only the database can say that it has timed out.
-            if (found is not null && IdleTimeOf(found) >= auth.IdleTimeout)
-                found = Open(session, await sessions.ReadAsync(session));
-            if (found is null)
-                return CookieOfEarlierVersion(httpContext);
-            if (IdleTimeOf(found) >= auth.IdleTimeout)
-            {
-                await sessions.EndAsync(session);
-                return null;
-            }
-
-            if (IdleTimeOf(found) >= BetweenUses && !httpContext.Request.IsInBackground())
-                await MarkUsedAsync(session, found, cancellationToken);
-            // A copy, because the check at the provider changes it.
-            return found.Ticket.Clone();
+            return await UseAsync(session, httpContext, CookieOfEarlierVersion);
         }
         catch (JournalException failure)
         {
@@ -89,6 +82,35 @@ public sealed class SessionTickets(
             return null;
         }
     }
+
+    /// <summary>Returns a copy of a session's ticket for a request, and records the activity.</summary>
+    /// <param name="whenMissing">Finds the ticket of a session that is not stored.</param>
+    /// <returns>Null if the session has ended or was idle for too long.</returns>
+    public async Task<AuthenticationTicket?> UseAsync(
+        Guid session, HttpContext context, Func<HttpContext, AuthenticationTicket?>? whenMissing = null)
+    {
+        var found = Open(session, await sessions.GetAsync(session));
+        // The session may have been used on another node, so only the database can say that it has timed out.
+        if (found is not null && HasTimedOut(found))
+            found = Open(session, await sessions.ReadAsync(session));
+        if (found is null)
+            return whenMissing?.Invoke(context);
+        if (HasTimedOut(found))
+        {
+            await sessions.EndAsync(session);
+            return null;
+        }
+
+        if (IdleTimeOf(found) >= BetweenUses && !context.Request.IsInBackground())
+            await MarkUsedAsync(session, found, context.RequestAborted);
+        // A copy, because the check at the provider changes it.
+        return found.Ticket.Clone();
+    }
+
+    /// <summary>Returns a copy of a session's ticket without counting that as activity; null if the session has ended.</summary>
+    public async Task<AuthenticationTicket?> FindAsync(Guid session) => Open(session, await sessions.GetAsync(session))?.Ticket.Clone();
+
+    public static void ExemptFromIdleTimeout(AuthenticationProperties properties) => properties.SetString(NeverIdleKey, "true");
 
     /// <summary><see cref="SessionDirectory.EndAsync"/> removes sessions.</summary>
     public Task RemoveAsync(string key) => Task.CompletedTask;
@@ -136,6 +158,9 @@ public sealed class SessionTickets(
     }
 
     private OpenedSession Remember(Guid session, OpenedSession opened) => memory.Set(KeyOf(session), opened, ForTenMinutes);
+
+    private bool HasTimedOut(OpenedSession opened) =>
+        IdleTimeOf(opened) >= auth.IdleTimeout && opened.Ticket.Properties.GetString(NeverIdleKey) is null;
 
     private TimeSpan IdleTimeOf(OpenedSession opened) => time.GetUtcNow() - opened.UsedAt;
 

@@ -8,6 +8,7 @@ public sealed record SessionView
 {
     private const string AgentKey = "agent";
     private const string AddressKey = "address";
+    private const string DeviceKey = "device";
     private const int LongestAgent = 300;
 
     // The first match counts, because Edge also calls itself Chrome, and Chrome Safari.
@@ -16,7 +17,7 @@ public sealed record SessionView
 
     public required Guid Id { get; init; }
 
-    /// <summary>Such as <c>Firefox, Windows</c>.</summary>
+    /// <summary>Such as <c>Firefox, Windows</c> or <c>CLI on build-7</c>.</summary>
     public required string Browser { get; init; }
 
     /// <summary>From where the person signed in; null if it is not known.</summary>
@@ -34,8 +35,22 @@ public sealed record SessionView
         properties.SetString(AddressKey, CallerMiddleware.AddressOf(context));
     }
 
-    public static SessionView Of(StoredSession stored, AuthenticationProperties properties) =>
-        new() { Id = stored.Id, Browser = NameOf(properties.GetString(AgentKey) ?? ""), Address = properties.GetString(AddressKey), StartedAt = stored.StartedAt, UsedAt = stored.UsedAt };
+    /// <summary>Notes in the session of a personal token which program has asked for it.</summary>
+    public static void Remember(AuthenticationProperties properties, DeviceRequest device)
+    {
+        var permissions = device.Scope.Length == 0 ? "" : $" (allows {device.Scope.Replace(" ", " and ", StringComparison.Ordinal)})";
+        properties.SetString(DeviceKey, $"CLI on {device.Host ?? "an unknown machine"}{permissions}");
+        properties.SetString(AddressKey, device.Address);
+    }
+
+    public static SessionView Of(StoredSession stored, AuthenticationProperties properties) => new()
+    {
+        Id = stored.Id,
+        Browser = properties.GetString(DeviceKey) ?? NameOf(properties.GetString(AgentKey) ?? ""),
+        Address = properties.GetString(AddressKey),
+        StartedAt = stored.StartedAt,
+        UsedAt = stored.UsedAt,
+    };
 
     private static string NameOf(string agent) => (Find(Browsers, agent), Find(Systems, agent)) switch
     {

@@ -62,7 +62,9 @@ public sealed class OidcRecheck(
         if (await MayHaveEndedAsync(context))
             return;
         // A cookie of a version that gave sessions no ids cannot be renewed.
-        var answer = Session.IdOf(context.Properties) is { } session ? await RenewOnceAsync(session, context) : (Outcome.Unknown, null);
+        var answer = Session.IdOf(context.Properties) is { } session
+            ? await RenewOnceAsync(session, context.Principal!, context.Properties, context.HttpContext)
+            : (Outcome.Unknown, null);
         // The person may have signed out or in again meanwhile. Then this answer must not replace the newer cookie.
         if (await MayHaveEndedAsync(context))
             return;
@@ -87,6 +89,21 @@ public sealed class OidcRecheck(
                 await Session.EndAsync(context.HttpContext);
                 break;
         }
+    }
+
+    /// <summary>Asks about the person of a browser session for another credential. The browser finds the answer later.</summary>
+    /// <returns>The person, with the age of the provider's answer. No person if the provider refused or could not be asked.</returns>
+    public async Task<(ClaimsPrincipal? Person, TimeSpan Age, bool IsRefused)> AskAsync(
+        Guid session, AuthenticationTicket ticket, HttpContext context)
+    {
+        if (ticket.Properties.GetTokenValue(RefreshToken) is null || Age(ticket.Properties) is not { } age)
+            return default;
+        if (age < Interval)
+            return (ticket.Principal, age, false);
+        var (outcome, fresh) = await RenewOnceAsync(session, ticket.Principal, ticket.Properties, context);
+        return outcome == Outcome.Valid
+            ? (fresh!.Principal, Age(fresh.Properties) ?? age, false)
+            : (null, age, outcome is Outcome.Refused or Outcome.Another);
     }
 
     /// <summary>The cookie need not be rejected then, because <see cref="CallerMiddleware"/> refuses every credential that has ended.</summary>
@@ -117,11 +134,12 @@ public sealed class OidcRecheck(
             ? time.GetUtcNow() - DateTimeOffset.FromUnixTimeSeconds(seconds)
             : null;
 
-    private Task<(Outcome Outcome, AuthenticationTicket? Fresh)> RenewOnceAsync(Guid session, CookieValidatePrincipalContext context)
+    private Task<(Outcome Outcome, AuthenticationTicket? Fresh)> RenewOnceAsync(
+        Guid session, ClaimsPrincipal person, AuthenticationProperties properties, HttpContext context)
     {
         // A copy, because the request may have ended before the provider answers.
-        var shown = new AuthenticationTicket(context.Principal!, context.Properties.Clone(), Session.Scheme);
-        var options = context.HttpContext.RequestServices.GetRequiredService<IOptionsMonitor<OpenIdConnectOptions>>().Get(OidcSignIn.Scheme);
+        var shown = new AuthenticationTicket(person, properties.Clone(), Session.Scheme);
+        var options = context.RequestServices.GetRequiredService<IOptionsMonitor<OpenIdConnectOptions>>().Get(OidcSignIn.Scheme);
         // Several requests of one page come at the same time. They share one answer.
         lock (starting)
         {

@@ -21,6 +21,7 @@ public sealed class AuthorityKeys(Uri authority, IDocumentRetriever documents, T
     private readonly Lock starting = new();
     private readonly string address = authority.AbsoluteUri.TrimEnd('/') + "/.well-known/openid-configuration";
     private volatile Snapshot? current;
+    private volatile bool hasFailed;
     private long? lastStart;
     private Task fetch = Task.CompletedTask;
 
@@ -28,6 +29,8 @@ public sealed class AuthorityKeys(Uri authority, IDocumentRetriever documents, T
     public OpenIdConnectConfiguration? Published => current?.Configuration;
 
     public IEnumerable<SecurityKey>? Keys => Published?.SigningKeys;
+
+    public bool IsUnreachable => hasFailed;
 
     /// <summary>Fetches the keys when this one is not known yet, and waits for them. Old keys are renewed without waiting.</summary>
     /// <param name="keyId">Null: the token does not name its key.</param>
@@ -71,9 +74,11 @@ public sealed class AuthorityKeys(Uri authority, IDocumentRetriever documents, T
         {
             using var limit = new CancellationTokenSource((timeLimits ?? TimeLimits.Standard).Scale(Timeout));
             current = new(await OpenIdConnectConfigurationRetriever.GetAsync(address, documents, limit.Token), time.GetTimestamp());
+            hasFailed = false;
         }
         catch (Exception fault)
         {
+            hasFailed = true;
             // Tokens of this authority stay invalid, or are checked with the keys that were read before. Both are safe.
             log.LogWarning("Could not fetch signing keys from {Authority}: {Reason}", authority, ReasonOf(fault));
         }

@@ -29,6 +29,10 @@ public sealed partial record InitiatorTemplate(string Text)
         ? null
         : UserOf(Placeholder().Replace(Text, placeholder => ClaimOf(placeholder).FindText(claims)!));
 
+    /// <summary>Applies the template to another value of one claim. Returns null if the template reads any other claim.</summary>
+    public Principal? ApplyTo(string claim, string value) =>
+        Claims.All(used => used.Text.TrimStart('/') == claim) ? UserOf(Placeholder().Replace(Text, _ => value)) : null;
+
     private static ClaimName ClaimOf(Match placeholder) => new(placeholder.Value[1..^1]);
 
     private Principal? UserOf(string name)

@@ -4,7 +4,6 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using Approvals.Application.Facts.Verification;
 using Approvals.Domain.Json;
 using Approvals.Domain.Principals;
 using Microsoft.IdentityModel.JsonWebTokens;
@@ -15,7 +14,7 @@ namespace Approvals.Http.Authentication.Workloads;
 /// <summary>Turns the claims of a verified token into the service of the first entry that matches them.</summary>
 internal static class WorkloadClaims
 {
-    private static readonly ClaimName Actor = new("actor");
+    private static readonly ClaimName[] RunIds = [new("run_id"), new("pipeline_id")];
     private static readonly JsonDocumentOptions Strict = new() { AllowDuplicateProperties = false, MaxDepth = 32 };
 
     /// <summary>The size limit applies to the claims as they are stored, so only what JSON requires is escaped.</summary>
@@ -26,18 +25,27 @@ internal static class WorkloadClaims
     {
         if (Parse(token) is not { } claims)
             return (null, WorkloadRefusal.Invalid("its claims have a duplicate name, invalid Unicode, a huge number or too many levels"));
-        var recorded = Recorded(claims);
+        var recorded = Without(claims, [.. Workload.UnrecordedClaims, .. Workload.PrivateClaims]);
         if (recorded.Size > Workload.MaxClaimsSize)
             return (null, WorkloadRefusal.TooLarge(recorded.Size));
         var entries = issuer.EntriesFor(token.Audiences).ToList();
-        if (entries.Find(candidate => candidate.Claims.All(pattern => pattern.Matches(claims))) is not { } entry)
+        if (entries.Find(candidate => !DifferencesOf(candidate, claims).Any()) is not { } entry)
             return (null, WorkloadRefusal.NoMatch(entries.SelectMany(candidate => DifferencesOf(candidate, claims))));
         if (entry.SameRun.FirstOrDefault(claim => IsMissing(claim.Find(claims))) is { } missing)
             return (null, WorkloadRefusal.NoRun(entry, missing));
+        var outsiderEvent = OutsiderEvents.Find(entry, claims);
+        var all = Without(claims, Workload.UnrecordedClaims);
+        var users = new RunUserMapping(entry, claims);
         var identity = new Identity(entry.Service, FrozenSet<Principal>.Empty, Roles.Requester)
         {
-            Workload = new Workload(issuer.Name, recorded, RunOf(entry, claims)) { HasDefaultRun = entry.HasDefaultRun },
-            RunActor = ActorOf(entry, claims),
+            Workload = new Workload(issuer.Name, recorded, RunOf(entry, claims, isIsolated: outsiderEvent is not null))
+            {
+                HasDefaultRun = entry.HasDefaultRun,
+                AllClaims = all.Size == recorded.Size ? null : all,
+                OutsiderEvent = outsiderEvent,
+            },
+            RunActor = users.Actor,
+            RunUsers = new RunUsers(users.UserOf, users.Remedy),
         };
         return (identity, null);
     }
@@ -57,13 +65,13 @@ internal static class WorkloadClaims
         }
     }
 
-    private static RawJson Recorded(JsonElement claims)
+    private static RawJson Without(JsonElement claims, IReadOnlyList<string> names)
     {
         var buffer = new ArrayBufferWriter<byte>();
         using (var writer = new Utf8JsonWriter(buffer, Compact))
         {
             writer.WriteStartObject();
-            var kept = claims.EnumerateObject().Where(claim => !Workload.UnrecordedClaims.Contains(claim.Name, StringComparer.Ordinal));
+            var kept = claims.EnumerateObject().Where(claim => !names.Contains(claim.Name, StringComparer.Ordinal));
             foreach (var claim in kept)
                 claim.WriteTo(writer);
             writer.WriteEndObject();
@@ -74,25 +82,23 @@ internal static class WorkloadClaims
 
     private static IEnumerable<string> DifferencesOf(WorkloadOptions entry, JsonElement claims) => entry.Claims
         .Where(pattern => !pattern.Matches(claims))
-        .Select(pattern => WorkloadRefusal.Difference(entry, pattern.Claim.Text, pattern.Claim.FindText(claims), pattern.Pattern));
+        .Select(pattern => WorkloadRefusal.Difference(entry, pattern.Claim.Text, pattern.Claim.FindText(claims), pattern.Pattern))
+        .Concat(PublicIssuers.LacksOwner(entry) ? [$"{entry.Path} names no repository or owner, so it matches nothing"] : []);
 
     /// <summary>An empty value would put unrelated jobs into one run.</summary>
     private static bool IsMissing(JsonElement? value) =>
         value is not { } found || CanonicalJson.Write(found) is "null" or "\"\"" or "{}" or "[]";
 
     /// <summary>Requests store this digest, so a change to its format would cut running jobs off from their requests.</summary>
-    private static string RunOf(WorkloadOptions entry, JsonElement claims)
+    /// <param name="isIsolated">True for an outsider's run, which must not reach the requests of a branch with its subject.</param>
+    private static string RunOf(WorkloadOptions entry, JsonElement claims, bool isIsolated)
     {
+        var ids = isIsolated && entry.HasDefaultRun ? RunIds.Where(claim => claim.Find(claims) is not null) : [];
         // Canonical JSON has no line breaks, so the lines cannot run into each other.
-        var lines = entry.SameRun
+        var lines = entry.SameRun.Concat(ids)
             .Select(claim => $"{claim}={CanonicalJson.Write(claim.Find(claims)!.Value)}")
             .Order(StringComparer.Ordinal)
             .Prepend(entry.Issuer);
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines))));
     }
-
-    private static Principal? ActorOf(WorkloadOptions entry, JsonElement claims) =>
-        Platform.Of(claims) == Platform.GitHub && Actor.FindText(claims) is { } login && entry.GitHubUsers.ContainsKey(login)
-            ? entry.GitHubUsers[login]
-            : entry.Initiator?.Apply(claims);
 }

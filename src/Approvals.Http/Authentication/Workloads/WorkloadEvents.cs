@@ -1,5 +1,6 @@
 using Approvals.Application.Keys;
 using Approvals.Http.Authentication.Tokens;
+using Approvals.Http.Errors;
 using Microsoft.AspNetCore.Authentication.JwtBearer;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Tokens;
@@ -37,10 +38,18 @@ internal sealed class WorkloadEvents(WorkloadIssuer issuer, ISigningKeys keys, V
 
     public override Task AuthenticationFailed(AuthenticationFailedContext context)
     {
+        // The token may well be valid, and a 401 would end a waiting job.
+        if (keys.Keys is null || (keys.IsUnreachable && context.Exception is SecurityTokenSignatureKeyNotFoundException))
+        {
+            var outage = WorkloadRefusal.NoKeys(issuer.Name);
+            outage.Report(context.HttpContext);
+            context.Fail(new ProblemException(new Problem(ErrorKind.Unavailable, outage.Detail) { RetryAfter = 5 }));
+            return Task.CompletedTask;
+        }
+
         var refusal = context.Exception switch
         {
             SecurityTokenInvalidLifetimeException => WorkloadRefusal.Expired,
-            _ when keys.Keys is null => WorkloadRefusal.NoKeys(issuer.Name),
             SecurityTokenInvalidSignatureException => WorkloadRefusal.Invalid($"it is not signed with a known key of {issuer.Name}"),
             var other => WorkloadRefusal.Invalid($"its validation failed with {other.GetType().Name}"),
         };

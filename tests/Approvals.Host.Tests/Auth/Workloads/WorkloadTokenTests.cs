@@ -115,8 +115,9 @@ public sealed class WorkloadTokenTests : IClassFixture<WorkloadIssuers>
     {
         var other = gitHub.Settings("other-audience", "repository_id", "123456");
         other["Auth:Workloads:0:Audience"] = "other";
-        await using var server = new WorkloadPipeline(
-            time, other, gitHub.Settings("main", "ref", "refs/heads/main", index: 2), gitHub.Settings("any", "ref", "refs/*", index: 10));
+        var main = gitHub.Settings("main", "ref", "refs/heads/main", index: 2);
+        main["Auth:Workloads:2:Claims:repository_id"] = "123456";
+        await using var server = new WorkloadPipeline(time, other, main, gitHub.Settings("any", "repository_id", "123456", index: 10));
 
         (await server.AcceptAsync(gitHub.Token(PlatformClaims.GitHub()))).Self.Name.ShouldBe("main");
         (await server.AcceptAsync(gitHub.Token(PlatformClaims.GitHub(gitRef: "refs/tags/v1")))).Self.Name.ShouldBe("any");
@@ -219,7 +220,7 @@ public sealed class WorkloadTokenTests : IClassFixture<WorkloadIssuers>
         await using var server = new WorkloadPipeline(
             time,
             gitHub.Settings("shop-deploy", "repository_id", "123456", ["run_id"]),
-            gitLab.Settings("shop-deploy", "repository_id", "123456", ["run_id"], index: 1));
+            gitLab.Settings("shop-deploy", "project_id", "123456", ["run_id"], index: 1));
 
         var run = (await server.AcceptAsync(gitHub.Token(PlatformClaims.GitHub()))).Run;
 
@@ -227,7 +228,7 @@ public sealed class WorkloadTokenTests : IClassFixture<WorkloadIssuers>
         run.ShouldBe("4218c97a3bd47388821756553b83d9c526410da1986274a5e6d647fedec0d0d8");
         (await server.AcceptAsync(gitHub.Token(With("run_attempt", "2")))).Run.ShouldBe(run);
         (await server.AcceptAsync(gitHub.Token(With("run_id", "1002")))).Run.ShouldNotBe(run);
-        (await server.AcceptAsync(gitLab.Token(PlatformClaims.GitHub()))).Run.ShouldNotBe(run);
+        (await server.AcceptAsync(gitLab.Token(With("project_id", "123456")))).Run.ShouldNotBe(run);
     }
 
     [Fact]
