@@ -43,6 +43,7 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
         new(() => AccessTokens.RenewingFromEnvironment(environment));
 
     private bool isTokenRenewed;
+    private bool isPersonal;
 
     public IEnumerable<Option> Options => [url, token, format];
 
@@ -67,6 +68,9 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     /// <summary>The file of the saved login; null if the user has no home directory.</summary>
     public string? LoginPath => SavedLogin.PathIn(Environment);
 
+    /// <summary>True for hooks and MCP, which use the saved API key and never the personal sign-in.</summary>
+    public bool IsForAgent { get; set; }
+
     public string? Environment(string name) => environment(name) is { Length: > 0 } value ? value : null;
 
     public bool IsJson(ParseResult parsed) => parsed.GetValue(format) == "json";
@@ -90,6 +94,13 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     /// <summary>Whether an option or the environment provides a token. The saved login is then not used.</summary>
     public bool HasToken(ParseResult parsed) => GivenToken(parsed) is not null || renewingToken.Value is not null;
 
+    public bool HasTokenOption(ParseResult parsed) => parsed.GetValue(token) is not null;
+
+    /// <summary>True if an agent would have no other token than a personal one.</summary>
+    public bool HasOnlyPersonalLogin(ParseResult parsed) => HasToken(parsed)
+        ? GivenToken(parsed)?.Trim().StartsWith(SavedLogin.PersonalPrefix, StringComparison.Ordinal) == true
+        : SavedLogin.ReadOrEmpty(LoginPath) is { Key: null, Personal: not null };
+
     /// <summary>The token in <c>--token</c> or the environment.</summary>
     public string? GivenToken(ParseResult parsed) => parsed.GetValue(token) ?? Environment("APPROVALS_TOKEN");
 
@@ -107,7 +118,7 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     public HttpMessageHandler NewHandler() => handler();
 
     /// <summary>Says in one line why a call failed and what to do.</summary>
-    public string Explain(ApprovalsException failure) => ErrorText.Of(failure, Address, isTokenRenewed);
+    public string Explain(ApprovalsException failure) => ErrorText.Of(failure, Address, isTokenRenewed, isPersonal);
 
     /// <summary>The page on which people decide about an approval.</summary>
     public Uri PageOf(Guid id) => new(Address!, $"approvals/{id:D}");
@@ -138,7 +149,9 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     private HttpClient Connect(ParseResult parsed, HttpMessageHandler through, string? given = null)
     {
         var http = new HttpClient(through, disposeHandler: true) { BaseAddress = AddressOf(parsed) };
-        if (Checked(given ?? (HasToken(parsed) ? GivenToken(parsed) : SavedTokenFor(http.BaseAddress))) is { } bearer)
+        var bearer = Checked(given ?? (HasToken(parsed) ? GivenToken(parsed) : SavedTokenFor(http.BaseAddress)));
+        isPersonal = bearer?.StartsWith(SavedLogin.PersonalPrefix, StringComparison.Ordinal) == true;
+        if (bearer is not null)
             http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", bearer);
         return http;
     }
@@ -159,7 +172,7 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     /// <exception cref="UsageException">The address cannot be used.</exception>
     public Uri AddressOf(ParseResult parsed)
     {
-        var root = parsed.GetValue(url) ?? Environment("APPROVALS_URL") ?? SavedLogin.Read(LoginPath)?.Url ?? DefaultAddress;
+        var root = parsed.GetValue(url) ?? Environment("APPROVALS_URL") ?? SavedTokens().FirstOrDefault()?.Url ?? DefaultAddress;
         if (!Uri.TryCreate(root.TrimEnd('/') + "/", UriKind.Absolute, out var address) || address.Scheme is not ("http" or "https"))
             throw new UsageException($"'{root}' is not a valid http or https URL. Check --url or APPROVALS_URL.");
         // They are never sent, but would stand in every link that is printed.
@@ -169,7 +182,11 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     }
 
     /// <summary>The saved token is sent only to the server that it was saved for.</summary>
-    private string? SavedTokenFor(Uri address) => SavedLogin.Read(LoginPath) is { } login && login.Url == address.AbsoluteUri ? login.Token : null;
+    private string? SavedTokenFor(Uri address) => SavedTokens().FirstOrDefault(login => login.Url == address.AbsoluteUri)?.Token;
+
+    /// <summary>The personal sign-in comes first even after it has ended, or its owner could approve what a key requests.</summary>
+    private IEnumerable<ServerToken> SavedTokens() =>
+        SavedLogin.Read(LoginPath) is { } saved ? new[] { IsForAgent ? null : saved.Personal, saved.Key }.OfType<ServerToken>() : [];
 
     private static string? Checked(string? text)
     {

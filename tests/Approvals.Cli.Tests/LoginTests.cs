@@ -9,6 +9,8 @@ public sealed class LoginTests : IDisposable
 {
     private const string Caller = """{"principal":"service:ci","roles":["requester"],"groups":["group:ops"]}""";
 
+    private const string ToolCall = """{"hook_event_name":"PreToolUse","tool_name":"Bash","tool_input":{"command":"ls"}}""";
+
     private readonly DirectoryInfo home = Directory.CreateTempSubdirectory("approvals-home-");
     private readonly Dictionary<string, string> environment = new(StringComparer.Ordinal);
     private readonly FakeService service = new();
@@ -40,6 +42,49 @@ public sealed class LoginTests : IDisposable
     }
 
     [Fact]
+    public async Task Personal_sign_in_is_saved_beside_the_key_of_version_0_3_which_hooks_go_on_using()
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(LoginFile)!);
+        await File.WriteAllTextAsync(LoginFile, """{"url":"https://one/","token":"ak_agent"}""");
+        await SignInAsync();
+
+        await RunAsync("whoami");
+        service.Refuse("POST /api/approvals", HttpStatusCode.Forbidden, "forbidden", "No.");
+        await RunAsync("hook claude-code", ToolCall);
+        await RunAsync("logout");
+
+        sent.ShouldBe(["https://one pt_ann", "https://one ak_agent", "https://one pt_ann"]);
+        service.Calls.Last().Line.ShouldBe("DELETE /api/device/token");
+    }
+
+    [Fact]
+    public async Task Agents_are_led_to_a_key_if_there_is_only_a_personal_sign_in()
+    {
+        await SignInAsync();
+
+        (await RunAsync("hook install claude-code")).Error.ShouldContain("approvals login --key");
+        (await RunAsync("mcp")).Error.ShouldContain("approvals login --key");
+        var hook = await RunAsync("hook claude-code", ToolCall);
+        (hook.Exit, hook.Error.Contains("approvals login --key", StringComparison.Ordinal)).ShouldBe((2, true), hook.Error);
+        sent.ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Server_without_the_device_flow_gets_a_key()
+    {
+        service.On("GET /api/me", Caller);
+        service.Refuse("POST /api/device/code", HttpStatusCode.NotFound, "not-found", "");
+        (await RunAsync("login --allow vote", "ak_secret")).Output.ShouldContain("as service:ci");
+    }
+
+    [Fact]
+    public async Task Key_without_the_approver_role_is_told_how_to_vote_as_a_person()
+    {
+        service.Refuse("GET /api/me", HttpStatusCode.Forbidden, "forbidden", "This action requires the approver role.");
+        (await RunAsync("whoami --token ak_ci")).Error.ShouldContain("approvals login --allow vote");
+    }
+
+    [Fact]
     public async Task Refused_or_missing_key_is_not_saved()
     {
         service.Refuse("GET /api/me", HttpStatusCode.Unauthorized, "unauthenticated", "The key is not valid.");
@@ -66,6 +111,16 @@ public sealed class LoginTests : IDisposable
         environment["PATH"] = $"/nowhere:{home.FullName}";
         var run = await RunAsync("doctor");
         (run.Exit, run.Error).ShouldBe((1, ""));
+    }
+
+    private async Task SignInAsync()
+    {
+        service.On("GET /api/me", Caller);
+        service.On("POST /api/device/code", """{"device_code":"d","user_code":"U","verification_uri":"u","interval":0,"expires_in":600}""");
+        service.On("POST /api/device/token", """{"access_token":"pt_ann"}""");
+        var run = await RunAsync("login --url https://one --allow vote");
+        run.Exit.ShouldBe(0, run.Error);
+        sent.Clear();
     }
 
     private async Task<Run> RunAsync(string line, string input = "")

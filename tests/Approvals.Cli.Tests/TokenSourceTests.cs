@@ -27,7 +27,7 @@ public sealed class TokenSourceTests : IDisposable
     {
         service.On(Read, FakeService.Approval()).On("GET /api/me", """{"principal":"service:ci","roles":[],"groups":[]}""");
         environment["XDG_CONFIG_HOME"] = folder.Root;
-        new SavedLogin("http://service/", "saved").Write(folder.PathOf("approvals/login.json"));
+        new SavedLogin(new ServerToken("http://service/", "saved"), null).Write(folder.PathOf("approvals/login.json"));
         (await SentAsync(line)).ShouldBe("Bearer saved");
 
         environment["APPROVALS_OIDC_AUDIENCE"] = "https://approvals.example.com";

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Approvals.Host.Tests.Browser.Support;
 using Approvals.Testing;
 using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
@@ -20,7 +21,7 @@ public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
 
     [Fact]
     [Trait("Gate", "CI")]
-    public async Task Teammate_approves_a_request_from_the_CLI_after_eight_steps()
+    public async Task Teammate_approves_a_request_from_the_CLI_after_seven_steps()
     {
         // 1. Start the server.
         await using var server = await installation.StartArchiveAsync();
@@ -52,26 +53,14 @@ public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
         await bob.Locator("#password").FillAsync(Password);
         await ClickAsync(bob, "Create account");
 
-        // 5. Create an API key.
-        await ann.GotoAsync(server.Url);
-        await ann.GetByRole(AriaRole.Link, new() { Name = "Create a key" }).ClickAsync();
-        await ann.Locator("input[name=name]").FillAsync("ci");
-        await ClickAsync(ann, "Create key");
-        var key = await ann.Locator("#new-key").InnerTextAsync();
+        // 5 to 7. Sign in the CLI, request approval, and have the teammate approve.
+        await SignInAndRunAsync(server, ann, bob);
 
-        // 6. Install the CLI and log in.
-        await installation.RunAsync($"{Installation.ReadmeCommand("CLI")}\napprovals login --url {server.Url} <<<{key}");
-
-        // 7. Request approval.
-        var waiting = installation.RunAsync("approvals run -- echo 'Deploy 4711'");
-
-        // 8. The teammate approves.
-        await bob.Locator(".card", new() { HasText = "Deploy 4711" }).ClickAsync();
-        await ClickAsync(bob, "Approve");
-        await ClickAsync(bob, "Confirm");
-        (await waiting).ShouldBe("Deploy 4711\n");
-
-        foreach (var (name, path) in ((string, string)[])[("people", "/people"), ("password", "/settings/password"), ("used-link", new Uri(link).AbsolutePath)])
+        (string, string)[] pages =
+        [
+            ("people", "/people"), ("sessions", "/settings"), ("password", "/settings/password"), ("used-link", new Uri(link).AbsolutePath),
+        ];
+        foreach (var (name, path) in pages)
         {
             await ann.GotoAsync(server.Url + path);
             await CheckAsync(ann, name);
@@ -87,6 +76,38 @@ public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
         await ClickAsync(bob, "Sign in");
         await Expect(bob).ToHaveURLAsync(server.Url + "/");
         faults.ShouldBeEmpty();
+    }
+
+    [Fact]
+    [Trait("Gate", "CI")]
+    public async Task Teammate_approves_a_request_from_the_CLI_of_an_SSO_user()
+    {
+        await using var provider = new OidcProvider();
+        provider.SetAccounts(new { Ann = Account("ann@example.com"), Bob = Account("bob@example.com") });
+        var settings = provider.Settings.Select(setting => (setting.Key.Replace(":", "__", StringComparison.Ordinal), setting.Value));
+        await using var server = await installation.StartArchiveAsync([.. settings, ("Auth__Jwt__NameClaim", "email")]);
+        await provider.StartAsync(new Uri(server.Url));
+        await using var first = await site.Browser.NewContextAsync();
+        await using var second = await site.Browser.NewContextAsync();
+
+        await SignInAndRunAsync(server, await AtProviderAsync(first, "Ann"), await AtProviderAsync(second, "Bob"));
+
+        faults.ShouldBeEmpty();
+
+        static object Account(string email) => new { email, email_verified = true, roles = new[] { "requester", "approver" } };
+
+        async Task<IPage> AtProviderAsync(IBrowserContext browser, string login)
+        {
+            // The provider's own page would load a font from the internet.
+            await browser.RouteAsync(url => !new Uri(url).IsLoopback, route => route.AbortAsync());
+            var page = await browser.NewPageAsync();
+            await page.GotoAsync(server.Url + "/sign-in/provider");
+            await page.Locator("input[name=login]").FillAsync(login);
+            await page.Locator("input[name=password]").FillAsync("any");
+            await page.Locator("button[type=submit]").ClickAsync();
+            await Expect(page).ToHaveURLAsync(server.Url + "/");
+            return page;
+        }
     }
 
     [Fact]
@@ -120,6 +141,43 @@ public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
         await Expect(ann.Locator(".notice.fault")).ToContainTextAsync("The email wasn't sent");
         await CheckAsync(ann, "invite-failed");
         faults.ShouldBeEmpty();
+    }
+
+    /// <summary>Ann signs in at a terminal and runs a command, which only Bob can approve.</summary>
+    private async Task SignInAndRunAsync(Node server, IPage ann, IPage bob)
+    {
+        // The terminal needs an input that stays open.
+        var login = installation.RunAsync(
+            $"{Installation.ReadmeCommand("CLI")}\nmkfifo keys\nscript -qfec 'approvals login --url {server.Url}' screen <>keys");
+        var screen = installation.PathOf("screen");
+        var prompt = Match.Empty;
+        await Eventually.Async(async () =>
+        {
+            var text = File.Exists(screen) ? await File.ReadAllTextAsync(screen) : "";
+            prompt = Regex.Match(text, @"Open (?<page>\S+) .*code: (?<code>\w{4}-\w{4})", RegexOptions.None, TimeSpan.FromMinutes(1));
+            return prompt.Success || login.IsCompleted;
+        });
+        await ann.GotoAsync(prompt.Groups["page"].Value);
+        await ann.GetByLabel("Code").FillAsync(prompt.Groups["code"].Value);
+        await CheckAsync(ann, "device");
+        await ClickAsync(ann, "Continue");
+        await CheckAsync(ann, "device-question");
+        await ClickAsync(ann, "Sign in the CLI");
+        await CheckAsync(ann, "device-done");
+        (await login).ShouldContain("user:ann@example.com");
+
+        var waiting = installation.RunAsync("approvals run -- echo 'Deploy 4711'");
+        await bob.Locator(".card", new() { HasText = "Deploy 4711" }).ClickAsync();
+        await ann.GetByRole(AriaRole.Link, new() { Name = "My requests" }).ClickAsync();
+        await ann.GetByText("Deploy 4711").First.ClickAsync();
+        await Expect(ann.GetByText("Requested by").First).ToBeVisibleAsync();
+        await Expect(ann.GetByRole(AriaRole.Button, new() { Name = "Approve", Exact = true })).ToHaveCountAsync(0);
+        await CheckAsync(ann, "own-request");
+        await ClickAsync(bob, "Approve");
+        await ClickAsync(bob, "Confirm");
+        (await waiting).ShouldBe("Deploy 4711\n");
+        await ann.ReloadAsync();
+        await CheckAsync(ann, "finished-request");
     }
 
     /// <summary>The pages on the way from a reset or deactivation to a request that too few people can vote on.</summary>

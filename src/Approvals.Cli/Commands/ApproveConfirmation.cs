@@ -19,7 +19,7 @@ internal static class ApproveConfirmation
         var rules = ApprovalView.UncheckedRules(approval.Unchecked);
         if (rules is not null)
             terminal.Tell(new Rows(rules));
-        var warnings = await ReadWarningsAsync(api, approval, cancellationToken);
+        var warnings = await ReadWarningsAsync(terminal, api, approval, cancellationToken);
         foreach (var warning in warnings)
             terminal.Tell($"Warning: {HiddenCharacters.MarkLine(warning)}");
         var values = ApprovalView.ValuesOf(approval, approval.FixedInputs);
@@ -32,14 +32,18 @@ internal static class ApproveConfirmation
         return answer?.Trim().ToUpperInvariant() is "Y" or "YES";
     }
 
-    private static async Task<List<string>> ReadWarningsAsync(ServiceApi api, Approval approval, CancellationToken cancellationToken)
+    private static async Task<List<string>> ReadWarningsAsync(
+        Terminal terminal, ServiceApi api, Approval approval, CancellationToken cancellationToken)
     {
-        if (approval.Stage + 1 >= approval.Stages.Count && approval.Workload is null)
+        var mayBeOwn = approval.Initiator is null && approval.IsCollectionKnown;
+        if (approval.Stage + 1 >= approval.Stages.Count && approval.Workload is null && !mayBeOwn)
             return [];
         try
         {
             var path = $"api/approvals/{approval.Id}/vote-warning";
             var answer = await api.GetAsync(path, AnswerJson.Default.VoteWarning, cancellationToken);
+            if (answer.Note is { } note)
+                terminal.Tell(HiddenCharacters.MarkLine(note));
             return [.. (answer.ClaimWarnings ?? []).Append(answer.Warning).OfType<string>()];
         }
         catch (ApprovalsException refused) when (refused.Status == HttpStatusCode.NotFound)

@@ -63,7 +63,7 @@ internal static class GitHubCommands
         }
         catch (ApprovalsException failure)
         {
-            throw new InvalidOperationException($"{unknown} {ErrorText.Of(failure, session.Address)}", failure);
+            throw new InvalidOperationException($"{unknown} {session.Explain(failure)}", failure);
         }
     }
 }

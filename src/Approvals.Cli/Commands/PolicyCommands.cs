@@ -162,7 +162,7 @@ internal static class PolicyCommands
                 }
                 catch (ApprovalsException wrong) when (wrong.Code is ErrorCodes.InvalidRequest or ErrorCodes.TooLarge)
                 {
-                    session.Terminal.Tell($"{file.Path}: {ErrorText.Of(wrong, session.Address)}");
+                    session.Terminal.Tell($"{file.Path}: {session.Explain(wrong)}");
                 }
             }
 

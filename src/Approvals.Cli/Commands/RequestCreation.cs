@@ -28,7 +28,7 @@ internal static class RequestCreation
         }
         catch (ApprovalsException unknown) when (unknown.OutcomeUnknown)
         {
-            throw new InvalidOperationException($"{ErrorText.Of(unknown, session.Address)} {HowToRepeat(key)}", unknown);
+            throw new InvalidOperationException($"{session.Explain(unknown)} {HowToRepeat(key)}", unknown);
         }
         catch (OperationCanceledException)
         {

@@ -14,6 +14,7 @@ internal static class Examples
     public static IReadOnlyList<string> All { get; } =
     [
         Login,
+        "approvals login --allow vote",
         "approvals login --url https://approvals.example.com --with-token < key.txt",
         "approvals whoami -o json",
         Request,

@@ -82,7 +82,7 @@ internal static class HookCommand
         if (agent == "gemini" && !session.HasToken(parsed) && SavedLogin.Read(session.LoginPath) is null)
         {
             throw new UsageException("The hook has no API key. Gemini CLI removes APPROVALS_URL and APPROVALS_TOKEN from the environment "
-                + "of hooks if GITHUB_SHA is set or redaction is enabled. Run 'approvals login' before you start Gemini CLI.");
+                + "of hooks if GITHUB_SHA is set or redaction is enabled. Run 'approvals login --key' before you start Gemini CLI.");
         }
 
         return McpCommand.ApiOf(session, parsed);

@@ -3,9 +3,13 @@ using System.Text.Json.Nodes;
 
 namespace Approvals.Cli.Login;
 
-/// <summary>The server URL and token that <c>approvals login</c> stores in a file that only the user can read.</summary>
-internal sealed record SavedLogin(string Url, string Token)
+/// <summary>What <c>approvals login</c> stores in a file that only the user can read.</summary>
+/// <param name="Key">The API key or JWT. Its members are at the top of the file, where versions before 0.4.0 read them.</param>
+/// <param name="Personal">The token of the person's own sign-in.</param>
+internal sealed record SavedLogin(ServerToken? Key, ServerToken? Personal)
 {
+    public const string PersonalPrefix = "pt_";
+
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     /// <returns>Null if the user has no home directory.</returns>
@@ -25,11 +29,25 @@ internal sealed record SavedLogin(string Url, string Token)
         try
         {
             var file = JsonElement.Parse(File.ReadAllText(path));
-            return new SavedLogin(file.GetProperty("url").ToString(), file.GetProperty("token").ToString());
+            var personal = file.TryGetProperty("personal", out var member) ? TokenIn(member) : null;
+            return new SavedLogin(personal is null || file.TryGetProperty("token", out _) ? TokenIn(file) : null, personal);
         }
         catch (Exception fault) when (fault is JsonException or KeyNotFoundException or InvalidOperationException or IOException or UnauthorizedAccessException)
         {
             throw new UsageException($"The saved login in {path} cannot be read. Run 'approvals logout', and then log in again.");
+        }
+    }
+
+    /// <summary>Reads the file in order to replace it, so a damaged file counts as empty.</summary>
+    public static SavedLogin ReadOrEmpty(string? path)
+    {
+        try
+        {
+            return Read(path) ?? new SavedLogin(null, null);
+        }
+        catch (UsageException)
+        {
+            return new SavedLogin(null, null);
         }
     }
 
@@ -49,8 +67,15 @@ internal sealed record SavedLogin(string Url, string Token)
         }
 
         var temporary = Path.Combine(directory, Path.GetRandomFileName());
+        var content = Key is null ? [] : JsonOf(Key);
+        if (Personal is not null)
+            content["personal"] = JsonOf(Personal);
         using (var file = new StreamWriter(temporary, options))
-            file.WriteLine(new JsonObject { ["url"] = Url, ["token"] = Token }.ToJsonString());
+            file.WriteLine(content.ToJsonString());
         File.Move(temporary, path, overwrite: true);
     }
+
+    private static ServerToken TokenIn(JsonElement json) => new(json.GetProperty("url").ToString(), json.GetProperty("token").ToString());
+
+    private static JsonObject JsonOf(ServerToken token) => new() { ["url"] = token.Url, ["token"] = token.Token };
 }

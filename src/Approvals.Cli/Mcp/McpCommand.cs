@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Approvals.Agents.Mcp;
 using Approvals.Agents.Requests;
 using Approvals.Cli.Arguments;
+using Approvals.Cli.Login;
 using Approvals.Cli.Output;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
@@ -55,7 +56,13 @@ internal static class McpCommand
     }
 
     /// <summary>The service of the command line, as the tools and the hooks need it.</summary>
-    public static IToolGateApi ApiOf(Session session, ParseResult parsed) => new ClientApi(session.Client(parsed), session.Address!);
+    public static IToolGateApi ApiOf(Session session, ParseResult parsed)
+    {
+        if (session.HasOnlyPersonalLogin(parsed))
+            throw new UsageException(AgentKey.Advice);
+        session.IsForAgent = true;
+        return new ClientApi(session.Client(parsed), session.Address!);
+    }
 
     /// <exception cref="UsageException">They are no JSON array.</exception>
     private static async Task<JsonArray?> ReadInputsAsync(string? text, Session session, CancellationToken cancellationToken)

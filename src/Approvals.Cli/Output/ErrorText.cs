@@ -9,13 +9,20 @@ internal static class ErrorText
 {
     /// <param name="service">The address that the request went to.</param>
     /// <param name="isTokenRenewed">Whether the token came from a file or from GitHub Actions.</param>
-    public static string Of(ApprovalsException failure, Uri? service, bool isTokenRenewed = false) => failure switch
+    /// <param name="isPersonal">Whether the token is that of a personal sign-in.</param>
+    public static string Of(ApprovalsException failure, Uri? service, bool isTokenRenewed, bool isPersonal) => failure switch
     {
+        { Status: HttpStatusCode.Unauthorized } when isPersonal => $"{failure.Code}: Your sign-in has ended. Run 'approvals login' again.",
+        { Code: ErrorCodes.Forbidden } when !isPersonal && failure.Message.Contains("approver role", StringComparison.Ordinal) =>
+            $"{CodeAndMessage(failure)} To vote as yourself, run 'approvals login --allow vote'.",
+        { Code: ErrorCodes.Forbidden } when isPersonal && NeedsAdministration(failure.Message) =>
+            $"{CodeAndMessage(failure)} If you have that role, run 'approvals login --allow admin'.",
         { Status: null } => $"Cannot reach {service}: {OnOneLine(Innermost(failure).Message)} Check --url or APPROVALS_URL, and make sure the server is running.",
         { Code: ErrorCodes.TokenUnavailable } => OnOneLine(failure.Message),
         { Status: HttpStatusCode.Unauthorized } when isTokenRenewed =>
             $"{CodeAndMessage(failure)} The token came from APPROVALS_TOKEN_FILE or APPROVALS_OIDC_AUDIENCE.",
-        { Status: HttpStatusCode.Unauthorized } => $"{CodeAndMessage(failure)} Set APPROVALS_TOKEN or --token to a valid API key or JWT.",
+        { Status: HttpStatusCode.Unauthorized } =>
+            $"{CodeAndMessage(failure)} Set APPROVALS_TOKEN or --token to a valid API key or JWT, or run 'approvals login'.",
         { Status: HttpStatusCode.NotFound, Problem: null } => $"{service} is not an Approvals server, or is running an older version. Check --url or APPROVALS_URL.",
         { RetryAfter: { } after } => $"{CodeAndMessage(failure)} Try again in {Math.Ceiling(after.TotalSeconds)} s.",
         _ => CodeAndMessage(failure),
@@ -37,6 +44,9 @@ internal static class ErrorText
         var line = string.Join(' ', text.Split((char[]?)['\r', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
         return line.Length == 0 || line[^1] is '.' or '?' or '!' ? line : line + ".";
     }
+
+    private static bool NeedsAdministration(string message) =>
+        message.Contains("operator role", StringComparison.Ordinal) || message.Contains("auditor role", StringComparison.Ordinal);
 
     private static string CodeAndMessage(ApprovalsException failure)
     {

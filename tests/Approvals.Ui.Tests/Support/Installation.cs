@@ -34,11 +34,11 @@ internal sealed class Installation : IDisposable
     public string PathOf(string file) => Path.Combine(Folder, file);
 
     /// <summary>Unpacks and starts the server as the README describes, but on a free port.</summary>
-    public async Task<Node> StartArchiveAsync()
+    public async Task<Node> StartArchiveAsync(params (string Name, string Value)[] settings)
     {
         var steps = ReadmeCommand("Server").Split(" && ");
         await RunAsync(steps[0]);
-        return await Node.StartProgramAsync(PathOf(steps[1].Split(' ')[0]), Folder);
+        return await Node.StartProgramAsync(PathOf(steps[1].Split(' ')[0]), Folder, settings);
     }
 
     /// <summary>Runs a Bash script in the folder, and fails unless every command succeeds.</summary>

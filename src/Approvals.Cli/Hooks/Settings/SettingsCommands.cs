@@ -2,6 +2,7 @@ using System.CommandLine;
 using Approvals.Agents.Hooks;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Hooks.Checks;
+using Approvals.Cli.Login;
 
 namespace Approvals.Cli.Hooks.Settings;
 
@@ -21,6 +22,7 @@ internal static class SettingsCommands
             var installer = new HookInstaller(settings, folders, session.Terminal);
             var written = await installer.InstallAsync(path, parsed.GetValue(wait), cancellationToken);
             var report = new HookCheck(settings, folders, session.Environment).Installed(written);
+            WarnWithoutKey(session, parsed);
             return report.Write(session.Output, session.IsJson(parsed));
         });
         return command;
@@ -45,9 +47,16 @@ internal static class SettingsCommands
             var path = Path.GetFullPath(parsed.GetValue(file) ?? folders.UserFile);
             var check = new HookCheck(settings, folders, session.Environment);
             var report = await check.RunAsync(path, parsed.GetValue(acknowledged) ?? [], cancellationToken);
+            WarnWithoutKey(session, parsed);
             return report.Write(session.Output, session.IsJson(parsed));
         });
         return command;
+    }
+
+    private static void WarnWithoutKey(Session session, ParseResult parsed)
+    {
+        if (session.HasOnlyPersonalLogin(parsed))
+            session.Terminal.Tell($"Warning: the hook denies every call until it has a key. {AgentKey.Advice}");
     }
 
     private static Argument<string> AgentArgument() =>
