@@ -25,7 +25,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
     {
         await using var cluster = await TestCluster.StartReleasedAsync(3, ReleasedServer.Of(version));
         using var recorder = new Recorder(cluster.HistoryFile);
-        var clients = new LoadClients(recorder, cluster.ChooseEndpoint, clients: 8, Rounds.Seed(), deadlineClients: 1);
+        var clients = new LoadClients(recorder, cluster.ChooseEndpoint, clients: 8, Rounds.Seed(), deadlineClients: 1, hasOlderNodes: true);
         await WorkAsync(cluster, recorder);
         foreach (var node in cluster.Nodes)
         {

@@ -39,6 +39,9 @@ internal sealed class Client(int number, LoadUsers users, SharedApprovals shared
         }
     }
 
+    /// <summary>False if nodes before 0.4.0 take part, which accept votes for different amounts.</summary>
+    public bool SendsAmounts { get; init; }
+
     private Task StepAsync(CancellationToken cancellationToken)
     {
         var roll = random.Next(100);
@@ -50,9 +53,9 @@ internal sealed class Client(int number, LoadUsers users, SharedApprovals shared
             new(verb, by, method, path + rest) { Approval = known.Id, Body = body, Argument = argument };
         return roll switch
         {
-            < 40 => AnswerAsync(known, On(Verb.Approve, voter, HttpMethod.Post, "/approve"), cancellationToken),
-            < 48 => AnswerAsync(
+            < 26 when SendsAmounts => AnswerAsync(
                 known, On(Verb.Approve, voter, HttpMethod.Post, "/approve", Amount(roll % 2), $"{roll % 2}"), cancellationToken),
+            < 48 => AnswerAsync(known, On(Verb.Approve, voter, HttpMethod.Post, "/approve"), cancellationToken),
             < 53 => AnswerAsync(known, On(Verb.Reject, voter, HttpMethod.Post, "/reject", new { reason = "no" }), cancellationToken),
             < 58 => AnswerAsync(known, On(Verb.Retract, voter, HttpMethod.Delete, "/vote"), cancellationToken),
             < 61 => DelegateAsync(known, voter, cancellationToken),

@@ -16,7 +16,7 @@ internal sealed class LoadClients
     /// <param name="policyClients">The number of additional clients that work under named policies. The nodes must issue tokens.</param>
     public LoadClients(
         Recorder recorder, Func<Endpoint> chooseEndpoint, int clients, int seed, int approvals = 48, bool areHasty = false,
-        string company = "example.com", int deadlineClients = 0, int policyClients = 0)
+        string company = "example.com", int deadlineClients = 0, int policyClients = 0, bool hasOlderNodes = false)
     {
         Waiters = new Waiters(recorder, chooseEndpoint);
         var users = new LoadUsers(recorder, company);
@@ -24,7 +24,8 @@ internal sealed class LoadClients
         this.clients = [.. Enumerable.Range(0, clients + deadlineClients).Select(number =>
         {
             var random = new Random(seed + number);
-            var client = new Client(number, users, sharedApprovals, Waiters, new RecordingClient(recorder, chooseEndpoint, Random.Shared), random, areHasty);
+            var recording = new RecordingClient(recorder, chooseEndpoint, Random.Shared);
+            var client = new Client(number, users, sharedApprovals, Waiters, recording, random, areHasty) { SendsAmounts = !hasOlderNodes };
             return Task.Run(() => number < clients ? client.RunAsync(stop.Token) : client.CreateUnattendedAsync(stop.Token));
         })];
         foreach (var number in Enumerable.Range(clients + deadlineClients, policyClients))

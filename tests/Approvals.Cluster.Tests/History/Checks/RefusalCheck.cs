@@ -20,6 +20,8 @@ internal static class RefusalCheck
         "already-decided" => replay.Decided is not null && operation.Version is not null,
         "already-voted" => replay.States.Any(state => state.VoteOf(operation.Person) is not null || state.Votes.Any(vote => replay.VotingRightsOf(vote.Person, state).Contains(operation.Person))),
         "not-an-approver" => replay.States.Any(state => replay.VotingRightsOf(operation.Person, state).Count == 0),
+        // Requests under a named policy have no amount.
+        "invalid-inputs" => operation is { Verb: Verb.Approve, Argument: not null } && !replay.Request.Entries("inputs").Any(),
         "inputs-conflict" => operation is { Verb: Verb.Approve, Argument: not null }
             && replay.EventsOf("vote-cast")
                 .Any(vote => vote.Text("verdict") == "approve" && InputCheck.AmountOf(vote) != operation.Argument),
