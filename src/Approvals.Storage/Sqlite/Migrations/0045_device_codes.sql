@@ -1,7 +1,7 @@
 -- The sign-ins of the CLI that wait for a person to confirm them (RFC 8628).
 -- Nodes with this migration also distrust the claims of a run that outsiders can start.
 CREATE TABLE device_codes (
-  digest      TEXT NOT NULL PRIMARY KEY,  -- the SHA-256 of the device code
+  digest      TEXT NOT NULL PRIMARY KEY, -- the SHA-256 of the device code
   user_code   TEXT NOT NULL UNIQUE,
   scope       TEXT NOT NULL,
   host        TEXT,
