@@ -89,6 +89,14 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
     }
 
     [Fact]
+    public async Task Every_file_of_a_wildcard_is_pinned()
+    {
+        const string Many = "for n in $(seq 100 700); do echo 'SELECT 1;' > $n.sql; done";
+        var (run, _) = await scripts.ApproveAfterAsync($"{Many}; {Ask} -- sh -c 'cat *.sql'", "echo DROP >> 700.sql");
+        (run.Exit, run.Output).ShouldBe((14, ""), run.Error);
+    }
+
+    [Fact]
     public async Task Input_file_that_is_replaced_under_its_name_stops_the_command()
     {
         var (run, id) = await scripts.ApproveAfterAsync($"{Files}{Ask} -- cat < 0042.sql", "echo DROP > new; mv new 0042.sql");

@@ -8,7 +8,6 @@ internal sealed class CommandScan
 {
     private const int MaxDepth = 16;
     private const int MaxDirectories = 16;
-    private const int MaxMatches = 500;
 
     private static readonly string[] ValuePrefixes = ["@", "file://", "fileb://"];
 
@@ -136,8 +135,7 @@ internal sealed class CommandScan
             return [path];
         return Directory.EnumerateFiles(listed, pattern, new EnumerationOptions())
             .Select(file => Path.Combine(folder, Path.GetFileName(file)))
-            .Order(StringComparer.Ordinal)
-            .Take(MaxMatches);
+            .Order(StringComparer.Ordinal);
     }
 
     private static bool IsAssignment(string word) =>
