@@ -97,6 +97,24 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
     }
 
     [Fact]
+    public async Task Script_after_many_directory_changes_is_pinned()
+    {
+        const string Setup = "mkdir a b c d e last; echo 'echo ran' > last/deploy.sh";
+        const string Visits = "cd a; cd ..; cd b; cd ..; cd c; cd ..; cd d; cd ..; cd e; cd ..";
+        var command = $"{Setup}; {Ask} -- sh -c '{Visits}; cd last; sh deploy.sh'";
+        var (run, _) = await scripts.ApproveAfterAsync(command, "echo 'echo changed' >> last/deploy.sh");
+        (run.Exit, run.Output).ShouldBe((14, ""), run.Error);
+    }
+
+    [Fact]
+    public void Command_with_too_many_wrappers_is_refused()
+    {
+        string[] command = [.. Enumerable.Repeat("env", 17), "./deploy.sh"];
+        var refusal = Should.Throw<Exception>(() => Cli.Running.Files.CommandScan.Of(command));
+        refusal.Message.ShouldContain("more than 16 nested wrappers");
+    }
+
+    [Fact]
     public async Task Input_file_that_is_replaced_under_its_name_stops_the_command()
     {
         var (run, id) = await scripts.ApproveAfterAsync($"{Files}{Ask} -- cat < 0042.sql", "echo DROP > new; mv new 0042.sql");

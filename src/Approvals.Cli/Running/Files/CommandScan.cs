@@ -7,7 +7,6 @@ namespace Approvals.Cli.Running.Files;
 internal sealed class CommandScan
 {
     private const int MaxDepth = 16;
-    private const int MaxDirectories = 16;
 
     private static readonly string[] ValuePrefixes = ["@", "file://", "fileb://"];
 
@@ -35,8 +34,10 @@ internal sealed class CommandScan
     {
         while (words.Count > 0 && depth > 0 && IsAssignment(words[0]))
             words = words[1..];
-        if (words.Count == 0 || depth > MaxDepth)
+        if (words.Count == 0)
             return;
+        if (depth > MaxDepth)
+            throw new UsageException($"The command has more than {MaxDepth} nested wrappers or shells, so its files cannot be pinned.");
         var name = KnownPrograms.NameOf(words[0]);
         if (KnownPrograms.FileNameOf(words[0]) != words[0])
             Add(words[0], path => FileKinds.IsScript(path) ? RoleOfScript(path) : FileRole.Data);
@@ -145,8 +146,12 @@ internal sealed class CommandScan
     {
         hasChangedDirectory = true;
         var reachable = directories.Select(directory => Path.Combine(directory, target)).Where(Directory.Exists).ToList();
-        directories.AddRange(reachable.Take(MaxDirectories - directories.Count));
+        var known = directories.Select(FullPathOf).ToHashSet(StringComparer.Ordinal);
+        directories.AddRange(reachable.Where(directory => known.Add(FullPathOf(directory))));
     }
+
+    private static string FullPathOf(string directory) =>
+        Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory.Length == 0 ? "." : directory));
 
     private void Add(string name, Func<string, FileRole?> roleOf, bool expands = false)
     {
