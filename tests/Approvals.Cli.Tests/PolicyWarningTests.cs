@@ -20,6 +20,7 @@ public sealed class PolicyWarningTests(RealService service) : IClassFixture<Real
         run.Exit.ShouldBe(0, run.Output + run.Error);
         var outcomes = JsonElement.Parse(run.Output).EnumerateArray().ToList();
         outcomes.Count.ShouldBe(Directory.GetFiles(folder).Length);
+        outcomes.ShouldAllBe(outcome => outcome.GetProperty("differences").EnumerateArray().Any(IsExamples));
         outcomes.SelectMany(Codes).Distinct(StringComparer.Ordinal).ShouldBe(["too-few-approvers"]);
         (await Run.Async(service, Operator, ["policy", "apply", folder, "--strict", "--check"])).Exit.ShouldBe(0);
     }
@@ -46,6 +47,9 @@ public sealed class PolicyWarningTests(RealService service) : IClassFixture<Real
         (unchanged.Exit, unchanged.Output).ShouldBe((0, "risky: unchanged\n"));
         unchanged.Error.ShouldContain(Warning);
 
+        (await ApplyAsync(Risky, "--strict", "--allow", "form-not-enforced")).Exit.ShouldBe(0);
+        (await ApplyAsync(Risky, "--strict", "--allow", "names-nobody")).Exit.ShouldBe(1);
+
         var json = await ApplyAsync(Risky, "--strict", "-o", "json");
         json.Exit.ShouldBe(1);
         Codes(JsonElement.Parse(json.Output)[0]).ShouldContain("form-not-enforced", StringComparer.Ordinal);
@@ -62,6 +66,8 @@ public sealed class PolicyWarningTests(RealService service) : IClassFixture<Real
         run.Error.ShouldContain("--strict requires version 0.3.0 or later");
         older.Calls.Select(call => call.Line).ShouldBe(["GET /api/policies", "PUT /api/policies/risky?dryRun=true"]);
     }
+
+    private static bool IsExamples(JsonElement difference) => difference.GetProperty("field").ValueEquals("examples");
 
     private static IEnumerable<string> Codes(JsonElement outcome) =>
         outcome.GetProperty("warnings").EnumerateArray().Select(warning => warning.GetProperty("code").GetString()!);

@@ -26,6 +26,21 @@ public sealed class YamlTests
         YamlToJson.Convert($"value: {yaml}").ShouldBe($$"""{"value":{{json}}}""");
 
     [Theory]
+    [InlineData("+4915112345678")]
+    [InlineData("0x52908400")]
+    [InlineData("0o17")]
+    [InlineData("1.")]
+    public void Number_that_would_lose_its_text_in_an_equality_needs_quotes(string yaml)
+    {
+        var fault = Should.Throw<YamlException>(() => YamlToJson.Convert($"path: /to\nop: in\nvalue: [1, {yaml}]\n"));
+
+        fault.Message.ShouldStartWith($"{yaml} would be compared as the number");
+        fault.Message.ShouldContain("Use quotes");
+        YamlToJson.Convert($"op: in\nvalue: ['{yaml}']").ShouldContain("[\"");
+        YamlToJson.Convert($"op: gt\nvalue: {yaml}").ShouldNotEndWith("\"}");
+    }
+
+    [Theory]
     [InlineData("10_000")]
     [InlineData("1_000.5")]
     [InlineData("007")]

@@ -5,7 +5,7 @@ using Approvals.Testing;
 
 namespace Approvals.Cluster.Tests;
 
-/// <summary>Checks that version 0.2.0 never ignores <c>mandatory</c> or <c>enforceForm</c>, and that its CLI keeps working.</summary>
+/// <summary>Checks that a released version never ignores a newer policy field, and that its CLI keeps working.</summary>
 [Collection("Under load")]
 [Trait("Tier", "Soak")]
 public sealed class StrictPolicyUpgradeTests : IDisposable
@@ -23,9 +23,9 @@ public sealed class StrictPolicyUpgradeTests : IDisposable
     private static readonly Person Operator = Person.Of("olga", "operator");
     private static readonly Person Ci = Person.Of("ci", "requester");
 
-    private readonly string released = ReleasedServer.Of("0.2.0");
-
     private readonly string policies = Directory.CreateTempSubdirectory("approvals-policies-").FullName;
+
+    private string released = ReleasedServer.Of("0.2.0");
 
     public void Dispose() => Directory.Delete(policies, recursive: true);
 
@@ -65,6 +65,40 @@ public sealed class StrictPolicyUpgradeTests : IDisposable
         older.Output.ShouldContain("requires schema version 38 or later");
     }
 
+    [Fact]
+    public async Task Version_0_3_0_never_misreads_a_condition_and_its_CLI_sees_no_change()
+    {
+        const string Listed = """ "autoApprove":{"not":{"not":{"path":"/command","op":"runsOnly","value":["ls"]}}} """;
+        const string Posix = """ "autoApprove":{"not":{"path":"/command","op":"matches","value":"rm[[:space:]]"}} """;
+        const string Examples = """ "examples":[{"name":"Any","expect":{"status":"pending"}}] """;
+        const string Masked = """ "context":{"db":"(sensitive)"},"autoApprove":{"path":"/db","op":"ne","value":"prod"} """;
+        released = ReleasedServer.Of("0.3.0");
+        await using var cluster = await TestCluster.StartReleasedAsync(2, released);
+        var newer = cluster.Nodes[0].Host;
+        var older = cluster.Nodes[1].Host;
+        await File.WriteAllTextAsync(Path.Combine(policies, "access.json"), $$"""{"approvers":[],{{Posix}}}""");
+        (await ApplyAsync(older)).ShouldContain("access: created");
+        await UpgradeAsync(cluster, newer);
+
+        (await ApplyAsync(newer)).ShouldContain("access: unchanged");
+        (await CreateAsync(older, Listed)).ShouldBe(400);
+        (await PutAsync(older, "exact", Listed)).ShouldBe(400);
+        foreach (var terms in new[] { Listed, Posix, Examples })
+            (await PutAsync(newer, "exact", terms)).ShouldBe(503, terms);
+        foreach (var terms in new[] { Listed, Posix, Masked })
+            (await CreateAsync(newer, terms)).ShouldBe(503, terms);
+
+        await UpgradeAsync(cluster, older);
+        await Eventually.Async(async () => await PutAsync(newer, "exact", $"{Listed},{Examples}") == 201);
+        await File.WriteAllTextAsync(Path.Combine(policies, "exact.json"), $"{{{Listed},{Examples}}}");
+        (await ApplyAsync(newer)).ShouldMatch("(?s)access: unchanged.*exact: unchanged");
+
+        (await older.StopAsync()).ShouldBe(0, older.Output);
+        older.Assembly = released;
+        await Should.ThrowAsync<InvalidOperationException>(older.StartAsync);
+        older.Output.ShouldContain("requires schema version 45 or later");
+    }
+
     private static async Task UpgradeAsync(TestCluster cluster, HostProcess node)
     {
         (await node.StopAsync()).ShouldBe(0, node.Output);
@@ -79,7 +113,7 @@ public sealed class StrictPolicyUpgradeTests : IDisposable
     private static async Task<int> PutAsync(HostProcess node, string name, string terms) =>
         (await Operator.SendAsync(node.Client, HttpMethod.Put, "/api/policies/" + name, JsonNode.Parse($"{{{terms}}}"))).Status;
 
-    /// <summary>Runs <c>policy apply</c> with the CLI of version 0.2.0, and returns its output.</summary>
+    /// <summary>Runs <c>policy apply</c> with the CLI of the released version, and returns its output.</summary>
     private async Task<string> ApplyAsync(HostProcess node)
     {
         var command = $"dotnet '{Path.GetDirectoryName(released)}/cli/approvals.dll' policy apply '{policies}' 2>&1";

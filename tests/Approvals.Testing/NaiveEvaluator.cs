@@ -60,6 +60,12 @@ public static class NaiveEvaluator
                 return Answer.Yes - (int)Equal(actual, value);
             case "in":
                 return value!.AsArray().Max(item => Equal(actual, item));
+            case "runsOnly":
+                // The generated values are single words without shell syntax.
+                var words = actual as JsonArray ?? [actual?.DeepClone()];
+                return words.Count == 0 || words.Any(word => TypeOf(word) != "text")
+                    ? Answer.Unknown
+                    : value!.AsArray().Max(entry => Equal(words[0], entry));
             case "contains" when actual is JsonArray list:
                 return list.Count == 0 ? Answer.No : list.Max(item => Equal(item, value));
             case "contains" or "startsWith" or "matches":

@@ -45,4 +45,32 @@ public sealed class PolicyEditorTests(SqliteTestSite site) : IClassFixture<Sqlit
             .ToHaveTextAsync(["cfo@example.com (mandatory) if amount is greater than 2000", "ann@example.com"]);
         await Expect(page.Locator(".policy-facts")).Not.ToContainTextAsync("request form");
     }
+
+    [Fact]
+    public async Task Operator_escalates_keeps_an_example_and_is_warned_before_losing_the_draft()
+    {
+        await site.PutPolicyAsync("payouts", new { approvers = new[] { "user:ann@example.com" } });
+        await using var owen = await Person.SignInAsync(site, "owen@example.com", roles: "operator", path: "/policies/payouts/edit");
+        var page = owen.Page;
+        const string IsGuarded = "!dispatchEvent(new Event('beforeunload', { cancelable: true }))";
+
+        await Expect(page.Locator("#escalateTo")).ToBeHiddenAsync();
+        (await page.EvaluateAsync<bool>(IsGuarded)).ShouldBeFalse();
+        await owen.ChooseAsync(page.Locator("#timeoutAction"), "Escalate");
+        await owen.TypeAsync(page.Locator("#escalateTo"), "cfo@example.com");
+        await page.WaitForFunctionAsync(IsGuarded);
+
+        await owen.TypeAsync(page.Locator("#try-context"), """{"amount": 1500}""");
+        await owen.GoAsync(owen.Button("Try this context"));
+        await owen.GoAsync(owen.Button("Keep as example"));
+        (await owen.ViolationsAsync("an escalation and an example in the editor")).ShouldBeEmpty();
+        await owen.GoAsync(owen.Button("Review changes"));
+        await page.WaitForFunctionAsync(IsGuarded);
+        await owen.TypeAsync(page.Locator("#description"), "Corrected after the review");
+        await Expect(page.Locator("[data-outdated-review]")).ToBeVisibleAsync();
+        await owen.GoAsync(owen.Button("Save policy"));
+
+        await Expect(page.Locator(".policy-facts")).ToContainTextAsync("Corrected after the review");
+        await Expect(page.Locator(".policy-facts")).ToContainTextAsync("Example 1: pending");
+    }
 }

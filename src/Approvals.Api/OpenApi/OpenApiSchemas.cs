@@ -21,6 +21,7 @@ using Approvals.Domain.Creation;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.Json;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.NamedPolicies.Examples;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
@@ -120,6 +121,7 @@ internal static class OpenApiFields
     {
         [(typeof(RequestTerms), "notifyChannels")] = [.. new RequestDefaults().KnownChannels],
         [(typeof(PolicyDocument), "redeemCauses")] = [.. EnumParser.ApprovingCauses.Keys],
+        [(typeof(ExpectationSpec), "status")] = ExpectationSpec.Statuses,
         [(typeof(BatchEntry), "verdict")] = Of<Verdict>(),
         [(typeof(OverrideBody), "outcome")] = ["approved", "rejected"],
         [(typeof(ResultBody), "outcome")] = Of<ResultOutcome>(),
@@ -218,7 +220,9 @@ internal static class OpenApiFields
         _ when !IsBody(declaring) => null,
         "reason" or "comment" or "text" => TextRules.MaxRemark,
         "workflowId" or "jobId" or "concurrency" or "callback" or "label" or "tags" or "choices" or "audience" or "contextHash" => TextRules.MaxId,
-        "name" when declaring == typeof(StageSpec) || declaring == typeof(InputSpec) => TextRules.MaxId,
+        "name" when declaring == typeof(StageSpec) || declaring == typeof(InputSpec) || declaring == typeof(ExampleSpec) =>
+            TextRules.MaxId,
+        "stages" when declaring == typeof(ExpectationSpec) => TextRules.MaxId,
         "message" when declaring == typeof(ResultBody) => ReportedResult.MaxMessage,
         "link" => CreateRequestValidator.MaxLink,
         "path" when declaring == typeof(HighlightSpec) => TextRules.MaxPointer,

@@ -44,4 +44,7 @@ public enum NewFeature
 
     /// <summary>Conditions on claims that are distrusted or not recorded, which older versions would evaluate differently.</summary>
     GuardedClaims,
+
+    /// <summary>Policy examples, <c>runsOnly</c>, POSIX patterns and masked values, which older versions would drop or misread.</summary>
+    ExactConditions,
 }

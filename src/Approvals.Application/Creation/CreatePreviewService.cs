@@ -16,9 +16,6 @@ public sealed class CreatePreviewService(ICurrentPolicies policies, AdmissionSer
     private static readonly Refusal NoConditionReadsSample = Refusal.Invalid(
         new Dictionary<string, string[]>(StringComparer.Ordinal) { ["policy"] = ["Specify the policy that reads the sample claims."] });
 
-    /// <summary>A user is also the initiator of their request, so a policy that requires an initiator can be tried.</summary>
-    public static Principal SampleRequester { get; } = Principal.User("sample-requester");
-
     /// <returns>Either the preview, or the refusal that the create would return.</returns>
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
     public async Task<(CreatePreview? Preview, Refusal? Refusal)> PreviewAsync(Caller caller, CreateApprovalRequest draft, CancellationToken cancellationToken)
@@ -38,9 +35,9 @@ public sealed class CreatePreviewService(ICurrentPolicies policies, AdmissionSer
         if (draft.Policy is null && !draft.UsesClaims())
             return (null, NoConditionReadsSample);
         // Only a service can name an initiator other than itself.
-        var requester = draft.Initiator is null ? SampleRequester : Principal.Service(SampleRequester.Name);
+        var requester = draft.Initiator is null ? PolicyTrial.Requester : Principal.Service(PolicyTrial.Requester.Name);
         var job = new Caller(requester, [], Roles.Requester) { Workload = sample };
-        var open = new PolicySet((await policies.CurrentAsync()).InForce.Select(ForAnyRequester));
+        var open = new PolicySet((await policies.CurrentAsync()).InForce.Select(PolicyTrial.ForAnyRequester));
         var (result, refusal) = await DecideAsync(job, draft, open, usesAllowances: false, cancellationToken);
         return (result is null ? null : CreatePreview.Of(result.After!), refusal);
     }
@@ -52,17 +49,9 @@ public sealed class CreatePreviewService(ICurrentPolicies policies, AdmissionSer
         NamedPolicy policy, Principal requester, Workload? workload, CreateApprovalRequest draft, CancellationToken cancellationToken)
     {
         var caller = new Caller(requester, [], Roles.Requester) { Workload = workload };
-        var open = new PolicySet([ForAnyRequester(policy)]);
+        var open = new PolicySet([PolicyTrial.ForAnyRequester(policy)]);
         return DecideAsync(caller, draft with { Policy = policy.Name }, open, usesAllowances: false, cancellationToken);
     }
-
-    /// <summary>The requester's groups are unknown in a trial, so the trial assumes that the requester may use the policy.</summary>
-    private static NamedPolicy ForAnyRequester(NamedPolicy policy) =>
-        new(policy.Name, policy.Version, policy.Document with { Requesters = null })
-        {
-            UpdatedAt = policy.UpdatedAt,
-            UpdatedBy = policy.UpdatedBy,
-        };
 
     private async Task<(DecisionResult? Result, Refusal? Refusal)> DecideAsync(
         Caller caller, CreateApprovalRequest draft, PolicySet known, bool usesAllowances, CancellationToken cancellationToken)

@@ -32,7 +32,16 @@ public sealed class AdmissionService(
     public async ValueTask<Admission> AdmitAsync(CreateApprovalRequest draft, Starters starters, PolicySet policies, CancellationToken cancellationToken)
     {
         var admission = await EvaluateAsync(draft, starters, policies, cancellationToken).ConfigureAwait(false);
-        if (admission.Request is { UsesClaims: true, Workload: { OutsiderEvent: not null } or { AllClaims: not null } })
+        // An existing policy or an ordinary plan can cause this, so it does not prevent a rollback.
+        if (admission.Request?.HasStricterAutoApproval() == true
+            && await older.IsOneRunningAsync(NewFeature.ExactConditions, cancellationToken).ConfigureAwait(false))
+        {
+            throw new OlderVersionException();
+        }
+
+        if (admission.Request?.Conditions().Any(condition => condition.UsesCommandLists()) == true)
+            await older.ShutOutAsync(NewFeature.ExactConditions, cancellationToken).ConfigureAwait(false);
+        else if (admission.Request is { UsesClaims: true, Workload: { OutsiderEvent: not null } or { AllClaims: not null } })
             await older.ShutOutAsync(NewFeature.GuardedClaims, cancellationToken).ConfigureAwait(false);
         else if (admission.Request is { Workload: not null } or { UsesClaims: true })
             await older.ShutOutAsync(NewFeature.Workloads, cancellationToken).ConfigureAwait(false);

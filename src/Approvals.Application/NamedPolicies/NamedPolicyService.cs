@@ -3,6 +3,7 @@ using Approvals.Application.Access;
 using Approvals.Application.Administration;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.NamedPolicies.Examples;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -71,6 +72,8 @@ public sealed class NamedPolicyService(INamedPolicyStore store, AccessCache cach
         var (document, errors) = PolicyValidator.Validate(draft, defaults);
         if (document is null)
             return new PolicyPutResult(null, IsNew: false) { Errors = errors };
+        if (ExampleRunner.Failures(document, defaults) is { Count: > 0 } failures)
+            return new PolicyPutResult(null, IsNew: false) { Errors = failures };
         while (true)
         {
             var (last, now) = await store.LastAsync(name, cancellationToken).ConfigureAwait(false);

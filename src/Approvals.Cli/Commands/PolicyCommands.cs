@@ -66,14 +66,22 @@ internal static class PolicyCommands
         {
             Description = "Change nothing and exit with code 1 if a policy has a warning other than too-few-approvers.",
         };
+        var allow = new Option<string[]>("--allow")
+        {
+            Description = "A warning code that does not fail --strict. Can be repeated.",
+            HelpName = "CODE",
+        };
         var command = new Command("apply", "Create or update policies from files, and print the changes. Requires the operator role.")
         {
-            paths, check, prune, strict, AdminApproval.WaitOption(),
+            paths, check, prune, strict, allow, AdminApproval.WaitOption(),
         };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var files = await PolicyFile.ReadAsync(parsed.GetValue(paths)!, session.Terminal, cancellationToken);
-            var application = new PolicyApplication(session, parsed, parsed.GetValue(check), parsed.GetValue(strict));
+            var application = new PolicyApplication(session, parsed, parsed.GetValue(check), parsed.GetValue(strict))
+            {
+                AllowedWarnings = parsed.GetValue(allow) ?? [],
+            };
             return await application.RunAsync(files, parsed.GetValue(prune), cancellationToken);
         });
         return command;
@@ -103,6 +111,9 @@ internal static class PolicyCommands
         private readonly ServiceApi api = session.ProtectedApi(parsed);
         private readonly List<PolicyOutcome> outcomes = [];
         private bool isBlocked;
+
+        /// <summary>The codes of the warnings that do not fail <c>--strict</c>.</summary>
+        public required string[] AllowedWarnings { get; init; }
 
         /// <param name="prunes">Whether the policies without a file are deleted.</param>
         /// <returns>The exit code.</returns>
@@ -137,12 +148,13 @@ internal static class PolicyCommands
         }
 
         /// <returns>Why <c>--strict</c> fails; null if it passes.</returns>
-        private static string? StrictFailure(IReadOnlyList<JsonElement> policies)
+        private string? StrictFailure(IReadOnlyList<JsonElement> policies)
         {
             var reported = policies.Select(WarningsOf).ToList();
             if (reported.Contains(null))
                 return "The server did not report warnings. --strict requires version 0.3.0 or later on every node.";
-            var count = reported.Sum(warnings => warnings!.Count(warning => warning.FailsStrictMode));
+            var count = reported.SelectMany(warnings => warnings!)
+                .Count(warning => warning.FailsStrictMode && !AllowedWarnings.Contains(warning.Code, StringComparer.Ordinal));
             return count == 0 ? null : $"--strict failed because of {count} {(count == 1 ? "warning" : "warnings")}.";
         }
 

@@ -74,6 +74,7 @@ internal static class PolicyText
         ("timeoutMs", JsonValueKind.Null) => "never",
         ("stages", JsonValueKind.Array) => string.Join(", then ", value.EnumerateArray().Select(Stage)),
         ("escalation", JsonValueKind.Array) => string.Join(", ", value.EnumerateArray().Select(Level)),
+        ("examples", JsonValueKind.Array) => string.Join(", ", value.EnumerateArray().Select(Example)),
         (_, _) when IsEmpty(value) => "not set",
         (_, JsonValueKind.True) => "yes",
         (_, JsonValueKind.False) => "no",
@@ -92,6 +93,8 @@ internal static class PolicyText
             rules += $" when {ValueOf(stage, "when")}";
         return IsEmpty(ValueOf(stage, "name")) ? rules : $"{ValueOf(stage, "name")}: {rules}";
     }
+
+    private static string Example(JsonElement example) => $"{ValueOf(example, "name")} ({ValueOf(ValueOf(example, "expect"), "status")})";
 
     private static string Level(JsonElement level)
     {

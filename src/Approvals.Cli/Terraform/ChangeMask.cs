@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Approvals.Domain.Conditions;
 
 namespace Approvals.Cli.Terraform;
 
@@ -10,8 +11,8 @@ namespace Approvals.Cli.Terraform;
 /// </summary>
 internal sealed class ChangeMask(SecretFinder finder)
 {
-    private const string Sensitive = "(sensitive)";
-    private const string Changed = "(sensitive, changed)";
+    private const string Sensitive = PlanFormat.Sensitive;
+    private const string Changed = PlanFormat.Changed;
 
     /// <summary>The replacement for each map key that contains a secret. It is numbered, so that different keys stay different.</summary>
     private readonly Dictionary<string, string> maskedKeys = [];

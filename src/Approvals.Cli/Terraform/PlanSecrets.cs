@@ -63,7 +63,7 @@ internal static class PlanSecrets
         if (marks.IsTrue())
             AddAll(secrets, value, isCredential);
         foreach (var (name, mark) in marks.Members())
-            AddMarked(secrets, value.Member(name), mark, isOwnMark, isCredential || SecretCopies.IsCredentialName(name));
+            AddMarked(secrets, value.Member(name), mark, isOwnMark, SecretCopies.IsCredentialMember(name, isCredential));
         foreach (var (index, mark) in marks.Items().Index().Where(_ => isOwnMark))
             AddMarked(secrets, value.Item(index), mark, isOwnMark, isCredential);
     }
@@ -109,7 +109,7 @@ internal static class PlanSecrets
         if (value?.GetValueKind() is JsonValueKind.String or JsonValueKind.Number && SecretCopies.AreMasked(value.ToString(), isCredential))
             secrets.Add(value.ToString());
         foreach (var (name, member) in value.Members())
-            AddAll(secrets, member, isCredential || SecretCopies.IsCredentialName(name));
+            AddAll(secrets, member, SecretCopies.IsCredentialMember(name, isCredential));
         foreach (var item in value.Items())
             AddAll(secrets, item, isCredential);
     }

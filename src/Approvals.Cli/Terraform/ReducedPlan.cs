@@ -1,15 +1,13 @@
 using System.Text.Json.Nodes;
 using Approvals.Application.Facts.Terraform.Shared;
 using Approvals.Cli.Output;
+using Approvals.Domain.Conditions;
 
 namespace Approvals.Cli.Terraform;
 
 /// <summary>The changes of a plan without its sensitive values, in the published JSON format. Unrecognized parts are kept.</summary>
 internal sealed class ReducedPlan
 {
-    /// <summary>The API accepts 32 levels of JSON. The request, its context and the responses that contain them need the others.</summary>
-    private const int MaxDepth = 28;
-
     private readonly List<ReducedResource> resources = [];
     private readonly ConfiguredAttributes configured;
     private readonly ChangeMask mask;
@@ -79,7 +77,7 @@ internal sealed class ReducedPlan
     {
         foreach (var child in parent.Children().Where(child => child is JsonObject or JsonArray).ToList())
         {
-            if (depth < MaxDepth)
+            if (depth < PlanFormat.MaxDepth)
                 FlattenDeepValues(child!, depth + 1);
             else
                 child!.ReplaceWith(JsonValue.Create(JsonText.Of(child)));

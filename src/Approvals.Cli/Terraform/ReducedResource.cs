@@ -1,21 +1,15 @@
 using System.Text.Json.Nodes;
 using Approvals.Application.Facts.Terraform.Shared;
+using Approvals.Domain.Conditions;
 
 namespace Approvals.Cli.Terraform;
 
 /// <summary>One resource change of a reduced plan, in the published JSON format plus the members that docs/terraform.md lists.</summary>
 internal sealed class ReducedResource
 {
-    private const string OmittedKey = "omitted_attributes";
+    private const string OmittedKey = PlanFormat.OmittedAttributes;
 
-    private static readonly string[] Marks = ["after_unknown", "before_sensitive", "after_sensitive"];
-    private static readonly string[] Trees = ["before", "after", .. Marks];
-
-    /// <summary>Members that repeat the address, or that can hold sensitive values without marks.</summary>
-    private static readonly string[] Dropped =
-    [
-        "module_address", "mode", "name", "index", "index_unknown", "provider_name", "before_identity", "after_identity", "generated_config",
-    ];
+    private static readonly string[] Trees = ["before", "after", .. PlanFormat.Marks];
 
     /// <summary>Providers copy the second attribute into the first and add their default tags or labels.</summary>
     private static readonly Dictionary<string, string> Copies = new() { ["tags_all"] = "tags", ["effective_labels"] = "labels", ["terraform_labels"] = "labels" };
@@ -77,7 +71,7 @@ internal sealed class ReducedResource
         if (count == 0)
             return;
         change[OmittedKey] = OmittedAttributes + count;
-        foreach (var marks in Marks)
+        foreach (var marks in PlanFormat.Marks)
             change.SetOrRemove(marks, change[marks].PruneMarks());
     }
 
@@ -85,7 +79,7 @@ internal sealed class ReducedResource
     {
         foreach (var (name, value) in source.Members().Where(member => member.Value is not null))
         {
-            if (!target.ContainsKey(name) && !Dropped.Contains(name) && !Marks.Contains(name))
+            if (!target.ContainsKey(name) && !PlanFormat.Dropped.Contains(name) && !PlanFormat.Marks.Contains(name))
                 target[name] = mask.CopyUnrecognized(value);
         }
     }

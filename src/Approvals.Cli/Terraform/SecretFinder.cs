@@ -34,7 +34,7 @@ internal sealed class SecretFinder
             foreach (var secret in byPrefix[text.Substring(start, MinLength)])
             {
                 var end = start + secret.Length;
-                if (!text.AsSpan(start).StartsWith(secret, StringComparison.Ordinal) || (secret.Length < MinLengthInsideWord && (IsInsideWord(text, start) || IsInsideWord(text, end))))
+                if (!text.AsSpan(start).StartsWith(secret, StringComparison.Ordinal) || IsPartOfName(text, start, end))
                     continue;
                 if (found is [.., var last] && start < last.End.Value)
                     found[^1] = last.Start..Math.Max(end, last.End.Value);
@@ -44,6 +44,18 @@ internal sealed class SecretFinder
         }
 
         return found;
+    }
+
+    /// <summary>True for a short value in a longer word, and for a short lowercase word in a name such as <c>app1-db</c>.</summary>
+    private static bool IsPartOfName(string text, int start, int end)
+    {
+        if (end - start >= MinLengthInsideWord)
+            return false;
+        var isWord = char.IsAsciiLetterLower(text[start])
+            && text[start..end].All(letter => char.IsAsciiLetterLower(letter) || char.IsDigit(letter));
+        var isJoined = (text.AsSpan(..start) is [.., var before, '-' or '_'] && char.IsLetterOrDigit(before))
+            || (text.AsSpan(end..) is ['-' or '_', var after, ..] && char.IsLetterOrDigit(after));
+        return IsInsideWord(text, start) || IsInsideWord(text, end) || (isWord && isJoined);
     }
 
     private static bool IsInsideWord(string text, int position) =>

@@ -28,6 +28,13 @@ internal static partial class YamlScalars
         _ => null,
     };
 
+    /// <exception cref="YamlException">The scalar is a number that JSON writes differently, such as +49151 or 0x10.</exception>
+    public static void CheckKeepsItsText(YamlScalarNode scalar)
+    {
+        if (JsonLiteralOf(scalar) is { } literal and not ("null" or "true" or "false") && literal != scalar.Value)
+            throw Fault(scalar, $"{scalar.Value} would be compared as the number {literal}. Use quotes for a string, or write {literal}.");
+    }
+
     private static string JsonNumberOf(Match number)
     {
         var sign = number.Groups["sign"].Value == "-" ? "-" : "";

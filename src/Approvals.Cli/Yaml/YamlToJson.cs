@@ -51,7 +51,9 @@ internal static class YamlToJson
         {
             case YamlMappingNode mapping:
                 json.WriteStartObject();
-                foreach (var (name, value) in MembersOf(mapping))
+                var members = MembersOf(mapping);
+                CheckOperand(members);
+                foreach (var (name, value) in members)
                 {
                     json.WritePropertyName(name);
                     Write(json, value);
@@ -72,6 +74,15 @@ internal static class YamlToJson
                 json.WriteStringValue(((YamlScalarNode)node).Value);
                 break;
         }
+    }
+
+    /// <summary>A condition that tests for equality can mean a phone number or a hash, which a conversion would silently change.</summary>
+    private static void CheckOperand(OrderedDictionary<string, YamlNode> members)
+    {
+        if (members.GetValueOrDefault("op") is not YamlScalarNode { Value: "eq" or "ne" or "in" or "contains" })
+            return;
+        foreach (var scalar in members.GetValueOrDefault("value")?.AllNodes.OfType<YamlScalarNode>() ?? [])
+            YamlScalars.CheckKeepsItsText(scalar);
     }
 
     /// <summary>A mapping's own keys take precedence over merged keys, and an earlier merged mapping over a later one.</summary>

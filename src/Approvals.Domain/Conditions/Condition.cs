@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Serialization;
 using Approvals.Domain.Json;
 
@@ -49,6 +50,15 @@ public sealed record Condition
 
     /// <summary>True if this node or a node below it reads a claim.</summary>
     public bool UsesClaims() => Nodes().Any(node => node.Claim is not null);
+
+    /// <summary>True if this node or a node below it uses <c>runsOnly</c>.</summary>
+    public bool UsesCommandLists() => Nodes().Any(node => node.Op == "runsOnly");
+
+    /// <summary>True if a pattern has a POSIX class or word boundary, which version 0.3.0 reads as ordinary characters.</summary>
+    public bool UsesPosixPatterns() => Nodes().Any(node => node.Pattern() is { } pattern && SafePattern.ToDotNet(pattern) != pattern);
+
+    /// <summary>The operand of <c>matches</c>; null for every other condition.</summary>
+    internal string? Pattern() => Op == "matches" && Value?.Parse() is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
 
     /// <summary>This node and all nodes below it.</summary>
     public IEnumerable<Condition> Nodes() => (All ?? []).Concat(Any ?? []).Append(Not).Append(Where).OfType<Condition>().SelectMany(part => part.Nodes()).Prepend(this);

@@ -6,4 +6,6 @@ namespace Approvals.Domain.Conditions;
 /// <param name="Findings">The result of every leaf, in the order of the expression.</param>
 /// <param name="Unknown">True if the expression neither holds nor is false, because a part that it depends on cannot be judged.</param>
 public sealed record ConditionEvaluation(
-    bool Held, IReadOnlyList<ConditionResult> Findings, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Unknown = false);
+    bool Held,
+    IReadOnlyList<ConditionResult> Findings,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Unknown = false);

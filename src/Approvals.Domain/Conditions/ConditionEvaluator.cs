@@ -23,6 +23,8 @@ public sealed class ConditionEvaluator(RawJson context, RawJson? claims = null)
     private readonly JsonElement root = Canonical(context);
     private readonly Dictionary<RawJson, JsonElement> operands = new(ReferenceEqualityComparer.Instance);
     private Dictionary<Condition, ConditionResult>? claimResults;
+    private Dictionary<RawJson, CommandList>? commandLists;
+    private Dictionary<string, IReadOnlyList<string[]>?>? commandLines;
     private JsonElement? claimsRoot;
     private int steps;
 
@@ -31,6 +33,16 @@ public sealed class ConditionEvaluator(RawJson context, RawJson? claims = null)
 
     /// <summary>True if every comparison of a claim is unknown although there are claims.</summary>
     private bool DistrustsClaims { get; init; }
+
+    /// <summary>True if a masked or omitted value has made a comparison unknown.</summary>
+    internal bool HasMetMask { get; private set; }
+
+    /// <summary>True if masks are compared like any other text.</summary>
+    private bool IgnoresMasks { get; init; }
+
+    /// <summary>An evaluator that takes a request as it was sent, including masked values and the claims of an outsider's run.</summary>
+    internal static ConditionEvaluator AsSent(RawJson context, Workload? workload, MatchBudget patterns) =>
+        new(context, workload?.AllClaims ?? workload?.Claims) { Patterns = patterns, IgnoresMasks = true };
 
     /// <summary>An evaluator for a request.</summary>
     internal static ConditionEvaluator For(RawJson context, Workload? workload, MatchBudget patterns) =>
@@ -48,12 +60,12 @@ public sealed class ConditionEvaluator(RawJson context, RawJson? claims = null)
     public ConditionEvaluation Evaluate(Condition condition)
     {
         var findings = new List<ConditionResult>();
-        var held = Judge(condition, root, findings);
+        var held = Judge(condition, IgnoresMasks ? new ContextValue(root) : ContextValue.WithMasks(root), findings);
         return new ConditionEvaluation(held is true, findings, held is null);
     }
 
     /// <summary>Evaluates every part, because the record must contain every leaf and not only those that determined the result.</summary>
-    private bool? Judge(Condition condition, JsonElement scope, List<ConditionResult> findings) => condition switch
+    private bool? Judge(Condition condition, ContextValue scope, List<ConditionResult> findings) => condition switch
     {
         { All: { } all } => all.Select(part => Judge(part, scope, findings)).Aggregate((bool?)true, (held, next) => held & next),
         { Any: { } any } => AnyOf(any.Select(part => Judge(part, scope, findings))),
@@ -72,7 +84,7 @@ public sealed class ConditionEvaluator(RawJson context, RawJson? claims = null)
     private static bool? AnyOf(IEnumerable<bool?> parts) => parts.Aggregate((bool?)false, (held, next) => held | next);
 
     /// <summary>Evaluates <c>some</c> or <c>every</c>. Only one entry is recorded, so that the record does not grow with the list.</summary>
-    private ConditionResult ForEachEntry(Condition condition, JsonElement scope)
+    private ConditionResult ForEachEntry(Condition condition, ContextValue scope)
     {
         // One true entry decides "some", and one false entry decides "every".
         var decisive = condition.Some is not null;
@@ -80,14 +92,15 @@ public sealed class ConditionEvaluator(RawJson context, RawJson? claims = null)
         var result = new ConditionResult(path, decisive ? "some" : "every", null, null) { Held = !decisive };
         var unknown = result with { Held = false, Unknown = true };
         steps += 1 + path.Length / BytesPerStep;
-        if (JsonPointer.Find(scope, path) is not { ValueKind: JsonValueKind.Array } list)
-            return unknown;
+        var found = scope.Find(path);
+        if (found.Element is not { ValueKind: JsonValueKind.Array } list)
+            return unknown with { Masked = found.HidesData() };
         foreach (var (index, entry) in list.EnumerateArray().Index())
         {
             if (steps > MaxSteps)
                 return unknown;
             var ofEntry = new List<ConditionResult>();
-            var held = Judge(condition.Where!, entry, ofEntry);
+            var held = Judge(condition.Where!, found.Child(entry), ofEntry);
             if (held == decisive)
                 return result with { Held = decisive, Unknown = false, Entry = index, Findings = ofEntry };
             if (held is null && !result.Unknown)
@@ -106,21 +119,59 @@ public sealed class ConditionEvaluator(RawJson context, RawJson? claims = null)
             return known;
         var result = claims is null || DistrustsClaims
             ? new ConditionResult(null, condition.Op!, condition.Value, null) { Held = false, Unknown = true, Untrusted = DistrustsClaims }
-            : Leaf(condition, claimsRoot ??= Canonical(claims));
+            : Leaf(condition, new ContextValue(claimsRoot ??= Canonical(claims)));
         var recorded = Workload.IsPrivate(condition.Claim!) ? null : result.Actual;
         return claimResults[condition] = result with { Claim = condition.Claim, Actual = recorded };
     }
 
-    private ConditionResult Leaf(Condition condition, JsonElement scope)
+    private ConditionResult Leaf(Condition condition, ContextValue scope)
     {
         var pointer = condition.Claim ?? condition.Path!;
         steps += 1 + (pointer.Length + (condition.Value?.Text.Length ?? 0)) / BytesPerStep;
-        var actual = JsonPointer.Find(scope, pointer);
-        var held = condition.Op == "exists"
-            ? actual is not null
-            : actual is { } value && condition.Value is { } operand ? Compare(condition.Op!, value, OperandOf(operand), Patterns) : null;
+        var found = scope.Find(pointer);
+        var actual = found.Element;
+        var isMasked = condition.Op == "exists" ? found.IsHidden || (actual is null && found.HidesData()) : found.HidesData();
+        HasMetMask |= isMasked;
+        var held = isMasked ? null : Test(condition, actual);
         var recorded = actual is { } seen && JsonMarshal.GetRawUtf8Value(seen).Length <= MostRecorded ? new RawJson(seen.GetRawText()) : null;
-        return new ConditionResult(condition.Path, condition.Op!, condition.Value, recorded) { Held = held is true, Unknown = held is null };
+        return new ConditionResult(condition.Path, condition.Op!, condition.Value, recorded)
+        {
+            Held = held is true,
+            Unknown = held is null,
+            Masked = isMasked,
+        };
+    }
+
+    private bool? Test(Condition leaf, JsonElement? actual)
+    {
+        if (leaf.Op == "exists")
+            return actual is not null;
+        if (actual is not { } value || leaf.Value is not { } operand)
+            return null;
+        return leaf.Op == "runsOnly" ? RunsOnly(value, operand) : Compare(leaf.Op!, value, OperandOf(operand), Patterns);
+    }
+
+    /// <summary>Splits each value once, because many conditions can read the same long script.</summary>
+    private bool? RunsOnly(JsonElement actual, RawJson operand)
+    {
+        commandLists ??= new(ReferenceEqualityComparer.Instance);
+        commandLines ??= new(StringComparer.Ordinal);
+        if (!commandLists.TryGetValue(operand, out var allowed))
+            allowed = commandLists[operand] = new CommandList(OperandOf(operand));
+        var json = actual.GetRawText();
+        if (!commandLines.TryGetValue(json, out var commands))
+            commands = commandLines[json] = CommandList.CommandsIn(actual);
+        if (commands is null)
+            return null;
+        foreach (var command in commands)
+        {
+            if (steps > MaxSteps)
+                return null;
+            if (!allowed.Allows(command, ref steps))
+                return false;
+        }
+
+        return true;
     }
 
     private JsonElement OperandOf(RawJson operand) => operands.TryGetValue(operand, out var known) ? known : operands[operand] = Canonical(operand);

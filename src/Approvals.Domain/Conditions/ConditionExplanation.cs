@@ -31,6 +31,7 @@ public static partial class ConditionExplanation
         ["contains"] = ("contains", "does not contain"),
         ["startsWith"] = ("starts with", "does not start with"),
         ["matches"] = ("matches", "does not match"),
+        ["runsOnly"] = ("runs only", "runs a command outside"),
     };
 
     /// <param name="context">The context from which values are quoted.</param>
@@ -68,6 +69,8 @@ public static partial class ConditionExplanation
         if (condition.Claim is { } claim)
             return new Explained(held, [finding.Untrusted ? Distrusted : ClaimFact(condition, held, claim, values.Claims)]);
         var pointer = root + finding.Path;
+        if (finding.Masked)
+            return new Explained(null, [$"{ConditionText.NameOfPath(pointer)} is masked or omitted"]);
         if (finding is { Entry: { } entry, Findings: { } ofEntry })
             return new Explained(held, Explain(condition.Where!, new Queue<ConditionResult>(ofEntry), $"{pointer}/{entry}", values).Facts);
         return new Explained(held, [Fact(condition, held, ConditionText.NameOfPath(pointer), JsonPointer.Find(values.Context, pointer))]);
@@ -98,10 +101,12 @@ public static partial class ConditionExplanation
 
         if (condition.Op == "exists")
             return $"{name} is present";
-        var operand = Quoted(condition.Value!.Parse()) ?? "the policy's value";
+        var operand = Quoted(condition.Value!.Parse()) ?? (condition.Op == "runsOnly" ? "the listed commands" : "the policy's value");
         var subject = Quoted(value) is { } quoted ? $"{name} ({quoted})" : name;
         if (held is null && condition.Op == "matches" && value.ValueKind == JsonValueKind.String)
             return $"matching {subject} against {operand} exceeded a limit";
+        if (held is null && condition.Op == "runsOnly" && value.ValueKind == JsonValueKind.String)
+            return $"{subject} is not a plain list of commands (it may have a variable, substitution or redirection)";
         if (held is not { } isTrue)
             return $"{subject} cannot be compared with {operand}";
         var verb = isTrue ? Verbs[condition.Op!].True : Verbs[condition.Op!].False;

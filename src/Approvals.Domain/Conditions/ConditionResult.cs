@@ -18,6 +18,10 @@ public sealed record ConditionResult(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Untrusted { get; init; }
 
+    /// <summary>True if the leaf is unknown because a plan masks or omits the value.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Masked { get; init; }
+
     public required bool Held { get; init; }
 
     /// <summary>

@@ -5,6 +5,8 @@ public static class ConditionText
 {
     private const string VerifiedClaim = "verified claim";
 
+    private const int MaxQuoted = 100;
+
     private static readonly Dictionary<string, string> Operators = new(StringComparer.Ordinal)
     {
         ["eq"] = "is",
@@ -17,6 +19,7 @@ public static class ConditionText
         ["contains"] = "contains",
         ["startsWith"] = "starts with",
         ["matches"] = "matches",
+        ["runsOnly"] = "runs only",
     };
 
     /// <summary>Describes a valid condition.</summary>
@@ -24,6 +27,10 @@ public static class ConditionText
 
     /// <summary>The segments of a JSON Pointer, such as <c>toolCall / name</c>.</summary>
     public static string NameOf(string pointer) => NameOf(pointer, "the context");
+
+    /// <summary>The start of a condition or value, for an error or warning that repeats it.</summary>
+    internal static string Shortened(string text) =>
+        text.Length <= MaxQuoted ? text : string.Concat(text.EnumerateRunes().Take(MaxQuoted - 1)) + "…";
 
     /// <summary>Names a value of the context in a way that cannot be mistaken for a claim.</summary>
     internal static string NameOfPath(string pointer, string root = "the context")
@@ -57,5 +64,5 @@ public static class ConditionText
 
     private static string NameOf(string pointer, string root) => pointer.Length == 0
         ? root
-        : string.Join(" / ", pointer[1..].Split('/').Select(part => part.Replace("~1", "/", StringComparison.Ordinal).Replace("~0", "~", StringComparison.Ordinal)));
+        : string.Join(" / ", JsonPointer.Names(pointer));
 }

@@ -8,7 +8,8 @@ namespace Approvals.Domain.Conditions;
 public static class ConditionValidator
 {
     /// <summary>The values that <see cref="Condition.Op"/> may have.</summary>
-    public static IReadOnlyList<string> Operators { get; } = ["eq", "ne", "lt", "le", "gt", "ge", "in", "contains", "startsWith", "matches", "exists"];
+    public static IReadOnlyList<string> Operators { get; } =
+        ["eq", "ne", "lt", "le", "gt", "ge", "in", "contains", "startsWith", "matches", "exists", "runsOnly"];
 
     /// <summary>The most conditions in an expression, those that contain others included.</summary>
     public const int MaxConditions = 200;
@@ -99,9 +100,10 @@ public static class ConditionValidator
             "in" => value is { ValueKind: JsonValueKind.Array } list && list.GetArrayLength() > 0 ? null : "in requires an array with at least one value.",
             "lt" or "le" or "gt" or "ge" => value is { ValueKind: JsonValueKind.Number or JsonValueKind.String } ? null : $"{leaf.Op} requires a number or a string.",
             "startsWith" => value is { ValueKind: JsonValueKind.String } ? null : "startsWith requires a string.",
-            "matches" => value is { ValueKind: JsonValueKind.String } text && SafePattern.IsValid(text.GetString()!)
-                ? null
-                : "matches requires a regular expression without lookarounds or backreferences.",
+            "matches" => value is { ValueKind: JsonValueKind.String } text
+                ? SafePattern.FindError(text.GetString()!)
+                : "matches requires a regular expression in a string.",
+            "runsOnly" => CommandList.FindError(value.Value),
             _ => null,
         };
     }

@@ -6,6 +6,9 @@ namespace Approvals.Domain.Conditions;
 internal sealed class EvaluatedCondition(
     Condition evaluated, RawJson evaluatedContext, RawJson? evaluatedClaims, ConditionEvaluation result)
 {
+    /// <inheritdoc cref="ConditionEvaluator.HasMetMask"/>
+    public bool HasMetMask { get; init; }
+
     /// <returns>Null if the result belongs to other inputs.</returns>
     public ConditionEvaluation? ResultFor(Condition condition, RawJson context, RawJson? claims) =>
         ReferenceEquals(condition, evaluated) && ReferenceEquals(context, evaluatedContext) && ReferenceEquals(claims, evaluatedClaims)

@@ -14,16 +14,16 @@ public static class JsonPointer
     public static JsonElement? Find(JsonElement root, string pointer)
     {
         JsonElement? at = root;
-        foreach (var token in pointer.Split('/').Skip(1))
-        {
-            var name = token.Replace("~1", "/", StringComparison.Ordinal).Replace("~0", "~", StringComparison.Ordinal);
+        foreach (var name in Names(pointer))
             at = at is { } here ? Step(here, name) : null;
-        }
-
         return at;
     }
 
-    private static JsonElement? Step(JsonElement here, string name) => here.ValueKind switch
+    /// <summary>The unescaped member names and list indexes of a pointer.</summary>
+    internal static IEnumerable<string> Names(string pointer) => pointer.Split('/').Skip(1)
+        .Select(token => token.Replace("~1", "/", StringComparison.Ordinal).Replace("~0", "~", StringComparison.Ordinal));
+
+    internal static JsonElement? Step(JsonElement here, string name) => here.ValueKind switch
     {
         JsonValueKind.Object when here.TryGetProperty(name, out var member) => member,
         JsonValueKind.Array when IndexOf(name) is { } index && index < here.GetArrayLength() => here[index],

@@ -14,7 +14,7 @@ internal sealed class MatchBudget
     private readonly Dictionary<string, PatternMatcher?> matchers = new(StringComparer.Ordinal);
     private int steps;
 
-    /// <param name="pattern">A pattern that <see cref="SafePattern.IsValid"/> accepts.</param>
+    /// <param name="pattern">A pattern that has no error.</param>
     /// <param name="text">The text to search.</param>
     /// <returns>Null if the budget ended before the result was known.</returns>
     public bool? IsMatch(string pattern, string text)
@@ -22,7 +22,7 @@ internal sealed class MatchBudget
         if (steps >= MaxRequestSteps)
             return null;
         if (!matchers.TryGetValue(pattern, out var matcher))
-            matcher = matchers[pattern] = PatternParser.Parse(pattern) is { } nodes ? new PatternMatcher(nodes) : null;
+            matcher = matchers[pattern] = PatternParser.Parse(SafePattern.ToDotNet(pattern)) is { } nodes ? new(nodes) : null;
         if (matcher is null)
             return null;
         var before = matcher.Steps;

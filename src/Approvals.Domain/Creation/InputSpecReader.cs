@@ -59,7 +59,8 @@ internal static class InputSpecReader
         if (pattern is null)
             return;
         errors.Add(field, "Allowed only when type is string.", when: type != InputType.Text);
-        errors.Add(field, $"Must be a regular expression of at most {SafePattern.MaxLength} characters, without lookarounds or backreferences.", when: !SafePattern.IsValid(pattern));
+        if (SafePattern.FindError(pattern) is { } error)
+            errors.Add(field, error);
     }
 
     private static void CheckChoices(ValidationErrors errors, string field, IReadOnlyList<string?>? choices, InputType type)

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Approvals.Domain.NamedPolicies.Examples;
 using Approvals.Domain.Requests;
 
 namespace Approvals.Domain.NamedPolicies;
@@ -20,7 +21,7 @@ public sealed record PolicyDocument : RequestTerms
     public string? UpdatedBy { get; init; }
 
     /// <summary>Computed for some responses. It is ignored in a request body and never stored.</summary>
-    [JsonPropertyOrder(1)]
+    [JsonPropertyOrder(2)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<PolicyWarningView>? Warnings { get; init; }
 
@@ -57,4 +58,9 @@ public sealed record PolicyDocument : RequestTerms
     /// <summary>If true, the context of every request must be valid for <see cref="Form"/>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? EnforceForm { get; init; }
+
+    /// <summary>Requests with their expected results. The policy cannot be saved while one of them fails.</summary>
+    [JsonPropertyOrder(1)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<ExampleSpec?>? Examples { get; init; }
 }

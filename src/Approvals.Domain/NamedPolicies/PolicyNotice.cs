@@ -13,7 +13,9 @@ public sealed record PolicyNotice(NamedPolicy Before, NamedPolicy After)
         _ => "changed",
     };
 
-    public IReadOnlyList<PolicyFieldChange> Changes() => PolicyComparison.Changes(Before.Document, After.Document);
+    /// <summary>Leaves out the examples, because they do not affect any request.</summary>
+    public IReadOnlyList<PolicyFieldChange> Changes() =>
+        PolicyComparison.Changes(Before.Document with { Examples = null }, After.Document with { Examples = null });
 
     /// <summary>The approvers and escalation targets of both versions. Empty if the policy was saved without a difference.</summary>
     public IReadOnlyList<string> Recipients() => Before.IsDeleted == After.IsDeleted && Changes().Count == 0

@@ -1,5 +1,6 @@
 using System.Buffers;
 using Approvals.Domain.Creation;
+using Approvals.Domain.NamedPolicies.Examples;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 
@@ -32,6 +33,7 @@ public static class PolicyValidator
         var requesters = Requesters(errors, draft.Requesters ?? []);
         CheckAudiences(errors, draft.Audiences ?? []);
         CheckRedeemCauses(errors, draft.RedeemCauses);
+        ExampleSpecReader.Check(errors, draft.Examples ?? []);
         InputSpecReader.Read(errors, draft.Form ?? [], "form");
         errors.Add(
             "enforceForm", "Add a form with at least one field, or remove enforceForm.",
@@ -56,6 +58,7 @@ public static class PolicyValidator
                 Warnings = null,
                 Requesters = requesters,
                 AutoReject = draft.AutoReject is { Count: > 0 } ? draft.AutoReject : null,
+                Examples = ExampleSpecReader.Stored(draft.Examples),
                 RedeemCauses = draft.RedeemCauses?.Distinct(StringComparer.Ordinal).ToList(),
                 Approvers = Folded(draft.Approvers),
                 EnforceForm = TrueOrOmitted(draft.EnforceForm),

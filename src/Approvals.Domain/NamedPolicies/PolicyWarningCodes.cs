@@ -19,6 +19,10 @@ public static class PolicyWarningCodes
 
     public const string UnsafePrefix = "unsafe-prefix";
 
+    public const string NamesNobody = "names-nobody";
+
+    public const string SuspiciousValue = "suspicious-value";
+
     public const string InputWithoutDefault = "input-without-default";
 
     public const string UnknownGroup = "unknown-group";

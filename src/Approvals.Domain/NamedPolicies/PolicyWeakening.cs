@@ -11,7 +11,7 @@ public static class PolicyWeakening
 
     private static bool IsAsStrict(string field, PolicyDocument before, PolicyDocument after) => field switch
     {
-        "description" or "remindBeforeMs" => true,
+        "description" or "examples" or "remindBeforeMs" => true,
         "approvers" => AsksNobodyElse(before.Approvers, after.Approvers),
         "requireMinApprovers" => (after.RequireMinApprovers ?? 1) >= (before.RequireMinApprovers ?? 1),
         "requireMinRejections" => (after.RequireMinRejections ?? 1) <= (before.RequireMinRejections ?? 1),

@@ -16,7 +16,7 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
 
     /// <summary>The fields whose effect follows from a request alone. Other fields depend on what people would have done.</summary>
     private static readonly string[] Simulated =
-        ["approvers", "requireMinApprovers", "stages", "autoApprove", "autoReject", "requireInitiator", "enforceForm"];
+        ["approvers", "requireMinApprovers", "stages", "autoApprove", "autoReject", "requireInitiator", "enforceForm", "examples"];
 
     /// <summary>
     /// The changed fields whose effect a replay does not fully simulate. <see cref="PolicyComparison.ChangedFields"/> names all of them.

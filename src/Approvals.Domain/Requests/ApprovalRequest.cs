@@ -183,6 +183,10 @@ public sealed record ApprovalRequest
     [JsonIgnore]
     public bool UsesClaims => Conditions().Any(condition => condition.UsesClaims());
 
+    /// <summary>True if version 0.3.0 could give <see cref="AutoApprove"/> another result when it hosts the approval.</summary>
+    public bool HasStricterAutoApproval() =>
+        AutoApprove is { } condition && (EvaluatedAutoApproval?.HasMetMask == true || condition.UsesPosixPatterns());
+
     /// <summary>True if a mandatory stage applies, so that no rule or allowance can approve the request.</summary>
     [JsonIgnore]
     public bool HasMandatoryStage => Stages.Any(stage => stage.IsMandatory);

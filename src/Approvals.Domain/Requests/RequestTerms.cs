@@ -60,10 +60,13 @@ public abstract record RequestTerms
     public bool UsesMandatoryStages() => Stages?.Any(stage => stage?.Mandatory == true) == true;
 
     /// <summary>True if a condition reads a claim, which older versions cannot evaluate.</summary>
-    public bool UsesClaims() =>
-        AutoApprove?.UsesClaims() == true
-        || AutoReject?.Any(rule => rule?.When?.UsesClaims() == true) == true
-        || Stages?.Any(stage => stage?.When?.UsesClaims() == true) == true;
+    public bool UsesClaims() => Conditions().Any(condition => condition.UsesClaims());
+
+    /// <summary>The conditions of automatic decisions and stages.</summary>
+    public IEnumerable<Condition> Conditions() => (AutoReject ?? []).Select(rule => rule?.When)
+        .Concat((Stages ?? []).Select(stage => stage?.When))
+        .Append(AutoApprove)
+        .OfType<Condition>();
 
     /// <summary>True if the terms use <c>when</c>, <c>autoReject</c>, <c>some</c> or <c>every</c>, which older versions would ignore.</summary>
     public bool UsesRouting() =>

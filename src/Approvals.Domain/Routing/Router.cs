@@ -15,8 +15,13 @@ internal static class Router
         if (routed.AutoApprove is not { } condition)
             return routed;
         // This condition comes last, so that its patterns cannot use up the budget of the rejection rules.
-        var result = ConditionEvaluator.For(routed.Context, routed.Workload, patterns).Evaluate(condition);
-        return routed with { EvaluatedAutoApproval = new EvaluatedCondition(condition, routed.Context, routed.Workload?.Claims, result) };
+        var evaluator = ConditionEvaluator.For(routed.Context, routed.Workload, patterns);
+        var result = evaluator.Evaluate(condition);
+        var evaluated = new EvaluatedCondition(condition, routed.Context, routed.Workload?.Claims, result)
+        {
+            HasMetMask = evaluator.HasMetMask,
+        };
+        return routed with { EvaluatedAutoApproval = evaluated };
     }
 
     private static ApprovalRequest Route(ApprovalRequest request, MatchBudget patterns)
@@ -24,15 +29,8 @@ internal static class Router
         if (request.AutoReject is null && request.Stages.All(stage => stage.When is null))
             return request;
         var evaluator = ConditionEvaluator.For(request.Context, request.Workload, patterns);
-        // Distrusted claims can still reject a request, but cannot show that a rule does not apply.
-        var trusting = request.Workload is { OutsiderEvent: not null } outside
-            ? ConditionEvaluator.For(request.Context, outside with { OutsiderEvent = null }, patterns)
-            : null;
-        List<ConditionEvaluation> rejections =
-        [
-            .. (request.AutoReject ?? [])
-                .Select(rule => trusting?.Evaluate(rule.When) is { Held: true } match ? match : evaluator.Evaluate(rule.When)),
-        ];
+        ConditionEvaluator? asSent = null;
+        List<ConditionEvaluation> rejections = [.. (request.AutoReject ?? []).Select(rule => EvaluateRejection(rule.When))];
         List<StageCondition> conditions =
         [
             .. request.Stages.Index().Where(stage => stage.Item.When is not null)
@@ -44,5 +42,15 @@ internal static class Router
         return routing.BlocksAutomaticApproval
             ? routed with { Allowance = null, TimeoutAction = request.TimeoutAction == TimeoutAction.Approve ? TimeoutAction.Reject : request.TimeoutAction }
             : routed;
+
+        // Distrusted claims and masked values can still reject a request, but cannot show that a rule does not apply.
+        ConditionEvaluation EvaluateRejection(Condition when)
+        {
+            var result = evaluator.Evaluate(when);
+            if (!result.Unknown || !(request.Workload?.OutsiderEvent is not null || evaluator.HasMetMask))
+                return result;
+            asSent ??= ConditionEvaluator.AsSent(request.Context, request.Workload, patterns);
+            return asSent.Evaluate(when) is { Held: true } match ? match : result;
+        }
     }
 }

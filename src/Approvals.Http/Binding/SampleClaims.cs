@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using Approvals.Domain.Json;
+using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 using Approvals.Http.Errors;
 
@@ -11,8 +12,6 @@ public static class SampleClaims
 {
     public const string Format = "a JSON object of at most 8 KiB, such as {\"ref\": \"refs/heads/main\"}";
 
-    private const string Sample = "sample";
-
     /// <returns>Null if the text does not have the <see cref="Format"/>.</returns>
     public static Workload? Read(string json)
     {
@@ -21,7 +20,7 @@ public static class SampleClaims
             var parsed = StrictJson.Parse(Encoding.UTF8.GetBytes(json));
             var claims = new RawJson(CanonicalJson.Write(parsed));
             var isValid = parsed.ValueKind == JsonValueKind.Object && claims.Size <= Workload.MaxClaimsSize;
-            return isValid ? new Workload(Issuer: Sample, claims, Run: Sample) : null;
+            return isValid ? PolicyTrial.WorkloadOf(claims) : null;
         }
         catch (Exception invalid) when (invalid is ProblemException or FormatException)
         {

@@ -24,6 +24,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time) : I
         [NewFeature.Workloads] = new(database, time, since: 43),
         [NewFeature.OverrideInputs] = new(database, time, since: 44),
         [NewFeature.GuardedClaims] = new(database, time, since: 45),
+        [NewFeature.ExactConditions] = new(database, time, since: 45),
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)

@@ -19,7 +19,7 @@ for (const type of ["focusin", "pointerover"]) {
   document.addEventListener(type, ({ target }) => target.closest?.("[data-picker]") && loadPicker());
 }
 if (document.getElementById("review-view")) import("./review-view.js");
-if (document.querySelector("[data-condition-words]")) import("./policy-editor.js");
+if (document.querySelector("[data-policy-draft]")) import("./policy-editor.js");
 const alertSection = document.querySelector("[data-alerts]");
 if (alertSection) import("./alerts.js").then((alerts) => alerts.wire(alertSection));
 document.addEventListener("click", (event) => {

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.NamedPolicies.Examples;
 using Approvals.Domain.Principals;
 using Approvals.Web.Components;
 
@@ -21,13 +22,26 @@ public sealed record PolicyDifference(string Field, Sentence Now, Sentence? Befo
         var now = JsonOf(after);
         return [.. now.EnumerateObject().Concat(old.EnumerateObject()).Select(field => field.Name).Distinct(StringComparer.Ordinal)
             .Where(field => !JsonElement.DeepEquals(ValueOf(now, field), ValueOf(old, field)))
-            .Select(field => Between(
+            .Select(field => field == "examples" ? OfExamples(before.Document.Examples ?? [], after.Document.Examples ?? []) : Between(
                 field, WithFullNames(old, field, names), WithFullNames(now, field, names),
                 PolicyText.Field(field, oldTerms), PolicyText.Field(field, terms)))];
     }
 
     public static PolicyDifference OfSources(NamedPolicy before, NamedPolicy after) =>
         new("source", Sentence.Plain(after.Source ?? NoValue), Sentence.Plain(before.Source ?? NoValue));
+
+    /// <summary>Names the examples, because their contexts can be long. The page of each version shows them in full.</summary>
+    private static PolicyDifference OfExamples(IReadOnlyList<ExampleSpec?> before, IReadOnlyList<ExampleSpec?> after)
+    {
+        var added = Only(after, before).Select(example => $"{PolicyText.Example(example)} added");
+        var removed = Only(before, after).Select(example => $"{PolicyText.Example(example)} removed");
+        return new PolicyDifference("examples", Sentence.Plain(string.Join('\n', added.Concat(removed).DefaultIfEmpty("reordered"))), null);
+
+        static IEnumerable<ExampleSpec?> Only(IReadOnlyList<ExampleSpec?> these, IReadOnlyList<ExampleSpec?> others) =>
+            these.ExceptBy(others.Select(KeyOf), KeyOf);
+
+        static object KeyOf(ExampleSpec? example) => (PolicyText.Example(example), example?.Context, example?.Claims);
+    }
 
     private static Principal? UserOf(string? text) => Principal.TryParse(text, out var name) && name.IsUser ? name : null;
 

@@ -4,6 +4,7 @@ using Approvals.Domain.Conditions;
 using Approvals.Domain.Highlights;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.NamedPolicies.Examples;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -65,6 +66,8 @@ internal static class PolicyText
         "highlights" when terms.Highlights is { Count: > 0 } all => Sentence.Plain(string.Join('\n', all.Select(Highlighted))),
         _ => null,
     };
+
+    public static string Example(ExampleSpec? example) => $"{example?.Name}: {example?.Expect?.Describe()}";
 
     public static string NameOf(Highlight highlight) => highlight.Label ?? SourceOf(highlight);
 

@@ -8,10 +8,13 @@ namespace Approvals.Web.PolicyEditor;
 
 /// <summary>A condition that compares one context value or claim, as typed.</summary>
 /// <param name="Field">The name of a context member or claim, or a JSON Pointer.</param>
-/// <param name="Value">For <c>in</c>, the values separated by commas.</param>
+/// <param name="Value">For <c>in</c> and <see cref="RunsOthers"/>, the values separated by commas.</param>
 /// <param name="Type"><c>string</c>, <c>number</c> or <c>boolean</c>; empty to use the form field's type, or else to infer it.</param>
 public sealed partial record ComparisonFields(string Field, string Operator, string Value, string Type)
 {
+    /// <summary>The negation of <c>runsOnly</c>. The form offers only this, because a stage must apply to the unlisted commands.</summary>
+    public const string RunsOthers = "runsOthers";
+
     private const StringSplitOptions Trimmed = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
 
     public static ComparisonFields Empty { get; } = new("", "eq", "", "");
@@ -19,14 +22,17 @@ public sealed partial record ComparisonFields(string Field, string Operator, str
     /// <summary>True if <see cref="Field"/> names a claim of the workload token.</summary>
     public bool IsClaim { get; init; }
 
+    private bool TakesList => Operator is "in" or RunsOthers;
+
     /// <returns>Null if the fields cannot show the condition without changing it.</returns>
     public static ComparisonFields? Of(Condition condition, IReadOnlyList<InputSpec> form)
     {
-        if (condition.Op is not { } op || ConditionValidator.FindError(condition) is not null)
+        var (leaf, op) = condition.Not is { Op: "runsOnly" } negated ? (negated, RunsOthers) : (condition, condition.Op);
+        if (op is null or "runsOnly" || ConditionValidator.FindError(condition) is not null)
             return null;
-        var isClaim = condition.Claim is not null;
-        var path = condition.Claim ?? condition.Path!;
-        List<JsonElement> values = condition.Value?.Parse() switch
+        var isClaim = leaf.Claim is not null;
+        var path = leaf.Claim ?? leaf.Path!;
+        List<JsonElement> values = leaf.Value?.Parse() switch
         {
             null => [],
             { ValueKind: JsonValueKind.Array } list => [.. list.EnumerateArray()],
@@ -49,7 +55,7 @@ public sealed partial record ComparisonFields(string Field, string Operator, str
         var condition = WithoutValue(form);
         if (Operator == "exists")
             return (condition, null);
-        var values = Operator == "in" ? Value.Split(',', Trimmed) : [Value];
+        var values = TakesList ? Value.Split(',', Trimmed) : [Value];
         if (values is [] or [""])
             return (null, "Enter a value.");
         var type = Type.Length > 0 ? Type : AutomaticType(values, condition.Path is { } path ? InputAt(path, form) : null);
@@ -58,12 +64,14 @@ public sealed partial record ComparisonFields(string Field, string Operator, str
         if (type == "boolean" && !values.All(IsBoolean))
             return (null, "The value must be true or false.");
         var json = string.Join(',', values.Select(value => type is "number" or "boolean" ? value : PolicyJson.Quote(value)));
-        return (condition with { Value = new RawJson(Operator == "in" ? $"[{json}]" : json) }, null);
+        return (Completed(condition with { Value = new RawJson(TakesList ? $"[{json}]" : json) }), null);
     }
 
     /// <summary>The fields as a condition that may be invalid.</summary>
     public Condition ToOutline(IReadOnlyList<InputSpec> form) =>
-        WithoutValue(form) with { Value = new RawJson(PolicyJson.Quote(Value)) };
+        Completed(WithoutValue(form) with { Value = new RawJson(PolicyJson.Quote(Value)) });
+
+    private Condition Completed(Condition leaf) => Operator == RunsOthers ? new Condition { Not = leaf with { Op = "runsOnly" } } : leaf;
 
     private Condition WithoutValue(IReadOnlyList<InputSpec> form)
     {
@@ -75,7 +83,7 @@ public sealed partial record ComparisonFields(string Field, string Operator, str
 
     private string AutomaticType(string[] values, InputSpec? input)
     {
-        if (Operator is "contains" or "startsWith" or "matches")
+        if (Operator is "contains" or "startsWith" or "matches" or RunsOthers)
             return "string";
         if (input is not null)
             return input.Type is "number" or "boolean" ? input.Type : "string";

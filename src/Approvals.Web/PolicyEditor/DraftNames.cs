@@ -13,10 +13,15 @@ internal sealed class DraftNames(NameCheck check)
         var stages = new List<StageFields>();
         foreach (var stage in fields.Stages)
             stages.Add(stage with { Approvers = await check.QualifyGroupsAsync(caller, stage.Approvers, cancellationToken) });
-        return fields with { Stages = stages, Requesters = await check.QualifyGroupsAsync(caller, fields.Requesters, cancellationToken) };
+        return fields with
+        {
+            Stages = stages,
+            Requesters = await check.QualifyGroupsAsync(caller, fields.Requesters, cancellationToken),
+            EscalateTo = await check.QualifyGroupsAsync(caller, fields.EscalateTo, cancellationToken),
+        };
     }
 
-    /// <summary>The review repeats the warnings of the fields, because the JSON view and the escalation levels have no picker.</summary>
+    /// <summary>The review repeats the warnings of the fields, because the JSON view and later escalation levels have no picker.</summary>
     public async Task<IEnumerable<PolicyWarning>> WarningsAsync(NamedPolicy draft, Caller caller, CancellationToken cancellationToken)
     {
         var names = draft.Terms().Listed().Select(name => name.Text).Concat(draft.Document.Requesters?.OfType<string>() ?? []);

@@ -1,5 +1,4 @@
 using Approvals.Application.NamedPolicies;
-using Approvals.Domain.Audit;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Http.Addresses;
 using Approvals.Http.Binding;
@@ -24,8 +23,7 @@ internal sealed class DraftSaving(
         }
 
         var caller = context.Person();
-        var isReviewed = form["reviewed"] == DigestOf(model, draft);
-        var isSaving = form["action"] == "save" && isReviewed && CallerFilters.HasRecentSignIn(context);
+        var isSaving = form["action"] == "save" && CallerFilters.HasRecentSignIn(context);
         var result = isSaving
             ? await changes.SaveAsync(model.Name, draft.Document, caller, model.Version, context.RequestAborted)
             : await policies.PutAsync(model.Name, draft.Document, caller, [model.Version], isDryRun: true, context.RequestAborted);
@@ -36,10 +34,8 @@ internal sealed class DraftSaving(
         if (isSaving)
             return new SeeOther($"/policies/{model.Name}?saved=true");
 
-        var notice = form["action"] != "save" ? null
-            : isReviewed ? "The policy wasn't saved. Sign in again first."
-            : "The policy wasn't saved because you changed it after the review. Review it again.";
-        var review = await ReviewAsync(context, result.Policy, DigestOf(model, draft));
+        var notice = form["action"] == "save" ? "The policy wasn't saved. Sign in again first." : null;
+        var review = await ReviewAsync(context, result.Policy);
         return await view.RenderAsync(context, model with { Review = review, Notice = notice });
     }
 
@@ -71,19 +67,16 @@ internal sealed class DraftSaving(
         model = model.Showing(merged, asJson: model.Fields is null) with { Version = theirs.Version, Notice = notice };
         var errors = new List<string>();
         var next = view.Validate(context, model, merged, errors);
-        var review = next is null ? null : await ReviewAsync(context, next, DigestOf(model, next));
+        var review = next is null ? null : await ReviewAsync(context, next);
         var status = review is null || form["action"] == "save" ? Conflict : StatusCodes.Status200OK;
         return await view.RenderAsync(context, model with { Review = review, Errors = errors }, status);
     }
 
-    private async Task<PolicyReview> ReviewAsync(HttpContext context, NamedPolicy draft, string digest)
+    private async Task<PolicyReview> ReviewAsync(HttpContext context, NamedPolicy draft)
     {
         var aborted = context.RequestAborted;
         var warnings = (await names.WarningsAsync(draft, context.Person(), aborted)).Concat(await changes.WarningsAsync(draft, aborted));
         var summary = await Part.TryAsync(ReplaySummary.RunAsync(replay, draft, context.Person(), aborted));
-        return new PolicyReview(draft, digest, [.. warnings], summary);
+        return new PolicyReview(draft, [.. warnings], summary);
     }
-
-    private static string DigestOf(EditorModel model, NamedPolicy draft) =>
-        HashChain.Sha256(string.Join('\0', model.Name, model.Version, PolicyJson.Write(draft.Document)));
 }

@@ -5,6 +5,7 @@ using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Json;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.NamedPolicies.Examples;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Http.Binding;
@@ -13,7 +14,7 @@ using Approvals.Http.Errors;
 namespace Approvals.Web.PolicyEditor;
 
 /// <summary>Tries a draft on a typed context or a past request. It stores and sends nothing.</summary>
-internal sealed class DraftTrials(IApprovalReader reader, CreatePreviewService previews)
+internal sealed class DraftTrials(IApprovalReader reader, CreatePreviewService previews, RequestDefaults defaults)
 {
     private const int MaxOffered = 15;
 
@@ -63,12 +64,23 @@ internal sealed class DraftTrials(IApprovalReader reader, CreatePreviewService p
         return await TryAsync(draft, request, past.Request.Workload, past.Request, cancellationToken);
     }
 
+    /// <summary>Only a typed context can become an example, because a past request's context must stay erasable.</summary>
+    /// <returns>Null if there is no room for an example, or if something outside the policy caused the result.</returns>
+    public ExampleSpec? ExampleOf(NamedPolicy draft, Trial trial, string json, string claims)
+    {
+        if (trial is Trial.Unusable || draft.Document.Examples?.Count >= ExampleSpecReader.MaxExamples)
+            return null;
+        var example = new ExampleSpec(null) { Context = PolicyJson.ReadPart<RawJson>(json), Claims = PolicyJson.ReadPart<RawJson>(claims) };
+        var result = ExampleRunner.ResultOf(draft.Document, example, defaults);
+        return (trial is Trial.Refused) == (result.Status == ExpectationSpec.Refused) ? example with { Expect = result } : null;
+    }
+
     private static bool HasContext(Approval past) => past is not Approval.Decided { Erased: true };
 
     private async Task<Trial> TryAsync(
         NamedPolicy draft, CreateApprovalRequest sent, Workload? workload, ApprovalRequest? past, CancellationToken cancellationToken)
     {
-        var requester = past?.Requester ?? CreatePreviewService.SampleRequester;
+        var requester = past?.Requester ?? PolicyTrial.Requester;
         var (result, refusal) = await previews.PreviewUnderAsync(draft, requester, workload, sent, cancellationToken);
         if (result?.After is not { } created)
             return new Trial.Refused(refusal!);

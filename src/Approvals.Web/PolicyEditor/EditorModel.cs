@@ -1,5 +1,6 @@
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.NamedPolicies.Examples;
 
 namespace Approvals.Web.PolicyEditor;
 
@@ -32,6 +33,18 @@ public sealed record EditorModel(string Name, int Version, string Json, PolicyFi
     public IReadOnlyList<Approval> PastRequests { get; init; } = [];
 
     public Trial? Trial { get; init; }
+
+    /// <summary>The tried context with its result, which the operator can keep; null if there is none.</summary>
+    public ExampleSpec? OfferedExample { get; init; }
+
+    /// <summary>The draft's examples; empty if the draft cannot be read.</summary>
+    public IReadOnlyList<ExampleSpec?> Examples { get; init; } = [];
+
+    /// <summary>See <see cref="ExampleRunner.Failures"/>.</summary>
+    public IReadOnlyDictionary<string, string[]>? ExampleFailures { get; init; }
+
+    /// <summary>True if the draft differs from the stored policy, so that leaving the page would lose work.</summary>
+    public bool IsUnsaved { get; init; }
 
     /// <inheritdoc cref="FormEdit.Focus"/>
     public string? Focus { get; init; }

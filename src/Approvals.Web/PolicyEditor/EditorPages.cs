@@ -55,6 +55,8 @@ internal static class EditorPages
             return await view.RejectAsync(context, model, errors);
         if (action is "json" or "form")
             return await view.RenderAsync(context, model.Showing(document, asJson: action == "json"));
+        if (ExampleEdit.Of(document, action, form) is { } edited)
+            return await view.RenderAsync(context, model.Showing(edited, asJson: model.Fields is null) with { Focus = ExamplesSection.Id });
         if (view.Validate(context, model, document, errors) is not { } draft)
             return await view.RejectAsync(context, model, errors);
         var trial = action switch
@@ -63,9 +65,10 @@ internal static class EditorPages
             "try-request" => await trials.TryPastRequestAsync(draft, model.TrialRequest, caller, aborted),
             _ => null,
         };
-        return trial is null
-            ? await saving.ReviewOrSaveAsync(context, form, model, draft)
-            : await view.RenderAsync(context, model with { Trial = trial });
+        if (trial is null)
+            return await saving.ReviewOrSaveAsync(context, form, model, draft);
+        var offered = action == "try-context" ? trials.ExampleOf(draft, trial, model.TrialContext, model.TrialClaims) : null;
+        return await view.RenderAsync(context, model with { Trial = trial, OfferedExample = offered });
     }
 
     private static EditorModel Read(HttpContext context, IFormCollection form)

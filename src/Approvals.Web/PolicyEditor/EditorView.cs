@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.NamedPolicies.Examples;
 using Approvals.Domain.Requests;
 using Approvals.Http.Binding;
 using Approvals.Web.Guards;
@@ -15,13 +16,20 @@ internal sealed partial class EditorView(PolicyChanges changes, DraftTrials tria
     /// <summary>A failed read only omits the warnings or the past requests, so that the operator keeps the draft.</summary>
     public async Task<IResult> RenderAsync(HttpContext context, EditorModel model, int status = StatusCodes.Status200OK)
     {
-        var warnings = await Part.TryAsync(WarningsAsync(context, model));
+        var document = model.ReadDocument(context, []);
+        var draft = document is null ? null : Validate(context, model, document, []);
+        var warnings = draft is null || model.Fields is null
+            ? null
+            : await Part.TryAsync(changes.WarningsAsync(draft, context.RequestAborted));
         var past = model.Current is null
             ? null
             : await Part.TryAsync(trials.PastRequestsAsync(model.Name, context.Person(), context.RequestAborted));
         model = model with
         {
-            Warnings = warnings.Value ?? [],
+            Warnings = warnings?.Value ?? [],
+            Examples = document?.Examples ?? [],
+            ExampleFailures = draft is null ? null : ExampleRunner.Failures(draft.Document, defaults),
+            IsUnsaved = HttpMethods.IsPost(context.Request.Method) && !IsStored(draft, model.Current),
             PastRequests = past?.Value ?? [],
             NeedsSignIn = !CallerFilters.HasRecentSignIn(context),
         };
@@ -44,12 +52,8 @@ internal sealed partial class EditorView(PolicyChanges changes, DraftTrials tria
         };
     }
 
-    private async Task<IReadOnlyList<PolicyWarning>> WarningsAsync(HttpContext context, EditorModel model)
-    {
-        if (model.Fields is null || model.ReadDocument(context, []) is not { } document)
-            return [];
-        return Validate(context, model, document, []) is { } draft ? await changes.WarningsAsync(draft, context.RequestAborted) : [];
-    }
+    private static bool IsStored(NamedPolicy? draft, NamedPolicy? current) =>
+        draft is not null && current is not null && PolicyComparison.ChangedFields(current.Document, draft.Document).Count == 0;
 
     /// <summary>The form counts from 1, so <c>stages[1].name</c> becomes "Stage 2, name".</summary>
     private static string WithFormLabel(string message) => IndexedPath().Replace(message, path =>

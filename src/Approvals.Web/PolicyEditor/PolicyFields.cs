@@ -21,6 +21,9 @@ public sealed record PolicyFields(
 
     public string TimeoutAction { get; init; } = "";
 
+    /// <summary>The targets of the first escalation level. See <see cref="PrincipalLines"/>.</summary>
+    public string EscalateTo { get; init; } = "";
+
     public bool RequireComment { get; init; }
 
     public bool AllowSelfApproval { get; init; }
@@ -54,6 +57,7 @@ public sealed record PolicyFields(
             policy.TimeoutMs.IsNever ? "never" : unit)
         {
             TimeoutAction = policy.TimeoutAction is "reject" or "approve" or "escalate" ? policy.TimeoutAction : "",
+            EscalateTo = PrincipalLines.Text(policy.Escalation is [{ } first, ..] ? first.To : null),
             RequireComment = policy.RequireComment == true,
             AllowSelfApproval = policy.AllowSelfApproval == true,
             ExcludeOwner = policy.ExcludeOwner == true,
@@ -71,6 +75,7 @@ public sealed record PolicyFields(
         return new PolicyFields(form.Typed("description"), form.Typed("requesters"), stages, form.Typed("timeout"), form.Typed("unit"))
         {
             TimeoutAction = form.Typed("timeoutAction"),
+            EscalateTo = form.Typed("escalateTo"),
             RequireComment = form.ContainsKey("requireComment"),
             AllowSelfApproval = form.ContainsKey("allowSelfApproval"),
             ExcludeOwner = form.ContainsKey("excludeOwner"),
@@ -104,6 +109,7 @@ public sealed record PolicyFields(
             Stages = only is null ? stages : null,
             TimeoutMs = TimeoutUnit == "never" ? TimeoutSpec.Never : TimeoutSpec.After((timeout ?? 0) * unit),
             TimeoutAction = TypedValues.NullIfEmpty(TimeoutAction),
+            Escalation = EscalationOf(policy.Escalation, errors),
             RequireComment = TypedValues.Flag(RequireComment, policy.RequireComment),
             AllowSelfApproval = TypedValues.Flag(AllowSelfApproval, policy.AllowSelfApproval),
             ExcludeOwner = TypedValues.Flag(ExcludeOwner, policy.ExcludeOwner),
@@ -112,5 +118,20 @@ public sealed record PolicyFields(
             Form = form.Count > 0 || policy.Form is [] ? form : null,
             EnforceForm = TypedValues.Flag(EnforceForm, policy.EnforceForm),
         };
+    }
+
+    /// <summary>Changes the first level's targets, and keeps its time and the later levels.</summary>
+    private IReadOnlyList<EscalationSpec?>? EscalationOf(IReadOnlyList<EscalationSpec?>? levels, List<string> errors)
+    {
+        var first = levels is [{ } level, ..] ? level : new EscalationSpec(null, null);
+        List<EscalationSpec?> later = [.. levels?.Skip(1) ?? []];
+        var targets = PrincipalLines.Read(EscalateTo);
+        if (targets is null && later.Count == 0 && TimeoutAction == "escalate")
+            errors.Add("Escalate to: Enter a user or group, or choose another action at the deadline.");
+        if (EscalateTo == PrincipalLines.Text(first.To))
+            return levels;
+        if (targets is not null)
+            return [first with { To = targets }, .. later];
+        return later.Count > 0 ? later : null;
     }
 }

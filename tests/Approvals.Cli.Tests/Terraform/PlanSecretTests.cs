@@ -87,6 +87,28 @@ public sealed class PlanSecretTests
         ((string?)change["before"]!["x"], (string?)change["after"]!["x"]).ShouldBe((expectedBefore, expectedAfter));
     }
 
+    [Theory]
+    [InlineData("settings", "app", "nginx")]
+    [InlineData("secret", "name", "shop")]
+    [InlineData("secret", "name", "nginx")]
+    public async Task Short_name_in_a_sensitive_block_stays_readable_elsewhere(string block, string member, string name)
+    {
+        var other = $"{{'name':'{name}-db','tags':{{'{name}-Owner':'{name}'}}}}";
+
+        var plan = await Plans.ReduceAsync($$"""
+            {'resource_changes':[{'change':{'actions':['create'],'after':{{other}} } },
+              {'change':{'actions':['create'],'after':{'{{block}}':[{'{{member}}':'{{name}}'}]},'after_sensitive':{'{{block}}':true} } }]}
+            """);
+
+        plan.FirstChange()["after"].ShouldBeJson(other);
+    }
+
+    [Fact]
+    public async Task Short_password_is_masked_as_a_word_but_not_inside_a_name() => (await Plans.ReduceAsync("""
+        {'resource_changes':[{'change':{'actions':['create'],'after_sensitive':{'password':true},
+          'after':{'password':'app1','name':'app1-db','url':'db://u:app1@h'}}}]}
+        """)).FirstChange()["after"].ShouldBeJson("{'password':'(sensitive)','name':'app1-db','url':'db://u:(sensitive)@h'}");
+
     [Fact]
     [Trait("Kind", "Property")]
     public async Task Random_changes_never_leak_a_marked_value_and_never_become_equal()

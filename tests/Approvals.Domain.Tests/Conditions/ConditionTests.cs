@@ -234,13 +234,15 @@ public sealed class ConditionTests
     [InlineData("(?<!a)b", false)]
     [InlineData("(?>a+)b", false)]
     [InlineData("[", false)]
-    public void Pattern_is_valid_only_if_it_needs_no_backtracking(string pattern, bool valid) => SafePattern.IsValid(pattern).ShouldBe(valid);
+    public void Pattern_is_valid_only_if_it_needs_no_backtracking(string pattern, bool valid) =>
+        (SafePattern.FindError(pattern) is null).ShouldBe(valid);
 
     [Fact]
     public void Pattern_over_the_maximum_length_is_invalid()
     {
-        SafePattern.IsValid(new string('a', SafePattern.MaxLength)).ShouldBeTrue();
-        SafePattern.IsValid(new string('a', SafePattern.MaxLength + 1)).ShouldBeFalse();
+        SafePattern.FindError(new string('a', SafePattern.MaxLength)).ShouldBeNull();
+        SafePattern.FindError(new string('a', SafePattern.MaxLength + 1)).ShouldNotBeNull();
+        SafePattern.FindError(new string('a', 600)).ShouldEndWith("has 600 characters, but the limit is 500.");
     }
 
     [Theory]

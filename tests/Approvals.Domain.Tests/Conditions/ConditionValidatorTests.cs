@@ -30,7 +30,7 @@ public sealed class ConditionValidatorTests
     [InlineData("a", "eq", "1", "path must be a JSON Pointer")]
     [InlineData(null, "eq", "1", "path must be a JSON Pointer")]
     [InlineData("/a", null, "1", "op must be one of:")]
-    [InlineData("/a", "like", "1", "op must be one of: eq, ne, lt, le, gt, ge, in, contains, startsWith, matches, exists.")]
+    [InlineData("/a", "like", "1", "op must be one of: eq, ne, lt, le, gt, ge, in, contains, startsWith, matches, exists, runsOnly.")]
     [InlineData("/a", "eq", null, "eq requires a value")]
     [InlineData("/a", "in", "1", "in requires an array")]
     [InlineData("/a", "eq", "1e999", "outside the range of an IEEE 754 double")]
@@ -40,7 +40,7 @@ public sealed class ConditionValidatorTests
     [InlineData("/a", "ge", "{}", "ge requires a number or a string")]
     [InlineData("/a", "startsWith", "1", "startsWith requires a string")]
     [InlineData("/a", "matches", "1", "matches requires a regular expression")]
-    [InlineData("/a", "matches", "\"(a)\\\\1\"", "matches requires a regular expression")]
+    [InlineData("/a", "matches", "\"(a)\\\\1\"", "uses a backreference")]
     public void Leaf_condition_is_validated(string? path, string? op, string? value, string? error) => Check(Leaf(path, op, value), error);
 
     [Fact]

@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Domain.Tests.Conditions;
 
 /// <summary>Compares the matcher with the engine of .NET, which defines what a pattern means.</summary>
-public sealed class PatternMatcherTests
+public sealed partial class PatternMatcherTests
 {
     private static readonly string[] Tokens =
     [
@@ -49,11 +49,16 @@ public sealed class PatternMatcherTests
     {
         try
         {
-            return new Regex(pattern, options | RegexOptions.CultureInvariant, Regex.InfiniteMatchTimeout);
+            // The one deliberate difference that these tokens can form.
+            var meant = Escape().Replace(pattern, escape => escape.Groups["boundary"].Success ? @"(?:\b|<)" : escape.Value);
+            return new Regex(meant, options | RegexOptions.CultureInvariant, Regex.InfiniteMatchTimeout);
         }
         catch (RegexParseException)
         {
             return null;
         }
     }
+
+    [GeneratedRegex(@"(?<boundary>\\<(?=\w))|\\.", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex Escape();
 }

@@ -43,7 +43,8 @@ public sealed class PolicyCheckerTests
         Check(Stages(Embargo)).ShouldBeEmpty();
         Check($"'timeoutAction':'approve','autoApprove':{Small}").ShouldBeEmpty();
         Check($"'escalation':[{{'afterMs':1000,'to':['group:compliance']}}],{Stages(Embargo)}").ShouldBeEmpty();
-        Check($"'autoApprove':{Small},'stages':[{{'mandatory':true,'rules':[{{}}]}},{{'when':{Embargo},'rules':[{{}}]}}]").ShouldBeEmpty();
+        Check($"'autoApprove':{Small},'stages':[{{'mandatory':true,'rules':[{{'from':['user:a']}}]}},{{'when':{Embargo},'rules':[{{}}]}}]")
+            .ShouldBeEmpty();
     }
 
     [Theory]

@@ -57,6 +57,11 @@ public sealed class OlderNodeCompletenessTests
             ["autoApprove.claim"] = NewFeature.Workloads,
             ["autoReject.when.claim"] = NewFeature.Workloads,
             ["stages.when.claim"] = NewFeature.Workloads,
+            ["examples.name"] = NewFeature.ExactConditions,
+            ["examples.context"] = NewFeature.ExactConditions,
+            ["examples.claims"] = NewFeature.ExactConditions,
+            ["examples.expect.status"] = NewFeature.ExactConditions,
+            ["examples.expect.stages"] = NewFeature.ExactConditions,
         };
 
     /// <summary>For each later event or cause: its feature, and the call without which it cannot happen.</summary>

@@ -42,6 +42,15 @@ internal static class PolicyExamples
         ("default", "{'name':'ticket','default':<'A'|'B'>}"),
     ];
 
+    private static readonly (string Field, string Json)[] Examples =
+    [
+        ("name", "{'name':<'Small'|'Large'>,'expect':{'status':'pending'}}"),
+        ("context", "{'name':'Small','context':{'amount':<1|2>},'expect':{'status':'pending'}}"),
+        ("claims", "{'name':'Small','claims':{'ref':<'main'|'fix'>},'expect':{'status':'pending'}}"),
+        ("expect.status", "{'name':'Small','expect':{'status':<'pending'|'approved'>}}"),
+        ("expect.stages", "{'name':'Small','expect':{'status':'pending','stages':[<'Legal'|'Security'>]}}"),
+    ];
+
     private static readonly (string Field, string Template, ReplayDecision Replay)[] All =
     [
         ("description", "{'description':<'Refunds'|'Deployments'>}", NoEffect),
@@ -84,6 +93,7 @@ internal static class PolicyExamples
         .. Nested("autoReject.when", "{'autoReject':[{'when':$,'reason':'Too large'}]}", Conditions, Reported),
         .. Nested("stages.when", "{'stages':[{'rules':[{'min':1}]},{'when':$,'rules':[{'min':2}]}]}", Conditions, Reported),
         .. Nested("inputs", "{'inputs':[$]}", Inputs, Reported),
+        .. Nested("examples", "{'examples':[$]}", Examples, NoEffect),
         .. Nested("form", "{'form':[$]}", Inputs, NoEffect),
     ];
 

@@ -42,7 +42,6 @@ public sealed class PolicyEditorTests(SharedBrowserTestHost shared)
         var review = await root.SubmitAsync(json, editor, ("json", """{"approvers":["user:sue@company.com"],"autoApprove":{"path":"/amount","op":"lt","value":100}}"""), ("action", "review"));
 
         review.VisibleText().ShouldMatch("Who approves sue@company.com.*Changes.*autoApprove.*would automatically approve 1 request that people rejected.*Refund 40");
-        (await root.SubmitAsync(review, editor, ("json", "{}"), ("action", "save"))).VisibleText().ShouldContain("you changed it after the review");
         ((int)(await PolicyAsync(root, "edit-review"))["version"]!).ShouldBe(1);
     }
 

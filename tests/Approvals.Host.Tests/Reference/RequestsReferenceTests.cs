@@ -58,8 +58,9 @@ public sealed class RequestsReferenceTests
         ("in", "The value equals an element of the array `value`."),
         ("contains", "The string contains `value`, or the array has an element that equals `value`."),
         ("startsWith", "The string starts with `value`."),
-        ("matches", "The regular expression `value` matches any part of the string. Lookarounds and backreferences are not supported."),
+        ("matches", "The [regular expression](#regular-expressions) `value` matches any part of the string."),
         ("exists", "The path has a value, even if that value is `null`."),
+        ("runsOnly", "Every command in the shell line starts with one of the [listed commands](#allow-a-list-of-commands)."),
     ];
 
     [Fact]

@@ -1,3 +1,5 @@
+using Approvals.Domain.Shell;
+
 namespace Approvals.Application.Facts.Commands;
 
 /// <summary>Finds the programs that a command leaves waiting for more commands. An agent can send those without approval.</summary>

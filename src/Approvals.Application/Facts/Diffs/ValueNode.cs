@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Approvals.Domain.Conditions;
 
 namespace Approvals.Application.Facts.Diffs;
 
@@ -12,7 +13,7 @@ internal sealed class ValueNode
     private static readonly ValueNode Unknown = new() { Text = "(known after apply)", Identity = "?", IsUnknown = true };
 
     /// <summary>The strings with which the CLI replaces the sensitive values of a plan.</summary>
-    public static IReadOnlyList<string?> Redacted { get; } = ["(sensitive)", "(sensitive, changed)"];
+    public static IReadOnlyList<string?> Redacted { get; } = [PlanFormat.Sensitive, PlanFormat.Changed];
 
     /// <summary>Equal for equal values. A long identity is replaced by its hash, because every enclosing value would repeat it.</summary>
     public required string Identity

@@ -146,7 +146,7 @@ internal sealed partial class PlanSecrets
         }
 
         foreach (var (name, mark) in marks as JsonObject ?? [])
-            MaskMember(value, name, mark, depth + 1, isCredential || SecretCopies.IsCredentialName(name));
+            MaskMember(value, name, mark, depth + 1, SecretCopies.IsCredentialMember(name, isCredential));
         if (marks is JsonArray entries && value is JsonArray items)
         {
             for (var index = 0; index < Math.Min(entries.Count, items.Count); index++)
@@ -165,7 +165,7 @@ internal sealed partial class PlanSecrets
         if (value.AsString() is { Length: >= MinCopyLength } text && SecretCopies.AreMasked(text, isCredential))
             secrets.Add(text);
         foreach (var (name, part) in NamedParts(value))
-            Remember(part, depth + 1, isCredential || SecretCopies.IsCredentialName(name));
+            Remember(part, depth + 1, SecretCopies.IsCredentialMember(name, isCredential));
     }
 
     /// <summary>The entries of a list have no name.</summary>

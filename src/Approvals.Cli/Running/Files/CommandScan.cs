@@ -1,5 +1,6 @@
 using Approvals.Application.Facts.Commands;
 using Approvals.Cli.Arguments;
+using Approvals.Domain.Shell;
 
 namespace Approvals.Cli.Running.Files;
 

@@ -12,9 +12,6 @@ namespace Approvals.Domain.NamedPolicies.Checks;
 /// <param name="ifUnknown">A sentence about the effect of an unknown comparison in that field.</param>
 internal sealed class ComparisonChecks(string policy, IReadOnlyList<InputDefinition> form, string path, string ifUnknown)
 {
-    /// <summary>The most characters of a condition or value that a warning repeats.</summary>
-    private const int MaxQuoted = 100;
-
     /// <summary>The most values of one <c>in</c> list that get a warning.</summary>
     private const int MaxMissingChoices = 10;
 
@@ -67,8 +64,7 @@ internal sealed class ComparisonChecks(string policy, IReadOnlyList<InputDefinit
         var reason = $"CI platforms send {ConditionText.NameOf(claim)} as {(isString ? "a string" : "a number")}";
         if (isString && IsOrdering(leaf))
             return NeverComparable(leaf, $"{reason} that has no order", "Compare it as a string, with eq, ne, in or matches.");
-        var value = leaf.Value!.Parse();
-        List<JsonElement> operands = leaf.Op == "in" ? [.. value.EnumerateArray()] : [value];
+        var operands = PolicyLeaf.OperandsOf(leaf);
         if (operands.TrueForAll(operand => operand.ValueKind == type))
             return null;
         var remedy = isString
@@ -98,8 +94,7 @@ internal sealed class ComparisonChecks(string policy, IReadOnlyList<InputDefinit
 
     private IEnumerable<PolicyWarning> AgainstField(Condition leaf, InputDefinition field)
     {
-        var value = leaf.Value!.Parse();
-        List<JsonElement> operands = leaf.Op == "in" ? [.. value.EnumerateArray()] : [value];
+        var operands = PolicyLeaf.OperandsOf(leaf);
         var isEquality = leaf.Op is "eq" or "ne" or "in";
         if (!isEquality && !SupportsOperator(field, leaf))
         {
@@ -169,8 +164,7 @@ internal sealed class ComparisonChecks(string policy, IReadOnlyList<InputDefinit
     private static string UseChoices(InputDefinition field) =>
         $"Add the choice to the form, or compare with one of: {Shortened(string.Join(", ", field.Choices!))}.";
 
-    private static string Shortened(string text) =>
-        text.Length <= MaxQuoted ? text : string.Concat(text.EnumerateRunes().Take(MaxQuoted - 1)) + "…";
+    private static string Shortened(string text) => ConditionText.Shortened(text);
 
     private static bool IsOrdering(Condition leaf) => leaf.Op is "lt" or "le" or "gt" or "ge";
 

@@ -11,7 +11,9 @@ public static class PolicyChecker
         .. StageChecks.Of(policy)
             .Concat(ComparisonChecks.Of(policy))
             .Concat(EmptyListCheck.Of(policy))
-            .Concat(PrefixCheck.Of(policy))
+            .Concat(PartialMatchCheck.Of(policy))
+            .Concat(SuspiciousValueCheck.Of(policy))
+            .Concat(NobodyCheck.Of(policy))
             .Concat(UnenforcedForm(policy))
             .Concat(InputsWithoutDefault(policy))
             .Distinct(),

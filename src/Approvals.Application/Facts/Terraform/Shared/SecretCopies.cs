@@ -11,6 +11,10 @@ internal static partial class SecretCopies
 {
     private const int MaxWordsLength = 32;
     private const int MaxWords = 3;
+
+    /// <summary>Letter pairs cannot tell a short product name, such as <c>nginx</c>, from random letters.</summary>
+    private const int MaxShortName = 7;
+
     private const RegexOptions Linear = RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant;
 
     /// <summary>The letters that commonly follow each of a to z in words. Random letters rarely form only such pairs.</summary>
@@ -28,6 +32,11 @@ internal static partial class SecretCopies
 
     public static bool IsCredentialName(string? name) => name is not null && CredentialName().IsMatch(name);
 
+    /// <summary>True if a member holds a credential. The <c>name</c> in a block such as <c>secret</c> only identifies one.</summary>
+    /// <param name="name">Null for an entry of a list.</param>
+    public static bool IsCredentialMember(string? name, bool isInCredential) =>
+        name is not ("name" or "namespace") && (isInCredential || IsCredentialName(name));
+
     /// <summary>True for a resource such as <c>aws_ssm_parameter.db_password</c>, or one that generates its value.</summary>
     public static bool HoldsCredential(string? type, string? name) =>
         type?.StartsWith("random_", StringComparison.Ordinal) == true || IsCredentialName(name);
@@ -41,7 +50,7 @@ internal static partial class SecretCopies
         && WordsForm().IsMatch(value)
         && !IsCredentialName(value)
         && value.ToLowerInvariant().Split(['-', '_', ' ']) is { Length: <= MaxWords } words
-        && words.All(HasCommonPairs);
+        && (value.Length <= MaxShortName || words.All(HasCommonPairs));
 
     private static bool HasCommonPairs(string word) =>
         word.Zip(word.Skip(1)).All(pair => Followers[pair.First - 'a'].Contains(pair.Second, StringComparison.Ordinal));

@@ -1,10 +1,20 @@
+using System.Buffers;
 using System.Text;
 
-namespace Approvals.Application.Facts.Commands;
+namespace Approvals.Domain.Shell;
 
 /// <summary>Splits a POSIX shell script into its program calls in one pass. It expands nothing and accepts any text.</summary>
-internal sealed class ShellSplitter
+public sealed class ShellSplitter
 {
+    /// <summary>A comment without these characters is harmless even in an interactive shell, which may not recognize comments.</summary>
+    private static readonly SearchValues<char> Special = SearchValues.Create(";&|<>()$`'\"\\!");
+
+    private static readonly string[] Keywords =
+    [
+        "if", "then", "elif", "else", "fi", "for", "select", "while", "until", "do", "done", "case", "esac", "function", "coproc", "time",
+        "{", "}", "[[", "]]",
+    ];
+
     private readonly string text;
     private readonly List<SimpleCommand> commands = [];
     private readonly List<string> words = [];
@@ -15,25 +25,44 @@ internal sealed class ShellSplitter
     private bool isRedirected;
     private bool readsTerminal;
     private string? inputFile;
+    private bool expectsCommand;
+
+    /// <summary>False once the script has anything besides plain words, quotes and separators.</summary>
+    private bool isLiteral = true;
 
     private ShellSplitter(string text) => this.text = text;
 
-    public static IReadOnlyList<SimpleCommand> Split(string text)
+    public static IReadOnlyList<SimpleCommand> Split(string text) => Read(text).commands;
+
+    /// <summary>Splits a script only if the shell would run exactly these calls, and would do nothing else.</summary>
+    /// <returns>Null if the script has a substitution, variable, redirection, assignment, keyword, escape or syntax error.</returns>
+    public static IReadOnlyList<SimpleCommand>? SplitLiteral(string text) =>
+        !text.Any(IsAmbiguous) && Read(text) is { isLiteral: true, expectsCommand: false } splitter ? splitter.commands : null;
+
+    private static ShellSplitter Read(string text)
     {
         var splitter = new ShellSplitter(text);
         while (splitter.position < text.Length)
             splitter.ReadToken();
         splitter.EndCommand();
-        return splitter.commands;
+        return splitter;
     }
+
+    /// <summary>Shells and terminals disagree about these characters. PowerShell reads typographic quotes as quotes.</summary>
+    private static bool IsAmbiguous(char character) => character is not (' ' or '\t' or '\n')
+        && (char.IsControl(character) || char.IsWhiteSpace(character) || character is >= '\u2018' and <= '\u201F');
 
     private void ReadToken()
     {
-        if (Take("\\\n") || Take(" ") || Take("\t") || Take("\r"))
+        if (Take(" ") || Take("\t") || Take("\r"))
             return;
-        if (text[position] == '#')
-            ReadLine();
-        else if (!ReadRedirection() && !ReadSeparator())
+        if (Take("\\\n"))
+            isLiteral = false;
+        else if (text[position] == '#')
+            isLiteral &= !ReadLine().ContainsAny(Special);
+        else if (ReadRedirection())
+            isLiteral = false;
+        else if (!ReadSeparator())
             ReadArgument();
     }
 
@@ -64,28 +93,40 @@ internal sealed class ShellSplitter
             EndCommand();
             SkipHereDocuments();
         }
-        else if (Take("||") || Take("&&") || Take(";") || Take("`"))
+        else if (Take("||") || Take("&&"))
         {
+            EndCommandAtOperator(needsNext: true);
+        }
+        else if (Take(";"))
+        {
+            EndCommandAtOperator(needsNext: false);
+        }
+        else if (Take("`"))
+        {
+            isLiteral = false;
             EndCommand();
         }
         else if (Take("&"))
         {
             // The shell gives a background command /dev/null as its input, unless the command redirects its input.
             isRedirected |= words.Count > 0 && !readsTerminal;
-            EndCommand();
+            EndCommandAtOperator(needsNext: false);
         }
         else if (Take("|&") || Take("|"))
         {
-            EndCommand();
+            isLiteral &= text[position - 1] == '|';
+            EndCommandAtOperator(needsNext: true);
             isPiped = true;
         }
         else if (Take("("))
         {
+            isLiteral = false;
             EndCommand();
             openParentheses++;
         }
         else if (Take(")"))
         {
+            isLiteral = false;
             CloseParenthesis();
         }
         else
@@ -129,17 +170,32 @@ internal sealed class ShellSplitter
         while (position < text.Length && (quote is not null || !" \t\r\n;&|()<>`".Contains(text[position], StringComparison.Ordinal)))
         {
             var character = text[position++];
+            isLiteral &= quote == '\'' || character is not ('$' or '`' or '!');
             if (character == quote)
                 quote = null;
             else if (quote is null && character is '"' or '\'')
                 quote = character;
-            else if (character != '\\' || quote == '\'' || position == text.Length || char.IsAsciiLetterOrDigit(text[position]))
+            else if (character == '\\')
+                ReadEscape(word, quote);
+            else
                 word.Append(character);
-            else if (!Take("\n"))
-                word.Append(text[position++]);
         }
 
+        isLiteral &= quote is null;
         return word.ToString();
+    }
+
+    /// <summary>Reads what follows a backslash. The backslash stays before a letter or digit, where it is part of a Windows path.</summary>
+    private void ReadEscape(StringBuilder word, char? quote)
+    {
+        var isOrdinary = position < text.Length && text[position] is not ('\'' or '"' or '$' or '`' or '\\' or '\n');
+        // Only between quotes and before an ordinary character is a backslash the same in every shell.
+        var isKept = quote is not null && isOrdinary;
+        isLiteral &= isKept;
+        if (isKept || quote == '\'' || position == text.Length || char.IsAsciiLetterOrDigit(text[position]))
+            word.Append('\\');
+        else if (!Take("\n"))
+            word.Append(text[position++]);
     }
 
     private void SkipHereDocuments()
@@ -160,10 +216,19 @@ internal sealed class ShellSplitter
         return line;
     }
 
+    private void EndCommandAtOperator(bool needsNext)
+    {
+        isLiteral &= words.Count > 0;
+        EndCommand();
+        expectsCommand = needsNext;
+    }
+
     private void EndCommand()
     {
         if (words.Count == 0)
             return;
+        isLiteral &= !Keywords.Contains(words[0], StringComparer.Ordinal) && !words[0].AsSpan().ContainsAny('=', '[');
+        expectsCommand = false;
         commands.Add(new SimpleCommand([.. words], isPiped, isRedirected) { InputFile = inputFile });
         words.Clear();
         isPiped = false;

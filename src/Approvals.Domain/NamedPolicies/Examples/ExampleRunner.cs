@@ -1,0 +1,81 @@
+using Approvals.Domain.Conditions;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+using Approvals.Domain.Routing;
+
+namespace Approvals.Domain.NamedPolicies.Examples;
+
+/// <summary>Runs a policy's examples through the same admission as real requests. Allowances and minimum policies do not apply.</summary>
+public static class ExampleRunner
+{
+    /// <param name="policy">A policy that <see cref="PolicyValidator"/> has accepted.</param>
+    /// <returns>A message for each example that fails, under a field such as <c>examples[2]</c>.</returns>
+    public static IReadOnlyDictionary<string, string[]> Failures(PolicyDocument policy, RequestDefaults defaults)
+    {
+        var errors = new ValidationErrors();
+        foreach (var (index, example) in (policy.Examples ?? []).Index())
+        {
+            var admission = Admit(policy, example!, defaults);
+            var actual = ResultOf(admission.Request);
+            var expected = example!.Expect!;
+            if (actual.Status != expected.Status || (expected.Stages is { } stages && !HasSameStages(stages, actual.Stages ?? [])))
+            {
+                var problem = $"The example “{example.Name}” expects {expected.Describe()}, but the result is {actual.Describe()}.";
+                errors.Add($"examples[{index}]", string.Join(' ', Reasons(admission).Prepend(problem)));
+            }
+        }
+
+        return errors.ToErrors();
+    }
+
+    /// <summary>The expectation that the policy meets for this example's context and claims.</summary>
+    public static ExpectationSpec ResultOf(PolicyDocument policy, ExampleSpec example, RequestDefaults defaults) =>
+        ResultOf(Admit(policy, example, defaults).Request);
+
+    private static Admission Admit(PolicyDocument document, ExampleSpec example, RequestDefaults defaults)
+    {
+        var policy = new NamedPolicy("example", 1, document) { UpdatedAt = default, UpdatedBy = PolicyTrial.Requester };
+        var workload = example.Claims is { } claims ? PolicyTrial.WorkloadOf(claims) : null;
+        var caller = new Caller(PolicyTrial.Requester, [], Roles.Requester) { Workload = workload };
+        var draft = new CreateApprovalRequest { Title = "Example", Context = example.Context, Policy = policy.Name };
+        return Admission.Of(draft, caller, new PolicySet([PolicyTrial.ForAnyRequester(policy)]), defaults);
+    }
+
+    private static ExpectationSpec ResultOf(ApprovalRequest? request)
+    {
+        if (request is null)
+            return new ExpectationSpec(ExpectationSpec.Refused);
+        var status = AutomaticDecision.Of(request)?.Outcome switch
+        {
+            null => "pending",
+            Outcome.Approved => "approved",
+            _ => "rejected",
+        };
+        var skipped = request.Routing?.SkippedStages.ToList() ?? [];
+        var positions = Enumerable.Range(0, request.Stages.Count + skipped.Count).Except(skipped);
+        return new ExpectationSpec(status) { Stages = [.. request.Stages.Zip(positions, (stage, at) => stage.Name ?? $"Stage {at + 1}")] };
+    }
+
+    private static bool HasSameStages(IReadOnlyList<string?> expected, IReadOnlyList<string?> actual) =>
+        expected.Order(StringComparer.Ordinal).SequenceEqual(actual.Order(StringComparer.Ordinal), StringComparer.Ordinal);
+
+    private static IEnumerable<string> Reasons(Admission admission)
+    {
+        if (admission.Request is not { } request)
+            return admission.Refusal is { } refusal ? [refusal.Detail] : admission.Errors.Select(error => $"{error.Key}: {error.Value[0]}");
+        if (AutomaticDecision.RejectionOf(request) is { } rejection)
+            return [$"Reason: {rejection.Reason}"];
+        return DecisionReasons(request).Concat((StageRoutingView.Of(request) ?? []).Select(stage => stage.Explanation));
+    }
+
+    private static IEnumerable<string> DecisionReasons(ApprovalRequest request)
+    {
+        foreach (var (rule, result) in UncheckedRule.Of(request))
+            yield return $"A rejection rule is unknown because {Explain(rule.When, result)}.";
+        if (AutomaticDecision.AutoApprovalOf(request) is { } approval)
+            yield return $"autoApprove is {(approval.Held ? "met" : "not met")} because {Explain(request.AutoApprove!, approval)}.";
+
+        string Explain(Condition condition, ConditionEvaluation result) =>
+            ConditionExplanation.Of(condition, result, request.Context.Parse(), request.Workload?.Claims);
+    }
+}

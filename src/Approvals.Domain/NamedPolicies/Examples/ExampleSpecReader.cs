@@ -1,0 +1,70 @@
+using System.Buffers;
+using System.Text;
+using System.Text.Json;
+using Approvals.Domain.Json;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+
+namespace Approvals.Domain.NamedPolicies.Examples;
+
+/// <summary>Validates the fields of a policy's examples, without running them.</summary>
+public static class ExampleSpecReader
+{
+    public const int MaxExamples = 50;
+
+    internal static void Check(ValidationErrors errors, IReadOnlyList<ExampleSpec?> examples)
+    {
+        errors.Add("examples", $"Must have at most {MaxExamples} examples.", when: examples.Count > MaxExamples);
+        foreach (var (index, example) in examples.Take(MaxExamples).Index())
+        {
+            var field = $"examples[{index}]";
+            TextRules.Required(errors, field + ".name", example?.Name);
+            TextRules.OneLine(errors, field + ".name", example?.Name, TextRules.MaxId);
+            CheckObject(errors, field + ".context", example?.Context);
+            CheckObject(errors, field + ".claims", example?.Claims);
+            errors.Add(field + ".claims", "Must have at most 8 KiB.", when: example?.Claims?.Size > Workload.MaxClaimsSize);
+            CheckExpectation(errors, field + ".expect", example?.Expect);
+        }
+    }
+
+    /// <summary>Removes whitespace, so that reformatting a file does not change the stored policy.</summary>
+    /// <returns>Null if there are no examples, so that older clients see no new field.</returns>
+    internal static IReadOnlyList<ExampleSpec?>? Stored(IReadOnlyList<ExampleSpec?>? examples) => examples is { Count: > 0 }
+        ? [.. examples.Select(example => example! with { Context = Compact(example.Context), Claims = Compact(example.Claims) })]
+        : null;
+
+    private static RawJson? Compact(RawJson? json)
+    {
+        if (json is null)
+            return null;
+        var buffer = new ArrayBufferWriter<byte>();
+        using (var writer = new Utf8JsonWriter(buffer, new JsonWriterOptions { Encoder = DomainJson.Compact.Options.Encoder }))
+            json.Parse().WriteTo(writer);
+        return new RawJson(Encoding.UTF8.GetString(buffer.WrittenSpan));
+    }
+
+    private static void CheckExpectation(ValidationErrors errors, string field, ExpectationSpec? expect)
+    {
+        var isKnown = ExpectationSpec.Statuses.Contains(expect?.Status, StringComparer.Ordinal);
+        errors.Add(field + ".status", $"Must be one of: {string.Join(", ", ExpectationSpec.Statuses)}.", when: !isKnown);
+        var stages = expect?.Stages ?? [];
+        errors.Add(field + ".stages", "Each stage must be a name.", when: stages.Contains(null, StringComparer.Ordinal));
+        foreach (var stage in stages)
+            TextRules.OneLine(errors, field + ".stages", stage, TextRules.MaxId);
+    }
+
+    private static void CheckObject(ValidationErrors errors, string field, RawJson? json)
+    {
+        if (json?.Parse() is not { } value)
+            return;
+        errors.Add(field, "Must be a JSON object.", when: value.ValueKind != JsonValueKind.Object);
+        try
+        {
+            CanonicalJson.Write(value);
+        }
+        catch (FormatException)
+        {
+            errors.Add(field, "Contains a number outside the range of an IEEE 754 double.");
+        }
+    }
+}

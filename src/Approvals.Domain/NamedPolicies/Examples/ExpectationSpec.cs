@@ -1,0 +1,27 @@
+using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
+
+namespace Approvals.Domain.NamedPolicies.Examples;
+
+/// <summary>The result of creating a request.</summary>
+/// <param name="Status">One of <see cref="Statuses"/>.</param>
+public sealed record ExpectationSpec([property: Required] string? Status)
+{
+    /// <summary>The status for a create call that returns an error.</summary>
+    public const string Refused = "refused";
+
+    public static readonly IReadOnlyList<string> Statuses = ["pending", "approved", "rejected", Refused];
+
+    /// <summary>The names of the stages that apply; null if any stages may apply. A stage without a name is <c>Stage N</c>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string?>? Stages { get; init; }
+
+    /// <summary>The result in words, such as <c>pending with the stages Support, CFO</c>.</summary>
+    public string Describe() => Stages switch
+    {
+        null => Status!,
+        [] => $"{Status} with no stage",
+        [var only] => $"{Status} with the stage {only}",
+        _ => $"{Status} with the stages {string.Join(", ", Stages)}",
+    };
+}
