@@ -68,6 +68,7 @@ public sealed class PolicyEditorTests(SqliteTestSite site) : IClassFixture<Sqlit
         await page.WaitForFunctionAsync(IsGuarded);
         await owen.TypeAsync(page.Locator("#description"), "Corrected after the review");
         await Expect(page.Locator("[data-outdated-review]")).ToBeVisibleAsync();
+        await Expect(page.Locator(".policy-facts")).ToHaveCountAsync(0);
         await owen.GoAsync(owen.Button("Save policy"));
 
         await Expect(page.Locator(".policy-facts")).ToContainTextAsync("Corrected after the review");

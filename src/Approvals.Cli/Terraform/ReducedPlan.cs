@@ -23,7 +23,7 @@ internal sealed class ReducedPlan
         {
             Json.SetOrRemove(name, name switch
             {
-                "variables" or "prior_state" or "configuration" or "planned_values" or "relevant_attributes" => null,
+                _ when PlanFormat.DroppedSections.Contains(name, StringComparer.Ordinal) => null,
                 "format_version" or "terraform_version" or "timestamp" => value!.DeepClone(),
                 "resource_changes" or "resource_drift" when value is JsonArray items =>
                     new JsonArray([.. items.Where(HasEffect).Select(Resource)]),

@@ -50,6 +50,8 @@ internal sealed class CommandList
 
     private static string? ErrorIn(JsonElement entry) => WordsOf(entry) switch
     {
+        null when entry.ValueKind != JsonValueKind.String =>
+            $"The runsOnly entry {ConditionText.Shortened(entry.GetRawText())} must be a string. Put it in quotes.",
         null => $"The runsOnly entry “{ConditionText.Shortened(entry.ToString())}” must be one command in a string, "
             + "without separators, variables, redirections or assignments.",
         var words when words.Any(word => word.Contains('*', StringComparison.Ordinal)) =>

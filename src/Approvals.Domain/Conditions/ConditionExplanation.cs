@@ -69,7 +69,7 @@ public static partial class ConditionExplanation
         if (condition.Claim is { } claim)
             return new Explained(held, [finding.Untrusted ? Distrusted : ClaimFact(condition, held, claim, values.Claims)]);
         var pointer = root + finding.Path;
-        if (finding.Masked)
+        if (finding is { Masked: true, Unknown: true })
             return new Explained(null, [$"{ConditionText.NameOfPath(pointer)} is masked or omitted"]);
         if (finding is { Entry: { } entry, Findings: { } ofEntry })
             return new Explained(held, Explain(condition.Where!, new Queue<ConditionResult>(ofEntry), $"{pointer}/{entry}", values).Facts);

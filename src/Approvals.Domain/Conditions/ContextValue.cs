@@ -22,6 +22,9 @@ internal readonly record struct ContextValue(JsonElement? Element)
     /// <summary>For one of the <see cref="PlanFormat.Marks"/>, the change that it belongs to.</summary>
     private JsonElement? MarkedChange { get; init; }
 
+    /// <summary>True for the missing configuration of a reduced plan. Policies test its absence to recognize such a plan.</summary>
+    private bool IsDroppedConfiguration { get; init; }
+
     private int Depth { get; init; }
 
     public static ContextValue WithMasks(JsonElement root) => new ContextValue(null) { RespectsMasks = true, Depth = -1 }.Child(root);
@@ -57,7 +60,7 @@ internal readonly record struct ContextValue(JsonElement? Element)
 
     private ContextValue Step(string name)
     {
-        if (IsHidden || HidesMember(name))
+        if (IsHidden || IsDroppedConfiguration || HidesMember(name))
             return Hidden();
         var child = Child(Element is { } parent ? JsonPointer.Step(parent, name) : null);
         if (Element is { } change && IsTree(name) && IsChange(change))
@@ -69,6 +72,8 @@ internal readonly record struct ContextValue(JsonElement? Element)
             };
         }
 
+        if (child.Element is null && HasDroppedSection(name))
+            return name == "configuration" ? child with { IsDroppedConfiguration = true } : Hidden();
         if (child.Element is null && MayHaveLost(name))
             return Hidden();
         return IsReduced && name == "change" ? child with { IsReduced = true } : child;
@@ -85,6 +90,11 @@ internal readonly record struct ContextValue(JsonElement? Element)
     private bool MayHaveLost(string name) => IsIncomplete
         || (IsReduced && PlanFormat.Dropped.Contains(name, StringComparer.Ordinal))
         || (Element is { } parent && HasMaskedKey(parent));
+
+    /// <summary>Terraform writes <c>planned_values</c> for every plan.</summary>
+    private bool HasDroppedSection(string name) => PlanFormat.DroppedSections.Contains(name, StringComparer.Ordinal)
+        && Element is { ValueKind: JsonValueKind.Object } plan
+        && plan.TryGetProperty("resource_changes", out _) && !plan.TryGetProperty("planned_values", out _);
 
     private static ContextValue Hidden() => new(null) { RespectsMasks = true, IsHidden = true };
 

@@ -6,8 +6,8 @@ namespace Approvals.Domain.Conditions;
 internal sealed class EvaluatedCondition(
     Condition evaluated, RawJson evaluatedContext, RawJson? evaluatedClaims, ConditionEvaluation result)
 {
-    /// <inheritdoc cref="ConditionEvaluator.HasMetMask"/>
-    public bool HasMetMask { get; init; }
+    /// <summary>True if the condition would hold if masked and omitted values were taken as they were sent.</summary>
+    public bool DependsOnMask { get; init; }
 
     /// <returns>Null if the result belongs to other inputs.</returns>
     public ConditionEvaluation? ResultFor(Condition condition, RawJson context, RawJson? claims) =>

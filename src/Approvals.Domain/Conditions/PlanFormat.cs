@@ -16,6 +16,10 @@ public static class PlanFormat
     /// </summary>
     public const int MaxDepth = 28;
 
+    /// <summary>The top-level members of a plan that are never sent.</summary>
+    public static IReadOnlyList<string> DroppedSections { get; } =
+        ["variables", "prior_state", "configuration", "planned_values", "relevant_attributes"];
+
     /// <summary>The members of a change that mark its attributes.</summary>
     public static IReadOnlyList<string> Marks { get; } = ["after_unknown", "before_sensitive", "after_sensitive"];
 

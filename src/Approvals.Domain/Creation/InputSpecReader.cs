@@ -60,7 +60,7 @@ internal static class InputSpecReader
             return;
         errors.Add(field, "Allowed only when type is string.", when: type != InputType.Text);
         if (SafePattern.FindError(pattern) is { } error)
-            errors.Add(field, error);
+            errors.Add(field, $"Must be a valid regular expression. {error}");
     }
 
     private static void CheckChoices(ValidationErrors errors, string field, IReadOnlyList<string?>? choices, InputType type)

@@ -185,7 +185,7 @@ public sealed record ApprovalRequest
 
     /// <summary>True if version 0.3.0 could give <see cref="AutoApprove"/> another result when it hosts the approval.</summary>
     public bool HasStricterAutoApproval() =>
-        AutoApprove is { } condition && (EvaluatedAutoApproval?.HasMetMask == true || condition.UsesPosixPatterns());
+        AutoApprove is { } condition && (EvaluatedAutoApproval?.DependsOnMask == true || condition.UsesPosixPatterns());
 
     /// <summary>True if a mandatory stage applies, so that no rule or allowance can approve the request.</summary>
     [JsonIgnore]

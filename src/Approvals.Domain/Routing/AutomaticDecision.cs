@@ -22,8 +22,16 @@ public sealed record AutomaticDecision(Outcome Outcome, string? Reason)
 
     /// <returns>The rejection by the first matching rule; null if no rule matches.</returns>
     internal static AutomaticDecision? RejectionOf(ApprovalRequest request) => request is { AutoReject: { } rules, Routing: { } routing }
-        ? rules.Zip(routing.AutoReject).Where(pair => pair.Second.Held).Select(pair => new AutomaticDecision(Outcome.Rejected, pair.First.Reason)).FirstOrDefault()
+        ? rules.Zip(routing.AutoReject)
+            .Where(pair => pair.Second.Held)
+            .Select(pair => new AutomaticDecision(Outcome.Rejected, pair.First.Reason + MaskNoteOf(pair.Second)))
+            .FirstOrDefault()
         : null;
+
+    private static string MaskNoteOf(ConditionEvaluation rejection) =>
+        rejection.Findings.Any(finding => finding is { Masked: true, Unknown: false })
+            ? " (The rule compared a masked or omitted value, so it may not apply to the real one.)"
+            : "";
 
     private static bool NeedsPeople(ApprovalRequest request) =>
         request.HasMandatoryStage || request.Routing?.BlocksAutomaticApproval == true;

@@ -19,7 +19,9 @@ internal static class Router
         var result = evaluator.Evaluate(condition);
         var evaluated = new EvaluatedCondition(condition, routed.Context, routed.Workload?.Claims, result)
         {
-            HasMetMask = evaluator.HasMetMask,
+            DependsOnMask = evaluator.HasMetMask
+                && !result.Held
+                && ConditionEvaluator.AsSent(routed.Context, routed.Workload, patterns).Evaluate(condition).Held,
         };
         return routed with { EvaluatedAutoApproval = evaluated };
     }
@@ -50,7 +52,14 @@ internal static class Router
             if (!result.Unknown || !(request.Workload?.OutsiderEvent is not null || evaluator.HasMetMask))
                 return result;
             asSent ??= ConditionEvaluator.AsSent(request.Context, request.Workload, patterns);
-            return asSent.Evaluate(when) is { Held: true } match ? match : result;
+            return asSent.Evaluate(when) is { Held: true } match ? WithMasksOf(result, match) : result;
         }
     }
+
+    private static ConditionEvaluation WithMasksOf(ConditionEvaluation unknown, ConditionEvaluation asSent) => asSent with
+    {
+        Findings = [.. asSent.Findings.Zip(unknown.Findings, (sent, known) => sent with { Masked = IsMasked(known) })],
+    };
+
+    private static bool IsMasked(ConditionResult finding) => finding.Masked || finding.Findings?.Any(IsMasked) == true;
 }

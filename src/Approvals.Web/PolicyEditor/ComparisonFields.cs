@@ -58,7 +58,8 @@ public sealed partial record ComparisonFields(string Field, string Operator, str
         var values = TakesList ? Value.Split(',', Trimmed) : [Value];
         if (values is [] or [""])
             return (null, "Enter a value.");
-        var type = Type.Length > 0 ? Type : AutomaticType(values, condition.Path is { } path ? InputAt(path, form) : null);
+        var input = condition.Path is { } path ? InputAt(path, form) : null;
+        var type = Type.Length > 0 && Operator != RunsOthers ? Type : AutomaticType(values, input);
         if (type == "number" && !values.All(IsNumber))
             return (null, "The value must be a number without separators, such as 10000 or 12.5.");
         if (type == "boolean" && !values.All(IsBoolean))

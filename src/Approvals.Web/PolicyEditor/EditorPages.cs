@@ -2,6 +2,7 @@ using System.Globalization;
 using Approvals.Application.NamedPolicies;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
 using Approvals.Http.Binding;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
@@ -35,7 +36,8 @@ internal static class EditorPages
             .Showing(policy?.Document ?? new PolicyDocument(), asJson: false);
 
     private static async Task<IResult> Submit(
-        HttpContext context, NamedPolicyService policies, DraftNames names, EditorView view, DraftTrials trials, DraftSaving saving)
+        HttpContext context, NamedPolicyService policies, DraftNames names, EditorView view, DraftTrials trials, DraftSaving saving,
+        RequestDefaults defaults)
     {
         var form = await BodyReader.ReadFormAsync(context);
         var caller = context.Person();
@@ -55,7 +57,7 @@ internal static class EditorPages
             return await view.RejectAsync(context, model, errors);
         if (action is "json" or "form")
             return await view.RenderAsync(context, model.Showing(document, asJson: action == "json"));
-        if (ExampleEdit.Of(document, action, form) is { } edited)
+        if (ExampleEdit.Of(document, action, form, defaults) is { } edited)
             return await view.RenderAsync(context, model.Showing(edited, asJson: model.Fields is null) with { Focus = ExamplesSection.Id });
         if (view.Validate(context, model, document, errors) is not { } draft)
             return await view.RejectAsync(context, model, errors);

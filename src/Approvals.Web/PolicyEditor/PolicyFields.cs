@@ -128,6 +128,8 @@ public sealed record PolicyFields(
         var targets = PrincipalLines.Read(EscalateTo);
         if (targets is null && later.Count == 0 && TimeoutAction == "escalate")
             errors.Add("Escalate to: Enter a user or group, or choose another action at the deadline.");
+        if (targets is not null && first.AfterMs is null && TimeoutAction is "reject" or "approve")
+            errors.Add("Escalate to: Clear this field, or choose Escalate at the deadline.");
         if (EscalateTo == PrincipalLines.Text(first.To))
             return levels;
         if (targets is not null)

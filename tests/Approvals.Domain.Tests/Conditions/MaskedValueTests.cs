@@ -60,6 +60,22 @@ public sealed class MaskedValueTests
 
         AutomaticDecision.Of(request)?.Outcome.ShouldBe(Outcome.Rejected);
         (AutomaticDecision.Of(request) is not null, UncheckedRule.Of(request).Any()).ShouldBe((rejects, !rejects));
+        AutomaticDecision.Of(request)?.Reason!.ShouldStartWith("No. (The rule compared a masked");
+    }
+
+    [Theory]
+    [InlineData("/variables", true)]
+    [InlineData("/variables/allow_destroy", true)]
+    [InlineData("/prior_state/values", true)]
+    [InlineData("/configuration/root_module/variables", true)]
+    [InlineData("/configuration", false)]
+    [InlineData("/errored", false)]
+    public void Section_that_a_reduced_plan_lacks_is_unknown(string path, bool isUnknown)
+    {
+        var exists = new Condition { Path = path, Op = "exists" };
+
+        ConditionEvaluator.Evaluate(exists, Json("{'resource_changes':[]}")).Unknown.ShouldBe(isUnknown);
+        ConditionEvaluator.Evaluate(exists, Json("{'resource_changes':[],'planned_values':{}}")).Unknown.ShouldBeFalse();
     }
 
     [Fact]

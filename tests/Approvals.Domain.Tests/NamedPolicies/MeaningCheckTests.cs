@@ -23,6 +23,9 @@ public sealed class MeaningCheckTests
     [InlineData("/file_path", "matches", "^docs/", true)]
     [InlineData("/file_path", "matches", "^docs/.*$", true)]
     [InlineData("/file_path", "matches", @"^docs/\w+\.md$", false)]
+    [InlineData("/url", "startsWith", "https://example.com", true)]
+    [InlineData("/url", "startsWith", "https://example.com/", false)]
+    [InlineData("/email", "contains", "@example.com", true)]
     [InlineData("/changedFiles", "contains", "README.md", false)]
     [InlineData("/title", "contains", "docs", false)]
     public void Partial_match_is_found_wherever_it_leads_to_approval(string path, string op, string value, bool isUnsafe)
@@ -47,6 +50,25 @@ public sealed class MeaningCheckTests
     }
 
     [Theory]
+    [InlineData("env", true)]
+    [InlineData("/bin/bash -c", true)]
+    [InlineData("find .", true)]
+    [InlineData("git", true)]
+    [InlineData("python -m pytest", false)]
+    [InlineData("node --version", false)]
+    [InlineData("ls", false)]
+    public void Listed_program_that_runs_any_command_is_found(string entry, bool isUnsafe) =>
+        Check($$$"""{"autoApprove":{"path":"/command","op":"runsOnly","value":["pwd","{{{entry}}}"]}}""")
+            .Select(warning => warning.Code).ShouldBe(isUnsafe ? ["unsafe-prefix"] : []);
+
+    [Theory]
+    [InlineData("/sql", "matches", "%DROP%", "LIKE")]
+    [InlineData("/sql", "matches", @"\\bdrop\\b", "escaped twice")]
+    [InlineData("/sql", "matches", "(?i)drop.*table", "(?s)")]
+    [InlineData("/sql", "matches", "(?is)drop.*table", null)]
+    [InlineData("/change/actions", "contains", "destroy", "Use delete")]
+    [InlineData("/plan/variables/env/value", "eq", "prod", "--terraform-plan")]
+    [InlineData("/host", "eq", "*.example.com", "Use matches")]
     [InlineData("/sql", "matches", "/drop table/i", "slashes and flags")]
     [InlineData("/environment", "matches", "/prod/", "slashes and flags")]
     [InlineData("/branch", "startsWith", "deploy/*", "glob")]

@@ -27,6 +27,12 @@ public sealed class PolicyEditorExampleTests(SharedBrowserTestHost shared)
         await editor.ClickAsync("save");
         editor.Page.Status.ShouldBe(422);
 
+        await editor.ClickAsync("accept-example:0");
+        await editor.SaveAsync();
+        await editor.ShouldHaveStoredAsync(
+            "examples", "[{'name':'Large <b>','context':{'amount':500},'expect':{'status':'pending','stages':['Support']}}]");
+
+        await editor.ReloadAsync();
         await editor.ClickAsync("remove-example:0");
         await editor.SaveAsync();
         await editor.ShouldHaveStoredAsync("examples", "null");
@@ -40,6 +46,9 @@ public sealed class PolicyEditorExampleTests(SharedBrowserTestHost shared)
         editor.Text.ShouldContain("Escalate to: Enter a user or group");
         await editor.SaveAsync(("escalateTo", "boss"));
         await editor.ShouldHaveStoredAsync("escalation", "[{'to':['user:boss']}]");
+        await editor.ReloadAsync();
+        await editor.ClickAsync("review", ("timeoutAction", "reject"));
+        editor.Text.ShouldContain("Escalate to: Clear this field");
 
         await editor.PutAsync("'escalation':[{'afterMs':1000,'to':['user:a']},{'afterMs':2000,'to':['user:b']}]");
         await editor.ReloadAsync();

@@ -14,7 +14,7 @@ internal static partial class PartialMatchCheck
     private static PolicyWarning? In(PolicyLeaf leaf)
     {
         if (leaf.Condition.Op == "runsOnly")
-            return leaf.RelaxesIfTrue ? null : DenyList(leaf);
+            return leaf.RelaxesIfTrue ? Launchers.Check(leaf) : DenyList(leaf);
         if (leaf.Condition.Op is not ("startsWith" or "contains" or "matches") || leaf.Texts.FirstOrDefault() is not { } text)
             return null;
         // In autoApprove, a negated match approves everything that it overlooks. Elsewhere, it only adds review.
@@ -25,6 +25,8 @@ internal static partial class PartialMatchCheck
             return InClaim(leaf, text, shape);
         if (leaf.Condition.Op == "contains" && ValueKinds.IsPlural(leaf.Pointer) && leaf.Kind != ValueKind.Command)
             return null;
+        if (leaf.RelaxesIfTrue && shape is null && EndsInHost().IsMatch(text))
+            return Warning(leaf, "a host name can continue with \".other.net\"", "End a URL prefix with /, or use an anchored pattern.");
         var startsLikePath = leaf.Condition.Op == "startsWith" ? PathStart().IsMatch(text) : shape is not null && text is ['^', '/', ..];
         return (leaf.Kind == ValueKind.Other && startsLikePath ? ValueKind.Path : leaf.Kind) switch
         {
@@ -64,6 +66,9 @@ internal static partial class PartialMatchCheck
         var problem = $"{leaf.Field} uses {leaf.Condition.Op} on {subject}. A partial match does not limit the rest: {example}.";
         return leaf.Warning(PolicyWarningCodes.UnsafePrefix, problem, remedy);
     }
+
+    [GeneratedRegex(@"\A(https?://|@)[\w-]+(\.[\w-]+)+\z", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex EndsInHost();
 
     [GeneratedRegex(@"\A(~|\.\.?|[A-Za-z]:)?[/\\]", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex PathStart();

@@ -18,10 +18,16 @@ internal static partial class PatternDoubts
             return new Doubt(@"has a \< or \> that is not next to a word", @"Write \b for a boundary, or < and > without a backslash.");
         if (BasicSyntax().IsMatch(pattern))
             return new Doubt("has a count or alternative that is plain text", "Write (a|b) and {0,3} unescaped, and [|] for a pipe.");
+        if (written is ['%', _, .., '%'])
+            return new Doubt("looks like a LIKE pattern, but % is plain text", "Remove both % signs. A pattern matches anywhere.");
+        if (DoubleEscape().IsMatch(written))
+            return new Doubt("matches a backslash and a letter, because it is escaped twice", "Remove one backslash of each pair.");
         if (new PatternShape(written).MatchesEverything)
             return new Doubt("matches every string", "Remove the empty alternative, or anchor the pattern with ^ and $.");
         if (LooksLikeGlob(tokens))
             return new Doubt("looks like a glob, but * only repeats the character before it", @"Write .* for any text, or \* for a star.");
+        if (!leaf.RelaxesIfTrue && leaf.Kind == ValueKind.Sql && StopsAtLineEnd().IsMatch(pattern))
+            return new Doubt("overlooks a statement of several lines, because . matches no line break", "Start the pattern with (?s).");
         return !leaf.RelaxesIfTrue && leaf.Kind is ValueKind.Command or ValueKind.Sql && OverlooksLines(tokens)
             ? new Doubt("overlooks other lines, because ^ and $ match only at the ends of the whole value", "Start the pattern with (?m).")
             : null;
@@ -54,6 +60,12 @@ internal static partial class PatternDoubts
 
     [GeneratedRegex(@"\\\{[0-9]+(,[0-9]*)?\\\}|(?<!\\)\{,[0-9]+\}|\\\([\w -]+(\\\|[\w -]+)+\\\)|\w\\\|\w", Explicit, Timeout.Infinite)]
     private static partial Regex BasicSyntax();
+
+    [GeneratedRegex(@"(?<!\\)\\\\(b\w+\\\\b|[sdw][*+])", Explicit, Timeout.Infinite)]
+    private static partial Regex DoubleEscape();
+
+    [GeneratedRegex(@"\A(?!\(\?[imnx]*s).*\w(\\b)?\.[*+](\\b)?\w", Explicit, Timeout.Infinite)]
+    private static partial Regex StopsAtLineEnd();
 
     [GeneratedRegex(@"\A\(\?[insx]*m", Explicit, Timeout.Infinite)]
     private static partial Regex MultilineOption();

@@ -38,6 +38,8 @@ internal static partial class SuspiciousValueCheck
         var names = JsonPointer.Names(leaf.Pointer).Where(name => name.Length <= MaxLength && !form.Contains(name)).ToList();
         if (names.Exists(name => name is "*" or [.., '[', '*', ']'] or [.., '[', ']']))
             return new Doubt("has a wildcard, which a path does not support", "To test the entries of a list, use some or every.");
+        if (names is ["plan", var section, ..] && PlanFormat.DroppedSections.Contains(section) && section != "configuration")
+            return new Doubt("is always unknown with --terraform-plan, which does not send it", "Test /plan/resource_changes instead.");
         return names.Exists(name => DottedName().IsMatch(name) && !FileOrHost().IsMatch(name))
             ? new Doubt("reads one member with a dot or brackets in its name", "Separate the names with slashes, as in /order/items/0.")
             : null;
@@ -51,11 +53,21 @@ internal static partial class SuspiciousValueCheck
             return new Doubt("is compared with its slashes and flags", "Use matches without the slashes. To ignore case, start with (?i).");
         if (leaf.Condition.Op == "matches")
             return PatternDoubts.In(leaf, text);
+        if (text == "destroy" && leaf.Pointer.EndsWith("/change/actions", StringComparison.Ordinal))
+            return new Doubt("is not one of Terraform's actions", "Use delete.");
+        if (leaf.Condition.Op is "in" or "runsOnly" && CommaList().IsMatch(text))
+            return new Doubt("is one entry that contains a comma", "Write each value as its own entry of the list.");
         if (LooksLikePattern().IsMatch(text))
-            return new Doubt($"looks like a regular expression, but {leaf.Condition.Op} compares plain text", "Use matches.");
+        {
+            var fix = leaf.Condition.Op == "runsOnly" ? "Write only the first words of the command." : "Use matches.";
+            return new Doubt($"looks like a regular expression, but {leaf.Condition.Op} compares plain text", fix);
+        }
+
         if (!LooksLikeGlob(leaf, text))
             return null;
-        var remedy = leaf.Kind == ValueKind.Command ? "Use runsOnly without the *." : "Use startsWith without the *, or use matches.";
+        var remedy = leaf.Kind == ValueKind.Command ? "Use runsOnly without the *."
+            : text.IndexOf('*', StringComparison.Ordinal) == text.Length - 1 ? "Use startsWith without the *."
+            : "Use matches, with .* for any text, and anchor the pattern with ^ and $.";
         return new Doubt($"looks like a glob, but {leaf.Condition.Op} compares the * as a character", remedy);
     }
 
@@ -82,6 +94,9 @@ internal static partial class SuspiciousValueCheck
 
     [GeneratedRegex(@"\A/(.+/(?!(sms|six|gui)\z)[gimsux]{1,3}|\^.*/|.*\$/|[^/]*[ |\\][^/]*/)\z", Explicit, Timeout.Infinite)]
     private static partial Regex Delimited();
+
+    [GeneratedRegex(@"\A[a-z][a-z0-9_-]*(, ?[a-z][a-z0-9_-]*)+\z", Explicit, Timeout.Infinite)]
+    private static partial Regex CommaList();
 
     [GeneratedRegex("(?i)ur[il]|ref|link|endpoint|route", Explicit, Timeout.Infinite)]
     private static partial Regex Location();
