@@ -47,7 +47,7 @@ def token(name: str) -> str:
     def encode(data: bytes) -> bytes:
         return base64.urlsafe_b64encode(data).rstrip(b"=")
 
-    roles = ["requester", "approver", "auditor"]
+    roles = ["requester", "approver", "auditor", "operator"]
     claims = {"sub": name, "roles": roles, "exp": int(time.time()) + 3600}
     signed = b".".join(
         encode(json.dumps(part).encode())

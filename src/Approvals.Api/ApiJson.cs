@@ -70,6 +70,8 @@ namespace Approvals.Api;
 [JsonSerializable(typeof(PersonalPreferences))]
 [JsonSerializable(typeof(PolicyDocument))]
 [JsonSerializable(typeof(PolicyList))]
+[JsonSerializable(typeof(PolicyBatchBody))]
+[JsonSerializable(typeof(PolicyBatchView))]
 [JsonSerializable(typeof(DeliveryList))]
 [JsonSerializable(typeof(GroupList))]
 [JsonSerializable(typeof(PersonList))]

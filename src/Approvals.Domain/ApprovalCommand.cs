@@ -194,6 +194,9 @@ public abstract record ApprovalCommand
         public OperatorCall? Call { get; init; }
     }
 
+    /// <summary>Replaces a person's name in a decided approval, and keeps its content. Only operators may do this.</summary>
+    public sealed record Pseudonymize(Caller Caller, Principal Person, Principal Pseudonym) : ApprovalCommand;
+
     /// <summary>Applies the timers that are due, and does nothing else.</summary>
     public sealed record RunDueTimers : ApprovalCommand;
 }

@@ -171,6 +171,9 @@ public abstract record ApprovalEvent
     /// <summary>The allowance of the approval ended.</summary>
     public sealed record AllowanceEnded(AllowanceEnd Reason) : ApprovalEvent;
 
+    /// <summary>An erased person's name was replaced in the state. The payloads keep the name, and so does this event.</summary>
+    public sealed record Pseudonymized(Principal Person, Principal Pseudonym) : ApprovalEvent;
+
     /// <summary>The personal data was removed.</summary>
     /// <param name="Versions">The versions whose payload was removed from the journal.</param>
     public sealed record Erased(IReadOnlyList<int> Versions, string Reason) : ApprovalEvent

@@ -51,6 +51,13 @@ internal static class CompletionRules
         ?? OnlyDecided(context)
         ?? EraseNow(context, command);
 
+    public static GuardResult Pseudonymize(DecisionContext context, ApprovalCommand.Pseudonymize command) =>
+        Guard.MustBeVisible(context, command.Caller)
+        ?? Guard.MustHaveRole(command.Caller, Roles.Operator)
+        ?? OnlyDecided(context)
+        ?? (PersonEraser.IsNamed(context.Approval!, command.Person) ? null : (GuardResult?)GuardResult.Done)
+        ?? context.Accept(command, command.Caller, new ApprovalEvent.Pseudonymized(command.Person, command.Pseudonym));
+
     private static GuardResult EraseNow(DecisionContext context, ApprovalCommand.Erase command)
     {
         // Nobody could say any more what is allowed.

@@ -20,9 +20,11 @@ public static class Decider
     /// <param name="approval">The newest known state; null if there is none. The database confirms it when the result is committed.</param>
     /// <param name="now">The database's time.</param>
     /// <param name="commandId">The same for every repeat of this command by the transport; empty if the command is sent only once.</param>
-    public static DecisionResult Decide(Guid id, Approval? approval, ApprovalCommand command, DateTimeOffset now, Guid commandId = default)
+    /// <param name="silenceObstacle">See <see cref="DecisionContext.SilenceObstacle"/>.</param>
+    public static DecisionResult Decide(
+        Guid id, Approval? approval, ApprovalCommand command, DateTimeOffset now, Guid commandId = default, string? silenceObstacle = null)
     {
-        var context = new DecisionContext(id, approval, now, commandId);
+        var context = new DecisionContext(id, approval, now, commandId) { SilenceObstacle = silenceObstacle };
         TimerRules.ApplyDue(context);
         context.NotAfter = LatestCommitOf(context, approval);
         var result = command switch
@@ -46,6 +48,7 @@ public static class Decider
             ApprovalCommand.UseAllowance use => AllowanceRules.Use(context, use),
             ApprovalCommand.EndAllowance end => AllowanceRules.End(context, end),
             ApprovalCommand.Erase erase => CompletionRules.Erase(context, erase),
+            ApprovalCommand.Pseudonymize rename => CompletionRules.Pseudonymize(context, rename),
             ApprovalCommand.RunDueTimers => GuardResult.Done,
             _ => throw new InvalidOperationException($"Unsupported command type: {command.GetType().Name}."),
         };

@@ -15,6 +15,9 @@ public sealed class DecisionContext(Guid id, Approval? approval, DateTimeOffset 
 
     public Approval? Approval { get; private set; } = approval;
 
+    /// <summary>Why a timeout must not approve the request; null if someone could have objected.</summary>
+    public string? SilenceObstacle { get; init; }
+
     /// <summary>The latest due time of the timers that were applied; null if there were none.</summary>
     public DateTimeOffset? NotBefore { get; private set; }
 

@@ -41,6 +41,7 @@ namespace Approvals.Domain;
 [JsonSerializable(typeof(ApprovalEvent.AllowanceUsed))]
 [JsonSerializable(typeof(ApprovalEvent.AllowanceEnded))]
 [JsonSerializable(typeof(ApprovalEvent.Erased))]
+[JsonSerializable(typeof(ApprovalEvent.Pseudonymized))]
 public sealed partial class DomainJson : JsonSerializerContext
 {
     /// <summary>Escapes only what JSON requires, because the text is stored and hashed, and is never put into HTML as it is.</summary>

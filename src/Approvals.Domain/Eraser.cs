@@ -33,6 +33,7 @@ public static class Eraser
                     ? workload with { Claims = RawJson.EmptyObject, AllClaims = null, OutsiderEvent = null }
                     : null,
                 Highlights = null,
+                Administration = approval.Request.Administration is { } mark ? mark with { Call = null } : null,
                 Link = null,
                 NotifyUsers = [],
                 Concurrency = null,

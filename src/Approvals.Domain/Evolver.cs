@@ -1,6 +1,7 @@
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Comments;
 using Approvals.Domain.Participants;
+using Approvals.Domain.PersonalData;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Reporting;
 using Approvals.Domain.Revoking;
@@ -66,6 +67,7 @@ public static class Evolver
             ApprovalEvent.AllowanceUsed used => Allow(Known(approval), allowance => allowance with { Used = [.. allowance.Used, new AllowanceUse(used.By, recorded.Key?.Scope, recorded.At)] }),
             ApprovalEvent.AllowanceEnded ended => Allow(Known(approval), allowance => allowance with { Ended = ended.Reason, Until = recorded.At < allowance.Until ? recorded.At : allowance.Until }),
             ApprovalEvent.Erased erased => Eraser.Erase(Known(approval), erased),
+            ApprovalEvent.Pseudonymized renamed => PersonEraser.Rename(Known(approval), renamed.Person, renamed.Pseudonym),
             _ => throw new InvalidOperationException($"Unsupported event type: {recorded.Event.GetType().Name}."),
         };
         if (next is Approval.Pending && recorded is { Person: { } actor, Aliases: { } shown })

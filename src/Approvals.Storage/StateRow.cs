@@ -40,6 +40,7 @@ internal sealed record StateRow
         var after = entry.After;
         var decision = (after as Approval.Decided)?.Decision;
         var erases = entry.ErasedVersions.Count > 0;
+        var renames = entry.Rows.Any(row => row.Type == EventTypes.Pseudonymized);
         var isLarge = Approvals.Domain.Remarks.AreLarge(after);
         var snapshot = isLarge ? ApprovalSnapshot.Of(after).WithoutRemarks() : ApprovalSnapshot.Of(after);
         return new StateRow
@@ -48,7 +49,9 @@ internal sealed record StateRow
             State = JsonSerializer.Serialize(snapshot, DomainJson.Compact.ApprovalSnapshot),
             Comments = erases || entry.Rows.Any(row => row.Type == CommentedType) ? JsonSerializer.Serialize(after.Comments, DomainJson.Compact.IReadOnlyListComment) : null,
             Remarks = isLarge ? JsonSerializer.Serialize(Approvals.Domain.Remarks.Of(after), DomainJson.Compact.Remarks) : null,
-            Request = entry.IsCreate || erases ? JsonSerializer.Serialize(after.Request, DomainJson.Compact.ApprovalRequest) : null,
+            Request = entry.IsCreate || erases || renames
+                ? JsonSerializer.Serialize(after.Request, DomainJson.Compact.ApprovalRequest)
+                : null,
             Tags = entry.IsCreate && after.Request.Tags.Count > 0 ? JsonSerializer.Serialize(after.Request.Tags) : null,
             Deadline = (after as Approval.Pending)?.Deadline,
             DecidedAt = decision?.At,

@@ -1,6 +1,6 @@
 using Approvals.Application.Access;
 using Approvals.Application.Accounts;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Allowances;
 using Approvals.Application.Audit;
 using Approvals.Application.Changes;
@@ -12,20 +12,22 @@ using Approvals.Application.Keys;
 using Approvals.Application.Lifecycle;
 using Approvals.Application.Maintenance;
 using Approvals.Application.NamedPolicies;
+using Approvals.Application.Notices;
 using Approvals.Application.Notifications;
 using Approvals.Application.People;
 using Approvals.Application.PersonalData;
-using Approvals.Application.PolicyNotices;
 using Approvals.Application.Preferences;
+using Approvals.Application.Protection;
 using Approvals.Application.Reading;
 using Approvals.Application.Scim;
 using Approvals.Application.Setup;
 using Approvals.Application.Statistics;
+using Approvals.Application.Stranding;
 using Approvals.Application.Timers;
 using Approvals.Application.TwoPerson;
 using Approvals.Storage.Access;
 using Approvals.Storage.Accounts;
-using Approvals.Storage.Administration;
+using Approvals.Storage.AdminLog;
 using Approvals.Storage.Allowances;
 using Approvals.Storage.Audit;
 using Approvals.Storage.Cluster;
@@ -36,10 +38,10 @@ using Approvals.Storage.Keys;
 using Approvals.Storage.Maintenance;
 using Approvals.Storage.Migrations;
 using Approvals.Storage.NamedPolicies;
+using Approvals.Storage.Notices;
 using Approvals.Storage.Notifications;
 using Approvals.Storage.People;
 using Approvals.Storage.PersonalData;
-using Approvals.Storage.PolicyNotices;
 using Approvals.Storage.Postgres;
 using Approvals.Storage.Preferences;
 using Approvals.Storage.Reading;
@@ -91,7 +93,7 @@ public static class StorageServices
             .AddSingleton<INotificationEvents, NotificationEvents>()
             .AddSingleton<IWaitingCount, WaitingCount>()
             .AddSingleton<IDisplayNames, DisplayNames>()
-            .AddSingleton<IAdminLog, AdminLog>()
+            .AddSingleton<IAdminLog, AdminLogStore>()
             .AddSingleton<ISettingsLog, SettingsLog>()
             .AddSingleton<ILocalGroupStore, LocalGroupStore>()
             .AddSingleton<IRetentionStore, RetentionStore>()
@@ -104,6 +106,8 @@ public static class StorageServices
             .AddSingleton<IDirectoryGroupStore, DirectoryGroupStore>()
             .AddSingleton<IAccessStore, AccessStore>()
             .AddSingleton<IPersonStore, PersonStore>()
+            .AddSingleton<IDepartures, Departures>()
+            .AddSingleton<IHeldErasures, HeldErasures>()
             .AddSingleton<IPeopleList, PeopleList>()
             .AddSingleton<IMembershipStore, MembershipStore>()
             .AddSingleton<ILocalAccountStore, LocalAccountStore>()
@@ -123,11 +127,11 @@ public static class StorageServices
             .AddSingleton<ICollectedDecisions, CollectedDecisions>()
             .AddSingleton<ISigningKeyStore, SigningKeys>()
             .AddSingleton<INamedPolicyStore, NamedPolicyStore>()
-            .AddSingleton<IPolicyNoticeQueue, PolicyNoticeStore>()
-            .AddSingleton<IInAppPolicyNotices, PolicyNoticeStore>()
+            .AddSingleton<INoticeStore, NoticeStore>()
+            .AddSingleton<IInAppNotices, InAppNotices>()
             .AddSingleton<IOlderVersions, OlderVersions>()
             .AddSingleton<IRebuild, SearchRebuild>()
-            .AddSingleton<IAdminRequestStore, AdminRequestStore>()
+            .AddSingleton<IProposalStore, ProposalStore>()
             .AddSingleton<IRebuildStatus, RebuildStatus>()
             .AddSingleton<IUpgradePlan, UpgradePlan>()
             .AddSingleton<IDatabaseProbe, DatabaseProbe>()

@@ -41,18 +41,23 @@ public sealed class OperatorTests
         var service = new FakeService()
             .On("GET /api/people/ann%40example.com/export", """{"person":"user:ann@example.com","approvals":[{"id":1}],"nextCursor":"next"}""")
             .On("GET /api/people/ann%40example.com/export", """{"person":"user:ann@example.com","approvals":[{"id":2}],"nextCursor":null}""")
+            .On("POST /api/people/ann%40example.com/erase", """{"erased":3,"pending":[],"pseudonymized":4,"held":[],"nextCursor":null}""")
             .On("POST /api/people/ann%40example.com/erase", """{"erased":2,"pending":[],"nextCursor":"next"}""")
             .On("POST /api/people/ann%40example.com/erase", $$"""{"erased":1,"pending":["{{FakeService.Id}}"],"nextCursor":null,"remaining":[{"kind":"policy","name":"production","reason":"It is history."}]}""");
         var exported = JsonElement.Parse((await Run.Async(service, "person", "export", "ann@example.com")).Output);
         exported.GetProperty("approvals").EnumerateArray().Select(approval => approval.GetProperty("id").GetInt32()).ShouldBe([1, 2]);
 
-        (await Run.Async(service, "person", "erase", "ann@example.com", "--reason", "Ticket 7")).Exit.ShouldBe(2, "nobody said --yes");
+        var unconfirmed = await Run.Async(service, "person", "erase", "ann@example.com", "--reason", "Ticket 7");
+        unconfirmed.Exit.ShouldBe(2, "nobody said --yes");
+        unconfirmed.Error.ShouldContain("erases the content of 3 requests. 4 other requests keep their content");
+        service.Calls[^1].Body.ShouldNotContain("Ticket", customMessage: "a server without dry runs must refuse the call");
         var erased = await Run.Async(service, "person", "erase", "ann@example.com", "--reason", "Ticket 7", "--yes");
         erased.Exit.ShouldBe(0, erased.Error);
         erased.Output.ShouldContain(FakeService.Id);
         erased.Error.ShouldStartWith("The person was removed from 3 requests.\n");
         erased.Error.ShouldContain("Not erased: policy production. It is history.");
-        service.Calls.Select(call => call.Line.Split('?').ElementAtOrDefault(1)).ShouldBe([null, "cursor=next", null, "cursor=next"]);
+        service.Calls.Select(call => call.Line.Split('?').ElementAtOrDefault(1))
+            .ShouldBe([null, "cursor=next", "dryRun=true", null, "cursor=next"]);
         service.Calls[^1].Body.ShouldBe("""{"reason":"Ticket 7"}""");
     }
 

@@ -30,6 +30,32 @@ public sealed class ServerContractTests(RealService service) : IClassFixture<Rea
     }
 
     [Fact]
+    public async Task Policy_files_are_applied_as_one_change_and_an_unbound_requester_is_named()
+    {
+        var folder = Directory.CreateTempSubdirectory("approvals-cli-").FullName;
+        try
+        {
+            await WriteAsync("\"service:moved\", \"service:first\"", "\"service:second\"");
+            await OutputAsync(Operator, "policy", "apply", folder);
+            await WriteAsync("\"service:third\"", "\"service:second\", \"service:moved\"");
+
+            var applied = await Run.Async(service, Operator, ["policy", "apply", folder]);
+
+            applied.Exit.ShouldBe(0, applied.Error);
+            applied.Error.ShouldContain("no policy binds service:first.");
+            applied.Error.ShouldNotContain("binds service:moved");
+            applied.Error.ShouldNotContain("one at a time");
+        }
+        finally
+        {
+            Directory.Delete(folder, recursive: true);
+        }
+
+        Task WriteAsync(params string[] requesters) => Task.WhenAll(requesters.Select((names, number) => File.WriteAllTextAsync(
+            Path.Combine(folder, $"batch-{number}.json"), $$"""{"requesters": [{{names}}], "approvers": ["group:ops"]}""")));
+    }
+
+    [Fact]
     public async Task Run_under_the_policy_of_a_file_gets_its_token_after_its_approval()
     {
         var folder = Directory.CreateTempSubdirectory("approvals-cli-").FullName;

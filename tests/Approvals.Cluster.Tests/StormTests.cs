@@ -25,11 +25,7 @@ public sealed class StormTests(ITestOutputHelper output) : IDisposable
     private static readonly TimeSpan WaiterLimit = DeadlineBounds.Promised.Recovery + TimeSpan.FromSeconds(10);
 
     private static readonly int Seed = Rounds.Seed();
-    private static readonly int? Minutes = Setting("APPROVALS_STORM_MINUTES");
     private static readonly int Clients = Setting("APPROVALS_STORM_CLIENTS") ?? 8;
-
-    /// <summary>Only faults whose name contains this text are caused. Empty for all faults.</summary>
-    private static readonly string Only = Environment.GetEnvironmentVariable("APPROVALS_STORM_ONLY") ?? "";
 
     private readonly string keyFile = Path.GetTempFileName();
 
@@ -57,7 +53,7 @@ public sealed class StormTests(ITestOutputHelper output) : IDisposable
         var placing = Task.Run(() => HeartbeatReader.RecordAsync(cluster, recorder, over.Token));
         var clients = new LoadClients(recorder, cluster.ChooseEndpoint, Clients, Seed, deadlineClients: 3, policyClients: 2);
         // The content is checked even if the service did not recover, because it may show the reason.
-        List<string> breaches = [.. await FailureOfAsync(BreakAsync(cluster, recorder, tally)), .. await FailureOfAsync(clients.StopAsync(WaiterLimit).WaitAsync(TimeSpan.FromMinutes(2)))];
+        List<string> breaches = [.. await FailureOfAsync(Storm.RunAsync(cluster, recorder, tally, Seed)), .. await FailureOfAsync(clients.StopAsync(WaiterLimit).WaitAsync(TimeSpan.FromMinutes(2)))];
         await over.CancelAsync();
         await Task.WhenAll(counting, placing);
         recorder.Dispose();
@@ -83,14 +79,6 @@ public sealed class StormTests(ITestOutputHelper output) : IDisposable
         recorder.Count(End.Unknown).ShouldBeGreaterThan(0, "faults that nobody noticed prove nothing");
     }
 
-    private static async Task BreakAsync(TestCluster cluster, Recorder recorder, FaultTally tally)
-    {
-        using var time = new CancellationTokenSource();
-        if (Minutes is { } minutes)
-            time.CancelAfter(TimeSpan.FromMinutes(minutes));
-        await new FaultRounds(cluster, recorder, tally, new Random(Seed)).RunAsync(Plan(), time.Token);
-    }
-
     private static async Task<string[]> FailureOfAsync(Task work)
     {
         try
@@ -102,28 +90,6 @@ public sealed class StormTests(ITestOutputHelper output) : IDisposable
         {
             return [failure.Message];
         }
-    }
-
-    /// <summary>The long form contains the faults that docs/testing.md requires. It ends earlier if its time is over.</summary>
-    private static IEnumerable<Nemesis> Plan()
-    {
-        var random = new Random(Seed + 1);
-        Nemesis[] round =
-        [
-            .. Enumerable.Repeat(NodeFaults.Kill, 22), .. Enumerable.Repeat(NodeFaults.Pause(5), 5), NodeFaults.Pause(30), NodeFaults.ClockStep,
-            .. NetworkFaults.PartitionsFromDatabase, .. NetworkFaults.PartitionsFromDatabase, .. NetworkFaults.PartitionsOfNodes, NetworkFaults.Reset,
-            .. Enumerable.Repeat(DatabaseFaults.Crash, 4), DatabaseFaults.Hang(3), NodeFaults.Restart,
-        ];
-        if (Minutes is null)
-            round = [.. round, .. Enumerable.Repeat(NodeFaults.Kill, 8), .. Enumerable.Repeat(NodeFaults.Pause(5), 4)];
-        round = [.. round.Where(nemesis => nemesis.Name.Contains(Only, StringComparison.Ordinal))];
-        return Minutes is null ? Shuffled(random, round) : Enumerable.Range(0, 10).SelectMany(_ => Shuffled(random, [.. round]));
-    }
-
-    private static Nemesis[] Shuffled(Random random, Nemesis[] nemeses)
-    {
-        random.Shuffle(nemeses);
-        return nemeses;
     }
 
     /// <summary>The number of starts of nodes, and the reasons for which nodes ended themselves.</summary>

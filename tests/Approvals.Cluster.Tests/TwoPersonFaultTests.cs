@@ -18,6 +18,20 @@ public sealed class TwoPersonFaultTests(ITestOutputHelper output)
 {
     private const int Clients = 4;
 
+    private const string Keys = $"""
+        SELECT k.name, r.id FROM api_keys k
+        LEFT JOIN admin_log l ON l.type = 'key.created' AND l.subject = 'service:' || k.name
+        LEFT JOIN approval_requests r ON r.id = l.approval_id AND r.status = 'approved'
+        WHERE k.name LIKE '{AdminClient.NamePrefix}%'
+        """;
+
+    private const string Groups = """
+        SELECT substr(g.name, length('group:') + 1), r.id FROM local_groups g
+        LEFT JOIN admin_log l ON l.type = 'group.created' AND l.subject = g.name
+        LEFT JOIN approval_requests r ON r.id = l.approval_id AND r.status = 'approved'
+        """;
+
+    /// <summary>The faults of a run without a time limit. With <see cref="Storm.Minutes"/>, all faults of the storm are caused.</summary>
     private static readonly Nemesis[] Faults = [NodeFaults.Kill, DatabaseFaults.Crash, NetworkFaults.Reset, NodeFaults.Pause(5)];
 
     [Fact]
@@ -32,21 +46,27 @@ public sealed class TwoPersonFaultTests(ITestOutputHelper output)
         using var stop = new CancellationTokenSource();
         var recording = new RecordingClient(recorder, cluster.ChooseEndpoint, Random.Shared);
         var clients = Task.WhenAll(Enumerable.Range(0, Clients).Select(number => new AdminClient(number, recording).RunAsync(stop.Token)));
+        var onPages = new PageProposer(recording, () => cluster.ChooseEndpoint().Client).RunAsync(stop.Token);
+        var tally = new FaultTally();
         try
         {
-            await new FaultRounds(cluster, recorder, new FaultTally(), new Random(seed)).RunAsync(Faults, CancellationToken.None);
+            await (Storm.Minutes is null
+                ? new FaultRounds(cluster, recorder, tally, new Random(seed)).RunAsync(Faults, CancellationToken.None)
+                : Storm.RunAsync(cluster, recorder, tally, seed));
         }
         finally
         {
             await stop.CancelAsync();
-            await clients;
+            await Task.WhenAll(clients, onPages);
         }
 
         var proposals = (await clients).SelectMany(own => own).ToList();
-        var keys = await ReadKeysAsync(cluster.Database);
+        var keys = await ReadAsync(cluster.Database, Keys);
+        output.WriteLine(string.Join('\n', tally.Lines()));
         output.WriteLine($"{proposals.Count} proposals, {keys.Count} applied, {recorder.Count(End.Unknown)} calls without a response");
         proposals.SelectMany(proposal => Breaches(proposal, [.. keys[proposal.Name]])).ShouldBeEmpty();
         keys.ShouldNotBeEmpty();
+        await CheckGroupsAsync(cluster.Database, await onPages);
         recorder.Count(End.Unknown).ShouldBeGreaterThan(0, "faults that nobody noticed prove nothing");
         // This throws unless the command exits with 0.
         output.WriteLine(Shell.Run(
@@ -72,17 +92,31 @@ public sealed class TwoPersonFaultTests(ITestOutputHelper output)
             yield return $"{name}: approved, but every repeat was refused";
     }
 
-    private static async Task<ILookup<string, Guid?>> ReadKeysAsync(string database)
+    private async Task CheckGroupsAsync(string database, List<(string Name, Guid Id, Operation? Vote)> proposals)
     {
-        const string Query = $"""
-            SELECT k.name, r.id FROM api_keys k
-            LEFT JOIN admin_log l ON l.type = 'key.created' AND l.subject = 'service:' || k.name
-            LEFT JOIN approval_requests r ON r.id = l.approval_id AND r.status = 'approved'
-            WHERE k.name LIKE '{AdminClient.NamePrefix}%'
-            """;
+        var approved = proposals.FindAll(proposal => proposal.Vote?.End == End.Ok);
+        var groups = await ReadAsync(database, Groups);
+        await Eventually.Async(
+            async () => (groups = await ReadAsync(database, Groups)) is var read && approved.TrueForAll(one => read.Contains(one.Name)),
+            because: "an approved change was not applied");
+        output.WriteLine($"{proposals.Count} proposals on pages, {groups.Count} applied by the server");
+        approved.ShouldNotBeEmpty();
+        foreach (var group in groups)
+        {
+            var proposal = proposals.Find(one => one.Name == group.Key);
+            proposal.Vote.ShouldNotBeNull($"{group.Key} was applied without a vote");
+            group.ShouldHaveSingleItem(group.Key).ShouldBe(proposal.Id);
+        }
+    }
+
+    /// <summary>For each name, the approved requests that its entries in the log name.</summary>
+    private static async Task<ILookup<string, Guid?>> ReadAsync(string database, string query)
+    {
         await using var connection = new NpgsqlConnection(database + ";Pooling=false");
         await connection.OpenAsync();
-        await using var command = new NpgsqlCommand(Query, connection);
+#pragma warning disable CA2100 // The queries are constants.
+        await using var command = new NpgsqlCommand(query, connection);
+#pragma warning restore CA2100
         await using var reader = await command.ExecuteReaderAsync();
         var rows = new List<(string Name, Guid? Approval)>();
         while (await reader.ReadAsync())

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 
 namespace Approvals.Testing;
 

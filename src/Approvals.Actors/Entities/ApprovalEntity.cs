@@ -4,6 +4,7 @@ using Akka.Persistence;
 using Approvals.Actors.Messages;
 using Approvals.Application.Journal;
 using Approvals.Domain;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Timers;
 using Microsoft.Extensions.Logging;
 
@@ -21,6 +22,8 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
     /// approvals.
     /// </summary>
     private static readonly TimeSpan Horizon = TimeSpan.FromMinutes(2);
+
+    private static readonly TimeSpan SilenceRetry = TimeSpan.FromSeconds(1);
 
     private const string Stopped = "The approval's actor was stopped.";
 
@@ -48,6 +51,9 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
     private DateTimeOffset? timerSetFor;
     private bool isStopping;
 
+    /// <summary>The read of the voters that is in progress; null if there is none. Commands wait for it as for a write.</summary>
+    private object? silenceRead;
+
     public ApprovalEntity(Guid id, EntityServices services)
     {
         this.id = id;
@@ -63,6 +69,8 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
     public override Recovery Recovery => FromStateRow;
 
     public ITimerScheduler Timers { get; set; } = null!;
+
+    private bool IsIdle => inProgress is null && silenceRead is null;
 
     protected override void OnRecover(object message)
     {
@@ -103,8 +111,11 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
                 SetTimer();
                 StopWhenDone();
                 break;
-            case ApprovalChanged changed when inProgress is null && state is { } known && known.Version < changed.Version:
-            case EntitySignal.Leave when inProgress is null:
+            case SilenceChecked answer when ReferenceEquals(answer.Read, silenceRead):
+                OnSilenceChecked(answer);
+                break;
+            case ApprovalChanged changed when IsIdle && state is { } known && known.Version < changed.Version:
+            case EntitySignal.Leave when IsIdle:
                 Passivate();
                 break;
             case StopEntity:
@@ -113,7 +124,7 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
                 services.Active.Remove(active);
                 StopWhenDone();
                 break;
-            case ApprovalChanged or EntitySignal.Leave or CheckAnswered or CheckFailed:
+            case ApprovalChanged or EntitySignal.Leave or CheckAnswered or CheckFailed or SilenceChecked:
                 break;
             default:
                 Unhandled(message);
@@ -180,6 +191,8 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
         // The actor was stopped from outside, for example at the end of the process.
         if (inProgress is { } commit)
             Fail(commit, new JournalUnavailableException(Stopped));
+        else if (silenceRead is not null)
+            waiting.ForEach(request => request.Fail(CommandFailure.NotDone, Stopped));
         base.PostStop();
     }
 
@@ -197,7 +210,7 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
 
     private void Take(PendingCommand request)
     {
-        if (inProgress is null)
+        if (IsIdle)
             Decide([request]);
         else if (waiting.Count < services.Options.MailboxCapacity)
             waiting.Add(request);
@@ -207,10 +220,45 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
 
     private void Decide(List<PendingCommand> requests)
     {
+        var now = services.Clock.Now;
+        if (services.Silence is not { } silence || !Objections.IsSilenceDue(state, now))
+        {
+            Decide(requests, now, silenceObstacle: null);
+            return;
+        }
+
+        var read = silenceRead = new object();
+        waiting = requests;
+        _ = silence.FindObstacleAsync(state!, CancellationToken.None).WaitAsync(services.Options.AppendTimeout).PipeTo(
+            Self, success: obstacle => new SilenceChecked(read, obstacle, null), failure: fault => new SilenceChecked(read, null, fault));
+    }
+
+    private void OnSilenceChecked(SilenceChecked answer)
+    {
+        var requests = waiting;
+        waiting = [];
+        silenceRead = null;
+        if (answer.Failure is { } failure)
+        {
+            services.Log.LogWarning("The timeout of approval {ApprovalId} is delayed: {Reason}", id, failure.Message);
+            requests.ForEach(request => request.Fail(CommandFailure.NotDone, failure.Message));
+            if (!services.IsStandIn)
+                Timers.StartSingleTimer(DueTimer, EntitySignal.Due.Instance, SilenceRetry);
+        }
+        else
+        {
+            Decide(requests, services.Clock.Now, answer.Obstacle);
+        }
+
+        StopWhenDone();
+    }
+
+    private void Decide(List<PendingCommand> requests, DateTimeOffset now, string? silenceObstacle)
+    {
         EntityCommit commit;
         try
         {
-            commit = new EntityCommit(id, state, requests, services);
+            commit = new EntityCommit(id, state, requests, services, now, silenceObstacle);
             if (commit.HasEvents)
             {
                 Write(commit);
@@ -386,11 +434,13 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
 
     private void StopWhenDone()
     {
-        if (isStopping && inProgress is null)
+        if (isStopping && IsIdle)
             Context.Stop(Self);
     }
 
     private sealed record CheckAnswered(EntityCommit Commit, AppendResult Result);
+
+    private sealed record SilenceChecked(object Read, string? Obstacle, Exception? Failure);
 
     private sealed record CheckFailed(EntityCommit Commit, Exception Failure);
 }

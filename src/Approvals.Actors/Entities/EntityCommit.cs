@@ -22,16 +22,19 @@ internal sealed class EntityCommit
 
     /// <summary>Decides the commands one after the other, each on the state that the one before leaves.</summary>
     /// <param name="before">The state of the entity; null when there is no such approval.</param>
-    public EntityCommit(Guid id, Approval? before, List<PendingCommand> requests, EntityServices services)
+    /// <param name="now">The database's time.</param>
+    /// <param name="silenceObstacle">See <see cref="DecisionContext.SilenceObstacle"/>.</param>
+    public EntityCommit(
+        Guid id, Approval? before, List<PendingCommand> requests, EntityServices services, DateTimeOffset now, string? silenceObstacle)
     {
         (this.id, this.before, this.requests, this.services) = (id, before, requests, services);
         (BeganAt, LastArrival) = (services.Time.GetTimestamp(), ArrivalCounter.Last);
         results = new List<DecisionResult>(requests.Count);
-        var (now, working) = (services.Clock.Now, before);
+        var working = before;
         for (var i = 0; i < requests.Count; i++)
         {
             var request = requests[i] = requests[i].WithLateness(now, working);
-            var result = Decider.Decide(id, working, request.Command, now, request.CommandId);
+            var result = Decider.Decide(id, working, request.Command, now, request.CommandId, silenceObstacle);
             if (services.OutOfOffice() is { IsEmpty: false } away)
                 result = OutOfOfficeDelegation.Delegate(id, result, now, person => away.DelegateOf(person, now), away.PersonOf);
             working = result.After;

@@ -35,6 +35,9 @@ internal sealed record EntityServices
 
     public required ILogger<ApprovalEntity> Log { get; init; }
 
+    /// <summary>Null in a process that does not know the voters, where a timeout always does what the request says.</summary>
+    public ISilenceCheck? Silence { get; init; }
+
     /// <summary>True for stand-ins: they set no timers, and stop when another writer has committed.</summary>
     public bool IsStandIn { get; init; }
 
@@ -47,6 +50,7 @@ internal sealed record EntityServices
         Feed = provider.GetRequiredService<ChangeFeed>(),
         DeliveryTrigger = provider.GetRequiredService<DeliveryTrigger>(),
         OutOfOffice = provider.GetRequiredService<AccessCache>().GetOutOfOffice,
+        Silence = provider.GetService<ISilenceCheck>(),
         Active = provider.GetRequiredService<ActiveEntities>(),
         Meters = provider.GetRequiredService<EntityMeters>(),
         Options = provider.GetRequiredService<ActorOptions>(),

@@ -56,6 +56,7 @@ public sealed class ApprovalMessageSerializer(ExtendedActorSystem system) : Seri
         new CommandForm<ApprovalCommand.UseAllowance>("use-allowance.1", WireJson.Compact.UseAllowanceOnWire),
         new CommandForm<ApprovalCommand.EndAllowance>("end-allowance.1", WireJson.Compact.EndAllowanceOnWire),
         new CommandForm<ApprovalCommand.Erase>("erase.1", WireJson.Compact.EraseOnWire),
+        new CommandForm<ApprovalCommand.Pseudonymize>("pseudonymize.1", WireJson.Compact.PseudonymizeOnWire),
         new CommandForm<ApprovalCommand.RunDueTimers>("wake.1", WireJson.Compact.WakeOnWire),
     ];
 
@@ -233,6 +234,7 @@ internal sealed class UseAllowanceConverter : JsonConverter<ApprovalCommand.UseA
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.ReportResult>), TypeInfoPropertyName = "ReportResultOnWire")]
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.EndAllowance>), TypeInfoPropertyName = "EndAllowanceOnWire")]
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.Erase>), TypeInfoPropertyName = "EraseOnWire")]
+[JsonSerializable(typeof(CommandOnWire<ApprovalCommand.Pseudonymize>), TypeInfoPropertyName = "PseudonymizeOnWire")]
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.RunDueTimers>), TypeInfoPropertyName = "WakeOnWire")]
 [JsonSerializable(typeof(UseAllowanceConverter.Members), TypeInfoPropertyName = "UseAllowanceMembers")]
 [JsonSerializable(typeof(ReplyOnWire))]

@@ -1,5 +1,6 @@
 using Approvals.Application.Reading;
 using Approvals.Domain;
+using Approvals.Domain.PersonalData;
 using Approvals.Http.Answers;
 using Approvals.Http.Authentication;
 using Approvals.Http.Binding;
@@ -28,7 +29,9 @@ internal static class AuditEndpoints
         if (await request.FindAsync(reader) is null)
             return Problems.NotFound;
         var rows = await reader.AuditAsync(request.Id, 0, request.Context.RequestAborted);
-        return JsonAnswer.Of(new AuditPage([.. rows.Select(row => AuditEntry.Of(row, withAddress: request.Caller.ReadsEverything))]));
+        var seesEverything = request.Caller.ReadsEverything;
+        var pseudonyms = seesEverything ? Pseudonyms.None : Pseudonyms.In(rows);
+        return JsonAnswer.Of(new AuditPage([.. rows.Select(row => AuditEntry.Of(row, seesEverything, pseudonyms))]));
     }
 
     private static async Task<IResult> Events(EventsRequest request, ServerSentEvents stream, CredentialLifetimes lifetimes, IApprovalReader reader)

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Json;
+using Approvals.Domain.PersonalData;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Api.Audit;
@@ -36,10 +37,12 @@ public sealed record AuditEntry
 
     public required string Hash { get; init; }
 
-    public static AuditEntry Of(JournalRow row, bool withAddress)
+    /// <param name="pseudonyms">The erased people whom the caller may not see. Their names are hidden like the address.</param>
+    public static AuditEntry Of(JournalRow row, bool withAddress, Pseudonyms? pseudonyms = null)
     {
-        var payload = row.Payload is null ? null : JsonSerializer.Deserialize(row.Payload, DomainJson.Compact.AuditPayload);
-        var isHidden = !withAddress && payload is { Address: not null } or { SharedNames: not null };
+        var shown = (pseudonyms ?? Pseudonyms.None).Apply(row).Payload;
+        var payload = shown is null ? null : JsonSerializer.Deserialize(shown, DomainJson.Compact.AuditPayload);
+        var isHidden = shown != row.Payload || (!withAddress && payload is { Address: not null } or { SharedNames: not null });
         var data = isHidden ? JsonSerializer.Serialize(payload! with { Address = null, SharedNames = null, Salt = null! }, DomainJson.Compact.AuditPayload) : row.Payload;
         return new AuditEntry
         {

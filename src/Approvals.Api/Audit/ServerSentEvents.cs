@@ -4,6 +4,7 @@ using Approvals.Application.Changes;
 using Approvals.Application.Lifecycle;
 using Approvals.Application.Reading;
 using Approvals.Domain.Audit;
+using Approvals.Domain.PersonalData;
 using Approvals.Http.Authentication;
 using Approvals.Http.Requests;
 
@@ -30,8 +31,9 @@ public sealed class ServerSentEvents(IApprovalReader reader, IChangeFeed feed, D
             return;
         for (var after = request.After; ;)
         {
+            var pseudonyms = Pseudonyms.In(rows);
             foreach (var row in rows)
-                await response.WriteAsync(TextOf(row), aborted);
+                await response.WriteAsync(TextOf(row, pseudonyms), aborted);
             await response.Body.FlushAsync(aborted);
             after = rows.Count > 0 ? rows[^1].Version : after;
             if (isDecided || rows.Any(row => row.Type == "decided") || !await WaitForChangeAsync(subscription, lifetime, response, after, aborted))
@@ -74,10 +76,10 @@ public sealed class ServerSentEvents(IApprovalReader reader, IChangeFeed feed, D
 
     private bool IsOver(CredentialLifetime lifetime) => drain.IsEnding || lifetime.Over.IsCancellationRequested;
 
-    private static string TextOf(JournalRow row)
+    private static string TextOf(JournalRow row, Pseudonyms pseudonyms)
     {
         // Many libraries, such as those of Python, also end a line at these characters. In JSON they stand only in strings, so they can be escaped.
-        var json = JsonSerializer.Serialize(AuditEntry.Of(row, withAddress: false), ApiJson.Types.Of<AuditEntry>())
+        var json = JsonSerializer.Serialize(AuditEntry.Of(row, withAddress: false, pseudonyms), ApiJson.Types.Of<AuditEntry>())
             .Replace("\u0085", "\\u0085", StringComparison.Ordinal).Replace("\u2028", "\\u2028", StringComparison.Ordinal).Replace("\u2029", "\\u2029", StringComparison.Ordinal);
         // The stored JSON may have line ends between its tokens, and every line of data needs its own prefix.
         var data = json.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n').Replace("\n", "\ndata: ", StringComparison.Ordinal);

@@ -1,5 +1,6 @@
 using Approvals.Application.Commands;
 using Approvals.Application.Keys;
+using Approvals.Application.Timers;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Approvals.Api.Commands;
@@ -12,6 +13,7 @@ internal static class CommandSetup
         services.TryAddSingleton<KeyLineage>();
         services.TryAddSingleton<KeyCreatorNotes>();
         services.AddSingleton<OperatorCommandSender>();
+        services.TryAddSingleton(provider => new LegalHold(provider.GetRequiredService<DatabaseClock>(), TimeSpan.Zero));
         return services.AddSingleton<InFlightRequests>().AddSingleton<ApprovalCommandService>().AddSingleton<HttpCommands>();
     }
 }

@@ -33,6 +33,8 @@ public sealed record KeyBody([property: Required] string? Name, IReadOnlyList<st
         const string Wanted = "Must be a valid service name that does not contain @.";
         var isName = Principal.TryParse("service:" + Name, out _) && !Name!.Contains('@', StringComparison.Ordinal);
         errors.Add("name", Name is null ? Wanted : Principal.DescribeError("service:" + Name, Wanted), when: !isName);
+        var isReserved = isName && ServerNames.Contains(Principal.Service(Name!));
+        errors.Add("name", "The server uses this name for its own actions. Choose another name.", when: isReserved);
         CheckPermissions(errors, Roles, Groups);
         errors.Add("expiresAt", "Must be in the future.", when: ExpiresAt <= now);
         if (Agent is not null)

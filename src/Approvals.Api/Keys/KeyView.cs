@@ -1,4 +1,5 @@
 using Approvals.Application.Keys;
+using Approvals.Domain.Principals;
 
 namespace Approvals.Api.Keys;
 

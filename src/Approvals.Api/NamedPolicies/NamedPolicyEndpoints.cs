@@ -21,7 +21,7 @@ internal static class NamedPolicyEndpoints
 
     public static IServiceCollection AddNamedPolicies(this IServiceCollection services) => services
         .AddSingleton<NamedPolicyService>().AddSingleton<ICurrentPolicies>(provider => provider.GetRequiredService<NamedPolicyService>()).AddSingleton<AdmissionService>()
-        .AddSingleton<PolicyWarningService>().AddSingleton<PolicyResponses>()
+        .AddSingleton<PolicyWarningService>().AddSingleton<PolicyResponses>().AddSingleton<PolicyBatches>()
         .AddSingleton<PolicyReplay>();
 
     public static void MapNamedPolicies(this RouteGroupBuilder api)
@@ -38,6 +38,7 @@ internal static class NamedPolicyEndpoints
         policies.MapReplay();
         var changes = policies.MapGroup("").RequireRole(Roles.Operator, "operator").RequireRecentSignIn()
             .WithMetadata(new RefusalMetadata(ErrorKind.ApprovalRequired));
+        changes.MapPolicyBatch();
         changes.MapPut("/{name}", Put).WithName("PutPolicy")
             .WithSummary("Creates or updates a policy. The new version applies to requests created afterward. Requires the operator role.")
             .WithQuery("dryRun", "If true, returns the policy as it would be stored, without saving it.")

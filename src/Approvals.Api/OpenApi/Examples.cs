@@ -71,6 +71,15 @@ public static class Examples
         }
         """;
 
+    public const string PutPolicies = """
+        {
+          "policies": {
+            "refunds": { "requesters": ["service:shop"], "approvers": ["group:finance"] },
+            "old-refunds": null
+          }
+        }
+        """;
+
     public const string PutPolicy = """
         {
           "description": "Deployments to production",
@@ -102,6 +111,7 @@ public static class Examples
         "Batch" => Batch,
         "PutPreferences" => Preferences,
         "PutPolicy" => PutPolicy,
+        "PutPolicies" => PutPolicies,
         _ => null,
     };
 }

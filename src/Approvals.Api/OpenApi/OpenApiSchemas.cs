@@ -7,6 +7,7 @@ using Approvals.Api.Audit;
 using Approvals.Api.Cluster;
 using Approvals.Api.Deliveries;
 using Approvals.Api.Keys;
+using Approvals.Api.NamedPolicies;
 using Approvals.Api.Reporting;
 using Approvals.Api.Requests;
 using Approvals.Api.Voting;
@@ -168,6 +169,7 @@ internal static class OpenApiFields
                 ["requireMinApprovers"] = AtLeastOne,
                 ["requireMinRejections"] = AtLeastOne,
             },
+            [typeof(PolicyBatchBody)] = new(StringComparer.Ordinal) { ["policies"] = map => Change(map, AllowNullValues) },
             [typeof(RuleSpec)] = new(StringComparer.Ordinal) { ["min"] = AtLeastOne },
             [typeof(Condition)] = new(StringComparer.Ordinal)
             {
@@ -236,6 +238,9 @@ internal static class OpenApiFields
     public static IEnumerable<KeyValuePair<string, Func<IOpenApiSchema, IOpenApiSchema>>> LimitsOf(Type type) => Limits.GetValueOrDefault(type) ?? [];
 
     public static IReadOnlyList<string>? Of(Type declaring, string property) => Words.GetValueOrDefault((declaring, property));
+
+    private static void AllowNullValues(OpenApiSchema map) => map.AdditionalProperties =
+        new OpenApiSchema { OneOf = [new OpenApiSchema { Type = JsonSchemaType.Null }, map.AdditionalProperties!] };
 
     private static IOpenApiSchema AtLeastOne(IOpenApiSchema schema) => Change(schema, number => number.Minimum = "1");
 

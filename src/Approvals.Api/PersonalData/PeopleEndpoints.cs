@@ -8,6 +8,7 @@ using Approvals.Http.Answers;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
 using Approvals.Http.OpenApi;
+using Approvals.Http.Queries;
 
 namespace Approvals.Api.PersonalData;
 
@@ -16,7 +17,13 @@ internal static class PeopleEndpoints
 {
     private const string CursorDescription = "The nextCursor value from the previous response.";
 
-    public static IServiceCollection AddPersonalData(this IServiceCollection services) => services.AddSingleton<PersonalDataService>().AddSingleton<PersonSignOut>();
+    public static IServiceCollection AddPersonalData(this IServiceCollection services) => services
+        .AddSingleton<PersonSearch>()
+        .AddSingleton<PersonalDataService>()
+        .AddSingleton<ErasurePreview>()
+        .AddSingleton<RequestEraser>()
+        .AddSingleton<PersonErasureService>()
+        .AddSingleton<PersonSignOut>();
 
     public static void MapPeople(this RouteGroupBuilder operators)
     {
@@ -24,7 +31,9 @@ internal static class PeopleEndpoints
         people.MapGet("/export", Export).WithName("ExportPerson").WithSummary("Exports all data about a person, one page at a time. Requires the operator role.")
             .WithQuery("cursor", CursorDescription);
         people.MapPost("/erase", Erase).WithName("ErasePerson")
-            .WithSummary("Erases a person's data, one batch at a time. Pending approvals are not changed. Requires the operator role.")
+            .WithSummary("Ends a person's access and erases their data in batches, except in pending approvals. Requires the operator role.")
+            .WithQuery("dryRun", "If true, returns what the call would erase, without changing anything. The reason is then optional.")
+            .Accepts<ErasePersonBody>(JsonAnswer.ContentType)
             .WithQuery("cursor", CursorDescription).ProducesProblem(ErrorKind.ApprovalRequired);
         people.MapPersonSignOut();
     }
@@ -48,6 +57,17 @@ internal static class PeopleEndpoints
         });
     }
 
-    private static async Task<JsonAnswer<PersonErasureView>> Erase(string name, JsonBody<ErasePersonBody> body, PersonalDataService data) =>
-        JsonAnswer.Of(await PersonRequest.Read(name, body.Context.Request).EraseAsync(data, body.Caller, body.Value, body.Context.RequestAborted));
+    private static async Task<JsonAnswer<PersonErasureView>> Erase(
+        string name, HttpContext context, PersonErasureService erasure, ErasurePreview preview)
+    {
+        var json = await BodyReader.ReadAsync(context);
+        var query = new QueryReader(context.Request);
+        var (cursor, isDryRun) = (query.Text("cursor"), query.Flag("dryRun"));
+        query.ThrowIfInvalid();
+        var request = PersonRequest.Read(name, cursor);
+        if (isDryRun)
+            return JsonAnswer.Of(request.ViewOf(await preview.DryRunAsync(request.Person, request.After, context.RequestAborted)));
+        var body = BodyReader.ParseValid<ErasePersonBody>(context, json);
+        return JsonAnswer.Of(await request.EraseAsync(erasure, context.GetRequiredCaller(), body, context.RequestAborted));
+    }
 }

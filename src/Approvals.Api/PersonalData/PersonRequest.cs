@@ -40,14 +40,15 @@ public sealed record PersonRequest(Principal Person, Guid? After)
     }
 
     /// <inheritdoc cref="CheckErasure"/>
-    public async Task<PersonErasureView> EraseAsync(PersonalDataService data, Caller caller, ErasePersonBody body, CancellationToken cancellationToken)
+    public async Task<PersonErasureView> EraseAsync(
+        PersonErasureService erasure, Caller caller, ErasePersonBody body, CancellationToken cancellationToken)
     {
         CheckErasure(caller, body);
-        return ViewOf(await data.EraseAsync(Person, caller, body.Reason!, After, cancellationToken));
+        return ViewOf(await erasure.EraseAsync(Person, caller, body.Reason!, After, cancellationToken));
     }
 
     public PersonErasureView ViewOf(PersonErasure erasure) =>
-        new(erasure.Erased, erasure.Pending, CursorAfter(erasure.Next), erasure.Remaining);
+        new(erasure.Erased, erasure.Pending, CursorAfter(erasure.Next), erasure.Remaining, erasure.Pseudonymized, erasure.Held);
 
     public string? CursorAfter(Guid? last) => last is { } id ? Cursor.Write(DigestOf(Person), new PageKey(null, null, id)) : null;
 

@@ -1,5 +1,5 @@
 using Approvals.Api.Keys;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Callers;
 using Approvals.Application.Keys;
 using Approvals.Domain.Principals;

@@ -20,7 +20,7 @@ internal static class ApplyEndpoint
             .WithSummary("Applies an approved administration request that you proposed. Requires the operator role.")
             .ProducesProblem(ErrorKind.ApprovalRequired, ErrorKind.NotApproved, ErrorKind.AlreadyRedeemed, ErrorKind.Expired);
 
-    private static async Task<JsonAnswer<AppliedChangeView>> Apply(ChangeRequest request, [FromServices] AdminRequestApplier applier)
+    private static async Task<JsonAnswer<AppliedChangeView>> Apply(ChangeRequest request, [FromServices] ProposalApplier applier)
     {
         var context = request.Context;
         try

@@ -1,4 +1,5 @@
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
+using Approvals.Application.Protection;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Application.Accounts;
@@ -14,10 +15,10 @@ public interface ILocalAccountStore
     /// <summary>The history of the person who holds the name, newest first. It outlives a merge into an SSO or SCIM user.</summary>
     Task<IReadOnlyList<AccountChange>> HistoryAsync(Principal name, CancellationToken cancellationToken);
 
-    /// <summary>Stores the full name, roles and groups of <paramref name="edited"/>.</summary>
-    /// <param name="group">A local group to store with the change, so that it exists even without members. Null for none.</param>
+    /// <summary>Changes the full name, roles and groups.</summary>
+    /// <param name="version">The version that the account must have; null for any.</param>
     /// <returns>False if the stored account has another version or is gone.</returns>
-    Task<bool> EditAsync(LocalAccount edited, Principal? group, AdminCall call, CancellationToken cancellationToken);
+    Task<bool> EditAsync(ProtectedCall.EditAccount edit, int? version, AdminCall call, CancellationToken cancellationToken);
 
     /// <summary>Removes the password, the sessions, and the unused links for and from the account.</summary>
     Task DeactivateAsync(Principal name, AdminCall call, CancellationToken cancellationToken);

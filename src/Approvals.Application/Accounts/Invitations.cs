@@ -1,7 +1,8 @@
 using System.Security.Cryptography;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Cluster;
 using Approvals.Application.Keys;
+using Approvals.Application.Protection;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.Logging;
 
@@ -27,7 +28,7 @@ public sealed class Invitations(
     public static readonly TimeSpan RecoveryLifetime = TimeSpan.FromHours(1);
 
     /// <summary>The issuer of links that the server prints for its administrator.</summary>
-    public static Principal Server { get; } = Principal.Service("approvals-server");
+    public static Principal Server => ServerNames.Server;
 
     /// <summary>True if operators must not see links, because one operator could then vote as several people.</summary>
     public bool IsEmailRequired => calls.IsEnabled && mailer is { IsConfigured: true };
@@ -37,7 +38,11 @@ public sealed class Invitations(
     /// <returns>Null if the name belongs to an SSO or SCIM user.</returns>
     /// <exception cref="OlderVersionException">A node is running that does not know local accounts.</exception>
     public Task<IssuedInvitation?> IssueAsync(InvitationSpec spec, Caller caller, bool isEmailed, CancellationToken cancellationToken) =>
-        calls.RunAsync(caller, call => IssueAsync(spec, call, isEmailed, cancellationToken), cancellationToken);
+        calls.RunAsync(
+            caller,
+            new ProtectedCall.Invite(spec.Name, spec.Roles, spec.Groups, spec.DisplayName, isEmailed),
+            call => IssueAsync(spec, call, isEmailed, cancellationToken),
+            cancellationToken);
 
     /// <summary>Issues a link for a server command. It never needs an approval, because it is the way out of a lockout.</summary>
     /// <returns>Null if the name belongs to an SSO or SCIM user.</returns>

@@ -1,5 +1,6 @@
 using Approvals.Application.Access;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
+using Approvals.Application.Protection;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.Logging;
 
@@ -9,21 +10,35 @@ namespace Approvals.Application.Accounts;
 public sealed class LocalAccountService(
     ILocalAccountStore store, AccessCache cache, IProtectedCalls calls, ILogger<LocalAccountService> log)
 {
+    /// <param name="edited">The new values, with the version that the operator saw.</param>
     /// <returns>Why nothing was changed, or null on success.</returns>
-    public Task<string?> EditAsync(LocalAccount edited, Caller caller, CancellationToken cancellationToken) =>
-        EditAsync(edited, group: null, caller, cancellationToken);
-
-    /// <param name="group">See <see cref="ILocalAccountStore.EditAsync"/>.</param>
-    /// <returns>Why nothing was changed, or null on success.</returns>
-    public async Task<string?> EditAsync(LocalAccount edited, Principal? group, Caller caller, CancellationToken cancellationToken)
+    public Task<string?> EditAsync(LocalAccount current, LocalAccount edited, Caller caller, CancellationToken cancellationToken)
     {
-        if (caller.Is(edited.Name) && !edited.Roles.HasFlag(Roles.Operator))
+        var edit = new ProtectedCall.EditAccount(current.Name)
+        {
+            DisplayName = edited.DisplayName == current.DisplayName ? null : edited.DisplayName ?? "",
+            Roles = edited.Roles == current.Roles ? null : edited.Roles,
+            Joins = [.. edited.Groups.Except(current.Groups)],
+            Leaves = [.. current.Groups.Except(edited.Groups)],
+        };
+        return EditAsync(edit, edited.Version, caller, cancellationToken);
+    }
+
+    /// <param name="version">The version that the account must have; null for any.</param>
+    /// <returns>Why nothing was changed, or null on success.</returns>
+    public async Task<string?> EditAsync(ProtectedCall.EditAccount edit, int? version, Caller caller, CancellationToken cancellationToken)
+    {
+        if (caller.Is(edit.Name) && edit.Roles?.HasFlag(Roles.Operator) == false)
             return "You can't remove your own operator role. Ask another operator.";
-        if (!await calls.RunAsync(caller, call => store.EditAsync(edited, group, call, cancellationToken), cancellationToken))
-            return "Someone else changed this account after you opened the page. Review the current values and save again.";
+        if (!await calls.RunAsync(caller, edit, call => store.EditAsync(edit, version, call, cancellationToken), cancellationToken))
+        {
+            return version is null
+                ? "The account no longer exists."
+                : "Someone else changed this account after you opened the page. Review the current values and save again.";
+        }
+
         await cache.CommittedAsync();
-        log.LogInformation(
-            "{Operator} gave {User} the roles {Roles} and the groups {Groups}", caller.Name.Text, edited.Name.Text, edited.Roles, edited.Groups.Select(group => group.Name));
+        log.LogInformation("{Operator} changed the account of {User}", caller.Name.Text, edit.Name.Text);
         return null;
     }
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Allowances;
 using Approvals.Application.Commands;
 using Approvals.Application.Creation;

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Keys;
 using Approvals.Application.People;
 using Approvals.Domain.Audit;

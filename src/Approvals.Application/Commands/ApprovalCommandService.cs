@@ -45,6 +45,7 @@ public sealed class ApprovalCommandService(
         {
             ApprovalCommand.Revoke revoke => await PrepareAsync(id, revoke, revoke.Caller, NewFeature.Revocations, cancellationToken),
             ApprovalCommand.ReportResult report => await PrepareAsync(id, report, report.Caller, NewFeature.Workloads, cancellationToken),
+            ApprovalCommand.Pseudonymize rename => await PrepareAsync(id, rename, rename.Caller, NewFeature.Governance, cancellationToken),
             ApprovalCommand.Override { Inputs: not null } decide =>
                 await PrepareAsync(id, decide, decide.Caller, NewFeature.OverrideInputs, cancellationToken),
             _ => null,

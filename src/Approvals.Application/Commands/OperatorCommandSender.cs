@@ -1,7 +1,8 @@
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Gateway;
 using Approvals.Application.Journal;
 using Approvals.Application.Keys;
+using Approvals.Application.Protection;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
@@ -18,6 +19,7 @@ public sealed class OperatorCommandSender(
     KeyLineage lineage,
     RequestChangeLog changes,
     MinimumPolicy minimum,
+    LegalHold hold,
     ILogger<OperatorCommandSender> log)
 {
     /// <summary>Returns null unless an operator overrides, replaces or erases.</summary>
@@ -31,8 +33,7 @@ public sealed class OperatorCommandSender(
 
     public async Task<CommandResult> SendAsync(Guid id, ApprovalCommand command, Caller caller, CancellationToken cancellationToken)
     {
-        if (caller.KeyId is { } key && command is not ApprovalCommand.Erase)
-            caller = caller with { KeyCreators = await lineage.CreatorsOfAsync(caller.Self, key, cancellationToken) };
+        caller = await lineage.ResolveAsync(caller, cancellationToken);
         if (await reader.FindAsync(id, caller, cancellationToken) is not { } approval)
             return new CommandResult(null, Refusal.NotFound, Changed: false);
 
@@ -41,7 +42,11 @@ public sealed class OperatorCommandSender(
         if (!trial.Changed)
             return new CommandResult(approval, trial.Refusal, Changed: false);
 
-        var permit = await protectedCalls.AuthorizeAsync(caller, RequestChanges.ToApprove(approval, command), cancellationToken);
+        if (command is ApprovalCommand.Erase && hold.RefusalOf(approval) is { } held)
+            return new CommandResult(approval, held, Changed: false);
+
+        var change = RequestChanges.ToApprove(approval, command);
+        var permit = await protectedCalls.AuthorizeAsync(caller, RequestChanges.CallOf(id, command), change, cancellationToken);
         var call = new OperatorCall { KeyId = caller.KeyId, ApprovalId = permit };
         var result = await gateway.AskAsync(id, With(command, caller, call), cancellationToken);
         if (result.Refusal is null)

@@ -1,10 +1,11 @@
 using System.Globalization;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
+using Approvals.Domain.Principals;
 
 namespace Approvals.Application.Commands;
 
@@ -39,7 +40,7 @@ public sealed class RequestChangeLog(IApprovalReader reader, IAdminLog log)
             var call = CallOf(recorded.Event);
             // After a restore, another event can have the version of a lost one.
             var key = string.Create(CultureInfo.InvariantCulture, $"{id}:{row.Version}:{row.At.ToUnixTimeMilliseconds()}");
-            var author = new AdminCall(actor) { KeyId = call?.KeyId };
+            var author = new AdminCall(ServerNames.OfCaller(actor)) { KeyId = call?.KeyId };
             await log.AppendAsync(author, [change with { Key = key }], call?.ApprovalId, cancellationToken);
         }
     }

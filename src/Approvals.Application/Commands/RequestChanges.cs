@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
+using Approvals.Application.Protection;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 
@@ -8,6 +9,14 @@ namespace Approvals.Application.Commands;
 /// <summary>Describes an operator's override, replacement or erasure as a change to the rules.</summary>
 internal static class RequestChanges
 {
+    public static ProtectedCall CallOf(Guid target, ApprovalCommand command) => command switch
+    {
+        ApprovalCommand.Override decide => new ProtectedCall.Override(target, decide.Outcome, decide.Reason, decide.Inputs),
+        ApprovalCommand.Replace replace => new ProtectedCall.Replace(target, replace.From, replace.To, replace.Reason),
+        ApprovalCommand.Erase erase => new ProtectedCall.EraseRequest(target, erase.Reason),
+        _ => throw new ArgumentOutOfRangeException(nameof(command)),
+    };
+
     /// <summary>The change that admin approvers see. It omits the request's version, so that a vote or comment does not void it.</summary>
     public static AdminChange ToApprove(Approval target, ApprovalCommand command)
     {

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Application.Deliveries;

@@ -62,8 +62,8 @@ public sealed record LeasedDelivery
     /// <summary>By the database's clock. It tells this lease from a later one of the same node.</summary>
     public required DateTimeOffset LeasedUntil { get; init; }
 
-    /// <summary>The state at the time of the lease.</summary>
-    public required Approval Approval { get; init; }
+    /// <summary>The state at the time of the lease. Null for a notice, whose <see cref="Note"/> names its change.</summary>
+    public required Approval? Approval { get; init; }
 
     /// <summary>How many attempts there were before an operator last asked to send it again; 0 if nobody asked.</summary>
     public int AttemptsBefore { get; init; }
@@ -77,7 +77,7 @@ public sealed record LeasedDelivery
     public CrashEvidence Evidence { get; init; } = CrashEvidence.None;
 
     /// <summary>True if the recipient's current groups decide whether the message is sent, and what it contains.</summary>
-    public bool DependsOnMembership(DeliveryPlanner planner) => UpdateOnly
+    public bool DependsOnMembership(DeliveryPlanner planner) => Approval is not null && (UpdateOnly
         ? planner.UpdatesAsMember(Approval, Recipient) && !planner.IsForEverybody(Channel, Destination)
-        : IsVoteRequest && planner.AsksAsMember(Channel, Approval, Event, Recipient, Destination);
+        : IsVoteRequest && planner.AsksAsMember(Channel, Approval, Event, Recipient, Destination));
 }

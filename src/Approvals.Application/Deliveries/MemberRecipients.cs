@@ -76,7 +76,7 @@ public sealed class MemberRecipients(DeliveryPlanner planner, IMembershipReader 
         foreach (var delivery in dependent)
         {
             var recipient = Principal.Parse(delivery.Recipient);
-            if (AccessOf(delivery.Approval, recipient, delivery.DependsOnMembership(planner), found) is { } access)
+            if (AccessOf(delivery.Approval!, recipient, delivery.DependsOnMembership(planner), found) is { } access)
                 result[delivery.Id] = access;
         }
 
@@ -103,7 +103,7 @@ public sealed class MemberRecipients(DeliveryPlanner planner, IMembershipReader 
         return bypassed.Count == 0 ? message.Recipients : [.. message.Recipients.Union(bypassed, StringComparer.Ordinal)];
     }
 
-    private static bool CanExclude(Approval approval) => approval is Approval.Pending { Request.ExcludesResetAccounts: true };
+    private static bool CanExclude(Approval? approval) => approval is Approval.Pending { Request.ExcludesResetAccounts: true };
 
     private bool DependsOnReset(LeasedDelivery delivery) =>
         CanExclude(delivery.Approval) && (delivery.IsVoteRequest || delivery.UpdateOnly)

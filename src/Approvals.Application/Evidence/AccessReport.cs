@@ -78,7 +78,8 @@ public sealed class AccessReport(
         ? row.Roles.Concat(NamesOf(grants.Of(name, row.Groups.Select(AdminRows.PrincipalOf).OfType<Principal>())))
         : row.Roles;
 
-    private async Task<Dictionary<string, AccessRow>> ReadUsersAsync(CancellationToken cancellationToken)
+    /// <summary>The active and invited users as they are now, by name.</summary>
+    internal async Task<Dictionary<string, AccessRow>> ReadUsersAsync(CancellationToken cancellationToken)
     {
         var users = new Dictionary<string, AccessRow>(StringComparer.Ordinal);
         var after = "";

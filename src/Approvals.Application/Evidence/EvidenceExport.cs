@@ -9,7 +9,7 @@ using Approvals.Application.Reading;
 using Approvals.Application.Signing;
 using Approvals.Application.Timers;
 using Approvals.Domain;
-using Approvals.Domain.Audit;
+using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Receipts;
 using Microsoft.Extensions.Logging;
@@ -31,7 +31,6 @@ public sealed class EvidenceExport(
     ILogger<EvidenceExport> log)
 {
     private const int PageSize = 200;
-    private const int AdminEntriesPerFile = 1_000;
     private const int ProgressEvery = 10_000;
 
     /// <param name="caller">An auditor or operator.</param>
@@ -51,12 +50,17 @@ public sealed class EvidenceExport(
         var lists = new RequestLists(reader, clock, caller, period);
         await lists.AddPendingAsync(archive, cancellationToken);
         var acts = new LoggedActs();
-        var head = await AddAdminLogAsync(archive, acts, cancellationToken);
-        var finder = new ExceptionFinder(acts, lineage, people, policies, cancellationToken);
+        var parties = new Parties(lineage, people, cancellationToken);
+        var summary = new EvidenceSummary();
+        var changes = new ChangeRows(reader, parties, cancellationToken);
+        var head = await new AdminLogFiles(adminLog, access, changes, acts, summary).AddAsync(archive, period, cancellationToken);
+        var histories = await AddPoliciesAsync(archive, cancellationToken);
+        var grants = new GrantFinder(acts, parties, await FirstRequestAtAsync(caller, cancellationToken) ?? now);
+        var finder = new ExceptionFinder(acts, parties, grants, new WeakeningFinder(histories, acts, parties), summary);
         var requests = await AddRequestsAsync(archive, caller, period, finder, cancellationToken);
         await lists.AddRevocationsAsync(archive, cancellationToken);
         await access.AddAsync(archive, period.To < now ? period.To : null, now, cancellationToken);
-        await AddPoliciesAsync(archive, cancellationToken);
+        await archive.AddLinesAsync("summary.html", [SummaryPage.Of(summary, period, now, caller.Name.Name)], cancellationToken);
         await archive.AddLinesAsync("roots.jws", [.. signedRoots.Select(root => root.Text)], cancellationToken);
         var manifest = new EvidenceManifest(period.From, period.To, now, caller.Name.Text, requests, archive.Files) { Admin = head };
         var payload = JsonSerializer.SerializeToUtf8Bytes(manifest, EvidenceJson.Default.EvidenceManifest);
@@ -64,23 +68,10 @@ public sealed class EvidenceExport(
         await archive.FinishAsync("manifest.jws", signer.Sign(payload, EvidenceManifest.Type), cancellationToken);
     }
 
-    /// <summary>Adds the whole log, because its chain can be verified only from the first entry to the latest erasure.</summary>
-    private async Task<AdminLogHead?> AddAdminLogAsync(EvidenceArchive archive, LoggedActs acts, CancellationToken cancellationToken)
-    {
-        AdminRow? last = null;
-        var part = 0;
-        await foreach (var rows in adminLog.ReadAsync(0, cancellationToken).Chunk(AdminEntriesPerFile).WithCancellation(cancellationToken))
-        {
-            foreach (var row in rows)
-                acts.Add(row);
-            last = rows[^1];
-            var name = string.Create(CultureInfo.InvariantCulture, $"administration/{++part:D6}.jsonl");
-            var lines = rows.Select(row => JsonSerializer.Serialize(row, EvidenceJson.Default.AdminRow));
-            await archive.AddLinesAsync(name, [.. lines], cancellationToken);
-        }
-
-        return AdminLogHead.Of(last);
-    }
+    /// <summary>When the request that was decided first was created.</summary>
+    private async Task<DateTimeOffset?> FirstRequestAtAsync(Caller caller, CancellationToken cancellationToken) =>
+        (await reader.HistoryAsync(caller, new HistoryFilter { Sort = HistorySort.Oldest, Limit = 1 }, cancellationToken)).Items
+        is [var first, ..] ? first.CreatedAt : null;
 
     /// <returns>The number of requests.</returns>
     private async Task<long> AddRequestsAsync(
@@ -140,14 +131,19 @@ public sealed class EvidenceExport(
         return new(approval.Id, signer.Sign(receipt), null, journal.Rows);
     }
 
-    private async Task AddPoliciesAsync(EvidenceArchive archive, CancellationToken cancellationToken)
+    /// <returns>Every policy after each of its changes.</returns>
+    private async Task<List<IReadOnlyList<NamedPolicy>>> AddPoliciesAsync(EvidenceArchive archive, CancellationToken cancellationToken)
     {
+        var histories = new List<IReadOnlyList<NamedPolicy>>();
         var newest = await policies.NewestAsync(cancellationToken);
         foreach (var name in newest.Select(change => change.Name).Order(StringComparer.Ordinal))
         {
             var changes = await policies.HistoryAsync(name, cancellationToken);
             var lines = changes.Select(change => JsonSerializer.Serialize(change.Row, EvidenceJson.Default.JournalRow));
             await archive.AddLinesAsync($"policies/{name}.jsonl", [.. lines], cancellationToken);
+            histories.Add([.. changes.Select(change => change.ToPolicy())]);
         }
+
+        return histories;
     }
 }

@@ -1,38 +1,59 @@
 using Approvals.Application.Audit;
 using Approvals.Domain.Audit;
+using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Application.Evidence;
 
-/// <summary>Indexes the invitations, resets, new memberships, overrides and replacements in the administration log.</summary>
+/// <summary>Indexes the entries of the administration log that can explain an exception.</summary>
 internal sealed class LoggedActs
 {
-    private readonly Dictionary<string, List<LoggedAct>> bySubject = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<LoggedAct>> grants = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<LoggedAct>> withdrawals = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<LoggedAct>> overrides = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<LoggedAct>> replacements = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, LoggedAct> policyVersions = new(StringComparer.Ordinal);
 
     public void Add(AdminRow row)
     {
-        var isReplacement = row.Type == "request.approver-replaced";
-        var isMembership = row.Type == "group.member-added";
-        if (!isMembership && !isReplacement && row.Type is not ("account.invited" or "account.reset" or "request.overridden"))
+        var index = row.Type switch
+        {
+            "account.invited" or "account.reset" or "group.member-added" => grants,
+            "account.deactivated" or "group.member-removed" => withdrawals,
+            "request.overridden" => overrides,
+            "request.approver-replaced" => replacements,
+            _ => null,
+        };
+        if (index is null && row.Type is not ("policy.created" or "policy.updated"))
             return;
         var payload = row.ReadPayload();
-        if ((isMembership ? AdminRows.MemberOf(payload)?.Text : row.Subject) is not { } subject)
-            return;
-        var index = isReplacement ? replacements : bySubject;
-        if (!index.TryGetValue(subject, out var acts))
-            index[subject] = acts = [];
+        var isMembership = row.Type.StartsWith("group.", StringComparison.Ordinal);
         var group = isMembership ? AdminRows.PrincipalOf(row.Subject) : null;
-        acts.Add(new LoggedAct(row.Position, row.At, AdminRows.PrincipalOf(row.Actor), payload?.Via, group));
+        var act = new LoggedAct(row.Position, row.At, AdminRows.PrincipalOf(row.Actor), payload?.Via, group)
+        {
+            IsApproved = row.ApprovalId is not null,
+        };
+        if (index is null)
+            policyVersions[$"{row.Subject}:{payload?.After?["version"]}"] = act;
+        else if ((isMembership ? AdminRows.MemberOf(payload)?.Text : row.Subject) is { } subject && !index.TryAdd(subject, [act]))
+            index[subject].Add(act);
     }
 
-    public LoggedAct? OverrideOf(Guid id) => bySubject.GetValueOrDefault($"request:{id}")?[0];
+    public LoggedAct? OverrideOf(Guid id) => overrides.GetValueOrDefault($"request:{id}")?[0];
 
     public IReadOnlyList<LoggedAct> ReplacementsOf(Guid id) => replacements.GetValueOrDefault($"request:{id}") ?? [];
 
+    /// <returns>Null for a version that is older than the log.</returns>
+    public LoggedAct? CreationOf(NamedPolicy version) => policyVersions.GetValueOrDefault($"policy:{version.Name}:{version.Version}");
+
     /// <summary>The invitations, resets and new memberships of a person until a time, newest first.</summary>
-    public IEnumerable<LoggedAct> Of(IEnumerable<Principal> names, DateTimeOffset until) => names
-        .SelectMany(name => bySubject.GetValueOrDefault(name.Text) ?? [])
+    public IEnumerable<LoggedAct> GrantsTo(IEnumerable<Principal> names, DateTimeOffset until) => names
+        .SelectMany(name => grants.GetValueOrDefault(name.Text) ?? [])
         .Where(act => act.At <= until)
         .OrderByDescending(act => act.Position);
+
+    /// <summary>True if the person was deactivated, or left the group of the grant, within a time after the grant.</summary>
+    public bool WasWithdrawn(IEnumerable<Principal> names, LoggedAct grant, TimeSpan within) => names
+        .SelectMany(name => withdrawals.GetValueOrDefault(name.Text) ?? [])
+        .Any(act => act.Group == grant.Group && act.Position > grant.Position && act.At - grant.At <= within);
 }

@@ -1,6 +1,7 @@
 using Approvals.Application.Accounts;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.People;
+using Approvals.Application.Protection;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.Logging;
 
@@ -17,7 +18,8 @@ public sealed class LocalGroupService(
     {
         if (!await IsLocalAsync(group, cancellationToken))
             return "Your identity provider already has a group with this name.";
-        await calls.RunAsync(caller, call => store.AddAsync(group, call, cancellationToken), cancellationToken);
+        await calls.RunAsync(
+            caller, new ProtectedCall.CreateGroup(group), call => store.AddAsync(group, call, cancellationToken), cancellationToken);
         log.LogInformation("{Operator} created {Group}", caller.Name.Text, group.Text);
         return null;
     }
@@ -29,12 +31,13 @@ public sealed class LocalGroupService(
             return NotLocal;
         if (known is { MemberCount: > 0 })
             return "Remove all members before you delete the group.";
-        await calls.RunAsync(caller, call => store.RemoveAsync(group, call, cancellationToken), cancellationToken);
+        await calls.RunAsync(
+            caller, new ProtectedCall.DeleteGroup(group), call => store.RemoveAsync(group, call, cancellationToken), cancellationToken);
         log.LogInformation("{Operator} deleted {Group}", caller.Name.Text, group.Text);
         return null;
     }
 
-    /// <summary>Adds the account to the group or removes it. The change fails if the account has changed since it was read.</summary>
+    /// <summary>Adds the account to the group or removes it.</summary>
     public async Task<string?> SetMemberAsync(
         Principal group, LocalAccount account, bool isMember, Caller caller, CancellationToken cancellationToken)
     {
@@ -42,9 +45,10 @@ public sealed class LocalGroupService(
             return NotLocal;
         if (account.Groups.Contains(group) == isMember)
             return null;
-        var groups = isMember ? account.Groups.Append(group) : account.Groups.Where(other => other != group);
         // A group that was only typed into accounts would otherwise disappear with its last member.
-        return await accounts.EditAsync(account with { Groups = [.. groups] }, group, caller, cancellationToken);
+        var edit = new ProtectedCall.EditAccount(account.Name) { KeptGroup = group };
+        edit = isMember ? edit with { Joins = [group] } : edit with { Leaves = [group] };
+        return await accounts.EditAsync(edit, version: null, caller, cancellationToken);
     }
 
     /// <summary>An unknown name is free for a local group.</summary>

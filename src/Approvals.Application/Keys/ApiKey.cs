@@ -1,3 +1,5 @@
+using Approvals.Domain.Principals;
+
 namespace Approvals.Application.Keys;
 
 /// <summary>An API key without its secret.</summary>

@@ -1,5 +1,6 @@
 using Approvals.Application.Access;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
+using Approvals.Application.Protection;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.Logging;
@@ -29,7 +30,14 @@ public sealed class ApiKeyService(IApiKeyStore store, AccessCache cache, IProtec
             LifetimeDays = spec.LifetimeDays,
             Binding = spec.Binding,
         };
-        var added = await calls.RunAsync(caller, call => store.AddAsync(key, call, cancellationToken), cancellationToken);
+        var create = new ProtectedCall.CreateKey(spec.Name, spec.Roles, spec.Groups)
+        {
+            ExpiresAt = spec.ExpiresAt,
+            LifetimeDays = spec.LifetimeDays,
+            Agent = spec.Agent,
+            Policy = spec.Binding?.Name,
+        };
+        var added = await calls.RunAsync(caller, create, call => store.AddAsync(key, call, cancellationToken), cancellationToken);
         if (!added.IsNew)
             return added.BodyHash == idempotencyKey?.BodyHash ? new CreatedApiKey(added.Key, null) : null;
         await cache.CommittedAsync();

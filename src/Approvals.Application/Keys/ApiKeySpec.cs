@@ -1,4 +1,5 @@
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Principals;
 
 namespace Approvals.Application.Keys;
 

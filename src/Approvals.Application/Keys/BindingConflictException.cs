@@ -1,4 +1,4 @@
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 
 namespace Approvals.Application.Keys;
 

@@ -1,5 +1,5 @@
 using Approvals.Application.Access;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Journal;
 using Approvals.Domain.Principals;
 

@@ -1,4 +1,4 @@
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Journal;
 
 namespace Approvals.Application.Keys;

@@ -2,7 +2,7 @@ using Approvals.Domain.Principals;
 
 namespace Approvals.Application.Keys;
 
-/// <summary>Reads who created the stored API keys, including revoked and expired ones.</summary>
+/// <summary>Reads who created or owns the stored API keys, including revoked and expired ones.</summary>
 public interface IKeyCreators
 {
     /// <summary>Empty if there never was such a key.</summary>

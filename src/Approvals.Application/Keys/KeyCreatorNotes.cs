@@ -14,7 +14,7 @@ public sealed class KeyCreatorNotes(KeyLineage lineage)
             return null;
         var creators = await lineage.CreatorsOfAsync(request.Requester, keyId: null, cancellationToken);
         return creators.Any(creator => voter.Participant.MayBe(creator, approval.CreatedAt))
-            ? $"You created a key for {request.Requester.Name}. If you started this request yourself, leave it to someone else."
+            ? $"You created or own a key for {request.Requester.Name}. If you started this request yourself, leave it to someone else."
             : null;
     }
 }

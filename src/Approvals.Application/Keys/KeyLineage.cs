@@ -4,17 +4,30 @@ using Approvals.Domain.Principals;
 namespace Approvals.Application.Keys;
 
 /// <summary>
-/// The only answer to "who is behind this API key?". A key records only its creator's name, so if a service with several keys created
-/// it, the creators of all of those keys count. Use the answer to forbid or report an action, never to permit one.
+/// The only answer to "who is behind this call?": the caller, and whoever created or owns the caller's API key. A key records only its
+/// creator's name, so if a service with several keys created it, the creators of all of those keys count. Use the answer to forbid or
+/// report an action, never to permit one.
 /// </summary>
 public sealed class KeyLineage(IKeyCreators creators, PersonDirectory people)
 {
-    /// <summary>The users and services that created the actor's key, directly or through other keys. Empty for a user.</summary>
+    /// <summary>Adds <see cref="Caller.KeyCreators"/>, which the rules about acting on oneself read.</summary>
+    public async Task<Caller> ResolveAsync(Caller caller, CancellationToken cancellationToken) => caller.KeyId is { } key
+        ? caller with { KeyCreators = await CreatorsOfAsync(caller.Self, key, cancellationToken) }
+        : caller;
+
+    /// <summary>True if a person with one of these names is the caller, or is behind the caller's key.</summary>
+    public async Task<bool> IsBehindAsync(Caller caller, IReadOnlyList<Principal> names, CancellationToken cancellationToken)
+    {
+        var behind = (await ResolveAsync(caller, cancellationToken)).KeyCreators ?? [];
+        return names.Any(name => caller.Is(name) || behind.Any(creator => creator.Name == name));
+    }
+
+    /// <summary>The users and services that created or own the actor's key, directly or through other keys. Empty for a user.</summary>
     /// <param name="keyId">The key that the actor used. If it is null, every stored key with the actor's name counts.</param>
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
     public async Task<IReadOnlyList<Participant>> CreatorsOfAsync(Principal actor, Guid? keyId, CancellationToken cancellationToken)
     {
-        if (actor.Kind != PrincipalKind.Service)
+        if (actor.Kind != PrincipalKind.Service || (keyId is null && ServerNames.Contains(actor)))
             return [];
         var first = keyId is { } id
             ? await creators.OfKeyAsync(id, cancellationToken)

@@ -1,5 +1,5 @@
 using Approvals.Application.Access;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Domain.NamedPolicies;
 
 namespace Approvals.Application.NamedPolicies;
@@ -19,7 +19,8 @@ public interface INamedPolicyStore
     /// <summary>All changes of one policy, oldest first.</summary>
     Task<IReadOnlyList<PolicyChange>> HistoryAsync(string name, CancellationToken cancellationToken);
 
-    /// <summary>Adds and logs a change. Returns false if another one was first, so that this one is not the next.</summary>
+    /// <summary>Adds and logs changes to different policies, all or none. Returns false if another change was first.</summary>
+    /// <param name="changes">Sorted by name, so that two batches cannot deadlock.</param>
     /// <exception cref="Cluster.OlderVersionException">A node of an older version is up.</exception>
-    Task<bool> AppendAsync(PolicyChange change, AdminCall call, CancellationToken cancellationToken);
+    Task<bool> AppendAsync(IReadOnlyList<PolicyChange> changes, AdminCall call, CancellationToken cancellationToken);
 }

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using Approvals.Application.Access;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
+using Approvals.Application.Protection;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.NamedPolicies.Examples;
@@ -69,11 +70,9 @@ public sealed class NamedPolicyService(INamedPolicyStore store, AccessCache cach
     public async Task<PolicyPutResult> PutAsync(
         string name, PolicyDocument draft, Caller caller, IReadOnlyList<int>? versions, bool isDryRun, string? source, CancellationToken cancellationToken)
     {
-        var (document, errors) = PolicyValidator.Validate(draft, defaults);
+        var (document, errors) = Validate(draft);
         if (document is null)
             return new PolicyPutResult(null, IsNew: false) { Errors = errors };
-        if (ExampleRunner.Failures(document, defaults) is { Count: > 0 } failures)
-            return new PolicyPutResult(null, IsNew: false) { Errors = failures };
         while (true)
         {
             var (last, now) = await store.LastAsync(name, cancellationToken).ConfigureAwait(false);
@@ -83,7 +82,7 @@ public sealed class NamedPolicyService(INamedPolicyStore store, AccessCache cach
             // A new version with the same rules is not worth an approval.
             if (!isDryRun && calls.IsEnabled && last is not null && change.Repeats(last))
                 return new PolicyPutResult(last.ToPolicy(), IsNew: false);
-            if (isDryRun || await AppendAsync(change, caller, cancellationToken).ConfigureAwait(false))
+            if (isDryRun || await AppendAsync([change], caller, cancellationToken).ConfigureAwait(false))
                 return new PolicyPutResult(change.ToPolicy(), IsNew: last is null or { Row.Type: PolicyChange.Delete });
         }
     }
@@ -108,7 +107,7 @@ public sealed class NamedPolicyService(INamedPolicyStore store, AccessCache cach
             if (Mismatch(last, versions) is { } refusal)
                 return refusal;
             var change = PolicyChange.After(last, name, null, caller, now, Salt(), record);
-            if (await AppendAsync(change, caller, cancellationToken).ConfigureAwait(false))
+            if (await AppendAsync([change], caller, cancellationToken).ConfigureAwait(false))
                 return null;
         }
     }
@@ -130,8 +129,26 @@ public sealed class NamedPolicyService(INamedPolicyStore store, AccessCache cach
         return document is null ? (null, errors.Values.First()[0]) : (PolicyChange.After(last, name, document, caller, now, Salt()), null);
     }
 
-    private Task<bool> AppendAsync(PolicyChange change, Caller caller, CancellationToken cancellationToken) =>
-        calls.RunAsync(caller, call => store.AppendAsync(change, call, cancellationToken), cancellationToken);
+    /// <returns>The policy as it would be stored, or its errors and failing examples.</returns>
+    internal (PolicyDocument? Document, IReadOnlyDictionary<string, string[]> Errors) Validate(PolicyDocument draft)
+    {
+        var (document, errors) = PolicyValidator.Validate(draft, defaults);
+        return document is not null && ExampleRunner.Failures(document, defaults) is { Count: > 0 } failures
+            ? (null, failures)
+            : (document, errors);
+    }
+
+    /// <inheritdoc cref="INamedPolicyStore.AppendAsync"/>
+    internal Task<bool> AppendAsync(IReadOnlyList<PolicyChange> changes, Caller caller, CancellationToken cancellationToken)
+    {
+        List<NamedPolicy> changed = [.. changes.Select(change => change.ToPolicy())];
+        var edits = changed.ConvertAll(policy => new PolicyEdit(policy.Name, policy.IsDeleted ? null : policy.Document, policy.Source));
+        var proposal = new ProtectedCall.ChangePolicies(edits)
+        {
+            DescribeEffects = async () => UnboundRequesters.Warning(UnboundRequesters.After(await CurrentAsync(), changed)),
+        };
+        return calls.RunAsync(caller, proposal, call => store.AppendAsync(changes, call, cancellationToken), cancellationToken);
+    }
 
     private async Task<IdempotencyRecord?> KeyUsedAsync(string name, string scope, CancellationToken cancellationToken) =>
         (await store.HistoryAsync(name, cancellationToken).ConfigureAwait(false)).Select(change => change.KeyOf()).FirstOrDefault(key => key?.Scope == scope);
@@ -144,5 +161,5 @@ public sealed class NamedPolicyService(INamedPolicyStore store, AccessCache cach
             : null;
     }
 
-    private static string Salt() => Convert.ToBase64String(RandomNumberGenerator.GetBytes(16));
+    internal static string Salt() => Convert.ToBase64String(RandomNumberGenerator.GetBytes(16));
 }

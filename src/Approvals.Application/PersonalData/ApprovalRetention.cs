@@ -20,7 +20,7 @@ public sealed class ApprovalRetention(
     : BackgroundService
 {
     /// <summary>The actor of these erasures in the journal.</summary>
-    public static readonly Principal Actor = Principal.Service("retention");
+    public static readonly Principal Actor = ServerNames.Retention;
 
     private static readonly TimeSpan Interval = TimeSpan.FromHours(1);
 

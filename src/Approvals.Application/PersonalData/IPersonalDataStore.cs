@@ -1,4 +1,5 @@
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
+using Approvals.Domain.PersonalData;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Application.PersonalData;
@@ -34,11 +35,11 @@ public interface IPersonalDataStore
     /// <param name="approvalId">An approval whose state does not name the person any more.</param>
     Task RemoveFromListsAsync(Principal person, Guid approvalId, CancellationToken cancellationToken);
 
-    /// <summary>Removes the person from the administration log, and logs the erasure in the same transaction.</summary>
-    /// <param name="names">All of the person's names. They are also removed from <paramref name="erasure"/>.</param>
+    /// <summary>Removes the person from the administration log, and logs the erasure.</summary>
+    /// <param name="eraser">It is also applied to <paramref name="erasure"/>.</param>
     /// <param name="approvalId">The administration request that permitted the erasure.</param>
     Task RemoveFromAdminLogAsync(
-        IReadOnlyList<Principal> names, AdminCall call, AdminChange erasure, Guid? approvalId, CancellationToken cancellationToken);
+        AdminPayloadEraser eraser, AdminCall call, AdminChange erasure, Guid? approvalId, CancellationToken cancellationToken);
 
     /// <summary>Removes what is kept about the person apart from approvals.</summary>
     Task RemoveProfileAsync(Principal person, CancellationToken cancellationToken);

@@ -1,5 +1,6 @@
 using Approvals.Domain;
 using Approvals.Domain.Audit;
+using Approvals.Domain.PersonalData;
 
 namespace Approvals.Application.Reading;
 
@@ -13,6 +14,9 @@ namespace Approvals.Application.Reading;
 /// </param>
 public sealed record CheckedJournal(IReadOnlyList<JournalRow> Rows, string? Fault)
 {
+    /// <summary>The rows for pages, with pseudonyms in place of the names of erased people.</summary>
+    public IEnumerable<JournalRow> ShownRows => Rows.Select(Pseudonyms.In(Rows).Apply);
+
     /// <exception cref="Journal.JournalUnavailableException">The database did not answer.</exception>
     public static async Task<CheckedJournal> ReadAsync(IApprovalReader reader, Approval approval, CancellationToken cancellationToken)
     {

@@ -13,8 +13,24 @@ namespace Approvals.Application.Reading;
 public interface IApprovalReader
 {
     /// <summary>The whole approval; null if there is none, or if the reader may not know that it exists.</summary>
-    async Task<Approval?> FindAsync(Guid id, Caller reader, CancellationToken cancellationToken) =>
-        await FindAsync(id, cancellationToken) is { } approval && Visibility.MayRead(approval, reader) ? approval : null;
+    async Task<Approval?> FindAsync(Guid id, Caller reader, CancellationToken cancellationToken)
+    {
+        var approval = await FindAsync(id, cancellationToken);
+        if (approval is null || Visibility.MayRead(approval, reader))
+            return approval;
+        // Whoever is asked to approve an override must see what it would decide.
+        foreach (var proposalId in reader.IsAdminApprover ? await PendingProposalsAboutAsync(id, cancellationToken) : [])
+        {
+            if (await FindAsync(proposalId, cancellationToken) is Approval.Pending proposal && Visibility.MayRead(proposal, reader))
+                return approval;
+        }
+
+        return null;
+    }
+
+    /// <summary>The pending administration requests that override this approval or replace one of its approvers.</summary>
+    Task<IReadOnlyList<Guid>> PendingProposalsAboutAsync(Guid id, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<Guid>>([]);
 
     /// <summary>The whole approval, for the service itself; null if there is none. What is shown to somebody is read by the method above.</summary>
     Task<Approval?> FindAsync(Guid id, CancellationToken cancellationToken);

@@ -32,6 +32,9 @@ public sealed class TimeoutAwareReader(IApprovalReader inner, IApprovalGateway g
         return await inner.FindAsync(id, cancellationToken);
     }
 
+    public Task<IReadOnlyList<Guid>> PendingProposalsAboutAsync(Guid id, CancellationToken cancellationToken) =>
+        inner.PendingProposalsAboutAsync(id, cancellationToken);
+
     public Task<ApprovalList> PendingAsync(Caller reader, PendingFilter filter, CancellationToken cancellationToken) =>
         inner.PendingAsync(reader, filter, cancellationToken);
 

@@ -49,6 +49,14 @@ public sealed class StrandedRequests(
         return Reachability.StrandsLaterStage(approval, after, known) ? actions.WithStrandingWarning() : actions;
     }
 
+    /// <summary>Everyone who is known to be able to vote on a request, and the names under which someone else could.</summary>
+    public async Task<KnownVoters> FindVotersAsync(Approval approval, CancellationToken cancellationToken)
+    {
+        var roster = await ReadAsync([approval], CanKnowGroups, cancellationToken);
+        await AllowForOtherVotersAsync(roster, [approval], cancellationToken);
+        return roster.VotersOf(approval, without: null);
+    }
+
     /// <summary>The shortages that would exist without a user, if nobody joined whom the server does not know yet.</summary>
     public async Task<IReadOnlyDictionary<Guid, VoterShortage>> FindWithoutAsync(
         Principal user, IReadOnlyList<Approval> approvals, CancellationToken cancellationToken)
@@ -116,6 +124,9 @@ public sealed class StrandedRequests(
         {
             if (stored.Access.Person is { IsActive: false } left)
                 roster.Names[stored.Name] = new Caller(stored.Name, [], Roles.None) { Person = left };
+            // An erasure leaves nothing but the sign-out.
+            else if (stored.Access is { Person: null, Permissions.IsSignedOut: true })
+                roster.Names[stored.Name] = new Caller(stored.Name, [], Roles.None);
             else if (sources.AcceptsTokens || sources.AcceptsNames)
                 roster.Names.Remove(stored.Name);
         }

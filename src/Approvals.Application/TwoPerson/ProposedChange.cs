@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Domain.Highlights;
 using Approvals.Domain.Json;
 using Approvals.Domain.Principals;
@@ -8,8 +8,7 @@ using Approvals.Domain.Requests;
 namespace Approvals.Application.TwoPerson;
 
 /// <summary>
-/// The changes of one protected call as the content of its request. The context is also the stored call, so Apply can send only what
-/// the approvers saw.
+/// The changes of one protected call as the content of its request. An approval permits exactly these changes.
 /// </summary>
 /// <param name="Related">What the call changes besides <paramref name="Main"/>, such as the policy that binds a new key.</param>
 public sealed record ProposedChange(AdminChange Main, IReadOnlyList<AdminChange> Related)
@@ -18,7 +17,9 @@ public sealed record ProposedChange(AdminChange Main, IReadOnlyList<AdminChange>
     {
         get
         {
-            var title = TitleOf(Main);
+            var title = IsPolicy(Main) && Related.Count > 0
+                ? $"Change policies {string.Join(", ", Related.Prepend(Main).Select(NameOf))}"
+                : TitleOf(Main);
             if (title.Length <= TextRules.MaxTitle)
                 return title;
             var length = TextRules.MaxTitle - 1;
@@ -28,11 +29,11 @@ public sealed record ProposedChange(AdminChange Main, IReadOnlyList<AdminChange>
 
     public bool ShowsLink => Main.Type is "account.invited" or "account.reset" && (string?)Main.After!["link"] == "shown";
 
-    /// <summary>Memberships have no highlight, because the account's difference already shows them.</summary>
+    /// <summary>The memberships of an invitation have no highlight, because the account's difference already shows them.</summary>
     public IReadOnlyList<Highlight> Highlights =>
     [
-        PairAt("", "Change"),
-        .. Related.Index().Where(related => !related.Item.Type.StartsWith("group.member-", StringComparison.Ordinal))
+        PairAt("", IsPolicy(Main) && Related.Count > 0 ? TitleOf(Main) : "Change"),
+        .. Related.Index().Where(related => Main.After?["groups"] is null || related.Item.Type != "group.member-added")
             .Select(related => PairAt(FormattableString.Invariant($"/related/{related.Index}"), TitleOf(related.Item))),
     ];
 
@@ -51,6 +52,8 @@ public sealed record ProposedChange(AdminChange Main, IReadOnlyList<AdminChange>
             context["related"] = new JsonArray([.. Related.Select(Write)]);
         return new RawJson(context.ToJsonString());
     }
+
+    private static bool IsPolicy(AdminChange change) => change.Type.StartsWith("policy.", StringComparison.Ordinal);
 
     private static Highlight PairAt(string pointer, string label) =>
         new() { Before = pointer + "/before", After = pointer + "/after", Label = label, Kind = HighlightKind.Diff };
@@ -80,6 +83,10 @@ public sealed record ProposedChange(AdminChange Main, IReadOnlyList<AdminChange>
     private static BoundPerson ReadPerson(JsonNode node) =>
         new(Guid.Parse((string)node["id"]!), [.. node["names"]!.AsArray().Select(name => Principal.Parse((string)name!))]);
 
+    private static string VerbOf(JsonObject target) => (string?)target["status"] == "approved" ? "Approve" : "Reject";
+
+    private static string MemberIn(JsonObject membership) => Principal.Parse((string)membership["member"]!).Name;
+
     private static string TitleOf(AdminChange change) => change.Type switch
     {
         "policy.created" => $"Create policy {NameOf(change)}",
@@ -89,10 +96,12 @@ public sealed record ProposedChange(AdminChange Main, IReadOnlyList<AdminChange>
         "account.invited" => $"Invite {NameOf(change)}",
         "account.reset" => $"Reset the account of {NameOf(change)}",
         "account.updated" => $"Change the account of {NameOf(change)}",
+        "group.member-added" => $"Add {MemberIn(change.After!)} to group {NameOf(change)}",
+        "group.member-removed" => $"Remove {MemberIn(change.Before!)} from group {NameOf(change)}",
         "group.created" => $"Create group {NameOf(change)}",
         "group.deleted" => $"Delete group {NameOf(change)}",
         "person.erased" => $"Erase the data of {NameOf(change)}",
-        "request.overridden" => $"Override a request: {(string?)change.After!["title"]}",
+        "request.overridden" => $"{VerbOf(change.After!)} by override: {(string?)change.After!["title"]}",
         "request.approver-replaced" => $"Replace an approver: {(string?)change.After!["title"]}",
         "request.erased" => $"Erase request {NameOf(change)}",
         _ => $"{change.Type}: {change.Subject}",

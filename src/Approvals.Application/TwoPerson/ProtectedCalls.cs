@@ -1,5 +1,6 @@
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Journal;
+using Approvals.Application.Protection;
 using Approvals.Application.Reading;
 using Approvals.Application.Timers;
 using Approvals.Domain;
@@ -13,83 +14,123 @@ namespace Approvals.Application.TwoPerson;
 /// transaction checks and uses up the approval, so what this class reads can be out of date without harm.
 /// </summary>
 public sealed class ProtectedCalls(
-    AdminOptions options, IAdminRequestStore store, AdminRequestFactory requests, IApprovalReader reader, DatabaseClock clock)
+    TwoPersonOptions options, IProposalStore store, ProposalFactory proposals, IApprovalReader reader, DatabaseClock clock)
     : IProtectedCalls
 {
     private const int MaxAttempts = 5;
 
     public bool IsEnabled => options.IsEnabled;
 
-    public async Task<T> RunAsync<T>(Caller caller, Func<AdminCall, Task<T>> write, CancellationToken cancellationToken)
+    public async Task<T> RunAsync<T>(Caller caller, ProtectedCall call, Func<AdminCall, Task<T>> write, CancellationToken cancellationToken)
     {
-        var call = AdminCall.Of(caller);
+        var author = AdminCall.Of(caller);
         if (!IsEnabled)
-            return await write(call);
+            return await write(author);
+        var permit = await FindAppliedAsync(caller, cancellationToken) is { } applied ? PermitOf(applied) : null;
         for (var attempt = 1; attempt <= MaxAttempts; attempt++)
         {
             try
             {
-                return await write(call with { IsTrial = true });
+                return await write(permit is null ? author with { IsTrial = true } : author with { Approval = permit });
+            }
+            catch (AdminApprovalException)
+            {
+                // The target or the approval changed after it was read.
+                permit = null;
             }
             catch (AdminTrialException trial)
             {
-                var (id, approval) = await FindAsync(caller, trial.Changes, cancellationToken);
+                var (id, proposal) = await FindAsync(caller, call, trial.Changes, cancellationToken);
                 // A concurrent call may have applied the change since the trial. A second trial then avoids a needless request.
-                if (approval is null && attempt == 1)
+                if (proposal is null && attempt == 1)
                     continue;
-                if (approval is not Approval.Decided)
-                {
-                    approval ??= await requests.CreateAsync(id, caller, trial.Changes, cancellationToken);
-                    throw new ApprovalRequiredException(approval);
-                }
-
-                try
-                {
-                    return await write(call with { Approval = new AdminApproval(id, AdminChange.DigestOf(trial.Changes)) });
-                }
-                catch (AdminApprovalException)
-                {
-                    // The target or the approval changed after it was read.
-                }
+                permit = PermitOf(await RequireApprovalAsync(id, proposal, caller, call, trial.Changes, cancellationToken));
             }
         }
 
         throw new JournalOverloadedException("The target of the change keeps changing.");
     }
 
-    public async Task<Guid?> AuthorizeAsync(Caller caller, AdminChange change, CancellationToken cancellationToken)
+    public async Task<Guid?> AuthorizeAsync(Caller caller, ProtectedCall call, AdminChange change, CancellationToken cancellationToken)
     {
         if (!IsEnabled)
             return null;
-        var (id, approval) = await FindAsync(caller, [change], cancellationToken);
-        return approval is Approval.Decided
-            ? id
-            : throw new ApprovalRequiredException(approval ?? await requests.CreateAsync(id, caller, [change], cancellationToken));
+        if (await FindAppliedAsync(caller, cancellationToken) is { } applied
+            && PermitOf(applied).Digest == AdminChange.DigestOf([change])
+            && Covers(applied, call, change))
+        {
+            return applied.Id;
+        }
+
+        var (id, proposal) = await FindAsync(caller, call, [change], cancellationToken);
+        return (await RequireApprovalAsync(id, proposal, caller, call, [change], cancellationToken)).Id;
     }
 
+    private static AdminApproval PermitOf(Approval proposal) => new(proposal.Id, proposal.Request.Administration!.Digest);
+
+    private static bool Covers(Approval proposal, ProtectedCall call, AdminChange change) =>
+        IsForSamePerson(proposal, change) && !ErasesMore(proposal, call);
+
+    /// <summary>The proposal names the person too, so it is one of the requests that are counted now.</summary>
+    private static bool ErasesMore(Approval proposal, ProtectedCall call) =>
+        call is ProtectedCall.ErasePerson now
+        && now.Requests - 1 > (ProtectedCallJson.Read(proposal) as ProtectedCall.ErasePerson)?.Requests;
+
+    private static bool IsForSamePerson(Approval proposal, AdminChange change) =>
+        change.Person is null || ProposedChange.FromContext(proposal.Request.Context)?.Main.Person?.Id == change.Person.Id;
+
+    /// <summary>A key or a link is shown once, so its proposer must be present when it is created.</summary>
+    private static bool AppliesItself(Caller caller, ProtectedCall call) =>
+        caller is { Channel: Channel.Web, Self.IsUser: true }
+        && call is not (ProtectedCall.CreateKey or ProtectedCall.Invite { IsEmailed: false });
+
+    /// <summary>The settings are included, so that the approval of a former approver permits nothing.</summary>
+    private string CallDigestOf(Caller caller, string changes) =>
+        HashChain.Sha256($"{options.Digest}\n{caller.Name.Text}\n{caller.KeyId}\n{changes}");
+
+    private async Task<Approval> RequireApprovalAsync(
+        Guid id, Approval? proposal, Caller caller, ProtectedCall call, IReadOnlyList<AdminChange> changes, CancellationToken token) =>
+        proposal is Approval.Decided
+            ? proposal
+            : throw new ApprovalRequiredException(proposal ?? await proposals.CreateAsync(id, caller, call, changes, token));
+
+    /// <returns>The request that the caller is applying, if it can still be applied.</returns>
+    private async Task<Approval?> FindAppliedAsync(Caller caller, CancellationToken cancellationToken) =>
+        caller.Applying is { Id: var id }
+        && await reader.FindAsync(id, cancellationToken) is Approval.Decided proposal
+        && await IsOpenAsync(proposal, caller, cancellationToken)
+            ? proposal
+            : null;
+
     /// <returns>The request that is pending or can be applied, or else only the ID for a new request.</returns>
-    private async Task<(Guid Id, Approval? Approval)> FindAsync(
-        Caller caller, IReadOnlyList<AdminChange> changes, CancellationToken cancellationToken)
+    private async Task<(Guid Id, Approval? Proposal)> FindAsync(
+        Caller caller, ProtectedCall call, IReadOnlyList<AdminChange> changes, CancellationToken cancellationToken)
     {
-        // The settings are included, so that the approval of a former approver permits nothing.
-        var callDigest = HashChain.Sha256($"{options.Digest}\n{caller.Name.Text}\n{caller.KeyId}\n{AdminChange.DigestOf(changes)}");
-        var isErasure = changes[0].Type is "person.erased" or "request.erased";
-        Guid? targetId = changes[0].Subject.Split(':') is ["request", var target] ? Guid.Parse(target) : null;
+        if (caller.Applying is { IsAutomatic: true })
+        {
+            throw new ProposalRefusedException(
+                RefusalCode.VersionMismatch, "The values or the settings have changed since this change was proposed.");
+        }
+
+        var reservation = new ProposalReservation(CallDigestOf(caller, AdminChange.DigestOf(changes)), caller.KeyId)
+        {
+            IsErasure = call is ProtectedCall.ErasePerson or ProtectedCall.EraseRequest,
+            TargetId = call is ProtectedCall.EraseRequest erase ? erase.Target : ProposalFactory.PendingTargetOf(call),
+            AppliesItself = AppliesItself(caller, call),
+        };
         while (true)
         {
-            var id = await store.ReserveAsync(callDigest, caller.KeyId, isErasure, targetId, cancellationToken);
-            var approval = await reader.FindAsync(id, cancellationToken);
-            if (approval is null || (IsForSamePerson(approval, changes[0]) && await IsOpenAsync(approval, caller, cancellationToken)))
-                return (id, approval);
+            var id = await store.ReserveAsync(reservation, cancellationToken);
+            var proposal = await reader.FindAsync(id, cancellationToken);
+            if (proposal is null || (Covers(proposal, call, changes[0]) && await IsOpenAsync(proposal, caller, cancellationToken)))
+                return (id, proposal);
             await store.ReleaseAsync(id, cancellationToken);
         }
     }
 
-    private static bool IsForSamePerson(Approval approval, AdminChange change) =>
-        change.Person is null || ProposedChange.FromContext(approval.Request.Context)?.Main.Person?.Id == change.Person.Id;
-
-    private async Task<bool> IsOpenAsync(Approval approval, Caller caller, CancellationToken cancellationToken) =>
-        clock.StatusOf(approval) is EffectiveStatus.Pending or EffectiveStatus.Approved
-        && await store.FindAsync(approval.Id, cancellationToken) is { IsUsedUp: false } state
-        && state.IsProposer(approval, caller);
+    private async Task<bool> IsOpenAsync(Approval proposal, Caller caller, CancellationToken cancellationToken) =>
+        clock.StatusOf(proposal) is EffectiveStatus.Pending or EffectiveStatus.Approved
+        && await store.FindAsync(proposal.Id, cancellationToken) is { IsUsedUp: false } state
+        && state.IsProposer(proposal, caller)
+        && state.CallDigest == CallDigestOf(caller, PermitOf(proposal).Digest);
 }

@@ -1,5 +1,6 @@
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Callers;
+using Approvals.Application.Protection;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
@@ -7,13 +8,15 @@ namespace Approvals.Application.TwoPerson;
 
 public static class TwoPersonSetup
 {
-    public static IServiceCollection AddTwoPersonAdministration(this IServiceCollection services, AdminOptions options) => services
+    public static IServiceCollection AddTwoPersonAdministration(this IServiceCollection services, TwoPersonOptions options) => services
         .AddSingleton(options)
         .AddSingleton(new AdminApprovers(options.Approvers))
-        .AddSingleton<AdminRequestFactory>()
-        .AddSingleton<AdminRequestApplier>()
+        .AddSingleton<ProposalFactory>()
+        .AddSingleton<ProposalApplier>()
         .AddSingleton<StoredCalls>()
+        .AddSingleton<AdminQuorum>()
+        .AddHostedService<ProposalWorker>()
         .Replace(ServiceDescriptor.Singleton<IProtectedCalls, ProtectedCalls>())
-        .AddSingleton<AdminErasureCleanup>()
-        .AddHostedService(provider => provider.GetRequiredService<AdminErasureCleanup>());
+        .AddSingleton<ProposalCleanup>()
+        .AddHostedService(provider => provider.GetRequiredService<ProposalCleanup>());
 }

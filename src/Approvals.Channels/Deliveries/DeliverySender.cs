@@ -118,6 +118,12 @@ internal sealed class DeliverySender : ReceiveActor
     {
         var first = deliveries[0];
         var (at, started) = (services.Clock.Now, services.Time.GetTimestamp());
+        if (first.Event == NotificationKind.Notice)
+        {
+            var sent = await TryAsync(cancellationToken => services.Notices.SendAsync(first, channel, cancellationToken));
+            return new Attempt(sent, at, services.Time.GetElapsedTime(started), MinimalReason: null);
+        }
+
         using var span = DeliveryTraces.Start(first);
         var minimalReason = deliveries.Any(services.Crashes.NeedsMinimalMessage) ? CrashRules.MinimalReason : null;
         var isLinkOnly = deliveries.Any(delivery => members.GetValueOrDefault(delivery.Id) is { SeesContent: false });
@@ -212,7 +218,7 @@ internal sealed class DeliverySender : ReceiveActor
         Template = delivery.Template,
         Recipient = delivery.Recipient,
         Destination = delivery.Destination,
-        Approval = delivery.Approval,
+        Approval = delivery.Approval!,
         Now = services.Clock.Now,
         Reference = delivery.Reference,
         Digest = [],
@@ -246,7 +252,7 @@ internal static class DeliveryTraces
     /// <returns>Null when neither the requester nor this service records traces.</returns>
     public static Activity? Start(LeasedDelivery delivery)
     {
-        var sent = delivery.Approval.Request.TraceParent;
+        var sent = delivery.Approval?.Request.TraceParent;
         var isTraced = ActivityContext.TryParse(sent, null, isRemote: true, out var requester);
         if (Source.HasListeners() && Source.StartActivity("deliver " + delivery.Channel, ActivityKind.Producer, requester) is { } span)
             return span.SetTag("approval.id", delivery.ApprovalId.ToString()).SetTag("delivery.id", delivery.Id.ToString()).SetTag("delivery.event", delivery.Event.ToString());

@@ -57,6 +57,8 @@ internal sealed class OutcomeRules(DeliveryPlanner planner, ChannelsOptions opti
             return Failed(delivery, $"The destination is disabled: {reason}");
         if (delivery is { UpdateOnly: true, Reference: null })
             return Dropped(delivery, "There is no earlier message to update.");
+        if (delivery.Approval is null)
+            return null;
         var obsolete = planner.ObsoleteReason(
             channel.Name, delivery.Approval, delivery.Event, delivery.Recipient, delivery.Destination, delivery.IsVoteRequest);
         // The sender decides about a member of a group, because that needs a query.
@@ -84,7 +86,7 @@ internal sealed class OutcomeRules(DeliveryPlanner planner, ChannelsOptions opti
     }
 
     /// <summary>Whether the message asks its recipient for a vote. The update of an earlier message asks as long as the approval waits for the recipient.</summary>
-    public bool IsVoteRequest(LeasedDelivery delivery) => delivery.UpdateOnly ? planner.IsAsked(delivery.Approval, delivery.Recipient) : delivery.IsVoteRequest;
+    public bool IsVoteRequest(LeasedDelivery delivery) => delivery.UpdateOnly ? planner.IsAsked(delivery.Approval!, delivery.Recipient) : delivery.IsVoteRequest;
 
     /// <summary>Whether others than the recipient read the message too, because it goes to a place that everybody reads.</summary>
     public bool IsForEverybody(LeasedDelivery delivery) => planner.IsForEverybody(delivery.Channel, delivery.Destination);
@@ -168,6 +170,9 @@ internal sealed class OutcomeRules(DeliveryPlanner planner, ChannelsOptions opti
                 Attempt = attempt,
                 Error = error,
             };
+        // A notice already goes to every channel.
+        if (delivery.Approval is null)
+            return new DeliveryOutcome { Delivery = delivery, Status = DeliveryStatus.Failed, Attempt = attempt, Error = error };
         var message = new OutboxMessage
         {
             ApprovalId = delivery.ApprovalId,

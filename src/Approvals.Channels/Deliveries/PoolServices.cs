@@ -2,9 +2,11 @@ using Akka.Event;
 using Approvals.Application;
 using Approvals.Application.Cluster;
 using Approvals.Application.Deliveries;
+using Approvals.Application.Notices;
 using Approvals.Application.People;
 using Approvals.Application.Preferences;
 using Approvals.Application.Timers;
+using Approvals.Channels.Notices;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Channels.Deliveries;
@@ -43,6 +45,8 @@ internal sealed record PoolServices
 
     public required MemberRecipients Members { get; init; }
 
+    public required NoticeSender Notices { get; init; }
+
     /// <summary>The outcome of a delivery that is obsolete, cannot be sent, or has crashed a node too often; null when it must be sent.</summary>
     public DeliveryOutcome? OutcomeWithoutSending(LeasedDelivery delivery, IChannel? channel, ILoggingAdapter log)
     {
@@ -69,6 +73,7 @@ internal sealed record PoolServices
         Metrics = provider.GetRequiredService<DeliveryMetrics>(),
         Preferences = provider.GetRequiredService<IPreferenceStore>(),
         Members = provider.GetRequiredService<MemberRecipients>(),
+        Notices = new NoticeSender(provider.GetRequiredService<INoticeStore>(), provider.GetService<PublicLinks>() ?? new(null)),
         TimeLimits = TimeLimits.From(provider),
     };
 }

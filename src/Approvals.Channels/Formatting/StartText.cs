@@ -10,7 +10,10 @@ public static class StartText
     /// <returns>Null if the request has no action, or if its result says more.</returns>
     public static string? Of(Approval.Decided approval) => approval switch
     {
-        { Decision.Outcome: not Outcome.Approved } or { Request.Administration: not null } => null,
+        { Decision.Outcome: not Outcome.Approved } => null,
+        { Request.Administration: not null, CollectedAt: not null } => "The change has been applied.",
+        { Request.Administration: not null, Revocation: not null } => "The change was not applied.",
+        { Request.Administration: not null } => "The change has not been applied. It lapses when this approval expires.",
         { Revocation: not null, CollectedAt: null, Result: null } => "No start was reported before the revocation.",
         { Revocation: not null, CollectedAt: null } => null,
         { Revocation: not null } => "The revocation came too late: the requester had already picked up the approval.",

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Approvals.Cli.Output;
 using Approvals.Cli.Service;
 using Approvals.Client.Contracts;
 
@@ -24,6 +25,8 @@ internal static class AdminApproval
     private static async Task WaitAsync(Session session, ParseResult parsed, Approval approval, CancellationToken cancellationToken)
     {
         session.Terminal.Tell($"This change needs approval: {session.PageOf(approval.Id)}");
+        foreach (var paragraph in approval.Description?.Split("\n\n") ?? [])
+            session.Terminal.Tell(Format.Cell(paragraph.Replace("**", "", StringComparison.Ordinal)));
         if (!parsed.GetValue<bool>(Wait))
             throw new NotAppliedException(ExitCodes.Pending, $"Once it is approved, run: approvals apply {approval.Id}");
         var client = session.PatientClient(parsed);

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Cli.Output;
 using Approvals.Cli.Service;
+using Approvals.Client;
 using Approvals.Client.Transport;
 using Spectre.Console;
 
@@ -30,10 +31,14 @@ internal static class PersonCommands
         foreach (var id in erasure.Pending)
             table.AddRow(Format.Cell(id.ToString()));
         session.Print(parsed, table, () => JsonSerializer.Serialize(erasure, AnswerJson.Default.PersonErasure));
-        session.Terminal.Tell($"The person was removed from {erasure.Erased} requests.");
+        session.Terminal.Tell($"The person was removed from {erasure.Erased + erasure.Pseudonymized} requests.");
+        if (erasure.Remaining?.Count(record => record.Kind == "request") is > 0 and var kept)
+            session.Terminal.Tell($"Requests that keep their content, and the name only in their hashed audit log: {kept}.");
+        if (erasure.Held is { Count: > 0 } held)
+            session.Terminal.Tell($"Requests that are erased when their legal hold ends: {held.Count}.");
         if (erasure.Pending.Count > 0)
             session.Terminal.Tell("Pending requests still mention this person. Decide or cancel them, then run this command again.");
-        foreach (var record in erasure.Remaining ?? [])
+        foreach (var record in erasure.Remaining?.Where(record => record.Kind != "request") ?? [])
             session.Terminal.Tell($"Not erased: {record.Kind} {record.Name}. {record.Reason}");
     }
 
@@ -142,29 +147,50 @@ internal static class PersonCommands
     {
         var name = Name();
         var reason = new Option<string>("--reason") { Description = "The reason for the erasure. It is kept in the audit log, so it must not identify the person.", HelpName = "TEXT", Required = true };
-        var yes = new Option<bool>("--yes") { Description = "Confirm the erasure, which cannot be undone. The command does nothing without this option." };
+        var yes = new Option<bool>("--yes") { Description = "Confirm the erasure, which cannot be undone. Without it, the command only shows the effect." };
         var command = new Command("erase", "Erase a person's data, and list the pending requests and policy histories that still mention them. Safe to run again.") { name, reason, yes };
         command.Add(AdminApproval.WaitOption());
         command.SetAction(async (parsed, cancellationToken) =>
         {
+            var (api, person, body) = (session.ProtectedApi(parsed), parsed.GetValue(name)!, new ReasonBody(parsed.GetValue(reason)!));
             if (!parsed.GetValue(yes))
-                throw new UsageException($"This permanently erases the content of all decided requests that mention '{parsed.GetValue(name)}', for all users. Review the data with 'approvals person export', then add --yes to confirm.");
-            var (api, erased, pending, remaining) = (session.ProtectedApi(parsed), 0, new List<Guid>(), new List<RemainingData>());
-            string? cursor = null;
-            do
-            {
-                var portion = await api.PostAsync(
-                    PathOf(parsed.GetValue(name)!, "erase", cursor), new ReasonBody(parsed.GetValue(reason)!), AnswerJson.Default.ReasonBody, AnswerJson.Default.PersonErasure, cancellationToken);
-                erased += portion.Erased;
-                pending.AddRange(portion.Pending);
-                remaining.AddRange(portion.Remaining ?? []);
-                cursor = portion.NextCursor;
-            }
-            while (cursor is not null);
-
-            PrintErasure(session, parsed, new PersonErasure(erased, pending, null, remaining));
+                throw new UsageException($"{await EffectOfAsync(api, person, cancellationToken)} Add --yes to confirm.");
+            PrintErasure(session, parsed, await EraseAsync(api, person, body, isDryRun: false, cancellationToken));
             return ExitCodes.Ok;
         });
         return command;
+    }
+
+    /// <summary>It sends no reason, so that a server without dry runs refuses the call.</summary>
+    private static async Task<string> EffectOfAsync(ServiceApi api, string person, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var effect = await EraseAsync(api, person, new ReasonBody(""), isDryRun: true, cancellationToken);
+            return $"This deactivates '{person}', and permanently erases the content of {effect.Erased} requests. "
+                + $"{effect.Pseudonymized} other requests keep their content and show a pseudonym."
+                + (effect.Held is { Count: > 0 } held ? $" {held.Count} more are erased when their legal hold ends." : "")
+                + (effect.Pending.Count > 0 ? $" {effect.Pending.Count} are pending, and are left unchanged." : "");
+        }
+        catch (ApprovalsException refused) when (refused.Problem?.Errors?.Keys.Any(field => field is "dryRun" or "reason") == true)
+        {
+            return $"This permanently erases the content of all decided requests that mention '{person}', for all users.";
+        }
+    }
+
+    private static async Task<PersonErasure> EraseAsync(
+        ServiceApi api, string person, ReasonBody body, bool isDryRun, CancellationToken cancellationToken)
+    {
+        var total = new PersonErasure(0, [], null);
+        do
+        {
+            var path = PathOf(person, "erase", total.NextCursor);
+            path += isDryRun ? (total.NextCursor is null ? "?" : "&") + "dryRun=true" : "";
+            var json = AnswerJson.Default;
+            total = total.Plus(await api.PostAsync(path, body, json.ReasonBody, json.PersonErasure, cancellationToken));
+        }
+        while (total.NextCursor is not null);
+
+        return total;
     }
 }

@@ -3,8 +3,6 @@ using System.Text.Json;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
 using Approvals.Cli.Service;
-using Approvals.Client;
-using Approvals.Client.Transport;
 using Spectre.Console;
 
 namespace Approvals.Cli.Commands;
@@ -12,12 +10,12 @@ namespace Approvals.Cli.Commands;
 /// <summary><c>approvals policy</c>: named policies, which say who decides instead of who asks.</summary>
 internal static class PolicyCommands
 {
-    private const string Policies = "api/policies";
+    public const string Policies = "api/policies";
 
     public static Command Build(Session session) =>
         new("policy", "Manage named policies, which set who must approve a request.") { List(session), Show(session), Apply(session), PolicyReplayCommand.Build(session), Delete(session) };
 
-    private static string PathOf(string name) => $"{Policies}/{name}";
+    public static string PathOf(string name) => $"{Policies}/{name}";
 
     private static Command List(Session session)
     {
@@ -71,7 +69,7 @@ internal static class PolicyCommands
             Description = "A warning code that does not fail --strict. Can be repeated.",
             HelpName = "CODE",
         };
-        var command = new Command("apply", "Create or update policies from files, and print the changes. Requires the operator role.")
+        var command = new Command("apply", "Apply policy files as one change, and print the differences. Requires the operator role.")
         {
             paths, check, prune, strict, allow, AdminApproval.WaitOption(),
         };
@@ -101,130 +99,5 @@ internal static class PolicyCommands
         return command;
     }
 
-    private static string NameOf(JsonElement policy) => policy.GetProperty("name").GetString()!;
-
-    /// <summary>One run of <c>apply</c>. The service judges every file before the first change, so that a mistake in one leaves all as they are.</summary>
-    /// <param name="isCheck">Whether nothing is changed.</param>
-    /// <param name="isStrict">Whether a warning prevents all changes.</param>
-    private sealed class PolicyApplication(Session session, ParseResult parsed, bool isCheck, bool isStrict)
-    {
-        private readonly ServiceApi api = session.ProtectedApi(parsed);
-        private readonly List<PolicyOutcome> outcomes = [];
-        private bool isBlocked;
-
-        /// <summary>The codes of the warnings that do not fail <c>--strict</c>.</summary>
-        public required string[] AllowedWarnings { get; init; }
-
-        /// <param name="prunes">Whether the policies without a file are deleted.</param>
-        /// <returns>The exit code.</returns>
-        public async Task<int> RunAsync(IReadOnlyList<PolicyFile> files, bool prunes, CancellationToken cancellationToken)
-        {
-            var stored = (await api.GetAsync(Policies, AnswerJson.Default.PolicyList, cancellationToken)).Items.ToDictionary(NameOf, StringComparer.Ordinal);
-            if (await JudgeAsync(files, cancellationToken) is not { } wanted)
-                return ExitCodes.Error;
-            var strictFailure = isStrict ? StrictFailure(wanted) : null;
-            isBlocked = strictFailure is not null && !isCheck;
-            try
-            {
-                foreach (var (file, policy) in files.Zip(wanted))
-                    await ApplyAsync(file, stored.TryGetValue(file.Name, out var known) ? known : null, policy, cancellationToken);
-                foreach (var name in prunes ? stored.Keys.Except(files.Select(file => file.Name), StringComparer.Ordinal) : [])
-                    await PruneAsync(name, cancellationToken);
-            }
-            finally
-            {
-                // Also after a fault, because what was changed before it stays changed.
-                if (session.IsJson(parsed))
-                    session.Print(parsed, Text.Empty, () => JsonSerializer.Serialize(outcomes, AnswerJson.Default.IReadOnlyListPolicyOutcome));
-            }
-
-            if (strictFailure is not null)
-            {
-                session.Terminal.Tell(strictFailure + " Nothing was changed.");
-                return ExitCodes.Error;
-            }
-
-            return isCheck && outcomes.Exists(outcome => outcome.Result != PolicyOutcome.Unchanged) ? ExitCodes.Error : ExitCodes.Ok;
-        }
-
-        /// <returns>Why <c>--strict</c> fails; null if it passes.</returns>
-        private string? StrictFailure(IReadOnlyList<JsonElement> policies)
-        {
-            var reported = policies.Select(WarningsOf).ToList();
-            if (reported.Contains(null))
-                return "The server did not report warnings. --strict requires version 0.3.0 or later on every node.";
-            var count = reported.SelectMany(warnings => warnings!)
-                .Count(warning => warning.FailsStrictMode && !AllowedWarnings.Contains(warning.Code, StringComparer.Ordinal));
-            return count == 0 ? null : $"--strict failed because of {count} {(count == 1 ? "warning" : "warnings")}.";
-        }
-
-        /// <returns>Null if the server does not report warnings.</returns>
-        private static IReadOnlyList<PolicyWarning>? WarningsOf(JsonElement policy) =>
-            policy.TryGetProperty("warnings", out var warnings) ? warnings.Deserialize(AnswerJson.Default.IReadOnlyListPolicyWarning) : null;
-
-        /// <returns>The policies as the service would store them; null when it refuses one.</returns>
-        private async Task<IReadOnlyList<JsonElement>?> JudgeAsync(IReadOnlyList<PolicyFile> files, CancellationToken cancellationToken)
-        {
-            var policies = new List<JsonElement>();
-            foreach (var file in files)
-            {
-                try
-                {
-                    policies.Add(await api.PutAsync(PathOf(file.Name) + "?dryRun=true", file.Document, cancellationToken));
-                }
-                catch (ApprovalsException wrong) when (wrong.Code is ErrorCodes.InvalidRequest or ErrorCodes.TooLarge)
-                {
-                    session.Terminal.Tell($"{file.Path}: {session.Explain(wrong)}");
-                }
-            }
-
-            return policies.Count == files.Count ? policies : null;
-        }
-
-        private async Task ApplyAsync(PolicyFile file, JsonElement? stored, JsonElement wanted, CancellationToken cancellationToken)
-        {
-            var differences = PolicyText.Differences(stored, wanted);
-            var result = stored is null ? PolicyOutcome.Created : differences.Count > 0 ? PolicyOutcome.Changed : PolicyOutcome.Unchanged;
-            if (isBlocked && result != PolicyOutcome.Unchanged)
-                result = PolicyOutcome.Blocked;
-            else if (!isCheck && result != PolicyOutcome.Unchanged)
-                await SaveAsync(file, cancellationToken);
-            Tell(new PolicyOutcome(file.Name, result, result == PolicyOutcome.Blocked ? [] : differences) { Warnings = WarningsOf(wanted) });
-        }
-
-        private async Task SaveAsync(PolicyFile file, CancellationToken cancellationToken)
-        {
-            try
-            {
-                await api.PutAsync(new Query(PathOf(file.Name)).Add("source", SourceOf(file)).ToString(), file.Document, cancellationToken);
-            }
-            catch (ApprovalsException refused) when (refused.Problem?.Errors?.ContainsKey("source") == true)
-            {
-                // Servers before version 0.2.0 refuse the parameter.
-                await api.PutAsync(PathOf(file.Name), file.Document, cancellationToken);
-            }
-        }
-
-        /// <summary>The file, preceded by its repository if the CI system names one; null for standard input.</summary>
-        private string? SourceOf(PolicyFile file) => !File.Exists(file.Path) ? null
-            : (session.Environment("GITHUB_REPOSITORY") ?? session.Environment("CI_PROJECT_PATH")) is { } repository ? $"{repository}: {Path.GetFileName(file.Path)}"
-            : Path.GetFileName(file.Path);
-
-        private async Task PruneAsync(string name, CancellationToken cancellationToken)
-        {
-            if (!isCheck && !isBlocked)
-                await api.DeleteAsync(PathOf(name), cancellationToken);
-            Tell(new PolicyOutcome(name, isBlocked ? PolicyOutcome.Blocked : PolicyOutcome.Deleted, []));
-        }
-
-        private void Tell(PolicyOutcome outcome)
-        {
-            outcomes.Add(outcome);
-            if (session.IsJson(parsed))
-                return;
-            session.Terminal.Write(Format.Cell(PolicyText.Outcome(outcome, isCheck)));
-            foreach (var warning in outcome.Warnings ?? [])
-                session.Terminal.Tell(Format.Cell(PolicyText.Warning(outcome.Name, warning)));
-        }
-    }
+    public static string NameOf(JsonElement policy) => policy.GetProperty("name").GetString()!;
 }

@@ -17,7 +17,7 @@ internal static class ApprovalView
         ("Status", new Text(StatusOf(approval), StyleOf(approval))),
         ("Reason", Format.Text(approval.Decision?.Reason)),
         ("Approved with", approval.Decision is { Outcome: ApprovalStatus.Approved } given ? ValuesOf(approval, given.Inputs) : null),
-        ("Started", Format.Text(StartOf(approval))),
+        (approval.Administration == true ? "Applied" : "Started", Format.Text(StartOf(approval))),
         ("Result", ResultOf(approval)),
         ("Unchecked", UncheckedRules(approval.Unchecked)),
         ("Revoked by", Format.Text(approval.Revoked is { } revoked ? $"{revoked.By}, {Format.Time(revoked.At)}{Suffix(revoked.Reason)}" : null)),
@@ -120,6 +120,8 @@ internal static class ApprovalView
     {
         { CollectedAt: { } at, Revoked: null } => Format.Time(at),
         { CollectedAt: { } at } => $"{Format.Time(at)}, before the revocation",
+        { Status: ApprovalStatus.Approved, IsCollectionKnown: true, Administration: true } =>
+            ExitCodes.Of(approval) == ExitCodes.Ok ? "not yet" : "no, the change has lapsed",
         { Status: ApprovalStatus.Approved, IsCollectionKnown: true, Result: null } => "no start has been reported",
         _ => null,
     };

@@ -91,6 +91,9 @@ public sealed record Approval
         set => (field, IsCollectionKnown) = (value, true);
     }
 
+    /// <summary>True for a request of two-person administration. <see cref="CollectedAt"/> is then when its change was applied.</summary>
+    public bool? Administration { get; set; }
+
     /// <summary>False if the server is too old to say whether the approval was collected.</summary>
     internal bool IsCollectionKnown { get; private set; }
 

@@ -5,8 +5,8 @@ using System.Text.Json.Serialization;
 namespace Approvals.Domain.Audit;
 
 /// <summary>The part of an administration log entry that can contain personal data.</summary>
-/// <param name="Actor">Null if this person was erased.</param>
-/// <param name="Subject">Null if this person was erased.</param>
+/// <param name="Actor">A pseudonym if this person was erased, or null if version 0.3.0 erased them.</param>
+/// <param name="Subject">A pseudonym if this person was erased, or null if version 0.3.0 erased them.</param>
 /// <param name="Salt">Unpredictable, so that nobody can guess erased data from the hash.</param>
 public sealed record AdminPayload(string? Actor, string? Subject, JsonObject? Before, JsonObject? After, string Salt)
 {

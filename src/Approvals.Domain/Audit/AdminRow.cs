@@ -10,10 +10,10 @@ public sealed record AdminRow
 
     public required string Type { get; init; }
 
-    /// <summary>Null if this person was erased.</summary>
+    /// <summary>A pseudonym if this person was erased, or null if version 0.3.0 erased them.</summary>
     public required string? Actor { get; init; }
 
-    /// <summary>Null if this person was erased.</summary>
+    /// <summary>A pseudonym if this person was erased, or null if version 0.3.0 erased them.</summary>
     public required string? Subject { get; init; }
 
     /// <summary>The administration request that permitted the change.</summary>

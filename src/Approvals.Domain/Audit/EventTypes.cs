@@ -5,6 +5,8 @@ namespace Approvals.Domain.Audit;
 /// <summary>The name of each event type in the journal. A name never changes, because stored events contain it.</summary>
 public static class EventTypes
 {
+    public const string Pseudonymized = "pseudonymized";
+
     private static readonly (string Name, Type Type, JsonTypeInfo Json)[] All =
     [
         ("requested", typeof(ApprovalEvent.Requested), DomainJson.Compact.Requested),
@@ -23,6 +25,7 @@ public static class EventTypes
         ("allowance-used", typeof(ApprovalEvent.AllowanceUsed), DomainJson.Compact.AllowanceUsed),
         ("allowance-ended", typeof(ApprovalEvent.AllowanceEnded), DomainJson.Compact.AllowanceEnded),
         ("erased", typeof(ApprovalEvent.Erased), DomainJson.Compact.Erased),
+        (Pseudonymized, typeof(ApprovalEvent.Pseudonymized), DomainJson.Compact.Pseudonymized),
     ];
 
     private static readonly Dictionary<Type, string> NamesByType = All.ToDictionary(entry => entry.Type, entry => entry.Name);

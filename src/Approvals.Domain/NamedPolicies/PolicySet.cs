@@ -11,6 +11,9 @@ public sealed class PolicySet(IEnumerable<NamedPolicy> policies, long changes = 
 
     public long Changes => changes;
 
+    /// <summary>All policies, including the deleted ones, which still bind their requesters.</summary>
+    public IEnumerable<NamedPolicy> All => byName.Values;
+
     /// <summary>The policies that are not deleted, by name.</summary>
     public IEnumerable<NamedPolicy> InForce => byName.Values.Where(policy => !policy.IsDeleted).OrderBy(policy => policy.Name, StringComparer.Ordinal);
 

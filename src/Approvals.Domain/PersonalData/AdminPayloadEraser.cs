@@ -6,10 +6,9 @@ namespace Approvals.Domain.PersonalData;
 
 /// <summary>Removes a person from entries of the administration log, and keeps what the entries say about the rules.</summary>
 /// <param name="names">All of the person's names.</param>
-public sealed class AdminPayloadEraser(IEnumerable<Principal> names)
+/// <param name="pseudonym">Takes their place, so that the person's entries still belong together.</param>
+public sealed class AdminPayloadEraser(IEnumerable<Principal> names, Principal pseudonym)
 {
-    private const string Alias = "(erased)";
-
     /// <summary>The fields that describe the subject of an entry about a person.</summary>
     private static readonly string[] ProfileFields = ["displayName", "externalId", "emails"];
 
@@ -21,14 +20,14 @@ public sealed class AdminPayloadEraser(IEnumerable<Principal> names)
     public AdminPayload Erase(string payload, string salt)
     {
         var original = AdminPayload.Parse(payload);
-        var erased = AdminPayload.Parse(mentions.Aggregate(payload, (text, name) => name.Replace(text, Alias)));
+        var erased = AdminPayload.Parse(mentions.Aggregate(payload, (text, name) => name.Replace(text, pseudonym.Name)));
         var isSubject = erased.Subject != original.Subject;
         RemoveDetails(original.Before, erased.Before, isSubject);
         RemoveDetails(original.After, erased.After, isSubject);
         return erased with
         {
-            Actor = erased.Actor == original.Actor ? original.Actor : null,
-            Subject = isSubject ? null : original.Subject,
+            Actor = erased.Actor == original.Actor ? original.Actor : pseudonym.Text,
+            Subject = isSubject ? pseudonym.Text : original.Subject,
             Salt = salt,
         };
     }

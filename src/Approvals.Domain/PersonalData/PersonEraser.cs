@@ -37,6 +37,16 @@ public static class PersonEraser
             .Restore(approval.Id, JsonSerializer.Deserialize(mentions.Replace(request, alias), DomainJson.Compact.ApprovalRequest)!);
     }
 
+    /// <summary>The state with a pseudonym in place of the person's name. Everything else stays.</summary>
+    public static Approval Rename(Approval approval, Principal person, Principal pseudonym)
+    {
+        var mentions = new PersonMentions(person);
+        approval = WithoutIds(approval, person);
+        var state = JsonSerializer.Deserialize(mentions.Replace(StateOf(approval), pseudonym.Name), DomainJson.Compact.ApprovalSnapshot)!;
+        var request = mentions.Replace(TextOf(approval.Request), pseudonym.Name);
+        return state.Restore(approval.Id, JsonSerializer.Deserialize(request, DomainJson.Compact.ApprovalRequest)!, approval.Comments);
+    }
+
     /// <summary>An id says nothing about the person, but it would still tell that several approvals are about the same one.</summary>
     private static Approval WithoutIds(Approval approval, Principal person) => approval with
     {

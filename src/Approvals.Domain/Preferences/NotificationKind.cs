@@ -20,4 +20,7 @@ public enum NotificationKind
 
     /// <summary>Only a failure has recipients. Every result updates earlier messages.</summary>
     ResultReported,
+
+    /// <summary>A change to the rules, which is not about an approval. Preferences cannot turn it off.</summary>
+    Notice,
 }

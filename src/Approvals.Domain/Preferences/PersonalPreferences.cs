@@ -18,7 +18,8 @@ public sealed record PersonalPreferences(
 
     /// <summary>The keys that <see cref="Channels"/> may have.</summary>
     public static IReadOnlyDictionary<string, NotificationKind> Events { get; } =
-        Enum.GetValues<NotificationKind>().ToDictionary(kind => JsonNamingPolicy.CamelCase.ConvertName(kind.ToString()), StringComparer.Ordinal);
+        Enum.GetValues<NotificationKind>().Where(kind => kind != NotificationKind.Notice)
+            .ToDictionary(kind => JsonNamingPolicy.CamelCase.ConvertName(kind.ToString()), StringComparer.Ordinal);
 
     /// <summary>The channels for an event, in order of preference. Null: use the channels of the request.</summary>
     public IReadOnlyList<string>? ChannelsFor(NotificationKind kind) =>

@@ -25,7 +25,11 @@ public sealed record Caller(Principal Self, IReadOnlyCollection<Principal> Group
     [JsonIgnore]
     public Guid? KeyId { get; init; }
 
-    /// <summary>Those who created the caller's API key, directly or through other keys. Set only for overrides and replacements.</summary>
+    /// <summary>Set while an approved change is applied for its proposer. Commands do not carry it.</summary>
+    [JsonIgnore]
+    public AppliedProposal? Applying { get; init; }
+
+    /// <summary>Those who created or own the caller's API key, directly or through other keys. Set only for operator commands.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<Participant>? KeyCreators { get; init; }
 

@@ -9,6 +9,9 @@ namespace Approvals.Domain.Stages;
 /// <summary>Applies the timers that are due.</summary>
 internal static class TimerRules
 {
+    /// <summary>After a longer delay, the server may have been unable to accept an objection.</summary>
+    private static readonly TimeSpan MaxDelayOfApproval = TimeSpan.FromMinutes(5);
+
     /// <summary>Applies them in the order of their due times.</summary>
     public static void ApplyDue(DecisionContext context)
     {
@@ -71,10 +74,16 @@ internal static class TimerRules
             return;
         }
 
-        var outcome = pending.TimeoutAction == TimeoutAction.Approve ? Outcome.Approved : Outcome.Rejected;
+        var obstacle = pending.TimeoutAction == TimeoutAction.Approve ? ObstacleOf(context, due) : null;
+        var outcome = pending.TimeoutAction == TimeoutAction.Approve && obstacle is null ? Outcome.Approved : Outcome.Rejected;
         var inputs = outcome == Outcome.Approved ? AgreedInputs.ForDecision(pending) : null;
-        context.Raise(new ApprovalEvent.Decided(outcome, Cause.Timeout, []) { Inputs = inputs }, due);
+        context.Raise(new ApprovalEvent.Decided(outcome, Cause.Timeout, []) { Inputs = inputs, Reason = obstacle }, due);
     }
+
+    /// <summary>Silence approves only if someone could have objected.</summary>
+    private static string? ObstacleOf(DecisionContext context, DateTimeOffset due) => context.Now - due > MaxDelayOfApproval
+        ? "The timeout did not approve this request, because the server was unavailable at the deadline."
+        : context.SilenceObstacle;
 
     /// <summary>After an outage several reminders may be due at once. People get one for all of them.</summary>
     private static void Remind(DecisionContext context, DateTimeOffset due)

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Approvals.Application;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Keys;
 using Approvals.Application.Lifecycle;
 using Approvals.Domain;

@@ -8,32 +8,32 @@ internal static class AdminSection
 {
     private const int MaxApprovers = 100;
 
-    private static readonly AdminOptions Defaults = new();
+    private static readonly TwoPersonOptions Defaults = new();
 
-    public static AdminOptions Read(SectionReader section)
+    public static TwoPersonOptions Read(SectionReader section)
     {
-        var options = new AdminOptions
+        var options = new TwoPersonOptions
         {
-            Approvers = [.. section.Principals(nameof(AdminOptions.Approvers)).Distinct()],
-            MinApprovers = section.Integer(nameof(AdminOptions.MinApprovers), 1, MaxApprovers) ?? Defaults.MinApprovers,
-            Timeout = section.PositiveDuration(nameof(AdminOptions.Timeout)) ?? Defaults.Timeout,
+            Approvers = [.. section.Principals(nameof(TwoPersonOptions.Approvers)).Distinct()],
+            MinApprovers = section.Integer(nameof(TwoPersonOptions.MinApprovers), 1, MaxApprovers) ?? Defaults.MinApprovers,
+            Timeout = section.PositiveDuration(nameof(TwoPersonOptions.Timeout)) ?? Defaults.Timeout,
         };
         var count = options.Approvers.Count;
         foreach (var service in options.Approvers.Where(approver => approver.Kind == PrincipalKind.Service))
-            section.AddInvalidValue(nameof(AdminOptions.Approvers), service.Text, "a user or a group, because anyone could hold a key");
+            section.AddInvalidValue(nameof(TwoPersonOptions.Approvers), service.Text, "a user or a group, because anyone could hold a key");
         if (count > MaxApprovers)
-            section.AddError(nameof(AdminOptions.Approvers), $"must list at most {MaxApprovers} users and groups");
+            section.AddError(nameof(TwoPersonOptions.Approvers), $"must list at most {MaxApprovers} users and groups");
         if (count > 0 && count < options.MinApprovers && options.Approvers.All(approver => approver.IsUser))
         {
             var error = $"is {options.MinApprovers}, but Approvers lists only {count}. Add approvers or lower MinApprovers";
-            section.AddError(nameof(AdminOptions.MinApprovers), error);
+            section.AddError(nameof(TwoPersonOptions.MinApprovers), error);
         }
 
         return options;
     }
 
     /// <summary>A warning if the section has other values than the defaults, but no approvers; otherwise null.</summary>
-    public static string? NoticeOf(AdminOptions options) =>
+    public static string? NoticeOf(TwoPersonOptions options) =>
         !options.IsEnabled && (options.MinApprovers != Defaults.MinApprovers || options.Timeout != Defaults.Timeout)
             ? "Two-person administration is off, because Approvals:Admin:Approvers lists nobody."
             : null;

@@ -23,7 +23,7 @@ public sealed class ApprovalsOptions
     /// <summary>True if nobody asks without a named policy.</summary>
     public bool PolicyRequired { get; init; }
 
-    public AdminOptions Admin { get; init; } = new();
+    public TwoPersonOptions Admin { get; init; } = new();
 
     /// <summary>A warning when an entry of <see cref="Policies"/> does not allow the defaults; otherwise null.</summary>
     public string? Notice => Policies.Rules.FirstOrDefault(rule => rule.Policy is null && RefusesDefaults(rule)) is { } rule

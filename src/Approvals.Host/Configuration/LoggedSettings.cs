@@ -36,7 +36,7 @@ public sealed record LoggedSettings(IReadOnlyDictionary<string, JsonObject?> Sec
     }
 
     /// <summary>Writing a default into the settings changes no rule.</summary>
-    private static bool IsDefault(string key, string value)
+    internal static bool IsDefault(string key, string value)
     {
         var name = string.Join(':', key.Split(':').Select(part => part.All(char.IsAsciiDigit) ? "N" : part));
         return SettingCatalog.Tables.Values.SelectMany(table => table).Any(setting =>

@@ -25,6 +25,7 @@ public static class OperationsSetup
         builder.Services.AddSingleton<DrainState>();
         builder.Services.AddHealthChecks();
         builder.Services.AddSingleton<Readiness>();
+        builder.Services.AddSingleton(new AccessSettings(builder.Configuration));
         builder.Services.AddSingleton(LoggedSettings.Read(builder.Configuration, settings.Auth));
         builder.Services.AddSingleton(provider => ActivatorUtilities.CreateInstance<UpgradeGuard>(provider, settings));
         builder.Services.AddSingleton<SchemaPreparation>();

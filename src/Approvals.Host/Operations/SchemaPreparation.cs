@@ -2,9 +2,10 @@ using System.Data.Common;
 using System.Net.Sockets;
 using Approvals.Application;
 using Approvals.Application.Accounts;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Journal;
 using Approvals.Application.Lifecycle;
+using Approvals.Application.Notices;
 using Approvals.Host.Configuration;
 using Polly;
 using Polly.Retry;
@@ -17,7 +18,8 @@ namespace Approvals.Host.Operations;
 /// </summary>
 public sealed class SchemaPreparation(
     ISchema schema, ISettingsLog settingsLog, LoggedSettings settings, Readiness readiness, IHostApplicationLifetime lifetime,
-    TimeProvider time, ILogger<SchemaPreparation> log, TimeLimits? timeLimits = null, UpgradeGuard? upgradeGuard = null)
+    TimeProvider time, ILogger<SchemaPreparation> log, TimeLimits? timeLimits = null, UpgradeGuard? upgradeGuard = null,
+    AccessSettings? accessSettings = null, INoticeStore? notices = null)
     : BackgroundService, IHostedLifecycleService
 {
     /// <summary>How long the start waits for a slow database before it continues without it.</summary>
@@ -86,7 +88,11 @@ public sealed class SchemaPreparation(
         if (upgradeGuard is not null)
             await upgradeGuard.ShutOutOlderVersionsAsync(cancellationToken);
         // The node must not apply rules that are not in the log yet.
-        await settingsLog.RecordAsync(settings.Sections, new AdminCall(Invitations.Server), cancellationToken);
+        var others = accessSettings is null ? [] : await accessSettings.ReadAsync(settingsLog, cancellationToken);
+        var sections = settings.Sections.Concat(others).ToDictionary(StringComparer.Ordinal);
+        await settingsLog.RecordAsync(sections, new AdminCall(Invitations.Server), cancellationToken);
+        if (notices is not null)
+            await notices.AdoptOlderAsync(cancellationToken);
         readiness.MarkSchemaPrepared();
     }
 

@@ -1,4 +1,5 @@
 using Approvals.Application.Stranding;
+using Approvals.Application.Timers;
 using Approvals.Domain.Principals;
 using Approvals.Host.Configuration;
 
@@ -12,6 +13,7 @@ public static class StrandingSetup
         var auth = settings.Auth;
         var channels = settings.Channels;
         var hasProvider = auth.Oidc is not null || auth.Jwt.Authority is not null || auth.Scim is not null || auth.DevSignIn;
+        services.AddSingleton<ISilenceCheck, SilenceCheck>();
         return services.AddSingleton<StrandedRequests>().AddSingleton<AffectedRequests>().AddSingleton(provider => new VoterSources
         {
             HasIdentityProvider = hasProvider,

@@ -10,6 +10,8 @@ public sealed class UpgradeGuard(ServiceSettings settings, IOlderVersions older)
     public async Task ShutOutOlderVersionsAsync(CancellationToken cancellationToken)
     {
         // The newest feature comes first, so that a refused start does not prevent a rollback.
+        if (settings.Retention.Minimum > TimeSpan.Zero)
+            await ShutOutAsync(NewFeature.Governance, "Retention:Minimum", cancellationToken);
         if (settings.Auth.Workloads.Count > 0)
             await ShutOutAsync(NewFeature.Workloads, "Auth:Workloads", cancellationToken);
         if (settings.Approvals.Admin.IsEnabled)

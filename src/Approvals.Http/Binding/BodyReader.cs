@@ -29,10 +29,12 @@ public static class BodyReader
 
     /// <summary>Reads the body, and checks the headers Idempotency-Key and If-Match. Without a body the result is undefined.</summary>
     /// <exception cref="ProblemException">The body or a header is malformed (400, 413, 415).</exception>
-    public static async ValueTask<JsonElement> ReadAsync(HttpContext context)
+    public static async ValueTask<JsonElement> ReadAsync(HttpContext context, int maxBytes = MaxBytes)
     {
         RefuseCompressed(context);
-        var bytes = await ReadBytesAsync(context.Request);
+        if (maxBytes > MaxBytes && context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit)
+            limit.MaxRequestBodySize = maxBytes;
+        var bytes = await ReadBytesAsync(context.Request, maxBytes);
         if (bytes.Length > 0 && !IsJson(context.Request.ContentType))
             throw new ProblemException(Problems.UnsupportedMediaType);
         var body = bytes.Length == 0 ? default : StrictJson.Parse(bytes.AsSpan().StartsWith(ByteOrderMark) ? bytes.AsSpan(ByteOrderMark.Length) : bytes);
@@ -53,16 +55,16 @@ public static class BodyReader
     /// The read does not use the cancellation token of the request, because a cancelled read leaves the connection in the middle of a read when the client
     /// hangs up. Without the token the read ends by itself, with the exception that <see cref="BrokenBody"/> handles.
     /// </remarks>
-    private static async ValueTask<byte[]> ReadBytesAsync(HttpRequest request)
+    private static async ValueTask<byte[]> ReadBytesAsync(HttpRequest request, int maxBytes)
     {
-        if (request.ContentLength > MaxBytes)
-            throw new ProblemException(Problems.TooLarge);
+        if (request.ContentLength > maxBytes)
+            throw TooLarge(maxBytes);
         while (true)
         {
             var read = await request.BodyReader.ReadAsync(CancellationToken.None);
-            if (read.IsCompleted || read.Buffer.Length > MaxBytes)
+            if (read.IsCompleted || read.Buffer.Length > maxBytes)
             {
-                var bytes = read.Buffer.Length > MaxBytes ? throw new ProblemException(Problems.TooLarge) : read.Buffer.ToArray();
+                var bytes = read.Buffer.Length > maxBytes ? throw TooLarge(maxBytes) : read.Buffer.ToArray();
                 request.BodyReader.AdvanceTo(read.Buffer.End);
                 return bytes;
             }
@@ -70,6 +72,10 @@ public static class BodyReader
             request.BodyReader.AdvanceTo(read.Buffer.Start, read.Buffer.End);
         }
     }
+
+    private static ProblemException TooLarge(int maxBytes) => new(maxBytes == MaxBytes
+        ? Problems.TooLarge
+        : new Problem(ErrorKind.TooLarge, $"The request body must not exceed {maxBytes / 1024} KiB."));
 
     public static async Task<IFormCollection> ReadFormAsync(HttpContext context)
     {

@@ -3,6 +3,7 @@ using Approvals.Application.Cluster;
 using Approvals.Application.Commands;
 using Approvals.Application.Creation;
 using Approvals.Application.Journal;
+using Approvals.Application.PersonalData;
 using Approvals.Application.TwoPerson;
 using Approvals.Domain;
 using Approvals.Http.RateLimiting;
@@ -28,7 +29,8 @@ public static class Problems
             new(ErrorKind.RateLimited, limited.Message) { RetryAfter = limited.RetryAfterSeconds, Limit = limited.PerMinute is { } permits ? RateLimitPolicy.ForCreates(permits) : null },
         RequestInFlightException => new(ErrorKind.InFlight, failure.Message) { RetryAfter = 1 },
         ApprovalRequiredException required => new(ErrorKind.ApprovalRequired, failure.Message, Approval: required.Approval),
-        AdminRefusedException refused => Of(refused.Refusal, null),
+        ProposalRefusedException refused => Of(refused.Refusal, null),
+        SelfErasureException => ProblemException.Invalid("name", failure.Message).Problem,
         RevokedKeyException => new(ErrorKind.Unauthenticated, failure.Message),
         _ when IsOutOfTime(failure) =>
             new(ErrorKind.Unavailable, "The database timed out. Retry the request. For a list or report, add filters or choose a shorter time range.") { RetryAfter = 2 },

@@ -1,9 +1,9 @@
 using System.Data.Common;
 using System.Text.Json.Nodes;
 using Approvals.Application.Accounts;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Domain.Principals;
-using Approvals.Storage.Administration;
+using Approvals.Storage.AdminLog;
 using Approvals.Storage.People;
 using Approvals.Storage.Setup;
 
@@ -22,7 +22,9 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
     private readonly NameTransfer names = new(database.Dialect);
 
     public Task<Invitation?> AddAsync(
-        NewLink link, InvitationSpec spec, AdminCall call, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
+        NewLink link, InvitationSpec spec, AdminCall call,
+        CancellationToken cancellationToken) => database.Requests.ProtectedTransactionAsync(
+        call,
         async connection =>
         {
             await people.LockAsync(connection, cancellationToken);
@@ -38,8 +40,8 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
             await connection.ExecuteAsync(
                 """
                 DELETE FROM invitations WHERE person_id = @person;
-                INSERT INTO invitations (token_digest, person_id, roles, groups, issued_by, is_emailed, expires_at)
-                VALUES (@Digest, @person, @roles, @groups, @issuer, @IsEmailed, date_trunc('milliseconds', clock_timestamp()) + @Lifetime)
+                INSERT INTO invitations (token_digest, person_id, roles, groups, issued_by, is_issuer_verified, is_emailed, expires_at)
+                VALUES (@Digest, @person, @roles, @groups, @issuer, true, @IsEmailed, date_trunc('milliseconds', clock_timestamp()) + @Lifetime)
                 """,
                 new
                 {
@@ -222,18 +224,23 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
 
     private static async Task<Link?> FindAsync(DbConnection connection, string digest, CancellationToken cancellationToken) => (await connection.QueryAsync(
         $"""
-        SELECT a.person_id, a.name, i.issued_by, i.expires_at, a.invited_by IS NOT NULL, i.is_emailed
+        SELECT a.person_id, a.name, i.issued_by, i.expires_at, a.invited_by IS NOT NULL, i.is_emailed,
+          a.person_id IS NOT NULL AND NOT i.is_issuer_verified AND EXISTS (SELECT 1 FROM api_keys WHERE name = @server)
         FROM invitations i LEFT JOIN local_accounts a ON a.person_id = i.person_id
         WHERE i.token_digest = @digest AND i.expires_at > clock_timestamp() AND (a.person_id IS NOT NULL OR (i.person_id IS NULL AND {IsSetupOpen}))
         """,
-        new { digest },
+        new { digest, server = ServerNames.Server.Name },
         row => new Link(
             row.IsDBNull(0) ? null : row.GetGuid(0),
-            new Invitation(row.IsDBNull(1) ? null : Principal.Parse(row.GetString(1)), Principal.Parse(row.GetString(2)), row.Time(3), row.GetBoolean(4))
+            new Invitation(row.IsDBNull(1) ? null : Principal.Parse(row.GetString(1)), IssuerOf(row), row.Time(3), row.GetBoolean(4))
             {
                 IsEmailed = row.GetBoolean(5),
             }),
         cancellationToken)).SingleOrDefault();
+
+    /// <summary>Older versions recorded an API key with the server's name as the server itself.</summary>
+    private static Principal IssuerOf(DbDataReader row) =>
+        row.GetBoolean(6) ? ServerNames.OfCaller(Principal.Parse(row.GetString(2))) : Principal.Parse(row.GetString(2));
 
     /// <param name="Person">Null for a setup link.</param>
     private sealed record Link(Guid? Person, Invitation Invitation);

@@ -1,10 +1,11 @@
 using System.Data.Common;
 using System.Text.Json.Nodes;
 using Approvals.Application.Accounts;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
+using Approvals.Application.Protection;
 using Approvals.Domain.Accounts;
 using Approvals.Domain.Principals;
-using Approvals.Storage.Administration;
+using Approvals.Storage.AdminLog;
 using Approvals.Storage.Groups;
 using Approvals.Storage.People;
 
@@ -45,28 +46,26 @@ internal sealed class LocalAccountStore(SqlDatabase database) : ILocalAccountSto
             LocalAccountRows.RolesOf(row, 3), LocalAccountRows.GroupsOf(row, 4)),
         cancellationToken);
 
-    public Task<bool> EditAsync(LocalAccount edited, Principal? group, AdminCall call, CancellationToken cancellationToken)
+    public Task<bool> EditAsync(ProtectedCall.EditAccount edit, int? version, AdminCall call, CancellationToken cancellationToken)
     {
-        var groups = LocalAccountRows.TextsOf(edited.Groups)!;
         var hasWritten = false;
-        return database.Requests.TransactionAsync(
+        return database.Requests.ProtectedTransactionAsync(
+            call,
             async connection =>
             {
                 await people.LockAsync(connection, cancellationToken);
-                if (await AccountState.ReadAsync(connection, edited.Name, cancellationToken) is not { } before)
+                if (await AccountState.ReadAsync(connection, edit.Name, cancellationToken) is not { } before)
                     return false;
-                var after = before with { DisplayName = edited.DisplayName, Roles = edited.Roles, Groups = groups };
+                var after = before.With(edit);
                 var isSame = JsonNode.DeepEquals(before.ToJson(), after.ToJson());
-                // A trial without changes is not rolled back, and the update would alter an approved invitation.
-                if (isSame && call.IsTrial)
-                    return true;
                 // The transaction runs again if its connection broke before the answer. It then finds its own change.
-                if (!await UpdateAsync(connection, edited, call.Actor, cancellationToken))
+                if ((hasWritten && isSame) || !await UpdateAsync(connection, after, version, call.Actor, cancellationToken))
                     return hasWritten && isSame;
-                if (group is not null)
+                if (edit.KeptGroup is { } group)
                     await LocalGroupStore.InsertAsync(connection, group, cancellationToken);
-                var updated = new AdminChange("account.updated", edited.Name.Text, before.ToJson(), after.ToJson());
-                await log.WriteAsync(connection, call, isSame ? [] : [updated, .. after.MembershipsSince(before)], cancellationToken);
+                var updated = new AdminChange("account.updated", edit.Name.Text, before.ToJson(), after.ToJson());
+                List<AdminChange> logged = isSame ? [] : [updated, .. after.MembershipsSince(before)];
+                await log.WriteAsync(connection, call, logged, [.. after.DifferencesFrom(before)], cancellationToken);
                 hasWritten = true;
                 return true;
             },
@@ -118,14 +117,14 @@ internal sealed class LocalAccountStore(SqlDatabase database) : ILocalAccountSto
 
     /// <returns>False if the account has another version.</returns>
     private static async Task<bool> UpdateAsync(
-        DbConnection connection, LocalAccount edited, Principal by, CancellationToken cancellationToken)
+        DbConnection connection, AccountState edited, int? version, Principal by, CancellationToken cancellationToken)
     {
         var updated = await connection.QueryAsync(
             """
             UPDATE local_accounts SET roles = @roles, groups = @groups, version = version + 1
-            WHERE name = @Text AND version = @Version RETURNING person_id
+            WHERE name = @Text AND version = coalesce(CAST(@version AS integer), version) RETURNING person_id
             """,
-            new { edited.Name.Text, edited.Version, roles = (int)edited.Roles, groups = LocalAccountRows.TextsOf(edited.Groups) },
+            new { edited.Name.Text, version, roles = (int)edited.Roles, groups = edited.Groups },
             row => row.GetGuid(0), cancellationToken);
         if (updated is not [var person])
             return false;
@@ -136,7 +135,7 @@ internal sealed class LocalAccountStore(SqlDatabase database) : ILocalAccountSto
         if (!edited.Roles.HasFlag(Roles.Operator))
             await RevokeLinksFromAsync(connection, edited.Name, cancellationToken);
         await LocalAccountRows.RecordAsync(
-            connection, person, AccountChangeType.Edited, by, edited.Roles, edited.Groups, cancellationToken);
+            connection, person, AccountChangeType.Edited, by, edited.Roles, [.. edited.Groups.Select(Principal.Parse)], cancellationToken);
         return true;
     }
 

@@ -7,7 +7,7 @@ using Approvals.Storage.Migrations;
 namespace Approvals.Storage.Cluster;
 
 /// <summary>The table <c>cluster_nodes</c>, which only PostgreSQL has. Nodes find each other through it, and operators see them in it.</summary>
-internal sealed class ClusterNodes(SqlDatabase database, AdminOptions? admin = null) : IClusterDirectory, INodeTable
+internal sealed class ClusterNodes(SqlDatabase database, TwoPersonOptions? admin = null) : IClusterDirectory, INodeTable
 {
     /// <summary>
     /// Only one node at a time may form a cluster or remove others. The lock is a statement of its own, so that the next statement sees what the

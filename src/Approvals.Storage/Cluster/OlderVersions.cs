@@ -25,6 +25,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time) : I
         [NewFeature.OverrideInputs] = new(database, time, since: 44),
         [NewFeature.GuardedClaims] = new(database, time, since: 45),
         [NewFeature.ExactConditions] = new(database, time, since: 45),
+        [NewFeature.Governance] = new(database, time, since: 46),
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)

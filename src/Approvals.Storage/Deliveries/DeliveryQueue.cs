@@ -1,6 +1,7 @@
 using System.Data;
 using System.Data.Common;
 using Approvals.Application.Deliveries;
+using Approvals.Domain;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Requests;
 using Approvals.Storage.Keys;
@@ -95,7 +96,7 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
                       isolation = CASE WHEN CAST(@presumedCrashes AS integer) IS NULL THEN 2 ELSE n.isolation END
                     """,
                     $"id {dialect.In("@ids")} AND lease_owner = @Owner AND (status = 'pending') IS TRUE")};
-                SELECT {LeasedColumns} FROM approval_notifications n JOIN approval_requests r ON r.id = n.approval_id
+                SELECT {LeasedColumns} FROM approval_notifications n LEFT JOIN approval_requests r ON r.id = n.approval_id
                 WHERE n.id {dialect.In("@ids")} AND n.lease_owner = @Owner AND (n.status = 'pending') IS TRUE
                 """,
                 new { ids = ids.ToArray(), presumedCrashes, terms.Owner, terms.Lease }, cancellationToken),
@@ -129,7 +130,7 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
             UPDATE approval_notifications AS n
             SET lease_owner = @Owner, lease_until = clock_timestamp() + @Lease, next_attempt_at = clock_timestamp() + @Lease, {CrashStatements.TakeOver}
             WHERE id {dialect.In("@ids")};
-            SELECT {LeasedColumns} FROM approval_notifications n JOIN approval_requests r ON r.id = n.approval_id WHERE n.id {dialect.In("@ids")}
+            SELECT {LeasedColumns} FROM approval_notifications n LEFT JOIN approval_requests r ON r.id = n.approval_id WHERE n.id {dialect.In("@ids")}
             """,
             new { ids = ids.ToArray(), terms.Owner, terms.Lease }, cancellationToken);
 
@@ -138,10 +139,10 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
         var restored = new RestoredApprovals();
         var leased = await connection.QueryAsync(
             sql, values,
-            row => EnumNames.Find<NotificationKind>(row.GetString("event")) is not { } kind || restored.Of(row) is not { } approval ? null : new LeasedDelivery
+            row => !TryRead(row, out var kind, out var approval) ? null : new LeasedDelivery
             {
                 Id = row.GetGuid("id"),
-                ApprovalId = approval.Id,
+                ApprovalId = row.GetGuid("approval_id"),
                 Version = row.GetInt32("version"),
                 Event = kind,
                 Recipient = row.GetString("recipient"),
@@ -161,7 +162,7 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
                 CreatedAt = row.Time("created_at"),
                 DatabaseTime = row.Time("now"),
                 LeasedUntil = row.Time("lease_until"),
-                Approval = CollectedDecisions.WithTime(approval, row, row.GetOrdinal("collected_at")),
+                Approval = approval is null ? null : CollectedDecisions.WithTime(approval, row, row.GetOrdinal("collected_at")),
                 AttemptsBefore = row.GetInt32("schedule_from"),
                 DisabledAddress = row.TextOrNull("disabled_address"),
                 Evidence = CrashStatements.Read(row),
@@ -169,5 +170,14 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
             cancellationToken);
         return [.. leased.OfType<LeasedDelivery>()
             .OrderByDescending(delivery => delivery.Priority).ThenBy(delivery => delivery.CreatedAt).ThenBy(delivery => delivery.Version)];
+
+        // Skips an event or a state that only a newer version understands.
+        bool TryRead(DbDataReader row, out NotificationKind kind, out Approval? approval)
+        {
+            var known = EnumNames.Find<NotificationKind>(row.GetString("event"));
+            kind = known.GetValueOrDefault();
+            approval = known is null || row.IsDBNull("state") ? null : restored.Of(row);
+            return approval is not null || known == NotificationKind.Notice;
+        }
     }
 }

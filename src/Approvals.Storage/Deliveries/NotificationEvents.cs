@@ -14,6 +14,8 @@ internal sealed class NotificationEvents(SqlDatabase database) : INotificationEv
             WHERE n.id {database.Dialect.In("@ids")} AND n.event <> 'undelivered' AND l.payload IS NOT NULL
               AND l.type IN ('requested', 'reminded', 'vote-cast', 'vote-retracted', 'delegated', 'delegation-revoked', 'commented',
                 'revoked', 'result-reported')
+              AND (l.type <> 'delegated' OR NOT EXISTS (
+                SELECT 1 FROM approval_audit_log p WHERE p.approval_id = l.approval_id AND p.type = '{EventTypes.Pseudonymized}'))
             """,
             new { ids = notifications.ToArray() }, row => (Id: row.GetGuid(0), Event: Read(row.GetString(1))), cancellationToken))
         .Where(found => found.Event is not null).ToDictionary(found => found.Id, found => found.Event!);

@@ -11,11 +11,17 @@ internal sealed class OutboxFacts(SqlDialect dialect)
 {
     private readonly string preferencesSql = PreferenceStore.CopiesSql(dialect);
 
+    /// <summary>Only the sign-out of an erased person remains. It counts as a name that has ended.</summary>
     private readonly string namesSql = $"""
         SELECT n.name, n.since, n.until, (
           SELECT a.name FROM person_names a WHERE a.person_id = n.person_id AND a.until IS NULL AND a.name LIKE '%@%'
           ORDER BY a.since DESC, a.name LIMIT 1)
         FROM person_names n WHERE n.name {dialect.In("@people")}
+        UNION ALL
+        SELECT item.value, s.signed_out_at, s.signed_out_at, NULL
+        FROM {dialect.Items("@people")} JOIN signed_out_people s ON s.person_digest = {dialect.Sha256("item.value")}
+        WHERE NOT EXISTS (SELECT 1 FROM known_people k WHERE k.person = item.value)
+          AND NOT EXISTS (SELECT 1 FROM person_names n WHERE n.name = item.value)
         """;
 
     /// <summary>A message that was sent is still there if an operator asked to send it again, and that failed or was dropped.</summary>

@@ -16,8 +16,8 @@ internal sealed class PostgresDeliveryQueue(SqlDatabase database, QueueStarts st
             {DueSql.Replace("/*which*/", which.Approvals is null ? $"{IsDue} AND {Statements.IsIn("n", which)}" : Statements.IsIn("n", which), StringComparison.Ordinal)}
             UPDATE approval_notifications n
             SET lease_owner = @Owner, lease_until = clock_timestamp() + @lease, next_attempt_at = clock_timestamp() + @lease, {CrashStatements.TakeOver}
-            FROM taken, approval_requests r
-            WHERE n.id = taken.id AND r.id = n.approval_id
+            FROM taken LEFT JOIN approval_requests r ON r.id = taken.approval_id
+            WHERE n.id = taken.id
             RETURNING {LeasedColumns}
             """,
             new

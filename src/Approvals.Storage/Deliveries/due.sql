@@ -51,7 +51,7 @@ WITH candidate AS MATERIALIZED (
 taken AS MATERIALIZED (
   -- An array and no join, and IS TRUE, because while the planner knows nothing of a new table it would look through all that is due, for each candidate, or
   -- through an index of all that waits, instead of the primary key.
-  SELECT n.id FROM approval_notifications n
+  SELECT n.id, n.approval_id FROM approval_notifications n
   WHERE n.id = ANY (ARRAY(SELECT id FROM candidate)) AND (n.status = 'pending' AND n.next_attempt_at <= now()) IS TRUE
   ORDER BY n.id
   LIMIT @limit

@@ -1,9 +1,9 @@
 using System.Data.Common;
 using System.Text.Json.Nodes;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Groups;
 using Approvals.Domain.Principals;
-using Approvals.Storage.Administration;
+using Approvals.Storage.AdminLog;
 
 namespace Approvals.Storage.Groups;
 
@@ -28,7 +28,8 @@ internal sealed class LocalGroupStore(SqlDatabase database) : ILocalGroupStore
 
     private Task<bool> ChangeAsync(
         Func<DbConnection, Task<int>> write, AdminChange change, AdminCall call, CancellationToken cancellationToken) =>
-        database.Requests.TransactionAsync(
+        database.Requests.ProtectedTransactionAsync(
+            call,
             async connection =>
             {
                 if (await write(connection) == 0)

@@ -108,13 +108,11 @@ internal sealed class SqliteBatchWriter(SqliteDatabase database, TimeProvider ti
         // Nothing is created when the id or the idempotency key exists.
         if (Write(session, entry.IsCreate ? Created : Changed, pending) == 0)
             return false;
-        // Only an erasure changes the request.
-        if (!entry.IsCreate && state.Request is not null)
-        {
+        if (entry.ErasedVersions.Count > 0)
             session.Execute("DELETE FROM approval_search WHERE approval_id = $1", id);
+        // Only an erasure or a pseudonym changes the request.
+        if (!entry.IsCreate && state.Request is not null)
             session.Execute("UPDATE approval_requests SET title = $2, request = $3 WHERE id = $1", id, entry.After.Request.Title, state.Request);
-        }
-
         if (entry.Closes)
             session.Execute("UPDATE approval_assignees SET open = 0, deadline = NULL, decided_at = $2 WHERE approval_id = $1", id, state.DecidedAt);
         if (entry.Timers is not null)

@@ -1,10 +1,10 @@
 using System.Data;
 using System.Data.Common;
 using Approvals.Application.Access;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
-using Approvals.Storage.Administration;
+using Approvals.Storage.AdminLog;
 using Approvals.Storage.NamedPolicies;
 
 namespace Approvals.Storage.Keys;
@@ -24,7 +24,8 @@ internal sealed class ApiKeyStore(SqlDatabase database) : IApiKeyStore
     private readonly AdminLogWriter log = new(database.Dialect);
 
     public Task<AddedApiKey> AddAsync(NewApiKey key, AdminCall call, CancellationToken cancellationToken) =>
-        database.Requests.TransactionAsync(
+        database.Requests.ProtectedTransactionAsync(
+            call,
             async connection =>
             {
                 var isInserted = await InsertAsync(connection, key, cancellationToken) == 1;

@@ -9,10 +9,13 @@ internal sealed class CollectedDecisions(SqlDatabase database) : ICollectedDecis
 {
     /// <summary>
     /// The time at which the approval <c>r</c> was collected, or null. Versions before 0.4.0 record no time, so the time of the decision
-    /// stands in for it.
+    /// stands in for it. For an administration request, it is the time at which its change was applied.
     /// </summary>
     public const string TimeSql = $"""
-        CASE WHEN r.status = 'approved' THEN (
+        CASE WHEN r.status <> 'approved' THEN NULL
+        WHEN (SELECT count(*) FROM admin_requests p WHERE p.approval_id = r.id) > 0
+        THEN (SELECT min(g.at) FROM admin_log g WHERE g.approval_id = r.id)
+        ELSE (
           SELECT coalesce(c.collected_at, r.decided_at) FROM collected_decisions c
           WHERE c.approval_id = r.id AND c.collected_by <> '{ICollectedDecisions.Lapsed}') END
         """;

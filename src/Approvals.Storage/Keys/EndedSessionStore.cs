@@ -1,7 +1,7 @@
 using System.Data.Common;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Keys;
-using Approvals.Storage.Administration;
+using Approvals.Storage.AdminLog;
 
 namespace Approvals.Storage.Keys;
 

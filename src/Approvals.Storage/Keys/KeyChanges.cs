@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Keys;
 using Approvals.Domain.Json;
-using Approvals.Storage.Administration;
+using Approvals.Storage.AdminLog;
 
 namespace Approvals.Storage.Keys;
 

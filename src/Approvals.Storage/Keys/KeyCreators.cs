@@ -22,7 +22,10 @@ internal sealed class KeyCreators(SqlDatabase database) : IKeyCreators
     private async Task<IReadOnlyList<KeyCreator>> ReadAsync(string condition, object values, CancellationToken cancellationToken)
     {
         var rows = await database.Requests.QueryAsync(
-            $"SELECT created_by, max(created_at) FROM api_keys WHERE {condition} GROUP BY created_by",
+            $"""
+            SELECT created_by, max(created_at) FROM api_keys WHERE {condition} GROUP BY created_by
+            UNION ALL SELECT owner, max(created_at) FROM api_keys WHERE {condition} AND owner IS NOT NULL GROUP BY owner
+            """,
             values, CreatorOf, cancellationToken);
         return [.. rows.OfType<KeyCreator>()];
     }

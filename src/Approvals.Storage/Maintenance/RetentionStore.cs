@@ -61,7 +61,8 @@ internal sealed class RetentionStore(SqlDatabase database, TimeProvider time) : 
           WHERE r.status <> 'pending'
             AND (SELECT count(*) FROM approval_intents i WHERE i.approval_id = r.id) = 0
             AND (SELECT count(*) FILTER (WHERE o.status = 'pending') FROM approval_notifications o WHERE o.approval_id = r.id) = 0)
-        SELECT approval_id, version, event, channel, destination, id, is_old AND approval_id {dialect.InQuery("SELECT id FROM finished")}
+        SELECT approval_id, version, event, channel, destination, id,
+          is_old AND (event = 'notice' OR approval_id {dialect.InQuery("SELECT id FROM finished")})
         FROM near ORDER BY approval_id, version, event, channel, destination
         """;
 

@@ -3,13 +3,13 @@ using System.Data.Common;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Application.Access;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Cluster;
 using Approvals.Application.NamedPolicies;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
 using Approvals.Domain.NamedPolicies;
-using Approvals.Storage.Administration;
+using Approvals.Storage.AdminLog;
 
 namespace Approvals.Storage.NamedPolicies;
 
@@ -42,18 +42,28 @@ internal sealed class NamedPolicyStore(SqlDatabase database, IOlderVersions olde
     public Task<IReadOnlyList<PolicyChange>> HistoryAsync(string name, CancellationToken cancellationToken) =>
         database.Requests.QueryAsync($"SELECT {Columns} FROM policy_changes c WHERE c.name = @name ORDER BY c.version", new { name }, ChangeOf, cancellationToken);
 
-    public async Task<bool> AppendAsync(PolicyChange change, AdminCall call, CancellationToken cancellationToken)
+    public async Task<bool> AppendAsync(IReadOnlyList<PolicyChange> changes, AdminCall call, CancellationToken cancellationToken)
     {
-        await older.ShutOutAsync(PolicyFeatures.NewestIn(change.ToPolicy().Document), cancellationToken);
-        return await database.Requests.TransactionAsync(
-            async connection =>
-            {
-                if (await InsertAsync(connection, change, cancellationToken) is not { } changes)
-                    return false;
-                await log.WriteAsync(connection, call, changes, cancellationToken);
-                return true;
-            },
-            cancellationToken);
+        foreach (var feature in changes.Select(change => PolicyFeatures.NewestIn(change.ToPolicy().Document)).Distinct())
+            await older.ShutOutAsync(feature, cancellationToken);
+        try
+        {
+            return await database.Requests.ProtectedTransactionAsync(
+                call,
+                async connection =>
+                {
+                    var logged = new List<AdminChange>();
+                    foreach (var change in changes)
+                        logged.AddRange(await InsertAsync(connection, change, cancellationToken) ?? throw new OvertakenException());
+                    await log.WriteAsync(connection, call, logged, cancellationToken);
+                    return true;
+                },
+                cancellationToken);
+        }
+        catch (OvertakenException)
+        {
+            return false;
+        }
     }
 
     /// <summary>Adds a change in the caller's transaction.</summary>
@@ -105,4 +115,6 @@ internal sealed class NamedPolicyStore(SqlDatabase database, IOlderVersions olde
             Hash = row.GetString("hash"),
             IdempotencyKey = null,
         });
+
+    private sealed class OvertakenException() : AdminRollbackException("Another change to the policy was first.");
 }

@@ -137,14 +137,14 @@ internal sealed class NotificationStore(SqlDatabase database) : INotificationSto
         postgres: $"""
             unnest(@names) AS held (name) CROSS JOIN LATERAL (
               SELECT * FROM approval_notifications n
-              WHERE n.channel = 'in-app' AND n.recipient = held.name AND n.status <> 'dropped' AND {condition}
+              WHERE n.channel = 'in-app' AND n.recipient = held.name AND n.status <> 'dropped' AND n.event <> 'notice' AND {condition}
               ORDER BY n.created_at DESC, n.id DESC LIMIT @limit) n
             """,
         // SQLite has no LATERAL. CROSS JOIN keeps the order of the tables.
         sqlite: $"""
             json_each(@names) AS held CROSS JOIN approval_notifications n ON n.id IN (
               SELECT n.id FROM approval_notifications n
-              WHERE n.channel = 'in-app' AND n.recipient = held.value AND n.status <> 'dropped' AND {condition}
+              WHERE n.channel = 'in-app' AND n.recipient = held.value AND n.status <> 'dropped' AND n.event <> 'notice' AND {condition}
               ORDER BY n.created_at DESC, n.id DESC LIMIT @limit)
             """);
 

@@ -1,8 +1,9 @@
 using System.Data.Common;
 using System.Text.Json.Nodes;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
+using Approvals.Application.Protection;
 using Approvals.Domain.Principals;
-using Approvals.Storage.Administration;
+using Approvals.Storage.AdminLog;
 
 namespace Approvals.Storage.People;
 
@@ -31,6 +32,28 @@ internal sealed record AccountState(Principal Name, string? DisplayName, Roles R
         ["groups"] = LoggedValues.ListOf(Groups),
         ["active"] = IsActive,
     };
+
+    public AccountState With(ProtectedCall.EditAccount edit) => this with
+    {
+        DisplayName = edit.DisplayName is "" ? null : edit.DisplayName ?? DisplayName,
+        Roles = edit.Roles ?? Roles,
+        Groups = [.. Groups.Select(Principal.Parse).Except(edit.Leaves).Union(edit.Joins).Select(group => group.Text)],
+    };
+
+    /// <summary>The changed fields and memberships, without the values that stay the same.</summary>
+    public IEnumerable<AdminChange> DifferencesFrom(AccountState before)
+    {
+        var (old, current) = (before.ToJson(), ToJson());
+        var unchanged = old.Where(field => field.Key == "groups" || JsonNode.DeepEquals(field.Value, current[field.Key])).ToList();
+        foreach (var (name, _) in unchanged)
+        {
+            old.Remove(name);
+            current.Remove(name);
+        }
+
+        var memberships = MembershipsSince(before);
+        return old.Count == 0 ? memberships : memberships.Prepend(new AdminChange("account.updated", Name.Text, old, current));
+    }
 
     /// <summary>The groups that the account has joined and left.</summary>
     /// <param name="before">Null for a new account.</param>

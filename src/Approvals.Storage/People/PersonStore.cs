@@ -1,12 +1,12 @@
 using System.Data.Common;
 using Approvals.Application.Access;
 using Approvals.Application.Accounts;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.People;
 using Approvals.Domain.Participants;
 using Approvals.Domain.People;
 using Approvals.Domain.Principals;
-using Approvals.Storage.Administration;
+using Approvals.Storage.AdminLog;
 using Approvals.Storage.Preferences;
 
 namespace Approvals.Storage.People;
@@ -23,7 +23,7 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
         UPDATE people SET left_at = NULL, changed_at = clock_timestamp() WHERE id = @id AND left_at IS NOT NULL
         """;
 
-    private static readonly AdminCall Provider = new(Principal.Service("identity-provider"));
+    private static readonly AdminCall Provider = new(ServerNames.IdentityProvider);
 
     private readonly SqlDialect dialect = database.Dialect;
 
@@ -95,7 +95,12 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
                 """,
                 new { id }, row => row.GetBoolean(0), cancellationToken);
             if (isNeeded[0])
+            {
+                // The names stay for the pending requests, but the person can no longer vote or be notified.
+                await DeactivateAsync(connection, await ReadAsync(connection, id, cancellationToken), cancellationToken);
                 return null;
+            }
+
             // The row of the person stays, with an id that says nothing, so that version 0.1.0 nodes learn of the change.
             await connection.ExecuteAsync(
                 """

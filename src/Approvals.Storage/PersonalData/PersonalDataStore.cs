@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.People;
 using Approvals.Application.PersonalData;
 using Approvals.Application.Preferences;
@@ -11,7 +11,7 @@ using Approvals.Application.Scim;
 using Approvals.Domain;
 using Approvals.Domain.PersonalData;
 using Approvals.Domain.Principals;
-using Approvals.Storage.Administration;
+using Approvals.Storage.AdminLog;
 using Approvals.Storage.Preferences;
 using Approvals.Storage.Setup;
 
@@ -25,24 +25,24 @@ internal sealed partial class PersonalDataStore(SqlDatabase database, IPreferenc
     private readonly SqlDialect dialect = database.Dialect;
 
     /// <summary>
-    /// The texts of some approvals in which a spelling of the name occurs, and whether each belongs to the state or the journal. Principals and
+    /// The texts of some approvals in which a spelling of the name occurs, with its place: state, list or event type. Principals and
     /// destinations are read as JSON strings, because <see cref="PersonMentions"/> searches JSON. The events of earlier erasures stay, so they are left
     /// out.
     /// </summary>
     private string TextsSql => $"""
-        SELECT id, is_content, text FROM (
-          SELECT r.id, true AS is_content, r.request AS text FROM approval_requests r WHERE r.id {Ids}
-          UNION ALL SELECT r.id, true, {UserInClaim("actor")} FROM approval_requests r WHERE r.id {Ids}
-          UNION ALL SELECT r.id, true, {UserInClaim("user_login")} FROM approval_requests r WHERE r.id {Ids}
-          UNION ALL SELECT r.id, true, r.state FROM approval_requests r WHERE r.id {Ids}
-          UNION ALL SELECT r.id, true, r.comments FROM approval_requests r WHERE r.id {Ids}
-          UNION ALL SELECT r.id, true, r.remarks FROM approval_requests r WHERE r.id {Ids}
-          UNION ALL SELECT l.approval_id, true, l.payload FROM approval_audit_log l WHERE l.approval_id {Ids} AND l.type <> 'erased'
-          UNION ALL SELECT r.id, false, {JsonOf("r.requester")} FROM approval_requests r WHERE r.id {Ids}
-          UNION ALL SELECT a.approval_id, false, {JsonOf("a.principal")} FROM approval_assignees a WHERE a.approval_id {Ids}
-          UNION ALL SELECT v.approval_id, false, {JsonOf("v.principal")} FROM approval_votes v WHERE v.approval_id {Ids}
-          UNION ALL SELECT i.approval_id, false, {dialect.Either("to_json(i.recipients)::text", "i.recipients")} FROM approval_intents i WHERE i.approval_id {Ids}
-          UNION ALL SELECT n.approval_id, false, {JsonOf("n.recipient")} || ' ' || {JsonOf("n.destination")} || ' ' || coalesce(n.note, '') || ' ' || coalesce(n.last_error, '') || ' ' || coalesce({dialect.Either("n.history::text", "n.history")}, '')
+        SELECT id, place, text FROM (
+          SELECT r.id, 'state' AS place, r.request AS text FROM approval_requests r WHERE r.id {Ids}
+          UNION ALL SELECT r.id, 'state', {UserInClaim("actor")} FROM approval_requests r WHERE r.id {Ids}
+          UNION ALL SELECT r.id, 'state', {UserInClaim("user_login")} FROM approval_requests r WHERE r.id {Ids}
+          UNION ALL SELECT r.id, 'state', r.state FROM approval_requests r WHERE r.id {Ids}
+          UNION ALL SELECT r.id, 'state', r.comments FROM approval_requests r WHERE r.id {Ids}
+          UNION ALL SELECT r.id, 'state', r.remarks FROM approval_requests r WHERE r.id {Ids}
+          UNION ALL SELECT l.approval_id, l.type, l.payload FROM approval_audit_log l WHERE l.approval_id {Ids} AND l.type <> 'erased'
+          UNION ALL SELECT r.id, 'list', {JsonOf("r.requester")} FROM approval_requests r WHERE r.id {Ids}
+          UNION ALL SELECT a.approval_id, 'list', {JsonOf("a.principal")} FROM approval_assignees a WHERE a.approval_id {Ids}
+          UNION ALL SELECT v.approval_id, 'list', {JsonOf("v.principal")} FROM approval_votes v WHERE v.approval_id {Ids}
+          UNION ALL SELECT i.approval_id, 'list', {dialect.Either("to_json(i.recipients)::text", "i.recipients")} FROM approval_intents i WHERE i.approval_id {Ids}
+          UNION ALL SELECT n.approval_id, 'list', {JsonOf("n.recipient")} || ' ' || {JsonOf("n.destination")} || ' ' || coalesce(n.note, '') || ' ' || coalesce(n.last_error, '') || ' ' || coalesce({dialect.Either("n.history::text", "n.history")}, '')
             FROM approval_notifications n WHERE n.approval_id {Ids}) written
         WHERE {dialect.Either(
             postgres: "text ILIKE ANY (@patterns)",
@@ -61,12 +61,15 @@ internal sealed partial class PersonalDataStore(SqlDatabase database, IPreferenc
                     $"SELECT id FROM approval_requests WHERE id > @after ORDER BY id LIMIT {BatchSize}", new { after }, row => row.GetGuid(0), cancellationToken);
                 var texts = await connection.QueryAsync(
                     TextsSql, new { ids = ids.ToArray(), patterns = mentions.Spellings.Select(PatternOf).ToArray() },
-                    row => (Id: row.GetGuid(0), IsContent: row.GetBoolean(1), Text: row.GetString(2)), cancellationToken);
+                    row => (Id: row.GetGuid(0), Place: row.GetString(1), Text: row.GetString(2)), cancellationToken);
                 var found = from text in texts
                             where mentions.IsIn(text.Text)
-                            group text.IsContent by text.Id into contents
-                            orderby contents.Key
-                            select new PersonOccurrence(contents.Key, contents.Contains(true));
+                            group text.Place by text.Id into places
+                            orderby places.Key
+                            select new PersonOccurrence(places.Key, IsNamed: places.Any(place => place != "list"))
+                            {
+                                IsOnlyInPayloads = places.Contains("pseudonymized") && !places.Any(place => place is "state" or "list"),
+                            };
                 return new PersonPage([.. found], ids.Count == 0 ? null : ids[^1]);
             },
             cancellationToken);
@@ -134,8 +137,8 @@ internal sealed partial class PersonalDataStore(SqlDatabase database, IPreferenc
         cancellationToken);
 
     public Task RemoveFromAdminLogAsync(
-        IReadOnlyList<Principal> names, AdminCall call, AdminChange erasure, Guid? approvalId, CancellationToken cancellationToken) =>
-        new AdminLogErasure(database, names).RunAsync(call, erasure, approvalId, cancellationToken);
+        AdminPayloadEraser eraser, AdminCall call, AdminChange erasure, Guid? approvalId, CancellationToken cancellationToken) =>
+        new AdminLogErasure(database, eraser, call, approvalId).RunAsync(erasure, cancellationToken);
 
     /// <summary>No index finds a person here, so the statements may take long. Whoever had named the person as out-of-office delegate has none afterwards.</summary>
     public Task RemoveProfileAsync(Principal person, CancellationToken cancellationToken) => database.Unlimited.TransactionAsync(
@@ -167,6 +170,9 @@ internal sealed partial class PersonalDataStore(SqlDatabase database, IPreferenc
                 DELETE FROM known_people WHERE person IN (@person, (SELECT person_key FROM name_holders WHERE name = @person));
                 DELETE FROM sessions WHERE person_digest = @digest;
                 DELETE FROM notification_reads WHERE principal = @person;
+                DELETE FROM approval_notifications WHERE event = 'notice' AND recipient = @person;
+                UPDATE approval_notifications SET status = 'dropped', next_attempt_at = NULL, last_error = 'The recipient was erased.'
+                  WHERE status = 'pending' AND recipient = @person AND lease_owner IS NULL;
                 DELETE FROM policy_notices WHERE recipient = @person;
                 DELETE FROM policy_notice_reads WHERE principal = @person;
                 DELETE FROM confirm_tokens WHERE person = @person;

@@ -1,5 +1,5 @@
 using System.Data.Common;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Journal;
 using Npgsql;
 

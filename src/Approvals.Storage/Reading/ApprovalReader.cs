@@ -30,6 +30,15 @@ internal sealed class ApprovalReader(SqlDatabase database, IJournal journal, Tim
         return found;
     }
 
+    public Task<IReadOnlyList<Guid>> PendingProposalsAboutAsync(Guid id, CancellationToken cancellationToken) =>
+        database.Requests.QueryAsync(
+            $"""
+            SELECT a.approval_id FROM admin_requests a
+            WHERE a.approval_id {database.Dialect.InQuery("SELECT approval_id FROM watched_proposals")} AND a.target_id = @id
+              AND NOT a.is_erasure AND (SELECT status FROM approval_requests r WHERE r.id = a.approval_id) = 'pending'
+            """,
+            new { id }, row => row.GetGuid(0), cancellationToken);
+
     public Task<ApprovalList> PendingAsync(Caller reader, PendingFilter filter, CancellationToken cancellationToken) =>
         PageAsync(
             filter.Limit, filter.Only, filter.Words, filter.IsBulk, dialect => ApprovalLists.Pending(dialect, reader, filter), cancellationToken);

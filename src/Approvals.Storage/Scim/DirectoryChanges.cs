@@ -1,9 +1,9 @@
 using System.Data.Common;
 using System.Text.Json.Nodes;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Scim;
 using Approvals.Domain.Principals;
-using Approvals.Storage.Administration;
+using Approvals.Storage.AdminLog;
 
 namespace Approvals.Storage.Scim;
 
@@ -12,7 +12,7 @@ internal static class DirectoryChanges
 {
     private static readonly JsonNodeOptions AnyCase = new() { PropertyNameCaseInsensitive = true };
 
-    public static AdminCall Call { get; } = new(Principal.Service("directory"));
+    public static AdminCall Call { get; } = new(ServerNames.Directory);
 
     /// <param name="before">Null for a new user.</param>
     /// <param name="after">Null for a deleted user.</param>

@@ -1,9 +1,9 @@
 using System.Data;
 using System.Data.Common;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Scim;
 using Approvals.Domain.Principals;
-using Approvals.Storage.Administration;
+using Approvals.Storage.AdminLog;
 using Approvals.Storage.People;
 
 namespace Approvals.Storage.Scim;

@@ -1,7 +1,7 @@
 using System.Data.Common;
 using Approvals.Application.Scim;
 using Approvals.Domain.Principals;
-using Approvals.Storage.Administration;
+using Approvals.Storage.AdminLog;
 using Approvals.Storage.People;
 
 namespace Approvals.Storage.Scim;

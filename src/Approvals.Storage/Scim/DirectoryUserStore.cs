@@ -1,6 +1,6 @@
 using System.Data;
 using System.Data.Common;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Callers;
 using Approvals.Application.People;
 using Approvals.Application.Scim;

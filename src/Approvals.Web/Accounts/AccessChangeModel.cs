@@ -10,6 +10,9 @@ public sealed record AccessChangeModel(LocalAccount Account, AffectedRequestList
     /// <summary>True if the server can email a link to the user.</summary>
     public bool CanEmail { get; init; }
 
+    /// <summary>True if the operator's changes could not be approved without this user.</summary>
+    public bool LocksOut { get; init; }
+
     /// <summary>The name of the replacement, as typed.</summary>
     public string Replacement { get; init; } = "";
 

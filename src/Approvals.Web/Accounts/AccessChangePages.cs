@@ -124,7 +124,7 @@ internal static class AccessChangePages
                 // A deactivation must not wait for the approval of a replacement.
                 results.Add(new ReplacementResult(id, await TitleOfAsync(id), Failure: null) { ApprovalId = required.Approval.Id });
             }
-            catch (AdminRefusedException refused)
+            catch (ProposalRefusedException refused)
             {
                 results.Add(new ReplacementResult(id, await TitleOfAsync(id), refused.Message));
             }
@@ -149,6 +149,8 @@ internal static class AccessChangePages
         return new AccessChangeModel(account, affected, CallerFilters.HasRecentSignIn(context))
         {
             CanEmail = context.RequestServices.GetRequiredService<IAccountMailer>().FindObstacle(account.Name) is null,
+            LocksOut = await context.RequestServices.GetRequiredService<AdminQuorum>()
+                .DependsOnAsync(context.Person(), account.Name, context.RequestAborted),
         };
     }
 

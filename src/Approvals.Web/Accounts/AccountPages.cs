@@ -106,7 +106,8 @@ internal static class AccountPages
         var edited = account with { Roles = spec.Roles!.Value, Groups = spec.Groups!, Version = int.TryParse(fields["version"], CultureInfo.InvariantCulture, out var version) ? version : 0 };
         if (form.DisplayName is not null)
             edited = edited with { DisplayName = spec.DisplayName };
-        return await ResultOfAsync(context, account, await accounts.EditAsync(edited, context.Person(), context.RequestAborted), "saved");
+        var error = await accounts.EditAsync(account, edited, context.Person(), context.RequestAborted);
+        return await ResultOfAsync(context, account, error, "saved");
     });
 
     private static Task<IResult> Reset(HttpContext context) => ChangeAsync(context, async (account, fields) =>

@@ -8,6 +8,10 @@ namespace Approvals.Web.Accounts;
 
 internal static class AccountText
 {
+    /// <summary>What happens to a link that needs a second person's approval.</summary>
+    public static string NextStep(bool isEmailed) =>
+        isEmailed ? "The link is emailed as soon as it's approved." : "The link is created when you apply the approved request.";
+
     public const string SignOutEffect = "All of this person's sessions and tokens are revoked. "
         + "They can sign in again unless you first deactivate their account, here or in your identity provider.";
 

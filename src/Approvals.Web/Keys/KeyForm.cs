@@ -1,6 +1,7 @@
 using System.Globalization;
 using Approvals.Api.Keys;
 using Approvals.Application.Keys;
+using Approvals.Domain.Principals;
 using Approvals.Web.Components;
 
 namespace Approvals.Web.Keys;

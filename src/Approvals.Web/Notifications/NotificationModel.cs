@@ -1,5 +1,5 @@
+using Approvals.Application.Notices;
 using Approvals.Application.Notifications;
-using Approvals.Application.PolicyNotices;
 using Approvals.Channels.Formatting;
 using Approvals.Domain;
 using Approvals.Domain.Inputs;
@@ -29,7 +29,7 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
     public IReadOnlyDictionary<Guid, RecordedEvent> Events { get; init; } = new Dictionary<Guid, RecordedEvent>();
 
     /// <summary>Shown above the first page. They are not about a request, so they are not among the items.</summary>
-    public IReadOnlyList<InAppPolicyNotice> PolicyNotices { get; init; } = [];
+    public IReadOnlyList<InAppNotice> PolicyNotices { get; init; } = [];
 
     public bool AnyUnread => Items.Any(notification => notification.ReadAt is null);
 
@@ -62,6 +62,7 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
         "revoked" => "Approval revoked",
         "resultReported" => "Action failed",
         "undelivered" => "Recipient unavailable",
+        "notice" => "Notice",
         _ => kind,
     };
 

@@ -1,9 +1,9 @@
 using System.Globalization;
 using Approvals.Api.Notifications;
+using Approvals.Application.Notices;
 using Approvals.Application.Notifications;
-using Approvals.Application.PolicyNotices;
 using Approvals.Application.Reading;
-using Approvals.Channels.PolicyNotices;
+using Approvals.Channels.Notices;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Http.Addresses;
@@ -65,26 +65,26 @@ internal static class NotificationPages
         });
     }
 
-    private static async Task<IReadOnlyList<InAppPolicyNotice>> PolicyNoticesAsync(HttpContext context, bool unreadOnly)
+    private static async Task<IReadOnlyList<InAppNotice>> PolicyNoticesAsync(HttpContext context, bool unreadOnly)
     {
-        var notices = context.RequestServices.GetRequiredService<IInAppPolicyNotices>();
+        var notices = context.RequestServices.GetRequiredService<IInAppNotices>();
         var found = await notices.ListAsync(context.Person(), MaxPolicyNotices, context.RequestAborted);
         return [.. found.Where(item => !item.IsRead), .. found.Where(item => item.IsRead).Take(unreadOnly ? 0 : MaxReadPolicyNotices)];
     }
 
     /// <summary>The number that the Notifications badge adds to the count from the API.</summary>
-    private static async Task<IResult> CountPolicyNotices(HttpContext context, [FromServices] IInAppPolicyNotices notices) =>
+    private static async Task<IResult> CountPolicyNotices(HttpContext context, [FromServices] IInAppNotices notices) =>
         Results.Text((await notices.CountUnreadAsync(context.Person(), context.RequestAborted)).ToString(CultureInfo.InvariantCulture));
 
-    private static async Task<IResult> ReadPolicyNotice(HttpContext context, [FromServices] IInAppPolicyNotices notices)
+    private static async Task<IResult> ReadPolicyNotice(HttpContext context, [FromServices] IInAppNotices notices)
     {
         await MarkPolicyNoticesAsync(context, notices);
-        return new SeeOther(PolicyNoticeText.Path);
+        return new SeeOther(NoticeText.Path);
     }
 
-    private static async Task MarkPolicyNoticesAsync(HttpContext context, IInAppPolicyNotices notices)
+    private static async Task MarkPolicyNoticesAsync(HttpContext context, IInAppNotices notices)
     {
-        foreach (var change in PolicyNoticeField.Read(context.Request.Form["changes"].ToString()).Take(MaxPolicyNotices))
+        foreach (var change in NoticeField.Read(context.Request.Form["changes"].ToString()).Take(MaxPolicyNotices))
             await notices.MarkReadAsync(context.Person(), change, context.RequestAborted);
     }
 
@@ -105,7 +105,7 @@ internal static class NotificationPages
             : Page.Of<ErrorPage>(ErrorModel.Unknown, StatusCodes.Status404NotFound);
 
     private static async Task<IResult> ReadAll(
-        HttpContext context, INotificationStore notifications, [FromServices] IInAppPolicyNotices notices)
+        HttpContext context, INotificationStore notifications, [FromServices] IInAppNotices notices)
     {
         Guid? until = Guid.TryParseExact(context.Request.Form["until"].ToString(), "D", out var newest) ? newest : null;
         await notifications.MarkAllReadAsync(context.Person(), until, context.RequestAborted);

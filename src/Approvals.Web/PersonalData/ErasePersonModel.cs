@@ -5,4 +5,8 @@ namespace Approvals.Web.PersonalData;
 
 /// <param name="Reason">As typed.</param>
 /// <param name="Error">What is wrong with the reason; null at first.</param>
-public sealed record ErasePersonModel(Principal Person, PersonSummary Summary, string Reason, string? Error);
+public sealed record ErasePersonModel(Principal Person, PersonSummary Summary, string Reason, string? Error)
+{
+    /// <summary>True if the operator's changes could not be approved without this person.</summary>
+    public bool LocksOut { get; init; }
+}

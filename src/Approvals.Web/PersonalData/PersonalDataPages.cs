@@ -1,5 +1,6 @@
 using Approvals.Api.PersonalData;
 using Approvals.Application.PersonalData;
+using Approvals.Application.TwoPerson;
 using Approvals.Domain.Principals;
 using Approvals.Http.Addresses;
 using Approvals.Http.Binding;
@@ -71,7 +72,7 @@ internal static class PersonalDataPages
     }
 
     /// <summary>First shows a page that says what will be erased. Only the form on that page erases.</summary>
-    private static async Task<IResult> Erase(HttpContext context, PersonalDataService data)
+    private static async Task<IResult> Erase(HttpContext context, PersonErasureService data, ErasurePreview preview, AdminQuorum quorum)
     {
         if (ForOperators(context) is { } refusal)
             return refusal;
@@ -85,7 +86,11 @@ internal static class PersonalDataPages
             if (isConfirmed && fault is null)
                 return await ShowAsync(context, new PeopleModel(name) { Reason = reason, Erasure = await request.EraseAsync(data, context.Person(), body, context.RequestAborted) });
             // The first form has no field for the reason, so its fault is said only on the page that has one.
-            var model = new ErasePersonModel(request.Person, await data.SummarizeAsync(request.Person, context.RequestAborted), reason, isConfirmed ? fault : null);
+            var summary = await preview.SummarizeAsync(request.Person, context.RequestAborted);
+            var model = new ErasePersonModel(request.Person, summary, reason, isConfirmed ? fault : null)
+            {
+                LocksOut = await quorum.DependsOnAsync(context.Person(), request.Person, context.RequestAborted),
+            };
             return Page.Of<ErasePersonPage>(model, isConfirmed ? StatusCodes.Status422UnprocessableEntity : StatusCodes.Status200OK);
         }
         catch (ProblemException refused)

@@ -77,6 +77,7 @@ internal sealed class DraftSaving(
         var aborted = context.RequestAborted;
         var warnings = (await names.WarningsAsync(draft, context.Person(), aborted)).Concat(await changes.WarningsAsync(draft, aborted));
         var summary = await Part.TryAsync(ReplaySummary.RunAsync(replay, draft, context.Person(), aborted));
-        return new PolicyReview(draft, [.. warnings], summary);
+        var unbound = UnboundRequesters.After(await policies.CurrentAsync(), [draft]);
+        return new PolicyReview(draft, [.. warnings], summary) { Unbound = unbound };
     }
 }

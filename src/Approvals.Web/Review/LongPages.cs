@@ -85,7 +85,8 @@ internal static class LongPages
     {
         if (await reader.FindAsync(context) is not { } approval)
             return NotFound;
-        var (rows, fault) = await CheckedJournal.ReadAsync(approvals, approval, context.RequestAborted);
+        var journal = await CheckedJournal.ReadAsync(approvals, approval, context.RequestAborted);
+        var (rows, fault) = (journal.ShownRows.ToList(), journal.Fault);
         var number = Math.Clamp(Number(context.Request.Query["page"]), 1, TimelineModel.PagesOf(rows.Count));
         var stories = rows.Skip((number - 1) * TimelineModel.PageSize).Take(TimelineModel.PageSize).Select(row => TimelineText.Of(approval, row));
         return Page.Of<TimelinePage>(new TimelineModel(approval, [.. stories]) { Count = rows.Count, Number = number, Fault = fault, Now = reader.Now });

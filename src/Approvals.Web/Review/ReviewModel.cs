@@ -1,6 +1,5 @@
 using Approvals.Application.Deliveries;
 using Approvals.Application.Reading;
-using Approvals.Application.TwoPerson;
 using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
@@ -42,7 +41,7 @@ public sealed record ReviewModel
     public Guid? AllowanceToEnd { get; init; }
 
     /// <summary>Set for a request of two-person administration.</summary>
-    public AdminRequestState? AdminState { get; init; }
+    public ProposalModel? Proposal { get; init; }
 
     /// <summary>True if the page shows its artifacts at full width.</summary>
     public bool IsReviewView { get; init; }
@@ -66,6 +65,7 @@ public sealed record ReviewModel
 
     /// <summary>All people, groups and services that the page names.</summary>
     public IEnumerable<Principal> People => ShownNames.In(Approval)
+        .Concat(Proposal?.Target is { } target ? ShownNames.In(target) : [])
         .Concat((Deliveries.Value ?? []).Select(delivery => Principal.TryParse(delivery.Recipient, out var recipient) ? recipient : null).OfType<Principal>());
 
     public string Address => $"/approvals/{Approval.Id}";

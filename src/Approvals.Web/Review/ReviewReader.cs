@@ -19,7 +19,7 @@ namespace Approvals.Web.Review;
 /// <summary>Reads everything that the page of one approval shows.</summary>
 internal sealed class ReviewReader(
     IApprovalReader approvals, IEarlierApprovals earlier, IDeliveryLog deliveries, NameCheck check, PersonDirectory directory, AllowanceService allowances,
-    StrandedRequests stranded, MinimumPolicy minimum, IAdminRequestStore adminRequests, DatabaseClock clock, TimeProvider time)
+    StrandedRequests stranded, MinimumPolicy minimum, IProposalStore proposals, DatabaseClock clock, TimeProvider time)
 {
     private const int MostReplaceable = 50;
 
@@ -54,9 +54,7 @@ internal sealed class ReviewReader(
             Deliveries = await deliveryRecords,
             IsAllowanceOver = await Part.TryAsync(allowances.IsInForceAsync(approval, context.RequestAborted)) is { IsThere: true, Value: false },
             AllowanceToEnd = (await Part.TryAsync(AllowanceToEndAsync(approval, context))).Value,
-            AdminState = approval.Request.Administration is null
-                ? null
-                : await adminRequests.FindAsync(approval.Id, context.RequestAborted),
+            Proposal = approval.Request.Administration is null ? null : await ProposalOfAsync(approval, context),
             IsReviewView = Page.IsFragmentOfReviewView(context),
             Last = last,
             UnseenDelegate = unseen,
@@ -86,6 +84,20 @@ internal sealed class ReviewReader(
         return await check.IsUnknownUserAsync(person, context.RequestAborted)
             ? new ReviewModel.Outcome($"No one has signed in as {person.Name}. If the name is correct, submit again.", IsFault: true) { AsksAboutName = true }
             : null;
+    }
+
+    private async Task<ProposalModel?> ProposalOfAsync(Approval approval, HttpContext context)
+    {
+        var (caller, aborted) = (context.Person(), context.RequestAborted);
+        if (await proposals.FindAsync(approval.Id, aborted) is not { } state)
+            return null;
+        var quorum = context.RequestServices.GetRequiredService<AdminQuorum>();
+        return new ProposalModel(state, state.IsProposer(approval, caller))
+        {
+            Target = state is { IsErasure: false, TargetId: { } id } ? await approvals.FindAsync(id, caller, aborted) : null,
+            LacksApprovers = approval is Approval.Pending && approval.IsRequester(caller)
+                && await quorum.IsLockedOutAsync(caller, without: null, aborted),
+        };
     }
 
     private async Task<Guid?> AllowanceToEndAsync(Approval approval, HttpContext context)

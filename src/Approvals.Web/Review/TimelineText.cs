@@ -110,6 +110,7 @@ public sealed record TimelineText
             ApprovalEvent.AllowanceEnded { Reason: AllowanceEnd.Person } => ("undo", "plain", Sentence.Plain("ended the allowance"), null),
             ApprovalEvent.AllowanceEnded ended => ("lock", "plain", Sentence.Of($"The allowance {HowItEnded(ended.Reason)}"), null),
             ApprovalEvent.Erased erased => ("lock", "plain", Sentence.Plain("erased personal data"), erased.Reason),
+            ApprovalEvent.Pseudonymized => ("lock", "plain", Sentence.Plain("replaced an erased person's name with a pseudonym"), null),
             _ => (FallbackIcon, "plain", Sentence.Plain(EventTypes.NameOf(recorded.Event)), null),
         };
 

@@ -21,7 +21,7 @@ internal static class ApplyPages
         pages.For(Roles.Operator, "operator").MapForms().MapPost("/approvals/{id}/apply", Apply);
 
     private static async Task<IResult> Apply(
-        HttpContext context, string id, AdminRequestApplier applier, IAdminRequestStore store, RecentLinks recent)
+        HttpContext context, string id, ProposalApplier applier, IProposalStore store, RecentLinks recent)
     {
         if (!Guid.TryParseExact(id, "D", out var approvalId))
             return Page.Of<ErrorPage>(ErrorModel.NoApproval, StatusCodes.Status404NotFound);

@@ -90,6 +90,7 @@ public sealed class SerializerTests : IAsyncLifetime
         }),
         ["end-allowance.1"] = Execute(new ApprovalCommand.EndAllowance(Ann)),
         ["erase.1"] = Execute(new ApprovalCommand.Erase(Ann, "Article 17")),
+        ["pseudonymize.1"] = Execute(new ApprovalCommand.Pseudonymize(Ann, Principal.User("pat"), Principal.User("(erased 0a1b2c3d)"))),
         ["wake.1"] = Execute(new ApprovalCommand.RunDueTimers()),
         ["reply.1"] = new CommandReply(Id, Commented(), null, Changed: true),
         ["reply.1-aliases"] = new CommandReply(Id, VotedWithAliases(), null, Changed: true),

@@ -57,6 +57,7 @@ public sealed class ChannelPoolTests : TestKit
             Preferences = new NoPreferences(),
             // No request in these tests names a group.
             Members = new MemberRecipients(planner, members: null!, preferences: null!),
+            Notices = null!,
         };
         supervisor = Sys.ActorOf(Props.CreateBy(new ActorProducer<ChannelSupervisor>(() => new ChannelSupervisor(["email", "slack"], name =>
         {

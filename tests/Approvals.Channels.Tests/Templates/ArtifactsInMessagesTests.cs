@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.TwoPerson;
 using Approvals.Channels.Discord;
 using Approvals.Channels.Email;

@@ -13,7 +13,7 @@ internal sealed class AdminClient(int number, RecordingClient client)
 
     private const int ThinkMs = 100;
 
-    private static readonly Person Operator = Person.Of("olga", "operator");
+    public static Person Operator { get; } = Person.Of("olga", "operator");
 
     public static Person Approver { get; } = Person.Of("sam");
 

@@ -86,6 +86,7 @@ internal static class GoldenEvents
         ("allowance-used", By(Rita, new ApprovalEvent.AllowanceUsed(Id))),
         ("allowance-ended", By(Ann, new ApprovalEvent.AllowanceEnded(AllowanceEnd.Person))),
         ("erased", By(Operator, new ApprovalEvent.Erased([1, 2, 3], "Asked to be forgotten"))),
+        ("pseudonymized", By(Operator, new ApprovalEvent.Pseudonymized(Ann.Self, Principal.User("(erased 0a1b2c3d)")))),
     ];
 
     private static RecordedEvent By(Caller caller, ApprovalEvent happened) => new()

@@ -75,7 +75,7 @@ public sealed class RunsOnlyTests
     [Theory]
     [InlineData("\"ls\"", "requires a list")]
     [InlineData("[]", "requires a list")]
-    [InlineData("[1]", "“1” must be one command")]
+    [InlineData("[1]", "entry 1 must be a string")]
     [InlineData("""[""]""", "must be one command")]
     [InlineData("""["ls && pwd"]""", "“ls && pwd” must be one command")]
     [InlineData("""["CI=1 npm test"]""", "must be one command")]

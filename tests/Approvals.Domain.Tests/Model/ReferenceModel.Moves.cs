@@ -261,7 +261,8 @@ internal sealed partial class ReferenceModel
 
             if (rank == 0 && (plan.Action != TimeoutAction.Escalate || Level == plan.Escalation.Count))
             {
-                Decide(plan.Action == TimeoutAction.Approve ? "approved" : "rejected", "timeout");
+                var isPunctual = now - at <= 5 * 60_000;
+                Decide(plan.Action == TimeoutAction.Approve && isPunctual ? "approved" : "rejected", "timeout");
                 return;
             }
 

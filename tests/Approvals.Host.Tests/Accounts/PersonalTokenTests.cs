@@ -120,8 +120,8 @@ public sealed class PersonalTokenTests
         var created = await ann.CallAsync(HttpMethod.Post, "/api/keys", new { name = "ci", roles = new[] { "requester" } });
         var anonymous = await AskAsync(null);
 
-        (await ann.GetAsync(anonymous)).Text.ShouldContain("You created a key for ci.");
-        (await ann.GetAsync($"/api{anonymous}/vote-warning")).Text.ShouldContain("You created a key for ci.");
+        (await ann.GetAsync(anonymous)).Text.ShouldContain("You created or own a key for ci.");
+        (await ann.GetAsync($"/api{anonymous}/vote-warning")).Text.ShouldContain("You created or own a key for ci.");
         (await bob.GetAsync(anonymous)).Text.ShouldNotContain("You created a key");
         (await ann.GetAsync(await AskAsync("user:bob@example.com"))).Text.ShouldNotContain("You created a key");
         (await ann.CallAsync(HttpMethod.Post, $"/api{anonymous}/approve")).Status.ShouldBe(200);

@@ -1,5 +1,6 @@
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Cluster;
+using Approvals.Application.Protection;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Accounts;
 using Approvals.Host.Tests.Browser.Support;
@@ -65,7 +66,7 @@ public sealed class OperatorActionTests
                 $"SELECT group_concat(type, ' ' ORDER BY position) FROM admin_log WHERE position > {position}");
             var types = (logged as string ?? "").Split(' ');
             types.Distinct().ShouldBe(action.Types, Case.Sensitive, action.Route);
-            check.Types.ShouldBe(action.IsProtected ? types : [], Case.Sensitive, action.Route);
+            check.Types.ShouldBe(action.Proposed ?? (action.IsProtected ? types : []), Case.Sensitive, action.Route);
         }
     }
 
@@ -76,7 +77,7 @@ public sealed class OperatorActionTests
 
         public bool IsEnabled => false;
 
-        public async Task<T> RunAsync<T>(Caller caller, Func<AdminCall, Task<T>> write, CancellationToken cancellationToken)
+        public async Task<T> RunAsync<T>(Caller caller, ProtectedCall call, Func<AdminCall, Task<T>> write, CancellationToken token)
         {
             try
             {
@@ -89,7 +90,7 @@ public sealed class OperatorActionTests
             }
         }
 
-        public Task<Guid?> AuthorizeAsync(Caller caller, AdminChange change, CancellationToken cancellationToken)
+        public Task<Guid?> AuthorizeAsync(Caller caller, ProtectedCall call, AdminChange change, CancellationToken cancellationToken)
         {
             Types.Add(change.Type);
             return Task.FromResult<Guid?>(null);

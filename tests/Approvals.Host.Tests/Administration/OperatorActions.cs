@@ -10,6 +10,8 @@ internal sealed partial class OperatorActions(LocalSite site, BrowserClient brow
 {
     private const string Policy = """{"approvers":["group:security"],"requesters":["service:other"]}""";
 
+    private const string Erasure = "account.deactivated person.signed-out person.erased";
+
     private static readonly string Requester = Tokens.Create("ci@example.com", ["requester"], []);
 
     /// <summary>The actions that change no rule, with the reason.</summary>
@@ -31,6 +33,9 @@ internal sealed partial class OperatorActions(LocalSite site, BrowserClient brow
         Protected(
             "PUT /api/policies/{name}", "policy.created",
             s => s.ApiAsync(HttpMethod.Put, "/api/policies/api", new { approvers = Ann })),
+        Protected(
+            "PUT /api/policies", "policy.created",
+            s => s.ApiAsync(HttpMethod.Put, "/api/policies", new { policies = new { batch = new { approvers = Ann } } })),
         Protected("DELETE /api/policies/{name}", "policy.deleted", s => s.ApiAsync(HttpMethod.Delete, "/api/policies/api")),
         Protected("POST /new-policy", "policy.created", s => s.SavePolicyAsync("/new-policy", "0", Policy)),
         Protected(
@@ -52,16 +57,20 @@ internal sealed partial class OperatorActions(LocalSite site, BrowserClient brow
         Protected("POST /people/reset", "account.reset", s => s.FormAsync("/people/reset", Bob)),
         Protected("POST /people/edit", "account.updated", s => s.FormAsync("/people/edit", Bob, ("version", "2"), ("roles", "auditor"))),
         Protected("POST /groups", "group.created", s => s.FormAsync("/groups", ("name", "team"))),
-        Protected("POST /groups/add", "account.updated group.member-added", s => s.FormAsync("/groups/add", Team, Bob)),
-        Protected("POST /groups/remove", "account.updated group.member-removed", s => s.FormAsync("/groups/remove", Team, Bob)),
+        Protected("POST /groups/add", "account.updated group.member-added", s => s.FormAsync("/groups/add", Team, Bob))
+            with { Proposed = ["group.member-added"] },
+        Protected("POST /groups/remove", "account.updated group.member-removed", s => s.FormAsync("/groups/remove", Team, Bob))
+            with { Proposed = ["group.member-removed"] },
         Protected("POST /groups/delete", "group.deleted", s => s.FormAsync("/groups/delete", Team)),
         NeverDelayed("POST /api/people/{name}/unlock", "account.unlocked", s => s.PostAsync("/api/people/bob@example.com/unlock")),
         NeverDelayed("POST /people/unlock", "account.unlocked", s => s.FormAsync("/people/unlock", Bob)),
         NeverDelayed("POST /api/people/{name}/sign-out", "person.signed-out", s => s.PostAsync("/api/people/bob@example.com/sign-out")),
         NeverDelayed("POST /people/sign-out", "person.signed-out", s => s.FormAsync("/people/sign-out", Bob)),
         NeverDelayed("POST /people/deactivate", "account.deactivated", s => s.FormAsync("/people/deactivate", Bob)),
-        Protected("POST /api/people/{name}/erase", "person.erased", s => s.PostAsync("/api/people/dan@example.com/erase", Reason)),
-        Protected("POST /people/erase", "person.erased", s => s.FormAsync("/people/erase", Bob, ("reason", "Asked"), Confirmed)),
+        Protected("POST /api/people/{name}/erase", Erasure, s => s.PostAsync("/api/people/dan@example.com/erase", Reason))
+            with { Proposed = ["person.erased"] },
+        Protected("POST /people/erase", "person.signed-out person.erased", s => s.FormAsync("/people/erase", Bob, Asked, Confirmed))
+            with { Proposed = ["person.erased"] },
         Protected(
             "POST /api/approvals/{id}/replace", "request.approver-replaced",
             async s => await s.PostAsync($"/api/approvals/{await s.AskAsync()}/replace", new { from = Ann[0], to = "user:new" })),
@@ -94,6 +103,8 @@ internal sealed partial class OperatorActions(LocalSite site, BrowserClient brow
     private static (string, string) Bob => ("name", "bob@example.com");
 
     private static (string, string) Team => ("group", "team");
+
+    private static (string, string) Asked => ("reason", "Asked");
 
     private static (string, string) Confirmed => ("confirmed", "yes");
 

@@ -1,4 +1,5 @@
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
+using Approvals.Application.Protection;
 using Approvals.Channels.Email;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Accounts;
@@ -45,10 +46,10 @@ public sealed class ProtectedLinkTests
     {
         public bool IsEnabled { get; set; }
 
-        public Task<T> RunAsync<T>(Caller caller, Func<AdminCall, Task<T>> write, CancellationToken cancellationToken) =>
+        public Task<T> RunAsync<T>(Caller caller, ProtectedCall call, Func<AdminCall, Task<T>> write, CancellationToken token) =>
             write(AdminCall.Of(caller));
 
-        public Task<Guid?> AuthorizeAsync(Caller caller, AdminChange change, CancellationToken cancellationToken) =>
+        public Task<Guid?> AuthorizeAsync(Caller caller, ProtectedCall call, AdminChange change, CancellationToken cancellationToken) =>
             throw new NotSupportedException();
     }
 }

@@ -11,9 +11,9 @@ internal sealed record EventDecisions(string[] Notified, string[] KeptByErasure)
 
     private static readonly string[] IdentifiersAndPolicy =
     [
-        "Request.ContextHash", "Request.WorkflowId", "Request.JobId", "Request.Tags", "Request.TraceParent", "Request.Administration",
-        "Request.Policy", "Request.Stages", "Request.AutoApprove", "Request.AutoReject", "Request.Allowance",
-        "Request.Routing.Stages.Name", "Request.Routing.Stages.When", "Request.NotifyChannels", "Request.Callback",
+        "Request.ContextHash", "Request.WorkflowId", "Request.JobId", "Request.Tags", "Request.TraceParent",
+        "Request.Administration.Digest", "Request.Policy", "Request.Stages", "Request.AutoApprove", "Request.AutoReject",
+        "Request.Allowance", "Request.Routing.Stages.Name", "Request.Routing.Stages.When", "Request.NotifyChannels", "Request.Callback",
         "Request.Inputs.Name", "Request.Inputs.Label", "Request.Inputs.Pattern", "Request.Inputs.Choices",
         "Request.Workload.Issuer", "Request.Workload.Run",
     ];
@@ -37,6 +37,7 @@ internal sealed record EventDecisions(string[] Notified, string[] KeptByErasure)
         ["AllowanceUsed"] = new([], []) { FollowsDecision = true },
         ["AllowanceEnded"] = new([], []) { FollowsDecision = true },
         ["Erased"] = new([], []) { FollowsDecision = true },
+        ["Pseudonymized"] = new([], []) { FollowsDecision = true },
         ["Cause.Votes"] = new([Requester, Approver], []),
         ["Cause.Timeout"] = new([Requester, Approver], []),
         ["Cause.Auto"] = new([Requester], []),

@@ -8,6 +8,7 @@ using Approvals.Domain.Creation;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Reporting;
 using Approvals.Domain.Requests;
+using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Completeness;
 
@@ -75,6 +76,9 @@ public sealed class OlderNodeCompletenessTests
             ["ResultReported"] = (
                 NewFeature.Workloads,
                 older => SendAsync(older, new ApprovalCommand.ReportResult(PolicyExample.Requester, ResultOutcome.Succeeded))),
+            ["Pseudonymized"] = (
+                NewFeature.Governance,
+                older => SendAsync(older, new ApprovalCommand.Pseudonymize(Some.Operator, Some.Ann.Self, Some.Bob.Self))),
             ["Cause.Superseded"] = (NewFeature.NamedPolicies, CreateWithConcurrencyAsync),
             ["Cause.Allowance"] = (NewFeature.Allowances, CreateWithAllowanceAsync),
         };

@@ -83,6 +83,7 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
         ["POST /api/notifications/read-all"] = null,
         ["POST /api/deliveries/{id}/retry"] = null,
         ["PUT /api/preferences"] = "{}",
+        ["PUT /api/policies"] = """{"policies":{"batch":{"approvers":["group:security"]}}}""",
         ["PUT /api/policies/{name}"] = """{"approvers":["group:security"]}""",
         ["POST /api/policies/{name}/replay"] = """{"approvers":["group:security"]}""",
         ["DELETE /api/policies/{name}"] = null,

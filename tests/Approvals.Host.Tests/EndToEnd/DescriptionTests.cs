@@ -91,6 +91,7 @@ public sealed class DescriptionTests(SqliteServices services) : IClassFixture<Sq
         await Call(200, Ann, "PUT /api/preferences", body: JsonNode.Parse(Examples.Preferences)!);
         await Call(201, Root, "PUT /api/policies/{name}", body: JsonNode.Parse(Examples.PutPolicy)!);
         await Call(200, Root, "POST /api/policies/{name}/replay", body: JsonNode.Parse(Examples.PutPolicy)!);
+        await Call(200, Root, "PUT /api/policies", body: JsonNode.Parse(Examples.PutPolicies)!);
         await Call(200, Root, "GET /api/policies");
         await Call(200, Root, "GET /api/policies/{name}");
         await Call(200, Root, "GET /api/policies/{name}/audit");

@@ -46,22 +46,23 @@ public abstract class PersonalDataTests(SharedServices services)
     [Fact]
     public async Task Erasure_leaves_pending_approvals_and_is_finished_by_a_repeat()
     {
-        var pat = User.Approver("pat@company.com");
+        var pat = User.Approver("patricia@company.com");
         var (decided, pending) = (await AskAsync(pat), await AskAsync(pat));
         (await decided.Approve(pat, new { comment = "Pat agrees" })).Expect(200);
 
         var first = await EraseAsync(pat);
         (first.Json.GetProperty("erased").GetInt32(), first.Json.GetProperty("pending")[0].GetString()).ShouldBe((1, pending.Id));
-        (await decided.Get(Root)).Text.ShouldNotContain("pat@company.com");
-        (await decided.Get(Root, "/notifications")).Text.ShouldNotContain("pat@company.com");
-        (await decided.Get(pat)).Expect(404);
-        (await pending.Get(Root)).Text.ShouldContain("pat@company.com");
+        (await decided.Get(Root)).Text.ShouldNotContain("patricia@company.com");
+        (await decided.Get(Root, "/notifications")).Text.ShouldNotContain("patricia@company.com");
+        (await decided.Get(pat)).Expect(401);
+        (await pending.Get(Root)).Text.ShouldContain("patricia@company.com");
 
         (await pending.Post(Root, "/cancel")).Expect(200);
-        (await EraseAsync(pat)).Json.GetProperty("erased").GetInt32().ShouldBe(1);
+        (await EraseAsync(pat)).Json.GetProperty("pseudonymized").GetInt32().ShouldBe(1);
+        (await pending.Get(Root)).Text.ShouldNotContain("patricia@company.com");
         var last = (await EraseAsync(pat)).Json;
         (last.GetProperty("erased").GetInt32(), last.GetProperty("pending").GetArrayLength()).ShouldBe((0, 0));
-        (await service.GetAsync(Root, "/api/people/user:pat@company.com/export")).Json.GetProperty("approvals").GetArrayLength().ShouldBe(0);
+        (await service.GetAsync(Root, "/api/people/user:patricia@company.com/export")).Json.GetProperty("approvals").GetArrayLength().ShouldBe(0);
     }
 
     [Fact]

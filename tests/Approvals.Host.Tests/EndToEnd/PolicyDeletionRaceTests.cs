@@ -1,5 +1,5 @@
 using Approvals.Application.Access;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.NamedPolicies;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
@@ -51,8 +51,8 @@ public sealed class PolicyDeletionRaceTests
 
         public Task<IReadOnlyList<PolicyChange>> NewestAsync(CancellationToken cancellationToken) => store.NewestAsync(cancellationToken);
 
-        public Task<bool> AppendAsync(PolicyChange change, AdminCall call, CancellationToken cancellationToken) =>
-            store.AppendAsync(change, call, cancellationToken);
+        public Task<bool> AppendAsync(IReadOnlyList<PolicyChange> changes, AdminCall call, CancellationToken cancellationToken) =>
+            store.AppendAsync(changes, call, cancellationToken);
 
         private async Task<T> ReadAsync<T>(Task<T> read)
         {

@@ -1,5 +1,6 @@
 using System.Net;
-using Approvals.Application.PolicyNotices;
+using Approvals.Application.Notices;
+using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -22,18 +23,20 @@ public abstract class PolicyNoticeTests(SharedServices services)
             await PutAsync(requireMinApprovers);
         await Service.SendAsync(Root, HttpMethod.Delete, $"/api/policies/{name}");
 
-        var notices = Service.Services.GetRequiredService<IInAppPolicyNotices>();
+        var notices = Service.Services.GetRequiredService<IInAppNotices>();
         var reader = new Caller(Principal.User(member.Name), [Principal.Group(name)], Roles.None);
-        await Eventually.Async(async () => (await notices.ListAsync(reader, 9, default)).Any(item => item.Notice.After.IsDeleted));
+        await Eventually.Async(async () => (await notices.ListAsync(reader, 9, default)).Any(item => PolicyOf(item).After.IsDeleted));
 
         var items = await notices.ListAsync(reader, 9, default);
-        items.Select(item => item.Notice.Verb).ShouldBe(["deleted", "changed"]);
+        items.Select(item => PolicyOf(item).Verb).ShouldBe(["deleted", "changed"]);
         var page = WebUtility.HtmlDecode((await Service.GetAsync(member, "/notifications")).Expect(200).Text);
         page.ShouldContain("requireMinApprovers: 2 → 1");
         await notices.MarkReadAsync(reader, items[0].Change, default);
         (await notices.CountUnreadAsync(reader, default)).ShouldBe(1);
         (await notices.ListAsync(reader with { Groups = [] }, 9, default)).ShouldBeEmpty();
     }
+
+    private static PolicyNotice PolicyOf(InAppNotice item) => ((RuleNotice.PolicyChanged)item.Notice).Policy;
 
     private Task<Reply> PutAsync(int requireMinApprovers) => Service.SendAsync(
         Root, HttpMethod.Put, $"/api/policies/{name}",

@@ -151,7 +151,7 @@ public sealed class AuditorTests(EvidenceSite site) : IClassFixture<EvidenceSite
         export.ShouldContain("person.erased");
         export.ShouldNotContain("erin@");
         using var auditor = await site.JoinAsync(Olivia, "axel", ["auditor"]);
-        (await auditor.GetAsync("/audit")).VisibleText().ShouldContain("Invited an erased person");
+        (await auditor.GetAsync("/audit")).VisibleText().ShouldMatch(@"Invited \(erased [0-9a-f]{8}\)");
     }
 
     [Fact]
@@ -169,9 +169,9 @@ public sealed class AuditorTests(EvidenceSite site) : IClassFixture<EvidenceSite
     [Fact]
     public async Task Interrupted_erasure_of_a_person_is_logged()
     {
-        var id = await site.AskAsync(Olivia, new { title = "Pay", approvers = (string[])["user:ivy@example.com"] });
+        var id = await site.AskAsync(Olivia, new { title = "Pay ivy@example.com", approvers = (string[])["user:ivy@example.com"] });
         await site.PostAsync(Olivia, $"/api/approvals/{id}/cancel");
-        var data = site.Site.Host.Services.GetRequiredService<PersonalDataService>();
+        var data = site.Site.Host.Services.GetRequiredService<PersonErasureService>();
         var caller = new Caller(Principal.User("ike@example.com"), [], Roles.Operator);
         // This fails the step that follows the erasure of a request.
         await site.Site.SqlAsync(

@@ -10,9 +10,9 @@ namespace Approvals.Host.Tests.Evidence;
 /// <summary>A server without two-person administration, with the calls that the tests of the evidence share.</summary>
 public sealed class EvidenceSite : IAsyncLifetime
 {
-    public static readonly string Auditor = TokenOf("audrey", "auditor");
+    public static readonly string Auditor = Testing.Tokens.Create("audrey@example.com", ["auditor"], [], TimeSpan.FromDays(60));
 
-    internal LocalSite Site { get; private set; } = null!;
+    internal LocalSite Site { get; set; } = null!;
 
     public static string TokenOf(string name, params string[] roles) => Testing.Tokens.Create($"{name}@example.com", roles, []);
 
@@ -62,14 +62,20 @@ public sealed class EvidenceSite : IAsyncLifetime
             .Select(row => string.Join(" | ", columns.Prepend("exception").Select(column => row[column]))),
     ];
 
-    /// <summary>Downloads the evidence, and parses one of its CSV files.</summary>
-    public async Task<List<Dictionary<string, string>>> RowsAsync(string file, string query = "")
+    /// <summary>Downloads the evidence, and returns one of its files.</summary>
+    public async Task<string> TextAsync(string file, string query = "")
     {
         using var http = new HttpClient { BaseAddress = Site.Host.Url };
         http.DefaultRequestHeaders.Authorization = new("Bearer", Auditor);
         var bytes = await http.GetByteArrayAsync(new Uri("/api/audit/export?" + query, UriKind.Relative));
         await using var archive = new ZipArchive(new MemoryStream(bytes));
         using var text = new StreamReader(await archive.GetEntry(file)!.OpenAsync());
+        return await text.ReadToEndAsync();
+    }
+
+    public async Task<List<Dictionary<string, string>>> RowsAsync(string file, string query = "")
+    {
+        using var text = new StringReader(await TextAsync(file, query));
         using var csv = new TextFieldParser(text) { Delimiters = [","], TrimWhiteSpace = false };
         var header = csv.ReadFields()!;
         var rows = new List<Dictionary<string, string>>();

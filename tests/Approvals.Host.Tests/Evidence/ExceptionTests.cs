@@ -130,8 +130,8 @@ public sealed class ExceptionTests(EvidenceSite site) : IClassFixture<EvidenceSi
         var lee = TokenOf("lee", "operator");
         var admin = await site.CreateKeyAsync(lee, "lee-admin", "operator");
         var pipeline = await site.CreateKeyAsync(lee, "lee-pipeline", "requester");
-        using var puppet = await site.JoinAsync(admin, "three", ["approver"]);
         var id = await site.AskAsync(pipeline, new { title = "Deploy", approvers = (string[])["user:three@example.com"] });
+        using var puppet = await site.JoinAsync(admin, "three", ["approver"]);
 
         (await puppet.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/approve")).Status.ShouldBe(200);
 

@@ -33,6 +33,7 @@ internal static class CheckScenarios
             ["time-limits"] = ExtendTimeLimitsAsync,
             ["admin-approvers"] = ListApproverWhoCannotSignInAsync,
             ["admin-settings"] = StartNodeWithOtherAdminSettingsAsync,
+            ["voting-keys"] = CreateVotingKeyAloneAsync,
             ["workload-owner"] = AcceptEveryRepositoryAsync,
         };
 
@@ -47,6 +48,18 @@ internal static class CheckScenarios
 
         (string, string)[] Entry(string claim, string value) =>
             [.. issuer.Settings("deploy", claim, value).Select(setting => (setting.Key, setting.Value!))];
+    }
+
+    private static async Task CreateVotingKeyAloneAsync(CheckedSite server)
+    {
+        await server.StartAsync();
+        var body = new { name = "puppet", roles = (string[])["approver"] };
+        var key = await server.Site.CallAsync(LocalSite.Operator, HttpMethod.Post, "/api/keys", body);
+        await server.StartAsync(("Approvals:Admin:Approvers", "user:" + Ann));
+        await server.ShouldWarnAsync("puppet (", "created by user:op@example.com");
+
+        await server.Site.CallAsync(LocalSite.Operator, HttpMethod.Delete, $"/api/keys/{key.Json.GetProperty("id")}");
+        await server.ShouldPassAsync();
     }
 
     private static async Task ZeroPageAsync(CheckedSite server)

@@ -4,6 +4,7 @@ using System.Net;
 using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Approvals.Application.Accounts;
 using Approvals.Application.Journal;
 using Approvals.Channels.Email;
 using Approvals.Channels.Slack;
@@ -91,6 +92,54 @@ public sealed partial class GroupMemberTests(GroupMemberTests.Site site) : IClas
         (await site.Service.PostAsync(root, $"/api/people/{hana.Email}/erase", new { reason = "Requested" })).Expect(200);
 
         (await approval.Get(Auditor, "/notifications")).Text.ShouldNotContain(hana.Email);
+    }
+
+    [Fact]
+    public async Task Erased_approver_cannot_vote_in_slack_and_gets_no_more_messages()
+    {
+        var root = User.Of("root@example.com", ["operator"]);
+        var lou = site.Slack.Add("lou@example.com", "U0LOU");
+        var invitation = (await site.Service.PostAsync(root, "/api/invitations", new { name = lou.Email, send = false })).Expect(201);
+        var password = new StoredPassword(Guid.NewGuid(), "unused");
+        await site.Service.Services.GetRequiredService<Invitations>()
+            .AcceptAsync(invitation.String("url").Split('/')[^1], Domain.Principals.Principal.User(lou.Email), null, password, default);
+        var body = new { title = "Open the vault", approvers = (string[])[$"user:{lou.Email}", "user:mia@example.com"] };
+        var earlier = await site.Service.CreateAsync(Rita, body);
+        await DeliveredAsync(earlier);
+
+        (await site.Service.PostAsync(root, $"/api/people/{lou.Email}/erase", new { reason = "Requested" })).Expect(200);
+
+        await PressApproveAsync(lou, earlier);
+        await Eventually.Async(() => site.Slack.CallsOf("chat.postEphemeral").Any(call => call.Body.ToString().Contains(lou.Id)));
+        (await earlier.Get(Rita)).Json.GetProperty("votes").GetArrayLength().ShouldBe(0);
+        var later = await site.Service.CreateAsync(Rita, body);
+        await DeliveredAsync(later);
+        site.Mails.ShouldNotContain(mail => mail.To == lou.Email && mail.Text.Contains(later.Id));
+        site.Slack.Messages.ShouldNotContain(message => IsCardOf(message.Value, lou, later));
+    }
+
+    [Fact]
+    public async Task Notices_arrive_in_slack_and_are_listed_while_the_mail_server_does_not_answer()
+    {
+        var root = User.Of("root@example.com", ["operator"]);
+        var approvers = new List<string>();
+        for (var number = 0; number < 8; number++)
+            approvers.Add("user:" + (await JoinAsync($"stalled{number}", null)).Email);
+        var answer = new TaskCompletionSource();
+        site.Reply = mail => mail.To.StartsWith("stalled", StringComparison.Ordinal) ? answer.Task : Task.CompletedTask;
+        try
+        {
+            foreach (var requireMinApprovers in (int[])[2, 1])
+                await site.Service.SendAsync(root, HttpMethod.Put, "/api/policies/stalled", new { approvers, requireMinApprovers });
+
+            await Eventually.Async(() =>
+                site.Slack.CallsOf("chat.postMessage").Count(call => call.Body.ToString().Contains("the policy stalled")) == 8);
+            (await site.Service.GetAsync(root, "/deliveries?status=pending")).Expect(200).Text.ShouldContain("Notice of a policy change");
+        }
+        finally
+        {
+            answer.SetResult();
+        }
     }
 
     [Fact]
@@ -236,6 +285,9 @@ public sealed partial class GroupMemberTests(GroupMemberTests.Site site) : IClas
     {
         public ConcurrentQueue<Mail> Mails { get; } = new();
 
+        /// <summary>The mail server's reply to an email.</summary>
+        public Func<Mail, Task> Reply { get; set; } = _ => Task.CompletedTask;
+
         public Service Service { get; private set; } = null!;
 
         internal FakeSlack Slack { get; private set; } = null!;
@@ -258,7 +310,7 @@ public sealed partial class GroupMemberTests(GroupMemberTests.Site site) : IClas
         public Task SendAsync(Mail mail, CancellationToken cancellationToken)
         {
             Mails.Enqueue(mail);
-            return Task.CompletedTask;
+            return Reply(mail).WaitAsync(cancellationToken);
         }
 
         public async Task DisposeAsync()

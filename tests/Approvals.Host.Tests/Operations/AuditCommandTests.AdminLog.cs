@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Audit;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,8 +1,9 @@
 using System.Text.Json;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Journal;
 using Approvals.Application.Keys;
 using Approvals.Application.NamedPolicies;
+using Approvals.Application.Protection;
 using Approvals.Channels.Tests.Email;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Channels.Tests.Support;

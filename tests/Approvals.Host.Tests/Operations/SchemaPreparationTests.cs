@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Journal;
 using Approvals.Application.Lifecycle;
 using Approvals.Host.Configuration;
@@ -85,6 +85,8 @@ public sealed class SchemaPreparationTests : IDisposable
     {
         public Task RecordAsync(IReadOnlyDictionary<string, JsonObject?> sections, AdminCall call, CancellationToken cancellationToken) =>
             Task.CompletedTask;
+
+        public Task<int> VersionOfAsync(string name, string secret, CancellationToken cancellationToken) => Task.FromResult(1);
     }
 
     /// <summary>Advances the clock until the condition is true.</summary>

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using Approvals.Application.Access;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Keys;
 using Approvals.Domain.Principals;
 using Approvals.Testing;

@@ -62,12 +62,28 @@ public sealed class AdminErasureTests(AdminSite admin) : IClassFixture<AdminSite
         await SendAsync(Olga, $"{request}/{action}");
         await CleanUpAsync(admin);
         (await admin.ReadAsync(request)).ToString().ShouldContain(name);
-        var dayLater = new AdminOptions { ValidFor = TimeSpan.FromDays(-1) };
-        using var cleanup = ActivatorUtilities.CreateInstance<AdminErasureCleanup>(admin.Site.Host.Services, dayLater);
+        var dayLater = new TwoPersonOptions { ValidFor = TimeSpan.FromDays(-1) };
+        using var cleanup = ActivatorUtilities.CreateInstance<ProposalCleanup>(admin.Site.Host.Services, dayLater);
 
         await cleanup.EraseLapsedAsync(default);
 
         (await TablesWithAsync(admin, name)).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Approved_erasure_needs_a_new_approval_if_it_would_erase_more_than_was_shown()
+    {
+        const string Erase = "/api/people/busy@example.com/erase";
+        var shown = await admin.ApproveAsync(RequestOf(await admin.PostAsync(Olga, Erase, Reason)));
+        var run = await AskAsync("Refund for busy@example.com");
+        await SendAsync(Ci, run + "/cancel");
+
+        var refusal = await admin.PostAsync(Olga, shown + "/apply");
+
+        RequestOf(refusal).ShouldNotBe(shown);
+        (await admin.ReadAsync(run)).GetProperty("title").GetString()!.ShouldStartWith("Refund");
+        await admin.ApproveAndApplyAsync(refusal);
+        (await admin.ReadAsync(run)).GetProperty("title").GetString().ShouldBe("(erased)");
     }
 
     [Fact]
@@ -104,7 +120,7 @@ public sealed class AdminErasureTests(AdminSite admin) : IClassFixture<AdminSite
     }
 
     private static Task CleanUpAsync(AdminSite server) =>
-        server.Site.Host.Services.GetRequiredService<AdminErasureCleanup>().EraseLapsedAsync(default);
+        server.Site.Host.Services.GetRequiredService<ProposalCleanup>().EraseLapsedAsync(default);
 
     /// <summary>Searches every column of every table.</summary>
     private static async Task<string[]> TablesWithAsync(AdminSite server, string text)

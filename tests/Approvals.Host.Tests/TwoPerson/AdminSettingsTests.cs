@@ -33,7 +33,7 @@ public sealed class AdminSettingsTests
     [Fact]
     public async Task Small_installation_is_warned_about_and_an_expired_approval_leads_to_a_new_request()
     {
-        var options = new AdminOptions { Approvers = [Principal.User("omar@example.com")], ValidFor = TimeSpan.FromMilliseconds(1) };
+        var options = new TwoPersonOptions { Approvers = [Principal.User("omar@example.com")], ValidFor = TimeSpan.FromMilliseconds(1) };
         await using var site = new LocalSite(
             BrowserTestHost.StartIn("Production", services => services.AddSingleton(options), [(Approvers, "user:omar@example.com")]));
         await Eventually.Async(() => site.Host.Log.Any(line => line.Contains("links cannot be emailed", StringComparison.Ordinal)));

@@ -36,6 +36,20 @@ public sealed class AdminSite : IAsyncLifetime
         return "/api/approvals/" + refusal.Json.GetProperty("approval").GetProperty("id").GetString();
     }
 
+    /// <returns>The path of the page to which the form leads.</returns>
+    internal static async Task<string> ProposeAsync(BrowserClient browser, string path, params (string, string)[] fields)
+    {
+        var redirect = await LocalSite.SubmitAsync(browser, path, fields);
+        redirect.Status.ShouldBe(303, redirect.Text);
+        var page = "/approvals/" + redirect.Header("Location")![^36..];
+        (await browser.GetAsync(page)).Text.ShouldContain("Nothing has changed yet");
+        return page;
+    }
+
+    internal static Task ShowsAsync(BrowserClient browser, string page, string text) => Testing.Eventually.Async(
+        async () => (await browser.GetAsync(page)).VisibleText().Contains(text, StringComparison.Ordinal),
+        because: $"{page} lacks '{text}'");
+
     internal async Task<BrowserResponse> PostAsync(string token, string path, object? body = null, string key = "")
     {
         using var client = Site.Host.Visitor();

@@ -213,7 +213,7 @@ public sealed class TwoPersonTests(AdminSite admin) : IClassFixture<AdminSite>
     {
         const string Erase = "/api/people/gone@example.com/erase";
         var body = new { reason = "Asked to be forgotten." };
-        var cleanup = admin.Site.Host.Services.GetRequiredService<AdminErasureCleanup>();
+        var cleanup = admin.Site.Host.Services.GetRequiredService<ProposalCleanup>();
         var refusal = await admin.PostAsync(Olga, Erase, body);
         var request = RequestOf(refusal);
 
@@ -274,21 +274,10 @@ public sealed class TwoPersonTests(AdminSite admin) : IClassFixture<AdminSite>
 
     private static string SecretOf(JsonElement applied) => applied.GetProperty("key").GetProperty("key").GetString()!;
 
-    /// <returns>The path of the page to which the form leads.</returns>
-    private static async Task<string> ProposeAsync(BrowserClient browser, string path, params (string, string)[] fields)
-    {
-        var redirect = await LocalSite.SubmitAsync(browser, path, fields);
-        redirect.Status.ShouldBe(303, redirect.Text);
-        var page = "/approvals/" + redirect.Header("Location")![^36..];
-        (await browser.GetAsync(page)).Text.ShouldContain("Nothing has changed yet");
-        return page;
-    }
-
     private async Task ApplyAsync(BrowserClient browser, string page)
     {
         await admin.ApproveAsync("/api" + page);
-        (await LocalSite.SubmitAsync(browser, page + "/apply")).Header("Location").ShouldEndWith(page);
-        (await browser.GetAsync(page)).Text.ShouldContain("This change was applied");
+        await ShowsAsync(browser, page, "This change was applied");
     }
 
     private async Task<string> AskAsync(string token, string approver = "user:ann")

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Approvals.Application.Accounts;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Groups;
 using Approvals.Application.Keys;
 using Approvals.Application.NamedPolicies;
@@ -9,6 +9,7 @@ using Approvals.Application.Scim;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.PersonalData;
 using Approvals.Domain.Principals;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -83,7 +84,7 @@ public abstract class AdminLogContract : JournalContract
         var policies = Services.GetRequiredService<INamedPolicyStore>();
         var now = await NowAsync();
         var first = PolicyChange.After(null, "deploy", new PolicyDocument(), Some.Operator, now, "salt");
-        await policies.AppendAsync(first, Call, default);
+        await policies.AppendAsync([first], Call, default);
         NewApiKey NewKey(int seconds) => new()
         {
             Id = Guid.CreateVersion7(),
@@ -157,8 +158,9 @@ public abstract class AdminLogContract : JournalContract
         foreach (var person in new[] { pat, Call.Actor })
         {
             var erasure = new AdminChange(AdminChain.ErasureType, person.Text, null, null);
+            var eraser = new AdminPayloadEraser([person], Pseudonyms.For(Guid.NewGuid()));
             await Services.GetRequiredService<IPersonalDataStore>()
-                .RemoveFromAdminLogAsync([person], AdminCall.Of(Some.Ann), erasure, approvalId: null, default);
+                .RemoveFromAdminLogAsync(eraser, AdminCall.Of(Some.Ann), erasure, approvalId: null, default);
         }
 
         var rows = await ReadAsync();
@@ -168,9 +170,28 @@ public abstract class AdminLogContract : JournalContract
             string.Concat(rows).ShouldNotContain(text);
         AdminPayload.Parse(rows[0].Payload).After!["roles"]!.ToJsonString().ShouldBe("""["operator"]""");
         rows[2].Subject.ShouldBe(Team.Text);
+        rows[2].Actor.ShouldBe(rows[0].Subject.ShouldNotBeNull(), "a person has the same pseudonym in every entry");
+        rows[0].Actor.ShouldNotBe(rows[0].Subject);
         AdminChain.Fault(rows.Take(4)).ShouldNotBeNull("only the second erasure accounts for the current payloads");
         var forged = rows[0] with { Payload = rows[0].Payload.Replace("operator", "auditor", StringComparison.Ordinal) };
         AdminChain.Fault(rows.Skip(1).Prepend(forged)).ShouldNotBeNull();
+    }
+
+    [Fact]
+    public async Task An_erasure_rewrites_many_entries_in_batches_that_each_leave_the_chain_intact()
+    {
+        var changes = Enumerable.Range(0, 1_100).Select(number => new AdminChange("group.created", $"group:g{number}", null, null));
+        await Services.GetRequiredService<IAdminLog>().AppendAsync(Call, [.. changes], null, default);
+        var erasure = new AdminChange(AdminChain.ErasureType, Call.Actor.Text, null, null);
+        var eraser = new AdminPayloadEraser([Call.Actor], Pseudonyms.For(Guid.NewGuid()));
+
+        await Services.GetRequiredService<IPersonalDataStore>()
+            .RemoveFromAdminLogAsync(eraser, AdminCall.Of(Some.Ann), erasure, approvalId: null, default);
+
+        var rows = await ReadAsync();
+        AdminChain.Fault(rows).ShouldBeNull();
+        rows.Count(row => row.Type == AdminChain.ErasureType).ShouldBe(3);
+        rows.ShouldAllBe(row => !row.Payload.Contains(Call.Actor.Text));
     }
 
     [Fact]

@@ -30,7 +30,7 @@ public abstract class DeliveryContract : JournalContract
         var created = await CreatedAsync();
         var first = await PlanAsync("left", places: 1);
         (first.Planned, first.Leased.Count).ShouldBe((1, 1));
-        first.Leased[0].Approval.Version.ShouldBe(created.Version);
+        first.Leased[0].Approval!.Version.ShouldBe(created.Version);
         (await PlanAsync("right")).Planned.ShouldBe(0);
         (await LeaseAsync("right")).Select(delivery => delivery.Destination).ShouldBe(["user:bob"], "the one that there was no room for");
         (await LeaseAsync("right")).ShouldBeEmpty();

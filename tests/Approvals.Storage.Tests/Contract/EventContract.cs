@@ -86,6 +86,9 @@ public abstract class EventContract : JournalContract
             new ApprovalCommand.UseAllowance(Some.Requester, Guid.CreateVersion7(), CoveredCall.Of(allowing)!), new ApprovalCommand.EndAllowance(Some.Requester),
         ]);
         yield return (Staged() with { Concurrency = "checkout" }, [new ApprovalCommand.Supersede(Guid.CreateVersion7())]);
+        yield return (Some.Request(min: 1), [
+            Some.Approve(Some.Ann), new ApprovalCommand.Pseudonymize(Some.Operator, Some.Bob.Self, Principal.User("(erased 0a1b2c3d)")),
+        ]);
     }
 
     private static ApprovalRequest Staged() => Some.Request(timeoutMs: null) with

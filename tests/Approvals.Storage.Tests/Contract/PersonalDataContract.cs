@@ -1,15 +1,17 @@
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Deliveries;
 using Approvals.Application.Keys;
 using Approvals.Application.People;
 using Approvals.Application.PersonalData;
 using Approvals.Application.Preferences;
+using Approvals.Application.Protection;
 using Approvals.Application.Reading;
 using Approvals.Application.Scim;
 using Approvals.Application.TwoPerson;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.PersonalData;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
@@ -127,7 +129,8 @@ public abstract class PersonalDataContract : JournalContract
         var erased = await NextAsync(decided, EraseOf(Pat));
         await Store.RemoveFromListsAsync(Pat.Self, erased.Id, default);
         var erasure = new AdminChange(AdminChain.ErasureType, Pat.Self.Text, null, null);
-        await Store.RemoveFromAdminLogAsync([Pat.Self], AdminCall.Of(Some.Operator), erasure, null, default);
+        var eraser = new AdminPayloadEraser([Pat.Self], Pseudonyms.For(Guid.NewGuid()));
+        await Store.RemoveFromAdminLogAsync(eraser, AdminCall.Of(Some.Operator), erasure, null, default);
         await Store.RemoveProfileAsync(Pat.Self, default);
 
         var left = await Database.AllValuesAsync();
@@ -149,12 +152,9 @@ public abstract class PersonalDataContract : JournalContract
             Services.GetRequiredService<IDeliveryLog>(),
             () => Database.QueryAsync($"UPDATE approval_notifications SET note = '{Address} was not reached.' WHERE approval_id = {Database.Literal(told.Id)}"));
         // The gateway is not used, because the approval does not name the person.
-        var people = new PersonDirectory(Services.GetRequiredService<IPersonStore>(), new MemoryAccessStore().NewCache());
-        var service = new PersonalDataService(
-            Store, people, Services.GetRequiredService<IDirectoryUserStore>(), Services.GetRequiredService<IApprovalReader>(), log, null!, TimeProvider.System,
-            new UnprotectedCalls());
+        var eraser = new RequestEraser(Store, gateway: null!, commands: null!, log, TimeProvider.System);
 
-        await service.EraseAsync(Pat.Self, Some.Operator, "Asked to be forgotten", null, default);
+        await eraser.RemoveNotificationsAsync(told.Id, [Pat.Self], default);
 
         (await Database.AllValuesAsync()).ShouldNotContain(Address, Case.Insensitive);
     }
@@ -162,10 +162,10 @@ public abstract class PersonalDataContract : JournalContract
     [Fact]
     public async Task Administration_request_is_erasable_once_its_target_is_erased()
     {
-        var requests = Services.GetRequiredService<IAdminRequestStore>();
+        var requests = Services.GetRequiredService<IProposalStore>();
         var target = await DecidedAsync();
-        var erasure = await requests.ReserveAsync("erasure", keyId: null, isErasure: true, targetId: null, default);
-        var about = await requests.ReserveAsync("override", keyId: null, isErasure: false, target.Id, default);
+        var erasure = await requests.ReserveAsync(new ProposalReservation("erasure", KeyId: null) { IsErasure = true }, default);
+        var about = await requests.ReserveAsync(new ProposalReservation("override", KeyId: null) { TargetId = target.Id }, default);
         (await requests.ListErasableAsync(default)).ShouldBe([new(erasure, IsErasure: true, IsTargetErased: false)]);
         await requests.FinishErasureAsync(erasure, default);
 

@@ -1,4 +1,8 @@
-using Approvals.Application.PolicyNotices;
+using Approvals.Application.Cluster;
+using Approvals.Application.Deliveries;
+using Approvals.Application.Notices;
+using Approvals.Domain.Preferences;
+using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Contract;
@@ -6,23 +10,24 @@ namespace Approvals.Storage.Tests.Contract;
 public abstract class PolicyNoticeContract : JournalContract
 {
     [Fact]
-    public async Task Notice_is_planned_once_and_leased_until_it_is_sent()
+    public async Task Notice_is_planned_once_and_leased_from_the_delivery_queue()
     {
-        var queue = Services.GetRequiredService<IPolicyNoticeQueue>();
-        var email = new NoticeDelivery(Guid.NewGuid(), new PolicyChangeId("deploy", 2), "user:ann", "email", "ann@example.com");
-        await queue.PlanAsync(email.Change, [email, email with { Id = Guid.NewGuid(), Channel = "in-app" }], default);
-        await queue.PlanAsync(email.Change, [email with { Id = Guid.NewGuid() }], default);
+        var notices = Services.GetRequiredService<INoticeStore>();
+        var change = new NoticeId("deploy", 2);
+        var email = new NoticeDelivery(Some.Ann.Self.Text, "email", "ann@example.com");
+        await notices.PlanAsync(change, [email, email with { Channel = "in-app" }], default);
+        await notices.PlanAsync(change, [email with { Destination = "second@example.com" }], default);
+        var terms = new LeaseTerms("node", TimeSpan.FromHours(1), [new("email", 10, IDeliveryQueue.UpdatePriority, false)], 10);
 
-        var abandoned = (await queue.LeaseAsync(TimeSpan.Zero, default)).ShouldNotBeNull();
-        var failed = (await queue.LeaseAsync(TimeSpan.FromHours(1), default)).ShouldNotBeNull();
-        failed.ShouldBe(email with { Attempts = 2 });
-        await queue.CompleteAsync(abandoned, "Too late", TimeSpan.Zero, default);
-        (await queue.LeaseAsync(TimeSpan.Zero, default)).ShouldBeNull();
+        var queue = Services.GetRequiredService<IDeliveryQueue>();
+        var leased = await queue.LeaseAsync(WorkQuery.Of(new AllShards().Hosted, 100), terms, default);
 
-        await queue.CompleteAsync(failed, "The mail server is unavailable.", TimeSpan.Zero, default);
-        await queue.RemoveOldAsync(TimeSpan.Zero, default);
-        var sent = (await queue.LeaseAsync(TimeSpan.Zero, default)).ShouldNotBeNull();
-        await queue.CompleteAsync(sent, failure: null, retryAfter: null, default);
-        (await queue.LeaseAsync(TimeSpan.Zero, default)).ShouldBeNull();
+        var delivery = leased.ShouldHaveSingleItem();
+        (delivery.Event, delivery.Destination, delivery.Note).ShouldBe((NotificationKind.Notice, email.Destination, change.Text));
+        delivery.Approval.ShouldBeNull();
+        var inApp = Services.GetRequiredService<IInAppNotices>();
+        (await inApp.CountUnreadAsync(Some.Ann, default)).ShouldBe(1);
+        await inApp.MarkReadAsync(Some.Ann, change, default);
+        (await inApp.CountUnreadAsync(Some.Ann, default)).ShouldBe(0);
     }
 }

@@ -1,5 +1,5 @@
-using Approvals.Application.Administration;
-using Approvals.Storage.Administration;
+using Approvals.Application.AdminLog;
+using Approvals.Storage.AdminLog;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;

@@ -65,14 +65,17 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
             INSERT INTO session_renewals VALUES ('0199aaaa-0001-7000-8000-000000000005', '0199aaaa-0001-7000-8000-000000000006', 10, 'a');
             INSERT INTO sessions VALUES ('0199aaaa-0001-7000-8000-000000000007', 'd', 't', 12, 13, 4102444800000);
             INSERT INTO local_accounts VALUES ('0199aaaa-0001-7000-8000-000000000009', 'user:ann', 3, '["group:a"]', 1, 'h', '0199aaaa-0001-7000-8000-000000000013', 0, 'user:op', NULL, 14, 2);
-            INSERT INTO invitations VALUES ('d', '0199aaaa-0001-7000-8000-000000000009', NULL, NULL, 'user:op', 15, 1);
+            INSERT INTO invitations VALUES ('d', '0199aaaa-0001-7000-8000-000000000009', NULL, NULL, 'user:op', 15, 1, 1);
             INSERT INTO recovery_links VALUES ('r', '0199aaaa-0001-7000-8000-000000000013', 18);
             INSERT INTO account_changes
               VALUES ('0199aaaa-0001-7000-8000-000000000009', 1, 'Invited', 16, 'user:op', 3, '[]', 'invitedByEmail');
             INSERT INTO admin_log
               VALUES (1, 19, 'key.created', 'user:op', NULL, '0199aaaa-0001-7000-8000-000000000002', 'k', '{}', '{}', '0', 'h');
             INSERT INTO admin_approval_uses VALUES ('0199aaaa-0001-7000-8000-000000000002', 20);
-            INSERT INTO admin_requests VALUES ('0199aaaa-0001-7000-8000-000000000002', 'd', NULL, 1, NULL);
+            INSERT INTO admin_requests VALUES ('0199aaaa-0001-7000-8000-000000000002', 'd', NULL, 1, NULL, 1, 'Outdated');
+            INSERT INTO watched_proposals VALUES ('0199aaaa-0001-7000-8000-000000000002');
+            INSERT INTO held_erasures VALUES ('0199aaaa-0001-7000-8000-000000000002', 'user:ann', 'Asked');
+            INSERT INTO secret_settings VALUES ('auth:scim:token', 's', 'f', 2);
             INSERT INTO sign_in_attempts VALUES ('d', 2, 17);
             INSERT INTO completed_setup VALUES ('first-operator');
             INSERT INTO local_groups VALUES ('group:a');

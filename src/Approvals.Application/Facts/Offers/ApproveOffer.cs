@@ -21,7 +21,7 @@ public sealed record ApproveOffer(string? Notice)
         if (content.CountedValues == 0 || !text.Shows(Passage.OfCount(content.CountedValues)))
             values += content.OtherValues.Count(value => !text.Shows(value.Passage));
 
-        List<string> missing = [];
+        List<string> missing = content.HasTarget ? ["the request that this change is about"] : [];
         if (content.Facts.Verified is { } verified && !Passage.Of(verified).All(text.Shows))
             missing.Add("the verified facts");
         if (content.Artifacts.Any(fact => fact.Artifact.HasUnshownCode))

@@ -26,6 +26,7 @@ public sealed class RequestContent
         var description = readMarkdown(Credentials.Mask(request.Description ?? ""));
         Facts = RequestFacts.OfMasked(masked, cancellationToken);
         Description = description.Visible;
+        HasTarget = request.Administration?.Target is not null;
         PairedValues = [.. Facts.Highlights.Select(highlight => PairedValueOf(highlight, masked)).OfType<ArtifactFact>()];
         Artifacts = [.. Facts.AllArtifacts, .. PairedValues];
         KeyValues =
@@ -43,6 +44,9 @@ public sealed class RequestContent
     public RequestFacts Facts { get; }
 
     public Passage Description { get; }
+
+    /// <summary>True for an override or a replacement. Only its own page shows the request that it is about.</summary>
+    public bool HasTarget { get; }
 
     /// <summary>All artifacts, including those of highlights and <see cref="PairedValues"/>.</summary>
     public IReadOnlyList<ArtifactFact> Artifacts { get; }

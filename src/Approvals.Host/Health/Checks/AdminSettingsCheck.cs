@@ -12,7 +12,7 @@ internal sealed class AdminSettingsCheck() : ServerCheck("admin-settings", "Admi
 
     protected override async Task<CheckResult> InspectAsync(IServiceProvider services, ServiceSettings settings, CancellationToken token)
     {
-        var nodes = await services.GetRequiredService<IAdminRequestStore>().ReadNodeSettingsAsync(token);
+        var nodes = await services.GetRequiredService<IProposalStore>().ReadNodeSettingsAsync(token);
         var groups = nodes.OrderBy(node => node.Key, StringComparer.Ordinal)
             .GroupBy(node => node.Value, node => node.Key, StringComparer.Ordinal)
             .Select(group => $"{(group.Key is null ? "off" : $"settings {group.Key[..8]}")} on {string.Join(", ", group)}")

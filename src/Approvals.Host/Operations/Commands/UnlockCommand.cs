@@ -1,7 +1,7 @@
 using System.CommandLine;
 using Approvals.Api.Accounts;
 using Approvals.Application.Accounts;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 
 namespace Approvals.Host.Operations.Commands;
 

@@ -13,7 +13,7 @@ public sealed class ScimTokenHandler(AuthOptions auth, IOptionsMonitor<Authentic
     public const string SchemeName = "scim-token";
 
     /// <summary>Without a role, because the directory says who people are and takes no part in approvals.</summary>
-    private static readonly Identity Directory = new(Principal.Service("directory"), [], Roles.None);
+    private static readonly Identity Directory = new(ServerNames.Directory, [], Roles.None);
 
     protected override Task<AuthenticateResult> HandleAuthenticateAsync()
     {

@@ -1,7 +1,7 @@
 using Approvals.Api;
 using Approvals.Api.Hooks;
 using Approvals.Api.Mcp;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Allowances;
 using Approvals.Application.Changes;
 using Approvals.Application.Cluster;

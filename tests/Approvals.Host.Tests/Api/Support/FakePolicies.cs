@@ -1,5 +1,5 @@
 using Approvals.Application.Access;
-using Approvals.Application.Administration;
+using Approvals.Application.AdminLog;
 using Approvals.Application.NamedPolicies;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Testing;
@@ -29,13 +29,14 @@ internal sealed class FakePolicies(MemoryAccessStore versions) : INamedPolicySto
     public Task<IReadOnlyList<PolicyChange>> HistoryAsync(string name, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<PolicyChange>>([.. changes.Where(change => change.Name == name)]);
 
-    public Task<bool> AppendAsync(PolicyChange change, AdminCall call, CancellationToken cancellationToken)
+    public Task<bool> AppendAsync(IReadOnlyList<PolicyChange> batch, AdminCall call, CancellationToken cancellationToken)
     {
         lock (sync)
         {
-            var isNext = change.Row.Version == (changes.FindLast(known => known.Name == change.Name)?.Row.Version ?? 0) + 1;
+            var isNext = batch.All(change =>
+                change.Row.Version == (changes.FindLast(known => known.Name == change.Name)?.Row.Version ?? 0) + 1);
             if (isNext)
-                changes = [.. changes, change];
+                changes = [.. changes, .. batch];
             versions.Change(AccessScope.Policies);
             return Task.FromResult(isNext);
         }

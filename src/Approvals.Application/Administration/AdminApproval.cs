@@ -1,5 +1,0 @@
-namespace Approvals.Application.Administration;
-
-/// <summary>An approved administration request.</summary>
-/// <param name="Digest">The <see cref="AdminChange.DigestOf"/> of the changes that the approvers saw.</param>
-public sealed record AdminApproval(Guid Id, string Digest);

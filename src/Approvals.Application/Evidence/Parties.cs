@@ -1,0 +1,31 @@
+using Approvals.Application.Keys;
+using Approvals.Application.People;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Application.Evidence;
+
+/// <summary>Reads each name once for an export.</summary>
+internal sealed class Parties(KeyLineage lineage, PersonDirectory people, CancellationToken cancellationToken)
+{
+    private readonly Dictionary<(Principal Name, Guid? Key), Party> parties = [];
+
+    /// <param name="key">The API key that was used; null if it is not known.</param>
+    public async Task<Party> OfAsync(Principal name, Guid? key = null)
+    {
+        if (parties.TryGetValue((name, key), out var known))
+            return known;
+        var creators = (await lineage.CreatorsOfAsync(name, key, cancellationToken)).Select(creator => creator.Name).ToList();
+        var creatorNames = new HashSet<Principal>();
+        foreach (var creator in creators)
+            creatorNames.UnionWith(await NamesOfAsync(creator));
+        return parties[(name, key)] = new Party(name, await NamesOfAsync(name), creators, creatorNames);
+    }
+
+    public async Task<Party?> ActorOfAsync(LoggedAct act) => act.Actor is { } actor ? await OfAsync(actor, act.Via) : null;
+
+    private async Task<HashSet<Principal>> NamesOfAsync(Principal name)
+    {
+        var person = name.IsUser ? await people.FindAsync(name, cancellationToken) : null;
+        return [name, .. person?.Names.Select(held => held.Name) ?? []];
+    }
+}

@@ -1,0 +1,11 @@
+using Approvals.Domain.NamedPolicies;
+
+namespace Approvals.Application.NamedPolicies;
+
+/// <param name="Policies">The policies of the batch that are not deleted, as they are stored.</param>
+/// <param name="Unbound">See <see cref="UnboundRequesters"/>.</param>
+public sealed record PolicyBatchResult(IReadOnlyList<NamedPolicy> Policies, IReadOnlyList<string> Unbound)
+{
+    /// <summary>The errors by field, such as <c>policies.deploy.approvers</c>. If there are any, nothing was stored.</summary>
+    public IReadOnlyDictionary<string, string[]>? Errors { get; init; }
+}

@@ -1,0 +1,51 @@
+using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Application.NamedPolicies;
+
+/// <summary>Changes several policies in one transaction. Under two-person administration, they are one request.</summary>
+public sealed class PolicyBatches(NamedPolicyService policies, INamedPolicyStore store)
+{
+    /// <summary>An edit without effect stores nothing, so a batch can be repeated.</summary>
+    /// <param name="edits">At most one for each policy.</param>
+    public async Task<PolicyBatchResult> ApplyAsync(
+        IReadOnlyList<PolicyEdit> edits, Caller caller, bool isDryRun, CancellationToken cancellationToken)
+    {
+        var errors = new Dictionary<string, string[]>(StringComparer.Ordinal);
+        // The order is fixed, so that the same files are always the same change.
+        var valid = edits.OrderBy(edit => edit.Name, StringComparer.Ordinal).Select(edit => Validate(edit, errors)).ToList();
+        if (errors.Count > 0)
+            return new PolicyBatchResult([], []) { Errors = errors };
+        while (true)
+        {
+            var changes = new List<PolicyChange>();
+            var results = new List<NamedPolicy>();
+            foreach (var edit in valid)
+            {
+                var (last, now) = await store.LastAsync(edit.Name, cancellationToken);
+                if (edit.Document is null && last is null or { Row.Type: PolicyChange.Delete })
+                    continue;
+                var salt = NamedPolicyService.Salt();
+                var change = PolicyChange.After(last, edit.Name, edit.Document, caller, now, salt, source: edit.Source);
+                var isRepeat = last is not null && change.Repeats(last);
+                results.Add((isRepeat ? last! : change).ToPolicy());
+                if (!isRepeat)
+                    changes.Add(change);
+            }
+
+            var unbound = UnboundRequesters.After(await policies.CurrentAsync(), results);
+            if (isDryRun || changes.Count == 0 || await policies.AppendAsync(changes, caller, cancellationToken))
+                return new PolicyBatchResult(results.FindAll(policy => !policy.IsDeleted), unbound);
+        }
+    }
+
+    private PolicyEdit Validate(PolicyEdit edit, Dictionary<string, string[]> errors)
+    {
+        if (edit.Document is null)
+            return edit;
+        var (document, faults) = policies.Validate(edit.Document);
+        foreach (var (field, messages) in faults)
+            errors[$"policies.{edit.Name}.{field}"] = messages;
+        return edit with { Document = document };
+    }
+}

@@ -1,0 +1,84 @@
+using System.Text.Json.Serialization;
+using Approvals.Domain;
+using Approvals.Domain.Json;
+using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Application.Protection;
+
+/// <summary>
+/// A call that needs approval under two-person administration. Its request stores it, so that it can be sent again. The stored names of
+/// types and properties must stay readable.
+/// </summary>
+[JsonDerivedType(typeof(ChangePolicies), "policies")]
+[JsonDerivedType(typeof(CreateKey), "create-key")]
+[JsonDerivedType(typeof(Invite), "invite")]
+[JsonDerivedType(typeof(EditAccount), "edit-account")]
+[JsonDerivedType(typeof(CreateGroup), "create-group")]
+[JsonDerivedType(typeof(DeleteGroup), "delete-group")]
+[JsonDerivedType(typeof(ErasePerson), "erase-person")]
+[JsonDerivedType(typeof(Override), "override")]
+[JsonDerivedType(typeof(Replace), "replace")]
+[JsonDerivedType(typeof(EraseRequest), "erase-request")]
+public abstract record ProtectedCall
+{
+    private ProtectedCall()
+    {
+    }
+
+    /// <summary>Returns Markdown about effects that the values do not show. It runs only when the call's request is created.</summary>
+    [JsonIgnore]
+    public Func<Task<string?>>? DescribeEffects { get; init; }
+
+    public sealed record ChangePolicies(IReadOnlyList<PolicyEdit> Edits) : ProtectedCall;
+
+    public sealed record CreateKey(string Name, IReadOnlyList<string> Roles, IReadOnlyList<string> Groups) : ProtectedCall
+    {
+        /// <summary>Ignored if <see cref="LifetimeDays"/> is set, which counts from the time when the key is created.</summary>
+        public DateTimeOffset? ExpiresAt { get; init; }
+
+        public int? LifetimeDays { get; init; }
+
+        public AgentProfile? Agent { get; init; }
+
+        /// <summary>The policy that binds the key's service from then on.</summary>
+        public string? Policy { get; init; }
+    }
+
+    /// <summary>Invites a user, or resets an account. Null keeps a value of an existing account.</summary>
+    public sealed record Invite(Principal Name, Roles? Roles, IReadOnlyList<Principal>? Groups, string? DisplayName, bool IsEmailed)
+        : ProtectedCall;
+
+    /// <summary>Changes only what it names, so that several edits of one account can wait for approval at the same time.</summary>
+    public sealed record EditAccount(Principal Name) : ProtectedCall
+    {
+        /// <summary>Null keeps the full name, and an empty string removes it.</summary>
+        public string? DisplayName { get; init; }
+
+        /// <summary>Null keeps the roles.</summary>
+        public Roles? Roles { get; init; }
+
+        public IReadOnlyList<Principal> Joins { get; init; } = [];
+
+        public IReadOnlyList<Principal> Leaves { get; init; } = [];
+
+        /// <summary>A local group that is stored with the change, so that it exists even without members.</summary>
+        public Principal? KeptGroup { get; init; }
+    }
+
+    public sealed record CreateGroup(Principal Group) : ProtectedCall;
+
+    public sealed record DeleteGroup(Principal Group) : ProtectedCall;
+
+    public sealed record ErasePerson(Principal Name, string Reason) : ProtectedCall
+    {
+        /// <summary>The most requests that it can erase, including pending ones. Null if they were not counted.</summary>
+        public int? Requests { get; init; }
+    }
+
+    public sealed record Override(Guid Target, Outcome Outcome, string Reason, RawJson? Inputs) : ProtectedCall;
+
+    public sealed record Replace(Guid Target, Principal From, Principal To, string? Reason) : ProtectedCall;
+
+    public sealed record EraseRequest(Guid Target, string Reason) : ProtectedCall;
+}

@@ -1,0 +1,20 @@
+using Approvals.Domain.Principals;
+
+namespace Approvals.Application.Stranding;
+
+/// <summary>
+/// Reads who has lost access. All methods throw <see cref="Journal.JournalUnavailableException"/> if the database is unavailable.
+/// </summary>
+public interface IDepartures
+{
+    /// <summary>The users who were deactivated at or after a time, even if they are active again.</summary>
+    Task<IReadOnlyList<Principal>> DeactivatedSinceAsync(DateTimeOffset since, CancellationToken cancellationToken);
+
+    /// <summary>Everyone who has deactivated one of these users, or a member of one of these groups.</summary>
+    /// <param name="names">Null for any user.</param>
+    Task<IReadOnlyList<Principal>> DeactivatorsOfAsync(IReadOnlyList<Principal>? names, CancellationToken cancellationToken);
+
+    /// <summary>True if the group has a deactivated local account.</summary>
+    /// <param name="group">Null for "any approver".</param>
+    Task<bool> HasFormerMemberAsync(Principal? group, CancellationToken cancellationToken);
+}

@@ -1,0 +1,34 @@
+-- Loses: The automatic application of proposed changes
+-- Effect: Their proposers must select Apply.
+-- Count: SELECT count(*) FROM admin_requests WHERE applies_itself AND (apply_error IS NOT NULL OR approval_id IN (SELECT approval_id FROM watched_proposals))
+-- Loses: Notices of policy changes and deactivations
+-- Effect: Unsent notices are never sent. The administration log keeps the changes.
+-- Count: SELECT count(*) FROM approval_notifications WHERE event = 'notice'
+-- Loses: Erasures that wait for the end of a legal hold
+-- Effect: Erase these people again. The older version has no legal hold.
+-- Count: SELECT count(*) FROM held_erasures
+-- Loses: Pseudonyms in requests
+-- Effect: The older version cannot verify these requests, and shows the erased names in their audit logs.
+-- Count: SELECT count(*) FROM approval_audit_log WHERE type = 'pseudonymized'
+DELETE FROM notification_reads WHERE notification_id IN (SELECT id FROM approval_notifications WHERE event = 'notice');
+DELETE FROM approval_notifications WHERE event = 'notice';
+DROP TABLE watched_proposals;
+ALTER TABLE invitations DROP COLUMN is_issuer_verified;
+ALTER TABLE admin_requests DROP COLUMN applies_itself;
+ALTER TABLE admin_requests DROP COLUMN apply_error;
+DROP TABLE held_erasures;
+DROP TABLE secret_settings;
+CREATE OR REPLACE FUNCTION admin_log_is_append_only() RETURNS trigger LANGUAGE plpgsql AS $$
+DECLARE
+  erasable text[] := ARRAY['payload', 'actor', 'subject'];
+BEGIN
+  -- An erasure appends its own entry first. That entry lists the positions that it rewrites, with their new payload hashes.
+  IF TG_OP = 'UPDATE' AND (to_jsonb(NEW) - erasable) = (to_jsonb(OLD) - erasable)
+     AND (NEW.actor IS NULL OR NEW.actor = OLD.actor) AND (NEW.subject IS NULL OR NEW.subject = OLD.subject)
+     AND (SELECT e.type = 'person.erased'
+            AND strpos(e.record, '"' || OLD.position || '":"' || encode(sha256(convert_to(NEW.payload, 'UTF8')), 'hex') || '"') > 0
+          FROM admin_log e ORDER BY e.position DESC LIMIT 1) THEN
+    RETURN NEW;
+  END IF;
+  RAISE EXCEPTION 'admin_log is append-only: % refused', TG_OP USING ERRCODE = 'integrity_constraint_violation';
+END $$;

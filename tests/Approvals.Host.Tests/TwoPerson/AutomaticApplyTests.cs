@@ -1,0 +1,97 @@
+using Approvals.Host.Tests.Accounts;
+using Approvals.Host.Tests.Browser.Support;
+using static Approvals.Host.Tests.TwoPerson.AdminSite;
+
+namespace Approvals.Host.Tests.TwoPerson;
+
+/// <summary>A change that was proposed on a page is applied as soon as it is approved.</summary>
+public sealed class AutomaticApplyTests(AdminSite admin) : IClassFixture<AdminSite>
+{
+    private const string Applied = "This change was applied";
+
+    [Fact]
+    public async Task Ten_invitations_are_sent_when_they_are_approved()
+    {
+        using var ida = await admin.JoinAsync("ida@example.com");
+        var names = Enumerable.Range(0, 10).Select(number => $"new{number}@example.com").ToList();
+        var pages = new List<string>();
+        foreach (var name in names)
+            pages.Add(await ProposeAsync(ida, "/people/invite", ("name", name), ("roles", "approver")));
+        (await ida.GetAsync(pages[0])).VisibleText().ShouldContain("applied as soon as it's approved");
+
+        foreach (var page in pages)
+            await admin.ApproveAsync("/api" + page);
+
+        foreach (var name in names)
+            (await admin.Mailbox.NextWithoutNoticesAsync()).To.ShouldBe(name);
+        foreach (var page in pages)
+            await ShowsAsync(ida, page, Applied);
+        (await admin.ReadAsync("/api" + pages[0])).GetProperty("collectedAt").GetString().ShouldNotBeNull();
+    }
+
+    [Fact]
+    public async Task Adding_one_person_to_two_groups_are_independent_changes()
+    {
+        using var jo = await admin.JoinAsync("jo@example.com");
+        await ApplyAsync(jo, await ProposeAsync(jo, "/groups", ("name", "red")), await ProposeAsync(jo, "/groups", ("name", "blue")));
+        var red = await ProposeAsync(jo, "/groups/add", ("group", "red"), ("name", "jo@example.com"));
+        var blue = await ProposeAsync(jo, "/groups/add", ("group", "blue"), ("name", "jo@example.com"));
+
+        await ApplyAsync(jo, red, blue);
+
+        (await jo.GetAsync("/api/me")).Text.ShouldSatisfyAllConditions(me => me.ShouldContain(":red"), me => me.ShouldContain(":blue"));
+    }
+
+    [Fact]
+    public async Task Change_of_a_proposer_who_was_deactivated_is_not_applied()
+    {
+        using var kim = await admin.JoinAsync("kim@example.com");
+        using var lee = await admin.JoinAsync("lee@example.com");
+        var page = await ProposeAsync(kim, "/groups", ("name", "orphan"));
+        (await LocalSite.SubmitAsync(lee, "/people/deactivate", ("name", "kim@example.com"))).Status.ShouldBeLessThan(400);
+
+        await admin.ApproveAsync("/api" + page);
+
+        await ShowsAsync(lee, page, "could not confirm that the proposer still has the operator role");
+        (await admin.ReadAsync("/api/groups")).ToString().ShouldNotContain("orphan");
+    }
+
+    [Fact]
+    public async Task Change_that_another_change_has_overtaken_is_not_applied_or_proposed_again()
+    {
+        using var max = await admin.JoinAsync("max@example.com");
+        (await admin.JoinAsync("ned@example.com")).Dispose();
+        var version = $"{await admin.Site.SqlAsync("SELECT version FROM local_accounts WHERE name = 'user:ned@example.com'")}";
+        var first = await ProposeAsync(max, "/people/edit", ("name", "ned@example.com"), ("version", version), ("roles", "auditor"));
+        var second = await ProposeAsync(max, "/people/edit", ("name", "ned@example.com"), ("version", version), ("roles", "approver"));
+        await ApplyAsync(max, first);
+        var proposals = await admin.Site.SqlAsync("SELECT count(*) FROM admin_requests");
+
+        await admin.ApproveAsync("/api" + second);
+
+        await ShowsAsync(max, second, "have changed since this change was proposed");
+        (await admin.Site.SqlAsync("SELECT count(*) FROM admin_requests")).ShouldBe(proposals);
+    }
+
+    [Fact]
+    public async Task Change_from_the_api_waits_for_its_caller()
+    {
+        using var pat = await admin.JoinAsync("pat@example.com");
+        var request = await admin.ApproveAsync(RequestOf(await admin.PutPolicyAsync("waiting", min: 1)));
+
+        // The server applies changes in the order in which they were proposed.
+        await ApplyAsync(pat, await ProposeAsync(pat, "/groups", ("name", "later")));
+
+        (await admin.Site.CallAsync(Olga, HttpMethod.Get, "/api/policies/waiting")).Status.ShouldBe(404);
+        await ShowsAsync(pat, request["/api".Length..], "its proposer hasn't applied it yet");
+    }
+
+    private async Task ApplyAsync(BrowserClient browser, params string[] pages)
+    {
+        foreach (var page in pages)
+        {
+            await admin.ApproveAsync("/api" + page);
+            await ShowsAsync(browser, page, Applied);
+        }
+    }
+}
