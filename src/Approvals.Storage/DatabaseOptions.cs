@@ -1,4 +1,5 @@
 using Approvals.Application;
+using Microsoft.Data.Sqlite;
 
 namespace Approvals.Storage;
 
@@ -21,6 +22,11 @@ public sealed class DatabaseOptions
     /// works while answers are sent.
     /// </summary>
     public int WriterConnections { get; init; } = 1;
+
+    /// <summary>The full path of the database; null unless the provider is SQLite.</summary>
+    public string? SqliteFile => Provider != Sqlite ? null : Path.GetFullPath(ConnectionString.Contains('=', StringComparison.Ordinal)
+        ? new SqliteConnectionStringBuilder(ConnectionString).DataSource
+        : ConnectionString);
 
     /// <summary>Maximum number of entries in one batch.</summary>
     public int BatchSize { get; init; } = 256;

@@ -64,7 +64,8 @@ public sealed class AuditRootKeeper(
         var newest = await store.NewestAsync(cancellationToken);
         var before = newest is null ? null : SignedRoots.Read(newest.Text, await keys.PublicAsync(cancellationToken));
         var now = time.GetUtcNow();
-        if (before is not null && before.At.UtcDateTime.Date >= now.UtcDateTime.Date)
+        // A root from the far future was signed by a node with a wrong clock, and must not stop the signing.
+        if (before is not null && before.At.UtcDateTime.Date >= now.UtcDateTime.Date && before.At <= now.AddDays(1))
             return;
         var signer = await keys.SignerAsync(cancellationToken);
         using var settling = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);

@@ -10,6 +10,9 @@ public interface IDepartures
     /// <summary>The users who were deactivated at or after a time, even if they are active again.</summary>
     Task<IReadOnlyList<Principal>> DeactivatedSinceAsync(DateTimeOffset since, CancellationToken cancellationToken);
 
+    /// <summary>True if the database was restored after a time, and objections may have been lost.</summary>
+    Task<bool> MayHaveLostObjectionsAsync(DateTimeOffset since, CancellationToken cancellationToken);
+
     /// <summary>Everyone who has deactivated one of these users, or a member of one of these groups.</summary>
     /// <param name="names">Null for any user.</param>
     Task<IReadOnlyList<Principal>> DeactivatorsOfAsync(IReadOnlyList<Principal>? names, CancellationToken cancellationToken);

@@ -16,6 +16,8 @@ public sealed class SilenceCheck(StrandedRequests requests, IMembershipReader me
 
     public async Task<string?> FindObstacleAsync(Approval approval, CancellationToken cancellationToken)
     {
+        if (await departures.MayHaveLostObjectionsAsync(approval.CreatedAt, cancellationToken))
+            return "The timeout did not approve this request, because a restore of the database may have lost an objection.";
         var known = await CloseGroupsAsync(approval, await requests.FindVotersAsync(approval, cancellationToken), cancellationToken);
         var disregarded = await FindDisregardedAsync(approval, known, cancellationToken);
         if (Objections.WerePossible(approval, known, disregarded))

@@ -6,6 +6,9 @@ public static class AdminChain
     /// <summary>The only type of entry that can account for rewritten payloads.</summary>
     public const string ErasureType = "person.erased";
 
+    /// <summary>A restore has an entry with <c>complete: false</c>, and another one once all restrictions were carried over.</summary>
+    public const string RestoreType = "database.restored";
+
     /// <summary>Builds the entry that follows <paramref name="head"/>.</summary>
     /// <param name="head">The newest entry. For an empty log, this is position 0 with <see cref="HashChain.Genesis"/>.</param>
     /// <param name="erased">See <see cref="AdminRecord.Erased"/>.</param>

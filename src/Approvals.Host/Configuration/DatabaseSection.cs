@@ -11,14 +11,18 @@ public static class DatabaseSection
     public static DatabaseOptions Read(SectionReader section, TimeLimits? timeLimits = null)
     {
         var defaults = new DatabaseOptions();
-        var provider = section.Text(nameof(DatabaseOptions.Provider))?.ToLowerInvariant() ?? defaults.Provider;
         var connection = section.Secret(nameof(DatabaseOptions.ConnectionString));
+        var isUrl = connection is not null && PostgresUrl.IsOne(connection);
+        var provider = section.Text(nameof(DatabaseOptions.Provider))?.ToLowerInvariant()
+            ?? (isUrl ? DatabaseOptions.Postgres : defaults.Provider);
         if (provider is not (DatabaseOptions.Sqlite or DatabaseOptions.Postgres))
             section.AddInvalidValue(nameof(DatabaseOptions.Provider), provider, $"one of: {DatabaseOptions.Sqlite}, {DatabaseOptions.Postgres}");
         if (provider == DatabaseOptions.Postgres && connection is null)
             section.AddError(nameof(DatabaseOptions.ConnectionString), "is missing. It is required when Database:Provider is postgres");
         if (connection is not null && ErrorIn(provider, connection) is { } error)
             section.AddError(nameof(DatabaseOptions.ConnectionString), error);
+        else if (isUrl)
+            connection = PostgresUrl.ToConnectionString(connection!);
         return new()
         {
             Provider = provider,
@@ -36,7 +40,9 @@ public static class DatabaseSection
         try
         {
             if (provider == DatabaseOptions.Postgres)
-                NpgsqlDataSource.Create(text).Dispose();
+                NpgsqlDataSource.Create(PostgresUrl.ToConnectionString(text)).Dispose();
+            else if (PostgresUrl.IsOne(text))
+                return "is a PostgreSQL URL. Set Database:Provider to postgres";
             else if (provider == DatabaseOptions.Sqlite && text.Contains('=', StringComparison.Ordinal))
                 _ = Path.GetFullPath(new SqliteConnectionStringBuilder(text).DataSource);
             return null;

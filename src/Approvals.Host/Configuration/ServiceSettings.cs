@@ -138,7 +138,7 @@ public sealed class ServiceSettings
         [
             LegacyEnvironmentVariables.NoticeOf(configuration), ConfigurationSources.NoticeOf(configuration), root.EnvironmentNotice, root.EarlierNamesNotice, settings.Auth.Jwt.Notice, settings.Auth.Scim?.Notice, settings.Nodes?.Remoting.StartupWarning,
             settings.DataProtection.Notice, settings.LinkNotice, settings.SenderNotice, settings.NameNotice, settings.Approvals.Notice,
-            AdminSection.NoticeOf(settings.Approvals.Admin), .. WorkloadNotices.Of(auth),
+            settings.TimeoutNotice, AdminSection.NoticeOf(settings.Approvals.Admin), .. WorkloadNotices.Of(auth),
         ];
         settings.Notices = [.. notices.OfType<string>()];
         return errors.Count == 0 ? settings : throw new ConfigurationException(errors);
@@ -146,6 +146,10 @@ public sealed class ServiceSettings
 
     private string? LinkNotice => PublicUrl is null && (Channels.Email.IsConfigured || Channels.Slack.IsConfigured || Channels.TeamsWebhooks.IsConfigured || Channels.DiscordWebhooks.IsConfigured)
         ? "PublicUrl is not set, so notifications will not link to the request. Set it to the URL where users reach this server."
+        : null;
+
+    private string? TimeoutNotice => Approvals.DefaultTimeout < TimeSpan.FromSeconds(1)
+        ? $"Approvals:DefaultTimeout is only {(int)Approvals.DefaultTimeout.TotalMilliseconds} ms. Add a unit, such as 30m for minutes."
         : null;
 
     private string? SenderNotice => Channels.Email is { IsConfigured: true, Sender: EmailOptions.LocalSender }

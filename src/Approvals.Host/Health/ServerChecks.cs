@@ -22,6 +22,7 @@ public static class ServerChecks
         new AdminSettingsCheck(),
         new VotingKeysCheck(),
         new WorkloadOwnerCheck(),
+        new AuditRootCheck(),
     ];
 
     public static IReadOnlyList<ServerCheck> For(ServiceSettings settings) => [.. All.Where(check => check.AppliesTo(settings))];

@@ -7,6 +7,7 @@ using Approvals.Application.Journal;
 using Approvals.Application.Lifecycle;
 using Approvals.Application.Notices;
 using Approvals.Host.Configuration;
+using Approvals.Storage.Postgres;
 using Polly;
 using Polly.Retry;
 
@@ -121,7 +122,8 @@ public sealed class SchemaPreparation(
         .Build();
 
     /// <summary>When a native library cannot be loaded, only the innermost exception says so.</summary>
-    private static StartRefusedException RefusalOf(Exception fault) => new((fault is TypeInitializationException ? fault.GetBaseException() : fault).Message, fault);
+    private static StartRefusedException RefusalOf(Exception fault) =>
+        new(PostgresErrors.Explain(fault) ?? (fault is TypeInitializationException ? fault.GetBaseException() : fault).Message, fault);
 
     private static bool IsTransient(Exception fault) => fault switch
     {

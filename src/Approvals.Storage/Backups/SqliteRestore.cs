@@ -16,10 +16,10 @@ public static class SqliteRestore
     /// <param name="cancellationToken">Takes effect only until the first file moves.</param>
     /// <exception cref="SchemaException">The backup is unusable or a server is running. Nothing was changed.</exception>
     public static async Task<RestoreResult> RunAsync(
-        DatabaseOptions options, string backup, BackupObserver observer, CancellationToken cancellationToken)
+        DatabaseOptions options, string backup, CarryOver carryOver, BackupObserver observer, CancellationToken cancellationToken)
     {
         if (options.Provider != DatabaseOptions.Sqlite)
-            throw new SchemaException("This command supports only SQLite. For PostgreSQL, use pg_restore.");
+            throw new SchemaException("This command supports only SQLite. For PostgreSQL, use pg_restore and then 'db carry-over'.");
         using var database = new SqliteDatabase(options.ConnectionString, TimeProvider.System);
         var path = SqliteFiles.Resolve(database.FilePath);
         BackupFile.Check(backup);
@@ -28,7 +28,7 @@ public static class SqliteRestore
         await using (var connection = SqliteFiles.OpenAtRest(copy.FilePath))
             await Migration.CompareAsync(connection, database.Dialect, cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
-        return Replace(path, copy, observer);
+        return await ReplaceAsync(path, copy, carryOver, observer);
     }
 
     private static async Task LockAsync(SqliteDatabase database, CancellationToken cancellationToken)
@@ -57,7 +57,7 @@ public static class SqliteRestore
         return VerifiedCopy.Create(source, path, observer, cancellationToken);
     }
 
-    private static RestoreResult Replace(string path, PartialCopy copy, BackupObserver observer)
+    private static async Task<RestoreResult> ReplaceAsync(string path, PartialCopy copy, CarryOver carryOver, BackupObserver observer)
     {
         var folder = SqliteFiles.RestoreFolderOf(path);
         if (Directory.Exists(folder))
@@ -66,20 +66,24 @@ public static class SqliteRestore
         }
         else if (!Array.Exists(SqliteFiles.Of(path), File.Exists))
         {
+            var recorded = await copy.CarryOverAsync(carryOver, previous: null, observer);
             copy.Publish();
-            return new RestoreResult(path, PreviousFolder: null, Redo: null, RedoFile: null);
+            return new RestoreResult(path, PreviousFolder: null, Redo: null, RedoFile: null) { CarryOver = recorded };
         }
 
         var previous = Path.Combine(folder, Path.GetFileName(path));
         // If both exist, the interrupted restore had already put its copy in place.
         MoveFiles(path, File.Exists(previous) && File.Exists(path) ? UnusedName(Path.Combine(folder, "interrupted")) : folder);
+        var carried = await copy.CarryOverAsync(carryOver, previous, observer);
         copy.Publish();
-        var redo = LostChanges.Find(previous, path, observer.StartStep("comparing with the previous database"));
+        var redo = carried.IsComplete
+            ? carried.Lost!
+            : LostChanges.Find(previous, path, observer.StartStep("comparing with the previous database"));
         var isSaved = TrySave(redo, Path.Combine(folder, ListName));
         var kept = UnusedName(path + ".before-restore");
         Directory.Move(folder, kept);
         NativeFiles.SyncFolder(Path.GetDirectoryName(path)!);
-        return new RestoreResult(path, kept, redo, isSaved ? Path.Combine(kept, ListName) : null);
+        return new RestoreResult(path, kept, redo, isSaved ? Path.Combine(kept, ListName) : null) { CarryOver = carried };
     }
 
     /// <summary>The database file moves first, so that no reader can open it without its write-ahead log.</summary>

@@ -1,31 +1,33 @@
 using Approvals.Application.Cluster;
+using Approvals.Storage.Migrations;
+using Microsoft.Extensions.Logging;
 
 namespace Approvals.Storage.Cluster;
 
 /// <summary>Asks the database at most once a second, and all callers together, because every create under a named policy needs the answer.</summary>
-internal sealed class OlderVersions(SqlDatabase database, TimeProvider time) : IOlderVersions
+internal sealed class OlderVersions(SqlDatabase database, TimeProvider time, ILogger<OlderVersions>? log = null) : IOlderVersions
 {
     /// <summary>The condition for a row of <c>cluster_nodes</c> whose node may still answer calls.</summary>
     internal const string IsNodeUp = "state <> 'gone' AND removed_at IS NULL AND heartbeat_at > clock_timestamp() - interval '15 seconds'";
 
     private readonly Dictionary<NewFeature, Question> questions = new()
     {
-        [NewFeature.NamedPolicies] = new(database, time, since: 20),
-        [NewFeature.Allowances] = new(database, time, since: 26),
-        [NewFeature.RedeemCauses] = new(database, time, since: 29),
-        [NewFeature.LocalAccounts] = new(database, time, since: 32),
-        [NewFeature.Routing] = new(database, time, since: 34),
-        [NewFeature.Revocations] = new(database, time, since: 34),
-        [NewFeature.SearchWords] = new(database, time, since: 35),
-        [NewFeature.PolicyWarnings] = new(database, time, since: 36),
-        [NewFeature.VotesAfterReset] = new(database, time, since: 36),
-        [NewFeature.StrictPolicies] = new(database, time, since: 38),
-        [NewFeature.Administration] = new(database, time, since: 40),
-        [NewFeature.Workloads] = new(database, time, since: 43),
-        [NewFeature.OverrideInputs] = new(database, time, since: 44),
-        [NewFeature.GuardedClaims] = new(database, time, since: 45),
-        [NewFeature.ExactConditions] = new(database, time, since: 45),
-        [NewFeature.Governance] = new(database, time, since: 46),
+        [NewFeature.NamedPolicies] = new(database, time, log, since: 20),
+        [NewFeature.Allowances] = new(database, time, log, since: 26),
+        [NewFeature.RedeemCauses] = new(database, time, log, since: 29),
+        [NewFeature.LocalAccounts] = new(database, time, log, since: 32),
+        [NewFeature.Routing] = new(database, time, log, since: 34),
+        [NewFeature.Revocations] = new(database, time, log, since: 34),
+        [NewFeature.SearchWords] = new(database, time, log, since: 35),
+        [NewFeature.PolicyWarnings] = new(database, time, log, since: 36),
+        [NewFeature.VotesAfterReset] = new(database, time, log, since: 36),
+        [NewFeature.StrictPolicies] = new(database, time, log, since: 38),
+        [NewFeature.Administration] = new(database, time, log, since: 40),
+        [NewFeature.Workloads] = new(database, time, log, since: 43),
+        [NewFeature.OverrideInputs] = new(database, time, log, since: 44),
+        [NewFeature.GuardedClaims] = new(database, time, log, since: 45),
+        [NewFeature.ExactConditions] = new(database, time, log, since: 45),
+        [NewFeature.Governance] = new(database, time, log, since: 46),
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)
@@ -38,7 +40,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time) : I
         questions[feature].ReadAsync(cancellationToken);
 
     /// <param name="since">The migration from which on a program knows the feature.</param>
-    private sealed class Question(SqlDatabase database, TimeProvider time, int since)
+    private sealed class Question(SqlDatabase database, TimeProvider time, ILogger? log, int since)
     {
         private static readonly TimeSpan KnownFor = TimeSpan.FromSeconds(1);
 
@@ -69,11 +71,19 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time) : I
         public async Task<bool> ReadAsync(CancellationToken cancellationToken) =>
             (await database.Requests.QueryAsync($"SELECT {isUp}", null, row => row.GetBoolean(0), cancellationToken))[0];
 
-        private async Task<bool> AskAsync() => (await database.Requests.WriteAsync(
-            $"""
-            UPDATE schema_migrations SET compatible_from = {since} WHERE version = {since} AND compatible_from < {since} AND NOT {isUp};
-            SELECT {isUp}
-            """,
-            null, row => row.GetBoolean(0), CancellationToken.None))[0];
+        private async Task<bool> AskAsync()
+        {
+            var changed = await database.Requests.ExecuteAsync(
+                $"UPDATE schema_migrations SET compatible_from = {since} WHERE version = {since} AND compatible_from < {since} AND NOT {isUp}",
+                null, CancellationToken.None);
+            if (changed > 0 && since > RollbackPlan.PreviousSchema)
+            {
+                log?.LogWarning(
+                    "A new feature was used, so version {Release} can no longer start on this database. 'doctor' shows how to return to it",
+                    RollbackPlan.PreviousRelease);
+            }
+
+            return await ReadAsync(CancellationToken.None);
+        }
     }
 }

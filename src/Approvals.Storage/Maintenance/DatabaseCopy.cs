@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Text.Json;
 using Approvals.Application.Journal;
+using Approvals.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -40,7 +41,7 @@ public static class DatabaseCopy
             string.Join(" UNION ALL ", tables.Select(table => $"SELECT '{table.Name}' WHERE EXISTS (SELECT 1 FROM {table.Name})")), null, row => row.GetString(0), cancellationToken);
         if (filled.Count > 0)
             throw new SchemaException($"The target database is not empty: table {filled[0]} contains rows. Use an empty database.");
-        return await read.Unlimited.TransactionAsync(
+        var rows = await read.Unlimited.TransactionAsync(
             async reader =>
             {
                 if (reader is NpgsqlConnection)
@@ -48,14 +49,17 @@ public static class DatabaseCopy
                 return await write.Unlimited.TransactionAsync(
                     async writer =>
                     {
-                        var rows = await CopyAsync(reader, writer, write.Dialect, tables, cancellationToken);
+                        var copied = await CopyAsync(reader, writer, write.Dialect, tables, cancellationToken);
                         // What a node decided meanwhile would be missing in the copy.
                         await (read.Dialect == SqlDialect.Postgres ? read : write).ClaimAsync(cancellationToken);
-                        return rows;
+                        return copied;
                     },
                     cancellationToken);
             },
             cancellationToken);
+        if (read is SqliteDatabase moved)
+            await File.WriteAllTextAsync(SqliteFiles.MoveMarkerOf(moved.FilePath), "Copied to PostgreSQL.\n", cancellationToken);
+        return rows;
     }
 
     private static async Task<IReadOnlyDictionary<string, long>> CopyAsync(

@@ -14,6 +14,10 @@ internal sealed class Departures(SqlDatabase database) : IDepartures
             """,
             new { since }, row => Principal.Parse(row.GetString(0)), cancellationToken);
 
+    public async Task<bool> MayHaveLostObjectionsAsync(DateTimeOffset since, CancellationToken cancellationToken) =>
+        RestoreEntries.HasIncomplete(await database.Requests.QueryAsync(
+            RestoreEntries.Sql + " AND at >= @since", new { since }, row => row.GetString(0), cancellationToken));
+
     public Task<IReadOnlyList<Principal>> DeactivatorsOfAsync(IReadOnlyList<Principal>? names, CancellationToken cancellationToken) =>
         database.Requests.QueryAsync(
             $"""

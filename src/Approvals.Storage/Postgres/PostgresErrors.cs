@@ -31,5 +31,17 @@ public static class PostgresErrors
         _ => false,
     };
 
-    public static JournalUnavailableException Unavailable(Exception fault) => new("PostgreSQL is not responding: " + fault.Message, fault);
+    public static JournalUnavailableException Unavailable(Exception fault) =>
+        new(Explain(fault) ?? "PostgreSQL is not responding: " + fault.Message, fault);
+
+    /// <returns>The cause and the remedy of a mistake in the setup; null for any other failure.</returns>
+    public static string? Explain(Exception fault) => fault.GetBaseException() switch
+    {
+        PostgresException { SqlState: PostgresErrorCodes.InvalidCatalogName } missing =>
+            $"PostgreSQL says: {missing.MessageText}. Correct its name in Database:ConnectionString, or create it with createdb",
+        PostgresException { SqlState: PostgresErrorCodes.InsufficientPrivilege } denied =>
+            $"PostgreSQL says: {denied.MessageText}. Make the server's role the owner of the database and its tables, "
+            + "or run GRANT CREATE ON SCHEMA public TO ROLE",
+        _ => null,
+    };
 }

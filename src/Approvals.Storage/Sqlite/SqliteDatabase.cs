@@ -87,6 +87,16 @@ internal sealed class SqliteDatabase : SqlDatabase, IDisposable
                 path);
         }
 
+        if (isFirstClaim && Exists && SqliteFiles.MoveMarkerOf(path) is var marker && File.Exists(marker))
+        {
+            log.LogWarning(
+                "The database {Path} was moved to PostgreSQL, which will not get the votes that this server accepts. "
+                + "Set Database:Provider to postgres. To keep using this file, delete {Marker}",
+                path, marker);
+        }
+
+        if (isFirstClaim)
+            log.LogInformation("{Action} the database {Path}", File.Exists(path) ? "Using" : "Creating", path);
         try
         {
             CreateFile(path);

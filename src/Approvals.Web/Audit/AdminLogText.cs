@@ -14,7 +14,7 @@ internal static class AdminLogText
     [
         ("", "All"), ("policy", "Policies"), ("key", "API keys"), ("account", "Local accounts"), ("group", "Groups"),
         ("user", "SCIM users"), ("person", "Sign-outs and erasures"), ("request", "Requests"), ("agent", "Agents"),
-        ("settings", "Settings"), ("node", "Nodes"), ("delivery", "Deliveries"),
+        ("settings", "Settings"), ("node", "Nodes"), ("delivery", "Deliveries"), ("database", "Restores"),
     ];
 
     public static Sentence Of(AdminRow entry, AdminPayload? payload)
@@ -52,6 +52,8 @@ internal static class AdminLogText
             "request.overridden" => Sentence.Plain("Overrode a request"),
             "request.approver-replaced" => Sentence.Plain("Replaced an approver on a request"),
             "request.erased" => Sentence.Plain("Erased a request"),
+            AdminChain.RestoreType when payload?.After?["carriedOver"] is null => Sentence.Plain("Restored the database from a backup"),
+            AdminChain.RestoreType => Sentence.Plain("Carried the restrictions over from the previous database"),
             "node.drained" => Sentence.Of($"Drained the node {subject}"),
             "delivery.retried" => Sentence.Of($"Retried the delivery {subject}"),
             _ => Sentence.Of($"{entry.Type}: {subject}"),

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Approvals.Application.Audit;
 using Approvals.Application.Health;
 using Approvals.Application.Maintenance;
 using Approvals.Cluster.Tests.Support;
@@ -35,6 +36,7 @@ internal static class CheckScenarios
             ["admin-settings"] = StartNodeWithOtherAdminSettingsAsync,
             ["voting-keys"] = CreateVotingKeyAloneAsync,
             ["workload-owner"] = AcceptEveryRepositoryAsync,
+            ["audit-root"] = SignWithWrongClockAsync,
         };
 
     private static async Task AcceptEveryRepositoryAsync(CheckedSite server)
@@ -48,6 +50,24 @@ internal static class CheckScenarios
 
         (string, string)[] Entry(string claim, string value) =>
             [.. issuer.Settings("deploy", claim, value).Select(setting => (setting.Key, setting.Value!))];
+    }
+
+    private static async Task SignWithWrongClockAsync(CheckedSite server)
+    {
+        await server.StartAsync();
+        var services = server.Site.Host.Services;
+        var keeper = services.GetServices<IHostedService>().OfType<AuditRootKeeper>().Single();
+        await keeper.StopAsync(default);
+        foreach (var days in (int[])[365, -3])
+        {
+            TimeProvider wrong = new WrongClock(TimeSpan.FromDays(days));
+            using var misled = ActivatorUtilities.CreateInstance<AuditRootKeeper>(services, wrong);
+            await misled.SignAsync(default);
+            await server.ShouldWarnAsync("the newest root was signed at");
+
+            await keeper.SignAsync(default);
+            await server.ShouldPassAsync();
+        }
     }
 
     private static async Task CreateVotingKeyAloneAsync(CheckedSite server)
@@ -250,5 +270,10 @@ internal static class CheckScenarios
         foreach (var check in ServerChecks.All.Where(check => server.Monitor.Latest.Any(report => report.Code == check.Code)))
             await server.Monitor.RefreshAsync(check, default);
         (await server.TextAsync("/cluster")).ShouldContain("Healthy: 1 node is up");
+    }
+
+    private sealed class WrongClock(TimeSpan offset) : TimeProvider
+    {
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + offset;
     }
 }

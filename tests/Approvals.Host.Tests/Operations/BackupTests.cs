@@ -42,6 +42,13 @@ public sealed partial class BackupTests : IDisposable
         var verified = await ShellAsync(Named(Command("--single-transaction")), environment);
         verified.ShouldContain(" 0 faults");
         verified.ShouldContain(" 0 different");
+        var carried = await ShellAsync(
+            Command("db carry-over").Replace("Database=approvals", $"Database={server.Database}", StringComparison.Ordinal),
+            [
+                .. environment, ("Database__Provider", "postgres"),
+                ("Database__ConnectionString", Postgres(server, restored).ConnectionString),
+            ]);
+        carried.ShouldContain("These requests are lost");
         await ShouldHaveAsync(Postgres(server, restored), acknowledged);
     }
 

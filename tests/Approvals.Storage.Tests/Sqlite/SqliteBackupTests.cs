@@ -77,10 +77,32 @@ public sealed class SqliteBackupTests : IAsyncLifetime
         refusal.Message.ShouldContain("approvals.db is damaged. The table approval_audit_log");
         File.Exists(Backup + "2").ShouldBeFalse();
 
-        var result = await RestoreAsync(Backup);
+        var result = await RestoreAsync(Backup, carriesOver: false);
         (await File.ReadAllBytesAsync(Path.Combine(result.PreviousFolder!, "approvals.db"))).ShouldBe(damaged);
         result.Redo!.Unknown.ShouldContain("revoked approvals");
         result.Redo.Tasks.ShouldHaveSingleItem().Instruction.ShouldContain("These requests are lost");
+        (await StoredAsync(first)).ShouldBe([first]);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Carry_over_from_a_damaged_or_new_database_is_incomplete_and_stays_so_when_it_is_repeated(bool isDamaged)
+    {
+        WriteBackup();
+        if (isDamaged)
+        {
+            SqliteFaults.ZeroPage(file.Path, await file.RootPageAsync("approval_requests"));
+        }
+        else
+        {
+            Array.ForEach(Directory.GetFiles(Folder, "approvals.db*"), File.Delete);
+            await CreateAsync();
+        }
+
+        (await RestoreAsync(Backup)).CarryOver.IsComplete.ShouldBeFalse();
+        (await RestoreAsync(Backup)).CarryOver.IsComplete.ShouldBeFalse();
+
         (await StoredAsync(first)).ShouldBe([first]);
     }
 
@@ -154,7 +176,7 @@ public sealed class SqliteBackupTests : IAsyncLifetime
         foreach (var (index, type) in events.Index())
             await InsertAsync("approval_audit_log", "approval_id, version, type", $"'{first}', {10 + index}, '{type}'");
 
-        var redo = (await RestoreAsync(Backup)).Redo!;
+        var redo = (await RestoreAsync(Backup, carriesOver: false)).Redo!;
 
         redo.Unknown.ShouldBeEmpty();
         var id = first.ToString();
@@ -173,7 +195,7 @@ public sealed class SqliteBackupTests : IAsyncLifetime
         await file.QueryAsync(
             $"ATTACH '{Backup}' AS b; DROP TABLE b.directory_members; DROP TABLE b.directory_users; DROP TABLE b.directory_groups");
 
-        (await RestoreAsync(Backup)).Redo!.Unknown.ShouldBeEmpty();
+        (await RestoreAsync(Backup, carriesOver: false)).Redo!.Unknown.ShouldBeEmpty();
     }
 
     private async Task<string> MakeUnusableAsync(string kind)
@@ -218,7 +240,14 @@ public sealed class SqliteBackupTests : IAsyncLifetime
 
     private void WriteBackup() => SqliteBackup.Write(file.Options(), Backup, Observer, default);
 
-    private Task<RestoreResult> RestoreAsync(string path) => SqliteRestore.RunAsync(file.Options(), path, Observer, default);
+    private Task<RestoreResult> RestoreAsync(string path, bool carriesOver = true)
+    {
+        var carryOver = new CarryOver(options => new ServiceCollection().AddStorage(options).BuildServiceProvider())
+        {
+            OnlyRecords = !carriesOver,
+        };
+        return SqliteRestore.RunAsync(file.Options(), path, carryOver, Observer, default);
+    }
 
     private async Task<Guid> CreateAsync()
     {

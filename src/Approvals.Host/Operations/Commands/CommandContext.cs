@@ -1,4 +1,5 @@
 using Approvals.Host.Configuration;
+using Approvals.Storage.Postgres;
 
 namespace Approvals.Host.Operations.Commands;
 
@@ -30,7 +31,8 @@ internal sealed class CommandContext(Func<ServiceSettings> settings, TextWriter 
         catch (Exception fault) when (fault is not ConfigurationException)
         {
             progress.Clear();
-            await errors.WriteLineAsync(string.Join(' ', fault.Message.Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries)));
+            var message = PostgresErrors.Explain(fault) ?? fault.Message;
+            await errors.WriteLineAsync(string.Join(' ', message.Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries)));
             return ExitCodes.Failed;
         }
     }

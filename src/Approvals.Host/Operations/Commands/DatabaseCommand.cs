@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Approvals.Application.Audit;
 using Approvals.Application.Journal;
+using Approvals.Host.Configuration;
 using Approvals.Storage;
 using Approvals.Storage.Maintenance;
 
@@ -14,7 +15,7 @@ internal static class DatabaseCommand
 {
     public static Command Build(CommandContext context) => new("db", "Migrate, copy, back up, or restore the database.")
     {
-        Migrate(context), Copy(context), BackupCommand.Build(context), RestoreCommand.Build(context),
+        Migrate(context), Copy(context), BackupCommand.Build(context), RestoreCommand.Build(context), CarryOverCommand.Build(context),
     };
 
     private static Command Migrate(CommandContext context)
@@ -86,6 +87,8 @@ internal static class DatabaseCommand
         DatabaseOptions OptionsOf(string? text) => text?.Split(':', 2) switch
         {
             null => context.Settings.Database,
+            _ when PostgresUrl.IsOne(text) =>
+                new DatabaseOptions { Provider = DatabaseOptions.Postgres, ConnectionString = PostgresUrl.ToConnectionString(text) },
             [DatabaseOptions.Sqlite or DatabaseOptions.Postgres, { Length: > 0 } connection] parts => new DatabaseOptions { Provider = parts[0], ConnectionString = connection },
             _ => throw new InvalidOperationException($"'{text.Split(':')[0]}' is not a valid database. Use sqlite:FILE or postgres:CONNECTION-STRING."),
         };

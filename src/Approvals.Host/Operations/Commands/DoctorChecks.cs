@@ -16,7 +16,6 @@ using Approvals.Host.Configuration;
 using Approvals.Http.Authentication;
 using Approvals.Http.Authentication.Workloads;
 using Approvals.Storage;
-using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -149,6 +148,12 @@ internal static class DoctorChecks
     private static async Task<IReadOnlyList<Finding>> DatabaseAsync(ServiceSettings settings, CancellationToken cancellationToken)
     {
         var options = settings.Database;
+        if (options.SqliteFile is { } file && !File.Exists(file))
+        {
+            const string Remedy = "if you expected data, check Database:ConnectionString and the working directory";
+            return [Finding.Notice("database", $"there is no database at {file}; the server would create an empty one", Remedy)];
+        }
+
         await using var services = new ServiceCollection().AddStorage(options).BuildServiceProvider();
         var schema = await services.GetRequiredService<ISchema>().CompareAsync(cancellationToken);
         var outdated = await services.GetRequiredService<ISchema>().OutdatedIndexesAsync(cancellationToken);
@@ -178,6 +183,7 @@ internal static class DoctorChecks
                     "clock", $"the database clock differs from this machine's clock by {Text(offset.TotalSeconds)} s",
                     "synchronize both machines with NTP; deadlines use the database clock, and tokens use this machine's clock"))
                 with { Code = "clock" },
+            await RollbackCheck.RunAsync(services, cancellationToken),
             .. (await PolicyWarningCheck.RunAsync(services, settings.Auth, cancellationToken))
                 .Select(warning => Finding.Notice("policies", $"{warning.Policy}: {warning.Problem}", warning.Remedy))
                 .Select(finding => finding with { Code = "policy-warning" }),
@@ -203,12 +209,8 @@ internal static class DoctorChecks
 
     private static IEnumerable<string> DirectoriesOf(ServiceSettings settings)
     {
-        if (settings.Database.Provider == DatabaseOptions.Sqlite)
-        {
-            var text = settings.Database.ConnectionString;
-            yield return Path.GetDirectoryName(Path.GetFullPath(text.Contains('=', StringComparison.Ordinal) ? new SqliteConnectionStringBuilder(text).DataSource : text))!;
-        }
-
+        if (settings.Database.SqliteFile is { } file)
+            yield return Path.GetDirectoryName(file)!;
         if (settings.Audit.RootsDirectory is { } roots)
             yield return Path.GetFullPath(roots);
     }

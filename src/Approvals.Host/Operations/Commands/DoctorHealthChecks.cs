@@ -18,10 +18,13 @@ internal static class DoctorHealthChecks
     public static async Task<IReadOnlyList<Finding>> RunAsync(ServiceSettings settings, CancellationToken cancellationToken)
     {
         await using var services = ServicesOf(settings);
+        var isMissing = settings.Database.SqliteFile is { } file && !File.Exists(file);
         var obstacle = FindSchemaObstacleAsync(services, settings, cancellationToken);
         return await Task.WhenAll(ServerChecks.For(settings).Select(async check =>
         {
             // The database check reports the obstacle itself, and decides whether it is an error.
+            if (isMissing && (check.NeedsSchema || check.Code.StartsWith("database-", StringComparison.Ordinal)))
+                return Finding.Notice(check.Part, "not checked, because there is no database") with { Code = check.Code };
             if (check.NeedsSchema && await obstacle is { } reason)
                 return Finding.Notice(check.Part, $"not checked, because {reason}") with { Code = check.Code };
             var result = await check.RunAsync(services, settings, cancellationToken);

@@ -1,0 +1,95 @@
+using Approvals.Domain.Participants;
+using Approvals.Domain.PersonalData;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Revoking;
+
+namespace Approvals.Domain.Restoring;
+
+/// <summary>
+/// Applies to a restored request whatever restricted it after the backup. No rule approves anything, so due timers are not applied.
+/// </summary>
+public static class RestoreRules
+{
+    private const string Reason = "The database was restored, and this request was ended, used or erased after the backup.";
+
+    private static readonly Caller Server = new(ServerNames.Server, [], Roles.Operator);
+
+    /// <summary>Repeats the lost events unchanged, if they neither approve the request nor leave it open.</summary>
+    /// <returns>Null if the events must not be repeated.</returns>
+    public static DecisionResult? Repeat(Approval restored, LaterState later)
+    {
+        if (later.LostEvents is not [_, ..] events || (restored is Approval.Pending && !IsRefused(later.Approval)))
+            return null;
+        var after = events.Aggregate(restored, (state, recorded) => Evolver.Evolve(state, recorded));
+        return new DecisionResult(after, events, null) { NotBefore = null, NotAfter = null, Changed = true };
+    }
+
+    /// <summary>Raises new events for the restrictions that the request still lacks. A second call raises none.</summary>
+    /// <param name="erasedPeople">The names that were erased after the backup.</param>
+    public static DecisionResult Restrict(Approval restored, LaterState later, IEnumerable<Principal> erasedPeople, DateTimeOffset now)
+    {
+        var context = new DecisionContext(restored.Id, restored, now, Guid.Empty);
+        var names = erasedPeople.Where(name => PersonEraser.IsNamed(restored, name) && !PersonEraser.IsNamed(later.Approval, name))
+            .ToList();
+        var isErased = later.Approval is Approval.Decided { Erased: true };
+        var isSpent = IsRefused(later.Approval) || IsSpent(restored, later);
+        if (restored is Approval.Pending && (isSpent || isErased || names.Count > 0 || !TryRestrictVotes(context, later)))
+            CompletionRules.Cancel(context, new ApprovalCommand.Cancel(Server, Reason));
+        else if (isSpent)
+            RevocationRules.Revoke(context, new ApprovalCommand.Revoke(Server, Reason));
+        if (isErased)
+            CompletionRules.Erase(context, new ApprovalCommand.Erase(Server, Reason));
+        foreach (var name in names)
+        {
+            _ = isErased
+                ? CompletionRules.Erase(context, new ApprovalCommand.Erase(Server, Reason, name))
+                : CompletionRules.Pseudonymize(context, new ApprovalCommand.Pseudonymize(Server, name, Pseudonyms.For(restored.Id)));
+        }
+
+        return context.Conclude(null);
+    }
+
+    private static bool IsRefused(Approval approval) => approval is Approval.Decided { Decision.Outcome: not Outcome.Approved };
+
+    /// <summary>True if the approval was revoked or used in a way that the restored request does not show.</summary>
+    private static bool IsSpent(Approval restored, LaterState later)
+    {
+        var known = restored as Approval.Decided;
+        return later.Approval is Approval.Decided decided
+            && ((later.WasUsed && (known is null || known.Request.Administration is not null))
+                || decided.Revocation is not null
+                || decided.Redemptions.Any(made => known?.RedemptionFor(made.Audience) is null)
+                || (decided.Result is not null && known?.Result is null)
+                || (decided.Allowance is not null && decided.Version > restored.Version && !decided.Erased));
+    }
+
+    /// <returns>False if a rejecting vote cannot be repeated, so that only ending the request is safe.</returns>
+    private static bool TryRestrictVotes(DecisionContext context, LaterState later)
+    {
+        var (restored, newer) = (context.Approval!, later.Approval);
+        foreach (var vote in restored.Votes.Where(vote => vote.Verdict == Verdict.Approve && newer.RetractedBy.Contains(vote.By)))
+        {
+            if (vote.Stage == restored.Stage && vote.At < newer.UpdatedAt && newer.VoteOf(vote.By)?.At != vote.At)
+                context.Raise(new ApprovalEvent.VoteRetracted(vote.By, vote.Stage));
+        }
+
+        foreach (var made in restored.Delegations.Where(made => made.IsActive && newer.DelegationFrom(made.From)?.To != made.To))
+        {
+            if (newer.Delegations.Any(ended => ended.From == made.From && ended.To == made.To))
+                context.Raise(new ApprovalEvent.DelegationRevoked(made.From, made.To));
+        }
+
+        var casts = later.LostEvents?.Select(recorded => recorded.Event).OfType<ApprovalEvent.VoteCast>().ToList();
+        foreach (var vote in newer.Votes.Where(vote => vote.Verdict == Verdict.Reject))
+        {
+            if (context.Approval!.VoteOf(vote.By)?.Verdict == Verdict.Reject)
+                continue;
+            var cast = casts?.FindLast(one => one.By == vote.By);
+            if (cast is not { Verdict: Verdict.Reject, Delegators: [] } || cast.Stage != restored.Stage)
+                return false;
+            context.Raise(cast);
+        }
+
+        return true;
+    }
+}

@@ -1,0 +1,20 @@
+using Approvals.Storage.Migrations;
+
+namespace Approvals.Host.Operations.Commands;
+
+/// <summary>Says whether the previous release can still start on the database.</summary>
+internal static class RollbackCheck
+{
+    private const string Part = "rollback";
+
+    public static async Task<Finding> RunAsync(IServiceProvider storage, CancellationToken cancellationToken)
+    {
+        if (await RollbackPlan.ReadAsync(storage, cancellationToken) is not { } plan)
+            return Finding.Ok(Part, $"version {RollbackPlan.PreviousRelease} can start on this database") with { Code = Part };
+        var losses = string.Join("; ", plan.Losses.Select(loss => $"{loss.Data} ({loss.Count})"));
+        var remedy = $"to return to it, stop all nodes and run 'db migrate --to {plan.Version}"
+            + (losses.Length == 0 ? "', which loses nothing" : $" --allow-data-loss', which loses: {losses}");
+        var text = $"version {RollbackPlan.PreviousRelease} can no longer start on this database";
+        return Finding.Notice(Part, text, remedy) with { Code = Part };
+    }
+}

@@ -1,0 +1,140 @@
+using System.Data.Common;
+using Dapper;
+
+namespace Approvals.Storage.Backups;
+
+/// <summary>Carries over the restrictions that are rows of tables. Each statement changes nothing when it runs again.</summary>
+internal sealed class AccessCarryOver(PreviousDatabase previous, SqlDatabase restored)
+{
+    private const int BatchSize = 2_000;
+
+    private const string Position = "SELECT value FROM directory_position";
+
+    /// <summary>The tables in which a row is deleted when it ends or is used.</summary>
+    private static readonly Deletion[] Deletions =
+    [
+        new("ended sessions", "sessions", "id"), new("ended sessions", "device_codes", "digest"),
+        new("used links", "invitations", "token_digest"), new("used links", "recovery_links", "token_digest"),
+    ];
+
+    private static readonly Deletion[] DirectoryDeletions =
+    [
+        new("removed SCIM members", "directory_members", "CAST(group_id AS text) || CAST(user_id AS text)", "removed_at IS NULL"),
+        new("deleted SCIM users", "directory_users", "id"), new("deleted SCIM groups", "directory_groups", "id"),
+    ];
+
+    private Step[] Steps =>
+    [
+        new("revoked API keys", "api_keys", "id, revoked_at", "revoked_at IS NOT NULL",
+            "UPDATE api_keys SET revoked_at = @p1 WHERE id = @p0 AND revoked_at IS NULL"),
+        new("deactivated users", "people", "id, left_at, changed_at", "left_at IS NOT NULL",
+            "UPDATE people SET left_at = @p1, changed_at = @p2 WHERE id = @p0 AND left_at IS NULL AND changed_at <= @p2"),
+        new("ended user names", "person_names", "name, since, until", "until IS NOT NULL",
+            "UPDATE person_names SET until = @p2 WHERE name = @p0 AND since = @p1 AND until IS NULL"),
+        new("forced sign-outs", "signed_out_people", "person_digest, signed_out_at", "true",
+            """
+            INSERT INTO signed_out_people (person_digest, signed_out_at) VALUES (@p0, @p1)
+            ON CONFLICT (person_digest) DO UPDATE SET signed_out_at = @p1 WHERE signed_out_people.signed_out_at < @p1
+            """),
+        new("ended sessions", "ended_sessions", "id, ended_at", "true",
+            "INSERT INTO ended_sessions (id, ended_at) VALUES (@p0, @p1) ON CONFLICT DO NOTHING"),
+        new("replaced passwords", "local_accounts", $"person_id, {ChangedAt}, password_id, password_hash, invited_by, reset_at", "true",
+            $"""
+            UPDATE local_accounts SET password_id = @p2, password_hash = @p3, invited_by = @p4, reset_at = @p5
+            WHERE person_id = @p0 AND {ChangedAt} <= @p1 AND password_id IS NOT NULL AND password_id IS DISTINCT FROM @p2
+            """),
+        new("removed roles and groups", "local_accounts", $"person_id, {ChangedAt}, roles, groups", "true",
+            $"""
+            UPDATE local_accounts SET roles = roles & @p2, groups = {SharedGroups}, version = version + 1
+            WHERE person_id = @p0 AND {ChangedAt} <= @p1 AND (roles & @p2 <> roles OR groups <> {SharedGroups})
+            """),
+        new("changed SSO groups", "known_people", "person, groups, roles, as_of, is_dated, issued_at", "true",
+            """
+            UPDATE known_people SET groups = @p1, roles = @p2, as_of = @p3, is_dated = @p4, issued_at = @p5
+            WHERE person = @p0 AND as_of < @p3 AND (groups <> @p1 OR roles <> @p2)
+            """),
+        new("deactivated SCIM users", "directory_users", "id, attributes, version", "NOT is_active",
+            "UPDATE directory_users SET is_active = false, attributes = @p1 WHERE id = @p0 AND is_active AND version <= @p2"),
+        new("used links", "confirm_tokens", "digest, used_at", "used_at IS NOT NULL",
+            "UPDATE confirm_tokens SET used_at = @p1 WHERE digest = @p0 AND used_at IS NULL"),
+        new("collected decisions", "collected_decisions", "approval_id, collected_by, collected_at", "collected_by IS NOT NULL",
+            """
+            INSERT INTO collected_decisions (approval_id, collected_by, collected_at)
+            SELECT id, @p1, @p2 FROM approval_requests WHERE id = @p0 AND status <> 'pending'
+            ON CONFLICT (approval_id) DO UPDATE SET collected_by = @p1, collected_at = @p2 WHERE collected_decisions.collected_by IS NULL
+            """),
+        new("erasures under a legal hold", "held_erasures", "approval_id, person, reason", "true",
+            """
+            INSERT INTO held_erasures (approval_id, person, reason) SELECT id, @p1, @p2 FROM approval_requests WHERE id = @p0
+            ON CONFLICT DO NOTHING
+            """),
+    ];
+
+    private static string ChangedAt => "(SELECT max(c.at) FROM account_changes c WHERE c.person_id = local_accounts.person_id)";
+
+    private string SharedGroups => restored.Dialect.Either(
+        "ARRAY(SELECT one FROM unnest(groups) AS one WHERE one = ANY (@p3))",
+        "(SELECT json_group_array(value) FROM json_each(groups) WHERE value IN (SELECT value FROM json_each(@p3)))");
+
+    /// <param name="count">Receives the kind of restriction, and the number of changed rows.</param>
+    public async Task RunAsync(Action<string, int> count, CancellationToken cancellationToken)
+    {
+        foreach (var (subject, table, columns, condition, statement) in Steps)
+        {
+            if (!await previous.HasTableAsync(subject, table, cancellationToken))
+                continue;
+            var rows = previous.StreamAsync(subject, $"SELECT {columns} FROM {table} WHERE {condition}", cancellationToken);
+            await foreach (var batch in rows.Chunk(BatchSize).WithCancellation(cancellationToken))
+                count(subject, await WriteAsync(statement, batch, cancellationToken));
+        }
+
+        var isDirectoryCurrent = await IsDirectoryCurrentAsync(cancellationToken);
+        foreach (var (subject, table, key, condition) in Deletions.Concat(isDirectoryCurrent ? DirectoryDeletions : []))
+        {
+            var sql = $"SELECT {key} FROM {table} WHERE {condition}";
+            if (!await previous.HasTableAsync(subject, table, cancellationToken)
+                || await previous.TryQueryAsync(subject, sql, null, row => row.GetValue(0), cancellationToken) is not { } kept)
+                continue;
+            var all = await restored.Unlimited.QueryAsync(sql, null, row => row.GetValue(0), cancellationToken);
+            object?[][] ended = [.. all.Except(kept).Select(value => new[] { value })];
+            count(subject, await WriteAsync($"DELETE FROM {table} WHERE {key} = @p0", ended, cancellationToken));
+        }
+    }
+
+    /// <summary>When a restore is undone, the previous database is the older one, and what it lacks was not deleted.</summary>
+    private async Task<bool> IsDirectoryCurrentAsync(CancellationToken token) =>
+        await previous.HasTableAsync("SCIM changes", "directory_position", token)
+        && await previous.TryQueryAsync("SCIM changes", Position, null, row => row.GetInt64(0), token) is [var position]
+        && position >= await restored.Unlimited.QuerySingleOrDefaultAsync(Position, null, row => row.GetInt64(0), token);
+
+    private Task<int> WriteAsync(string statement, object?[][] rows, CancellationToken cancellationToken) =>
+        restored.Unlimited.TransactionAsync(
+            async connection =>
+            {
+                var changed = 0;
+                foreach (var row in rows)
+                    changed += Math.Sign(await connection.ExecuteAsync(statement, new Values(row), cancellationToken));
+                return changed;
+            },
+            cancellationToken);
+
+    /// <param name="Statement">Runs in the restored database for each matching row. <c>@p0</c> is the first of the columns.</param>
+    private sealed record Step(string Subject, string Table, string Columns, string Condition, string Statement);
+
+    private sealed record Deletion(string Subject, string Table, string Key, string Condition = "true");
+
+    /// <summary>Passes the values to the driver unconverted.</summary>
+    private sealed class Values(object?[] row) : SqlMapper.IDynamicParameters
+    {
+        public void AddParameters(System.Data.IDbCommand command, SqlMapper.Identity identity)
+        {
+            foreach (var (index, value) in row.Index())
+            {
+                var parameter = ((DbCommand)command).CreateParameter();
+                parameter.ParameterName = FormattableString.Invariant($"p{index}");
+                parameter.Value = value ?? DBNull.Value;
+                command.Parameters.Add(parameter);
+            }
+        }
+    }
+}

@@ -1,0 +1,179 @@
+using System.Collections.Frozen;
+using System.Data.Common;
+using System.Text.Json.Nodes;
+using Approvals.Application.AdminLog;
+using Approvals.Application.Journal;
+using Approvals.Domain.Audit;
+using Approvals.Domain.Principals;
+using Approvals.Storage.AdminLog;
+using Approvals.Storage.Sqlite;
+using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
+
+namespace Approvals.Storage.Backups;
+
+/// <summary>Records a restore, and applies the restrictions of the previous database. It can be repeated.</summary>
+/// <param name="openStorage">Creates the storage services of a database, which this class then disposes.</param>
+public sealed class CarryOver(Func<DatabaseOptions, IServiceProvider> openStorage)
+{
+    private const string Everything = "all changes";
+    private const int PageSize = 2_000;
+
+    /// <summary>Identifiers that an installation keeps for good.</summary>
+    private static readonly (string Table, string Key)[] Identities =
+        [("approval_requests", "id"), ("people", "id"), ("api_keys", "id"), ("signing_keys", "key_id"), ("admin_log", "hash")];
+
+    /// <summary>True to ignore the previous database.</summary>
+    public bool OnlyRecords { get; init; }
+
+    /// <param name="restored">No server may be using it. Its schema is brought up to date.</param>
+    /// <param name="previous">A file name or connection string for the same provider. Null only records the restore.</param>
+    public async Task<CarryOverResult> RunAsync(
+        DatabaseOptions restored, string? previous, Action<long, string> progress, CancellationToken cancellationToken)
+    {
+        previous = OnlyRecords ? null : previous;
+        await using var connection = await OpenAsync(restored, previous, cancellationToken);
+        var services = openStorage(restored);
+        await using var lifetime = (IAsyncDisposable)services;
+        await services.GetRequiredService<ISchema>().PrepareAsync(cancellationToken, progress);
+        // The first entry stands alone if the command is killed, and then prevents approval by timeout.
+        await RecordAsync(services, new JsonObject { ["complete"] = false }, cancellationToken);
+        if (connection is null)
+            return new CarryOverResult(FrozenDictionary<string, int>.Empty, previous is null ? [] : [Everything], Lost: null);
+        var result = await CarryOverAsync(new PreviousDatabase(connection), services, progress, cancellationToken);
+        if (result.IsComplete)
+        {
+            var counts = new JsonObject(result.Carried.Select(count => KeyValuePair.Create(count.Key, (JsonNode?)count.Value)));
+            await RecordAsync(services, new JsonObject { ["complete"] = true, ["carriedOver"] = counts }, cancellationToken);
+        }
+
+        return result;
+    }
+
+    /// <returns>Null if there is no previous database, or if its file cannot be opened.</returns>
+    private static async Task<DbConnection?> OpenAsync(DatabaseOptions restored, string? previous, CancellationToken cancellationToken)
+    {
+        if (previous is null)
+            return null;
+        if (restored.Provider == DatabaseOptions.Sqlite)
+        {
+            try
+            {
+                return SqliteFiles.OpenAtRest(previous);
+            }
+            catch (SqliteException)
+            {
+                return null;
+            }
+        }
+
+        var settings = new NpgsqlConnectionStringBuilder(previous) { Pooling = false, CommandTimeout = 0 };
+        var own = new NpgsqlConnectionStringBuilder(restored.ConnectionString);
+        if ((settings.Host, settings.Port, settings.Database) == (own.Host, own.Port, own.Database))
+            throw new InvalidOperationException("--from names the configured database. Configure the restored one, and name the old one.");
+        var connection = new NpgsqlConnection(settings.ConnectionString);
+        await connection.OpenAsync(cancellationToken);
+        return connection;
+    }
+
+    private static Task RecordAsync(IServiceProvider services, JsonObject state, CancellationToken cancellationToken) =>
+        services.GetRequiredService<IAdminLog>().AppendAsync(
+            new AdminCall(ServerNames.Server), [new AdminChange(AdminChain.RestoreType, RestoreEntries.Subject, null, state)], null,
+            cancellationToken);
+
+    private static async Task<CarryOverResult> CarryOverAsync(
+        PreviousDatabase previous, IServiceProvider services, Action<long, string> progress, CancellationToken cancellationToken)
+    {
+        var restored = services.GetRequiredService<SqlDatabase>();
+        var carried = new SortedDictionary<string, int>(StringComparer.Ordinal);
+        // A server that was started after the loss has created an empty database, which knows nothing about the backup.
+        if (!await IsSameInstallationAsync(previous, restored, cancellationToken))
+            return new CarryOverResult(carried, [Everything], Lost: null);
+        if (await HasIncompleteRestoreAsync(previous, restored, cancellationToken))
+            previous.MarkUnreadable("the changes that an earlier restore lost");
+        var erasures = ActivatorUtilities.CreateInstance<ErasureCarryOver>(services, previous);
+        var erased = await erasures.FindAsync(cancellationToken);
+        var requests = ActivatorUtilities.CreateInstance<RequestCarryOver>(services, previous, erased.Select(user => user.Name).ToList());
+        Count(RequestCarryOver.Subject, await requests.RunAsync(progress, cancellationToken));
+        await new AccessCarryOver(previous, restored).RunAsync(Count, cancellationToken);
+        await erasures.EraseAsync(erased, cancellationToken);
+        Count(ErasureCarryOver.Subject, erased.Count);
+        var lost = await ListLostAsync(previous, restored, requests.PendingAgain, cancellationToken);
+        return new CarryOverResult(carried, previous.Unreadable, lost);
+
+        void Count(string subject, int count)
+        {
+            if (count > 0)
+                carried[subject] = carried.GetValueOrDefault(subject) + count;
+        }
+    }
+
+    private static async Task<bool> IsSameInstallationAsync(PreviousDatabase previous, SqlDatabase restored, CancellationToken token)
+    {
+        foreach (var (table, key) in Identities)
+        {
+            var sql = $"SELECT {key} FROM {table} ORDER BY 1 LIMIT 100";
+            var own = await restored.Unlimited.QueryAsync(sql, null, row => row.GetValue(0), token);
+            if (await previous.HasTableAsync(Everything, table, token)
+                && await previous.TryQueryAsync(Everything, sql, null, row => row.GetValue(0), token) is { } theirs
+                && own.Intersect(theirs).Any())
+                return true;
+        }
+
+        return false;
+    }
+
+    private static async Task<bool> HasIncompleteRestoreAsync(PreviousDatabase previous, SqlDatabase restored, CancellationToken token)
+    {
+        const string Sql = RestoreEntries.Sql;
+        var theirs = await previous.HasTableAsync(Everything, "admin_log", token)
+            ? await previous.TryQueryAsync("the administration log", Sql, null, row => row.GetString(0), token) ?? []
+            : [];
+        var own = await restored.Unlimited.QueryAsync(Sql, null, row => row.GetString(0), token);
+        return RestoreEntries.HasIncomplete(theirs.Except(own, StringComparer.Ordinal));
+    }
+
+    private static async Task<RedoList> ListLostAsync(
+        PreviousDatabase previous, SqlDatabase restored, List<string> pendingAgain, CancellationToken cancellationToken)
+    {
+        const string Restrictions = """
+            'key.revoked', 'agent.stopped', 'account.deactivated', 'user.deactivated', 'user.deleted', 'group.member-removed',
+            'person.signed-out', 'person.erased', 'request.erased', 'database.restored', 'settings.changed'
+            """;
+        (string, IReadOnlyList<string>)[] tasks =
+        [
+            ("These policies have an earlier version again. Apply or delete them again:",
+                await MissingAsync("policy_changes", "hash", "name", "true")),
+            ("These changes are lost. Repeat those that you still need:",
+                await MissingAsync(
+                    "admin_log", "hash", "type || ' ' || coalesce(subject, '')",
+                    $"type NOT LIKE 'policy.%' AND type NOT IN ({Restrictions})")),
+            ("These signing keys are lost. If they replaced a compromised key, rotate again:",
+                await MissingAsync("signing_keys", "key_id", "key_id", "true")),
+            ("These requests were approved but not used, and are pending again:", pendingAgain),
+            ("These requests are lost. Ask their requesters to create the pending ones again:",
+                await MissingAsync("approval_requests", "id", "id || ' (' || status || ', ' || requester || ')'", "true")),
+        ];
+        return new RedoList([.. tasks.Where(task => task.Item2.Count > 0)], []);
+
+        async Task<List<string>> MissingAsync(string table, string key, string text, string condition)
+        {
+            var missing = new List<string>();
+            if (!await previous.HasTableAsync(Everything, table, cancellationToken))
+                return missing;
+            var rows = previous.StreamAsync(table, $"SELECT {key}, {text} FROM {table} WHERE {condition}", cancellationToken);
+            await foreach (var page in rows.Chunk(PageSize).WithCancellation(cancellationToken))
+            {
+                object values = page[0][0] is Guid
+                    ? new { keys = Array.ConvertAll(page, row => (Guid)row[0]!) }
+                    : new { keys = Array.ConvertAll(page, row => $"{row[0]}") };
+                var sql = $"SELECT {key} FROM {table} WHERE {key} {restored.Dialect.In("@keys")}";
+                var present = await restored.Unlimited.QueryAsync(sql, values, row => row.GetValue(0), cancellationToken);
+                missing.AddRange(page.ExceptBy(present, row => row[0]).Select(row => $"{row[1]}"));
+            }
+
+            return [.. missing.Distinct(StringComparer.Ordinal)];
+        }
+    }
+}

@@ -1,0 +1,106 @@
+using Approvals.Application.Cluster;
+using Approvals.Application.Journal;
+using Approvals.Host.Configuration;
+using Approvals.Host.Operations.Commands;
+using Approvals.Host.Tests.Support;
+using Approvals.Storage;
+using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
+
+namespace Approvals.Host.Tests.Restoring;
+
+public sealed class DatabaseAdviceTests : IDisposable
+{
+    private readonly string folder = Directory.CreateTempSubdirectory("approvals-advice-").FullName;
+
+    public void Dispose() => Directory.Delete(folder, recursive: true);
+
+    [Fact]
+    public async Task Doctor_says_that_there_is_no_database_and_does_not_check_it()
+    {
+        var file = Path.Combine(folder, "missing.db");
+
+        var output = await DoctorAsync(file);
+
+        output.ShouldContain($"there is no database at {file}");
+        output.ShouldMatch("integrity +not checked");
+        output.ShouldMatch("writes +not checked");
+        File.Exists(file).ShouldBeFalse();
+    }
+
+    [Fact]
+    public async Task Doctor_names_the_smallest_rollback_once_the_previous_release_cannot_start()
+    {
+        var file = PreparedDatabase.OnSqlite(folder);
+        (await DoctorAsync(file)).ShouldContain("version 0.3.0 can start on this database");
+
+        var options = new DatabaseOptions { ConnectionString = file };
+        await using (var storage = new ServiceCollection().AddStorage(options).BuildServiceProvider())
+        {
+            await storage.GetRequiredService<ISchema>().PrepareAsync(default);
+            await storage.GetRequiredService<IOlderVersions>().ShutOutAsync(NewFeature.Governance, default);
+        }
+
+        (await DoctorAsync(file)).ShouldContain("run 'db migrate --to 45', which loses nothing");
+    }
+
+    [Theory]
+    [InlineData("postgres://ann:p%40ss%3B@db:6543/my%20db?sslmode=verify-full", "db|6543|ann|p@ss;|my db|VerifyFull")]
+    [InlineData("postgresql://ann@[::1]/shop?sslmode=require&channel_binding=require", "::1|5432|ann||shop|Require")]
+    public void Postgres_url_is_accepted_and_selects_the_provider(string url, string expected)
+    {
+        var database = Settings.Read(("Database:ConnectionString", url)).Database;
+
+        var read = new NpgsqlConnectionStringBuilder(database.ConnectionString);
+        $"{read.Host}|{read.Port}|{read.Username}|{read.Password}|{read.Database}|{read.SslMode}".ShouldBe(expected);
+        database.Provider.ShouldBe(DatabaseOptions.Postgres);
+    }
+
+    [Theory]
+    [InlineData("postgres://ann:hunter2#1@db/shop")]
+    [InlineData("postgres://ann:hunter2@db/shop?sslmod=require")]
+    public void Invalid_url_is_refused_without_its_password(string url) =>
+        Settings.Faults(("Database:ConnectionString", url)).ShouldHaveSingleItem().ShouldNotContain("hunter2");
+
+    [Fact]
+    public void Default_timeout_without_a_unit_causes_a_warning() =>
+        Settings.Read(("Approvals:DefaultTimeout", "30")).OtherNotices().ShouldHaveSingleItem().ShouldContain("30 ms");
+
+    [Fact]
+    [Trait("Tier", "Exhaustive")]
+    public async Task Misspelled_database_and_missing_privilege_name_their_remedy()
+    {
+        var database = await Testing.SharedPostgres.CreateDatabaseAsync();
+        var role = $"limited_{Guid.NewGuid():N}";
+        await Testing.PostgresServer.ExecuteAsync(database, $"CREATE ROLE {role} LOGIN; REVOKE CREATE ON SCHEMA public FROM PUBLIC");
+
+        (await MigrateAsync(new(database) { Database = "aprovals" })).ShouldContain("does not exist. Correct its name");
+        (await MigrateAsync(new(database) { Username = role })).ShouldContain("GRANT CREATE ON SCHEMA public");
+
+        static Task<string> MigrateAsync(NpgsqlConnectionStringBuilder settings) =>
+            RunAsync(["db", "migrate"], ("Database:Provider", "postgres"), ("Database:ConnectionString", settings.ConnectionString));
+    }
+
+    [Fact]
+    [Trait("Tier", "Exhaustive")]
+    public async Task Server_warns_if_its_file_was_moved_to_postgres()
+    {
+        var file = PreparedDatabase.OnSqlite(folder);
+        var target = "postgres:" + await Testing.SharedPostgres.CreateDatabaseAsync();
+        (await RunAsync(["db", "copy", "--to", target], ("Database:ConnectionString", file))).ShouldContain(" 0 faults");
+
+        await using var host = Browser.Support.BrowserTestHost.StartIn("Production", ("Database:ConnectionString", file));
+
+        host.Log.ShouldContain(line => line.Contains("was moved to PostgreSQL"));
+    }
+
+    private static Task<string> DoctorAsync(string file) => RunAsync(["doctor"], ("Database:ConnectionString", file));
+
+    private static async Task<string> RunAsync(string[] arguments, params (string, string)[] settings)
+    {
+        var configuration = Settings.Configuration([TestLimits.Setting, .. settings]);
+        await using var output = new StringWriter();
+        await OperatorCommands.RunAsync(arguments, () => ServiceSettings.Read(configuration, development: false), output, output);
+        return output.ToString();
+    }
+}

@@ -1,0 +1,177 @@
+using System.Text.Json;
+using Approvals.Host.Tests.Accounts;
+using Approvals.Host.Tests.TwoPerson;
+using Approvals.Testing;
+
+namespace Approvals.Host.Tests.Restoring;
+
+/// <summary>A restore never brings back something that was forbidden or used.</summary>
+public sealed class RestoreTests
+{
+    private static readonly string Root = LocalSite.Operator;
+    private static readonly string Ann = Tokens.Create("ann", ["approver"], []);
+    private static readonly string Bob = Tokens.Create("bob", ["approver"], []);
+    private static readonly object Reason = new { reason = "No." };
+
+    public static IEnumerable<object[]> ReleasedFormats =>
+        from format in Enumerable.Range(1, 5) from provider in (string[])["sqlite", "postgres"] select new object[] { format, provider };
+
+    [MatrixTheory]
+    [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
+    public async Task Random_history_keeps_its_restrictions(string provider)
+    {
+        var first = Rounds.Seed();
+        for (var seed = first; seed < first + Rounds.Of(1); seed++)
+        {
+            var random = new Random(seed);
+            await using var server = new RestoredSite(provider);
+            await server.StartAsync();
+            var history = new RandomHistory(server, random);
+            await history.PlayAsync(random.Next(10, 70));
+            await server.BackUpAsync();
+            var atBackup = await history.ReadRequestsAsync();
+            await history.PlayAsync(random.Next(10, 50));
+            var (before, credentials) = (await history.ReadRequestsAsync(), await history.ReadWorkingCredentialsAsync());
+
+            await server.RestoreAsync();
+
+            var after = await history.ReadRequestsAsync();
+            after.Keys.ShouldBe(atBackup.Keys, ignoreOrder: true);
+            foreach (var (path, state) in after)
+                Breaches(atBackup[path], before[path], state, history.ErasedPeople).ShouldBeEmpty($"Seed {seed}: {before[path]}\n{state}");
+            (await history.ReadWorkingCredentialsAsync()).Except(credentials).ShouldBeEmpty($"Seed {seed}");
+            var log = (await server.Site.CallAsync(Root, HttpMethod.Get, "/api/audit/admin?limit=200")).Text;
+            history.ErasedPeople.Where(name => log.Contains(name, StringComparison.Ordinal)).ShouldBeEmpty($"Seed {seed}");
+        }
+    }
+
+    [MatrixTheory]
+    [InlineData("sqlite", true)]
+    [InlineData("sqlite", false)]
+    [InlineData("postgres", true)]
+    [InlineData("postgres", false)]
+    public async Task Rejected_request_is_never_approved_by_its_timeout(string provider, bool carriesOver)
+    {
+        await using var server = new RestoredSite(provider);
+        await server.StartAsync();
+        var body = new { title = "Deploy", approvers = (string[])["user:ann"], timeoutMs = 8_000, timeoutAction = "approve" };
+        var request = await AskAsync(server, body);
+        await server.BackUpAsync();
+        (await server.Site.CallAsync(Ann, HttpMethod.Post, request + "/reject", Reason)).Status.ShouldBe(200);
+
+        await server.RestoreAsync(carriesOver);
+
+        var decision = (await ReadAsync(server, request + "/decision?wait=60")).GetProperty("decision");
+        decision.GetProperty("outcome").GetString().ShouldBe("rejected");
+        decision.GetProperty("reason").GetString()!.ShouldContain(carriesOver ? "No." : "a restore of the database");
+    }
+
+    [MatrixTheory]
+    [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
+    public async Task Restrictions_are_carried_over_and_other_changes_are_listed(string provider)
+    {
+        await using var server = new RestoredSite(provider);
+        await server.StartAsync();
+        var body = new { title = "Deploy", approvers = (string[])["user:ann", "user:bob"], requireMinApprovers = 2 };
+        var (revoked, reported, retracted, approved) =
+            (await AskAsync(server, body), await AskAsync(server, body), await AskAsync(server, body), await AskAsync(server, body));
+        foreach (var (voter, request) in new[] { (Ann, revoked), (Bob, revoked), (Ann, reported), (Bob, reported), (Ann, retracted) })
+            await SendAsync(server, voter, HttpMethod.Post, request + "/approve");
+        (await server.Site.JoinAsync("eve@example.com", ["operator", "approver"], ["red", "blue"])).Dispose();
+        await server.BackUpAsync();
+        await SendAsync(server, Root, HttpMethod.Post, revoked + "/revoke", Reason);
+        await SendAsync(server, Root, HttpMethod.Post, reported + "/result", new { outcome = "succeeded" });
+        await SendAsync(server, Ann, HttpMethod.Delete, retracted + "/vote");
+        await SendAsync(server, Ann, HttpMethod.Post, approved + "/approve");
+        await SendAsync(server, Bob, HttpMethod.Post, approved + "/approve");
+        await SendAsync(server, Root, HttpMethod.Put, "/api/policies/later", new { requesters = (string[])["service:other"] });
+        (await server.Site.JoinAsync("eve@example.com", ["approver", "auditor"], ["red", "green"], LocalSite.OtherPassword)).Dispose();
+
+        var output = await server.RestoreAsync();
+
+        (await ReadAsync(server, revoked)).GetProperty("effectiveStatus").GetString().ShouldBe("revoked");
+        (await ReadAsync(server, reported)).GetProperty("result").ValueKind.ShouldBe(JsonValueKind.Object);
+        (await ReadAsync(server, retracted)).GetProperty("votes").GetArrayLength().ShouldBe(0);
+        (await ReadAsync(server, approved)).GetProperty("status").GetString().ShouldBe("pending");
+        output.ShouldMatch($@"(?s)replaced passwords: 1.*earlier version again.*later.*pending again:\s+{approved[^36..]}");
+        using var eve = server.Site.Host.Visitor();
+        (await LocalSite.SignInAsync(eve, "eve@example.com", LocalSite.Password)).Status.ShouldNotBe(303);
+        (await LocalSite.SignInAsync(eve, "eve@example.com", LocalSite.OtherPassword)).Status.ShouldBe(303);
+        var me = (await eve.GetAsync("/api/me")).Json;
+        $"{me.GetProperty("roles")} {me.GetProperty("groups")}".ShouldBe("""["approver"] ["group:red"]""");
+    }
+
+    [MatrixTheory]
+    [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
+    public async Task Restore_is_logged_and_a_used_administration_approval_stays_used(string provider)
+    {
+        await using var server = new RestoredSite(provider, ("Approvals:Admin:Approvers", "user:sam@example.com"));
+        await server.StartAsync();
+        var request = AdminSite.RequestOf(await server.Site.CallAsync(Root, HttpMethod.Post, "/api/keys", new { name = "bot" }));
+        await SendAsync(server, AdminSite.Sam, HttpMethod.Post, request + "/approve");
+        await server.BackUpAsync();
+        await SendAsync(server, Root, HttpMethod.Post, request + "/apply");
+
+        await server.RestoreAsync();
+
+        (await server.Site.CallAsync(Root, HttpMethod.Post, request + "/apply")).Status.ShouldBe(410);
+        (await ReadAsync(server, "/api/audit/admin?type=database.restored")).GetProperty("items")[0]
+            .GetProperty("after").GetProperty("complete").GetBoolean().ShouldBeTrue();
+    }
+
+    [MatrixTheory]
+    [MemberData(nameof(ReleasedFormats))]
+    public async Task Backup_of_a_released_version_gets_the_later_restrictions(int format, string provider)
+    {
+        await using var server = new RestoredSite(provider);
+        await server.StartFromReleaseAsync(format);
+        var history = (await ReadAsync(server, "/api/approvals/history?limit=100")).GetProperty("items").EnumerateArray();
+        var request = "/api/approvals/" + history.First(item => item.GetProperty("title").GetString() != "(erased)").GetProperty("id");
+        await SendAsync(server, Root, HttpMethod.Post, request + "/erase", Reason);
+
+        var output = await server.RestoreAsync();
+
+        output.ShouldNotContain("Not carried over");
+        (await ReadAsync(server, request)).GetProperty("title").GetString().ShouldBe("(erased)");
+    }
+
+    private static IEnumerable<string> Breaches(JsonElement atBackup, JsonElement before, JsonElement after, List<string> erasedPeople)
+    {
+        var isOpen = Text(after, "effectiveStatus") is "pending" or "approved";
+        if (Text(after, "status") == "approved" && Text(atBackup, "status") != "approved")
+            yield return "the restore approved it";
+        if (isOpen && Text(before, "effectiveStatus") is "rejected" or "cancelled" or "revoked")
+            yield return "it was ended, and is open again";
+        foreach (var use in ((string[])["collectedAt", "result"]).Where(use => isOpen && Has(before, use) && !Has(after, use)))
+            yield return $"it has lost its {use}";
+        if (Text(before, "title") == "(erased)" && Text(after, "title") != "(erased)")
+            yield return "its content is back";
+        foreach (var name in erasedPeople.Where(name => after.ToString().Contains(name, StringComparison.Ordinal)))
+            yield return $"it names {name}";
+        if (isOpen && VotesOf(after, "approve").Except(VotesOf(before, "approve")).Any())
+            yield return "a retracted vote is back";
+        if (Text(after, "status") == "pending" && VotesOf(before, "reject").Count() > VotesOf(after, "reject").Count())
+            yield return "a rejecting vote is lost";
+
+        static string? Text(JsonElement state, string name) => state.GetProperty(name).GetString();
+
+        static bool Has(JsonElement state, string name) =>
+            state.TryGetProperty(name, out var value) && value.ValueKind != JsonValueKind.Null;
+
+        // A vote is identified by its time, because erased voters are numbered in the order of their erasure.
+        static IEnumerable<string?> VotesOf(JsonElement state, string verdict) =>
+            state.GetProperty("votes").EnumerateArray().Where(vote => Text(vote, "verdict") == verdict).Select(vote => Text(vote, "at"));
+    }
+
+    private static async Task<JsonElement> SendAsync(RestoredSite server, string token, HttpMethod method, string path, object? body = null)
+    {
+        var response = await server.Site.CallAsync(token, method, path, body);
+        response.Status.ShouldBeInRange(200, 201, $"{path}: {response.Text}");
+        return response.Json;
+    }
+
+    private static Task<JsonElement> ReadAsync(RestoredSite server, string path) => SendAsync(server, Root, HttpMethod.Get, path);
+
+    private static async Task<string> AskAsync(RestoredSite server, object body) =>
+        "/api/approvals/" + (await SendAsync(server, Root, HttpMethod.Post, "/api/approvals", body)).GetProperty("id").GetString();
+}

@@ -1,0 +1,108 @@
+using Approvals.Host.Configuration;
+using Approvals.Host.Operations.Commands;
+using Approvals.Host.Tests.Accounts;
+using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support;
+using Approvals.Testing;
+using Npgsql;
+
+namespace Approvals.Host.Tests.Restoring;
+
+/// <summary>A server that can be backed up and restored with the server's commands.</summary>
+internal sealed class RestoredSite(string provider, params (string Key, string Value)[] settings) : IAsyncDisposable
+{
+    private readonly string folder = Directory.CreateTempSubdirectory("approvals-restore-").FullName;
+    private string database = "";
+    private string backup = "";
+    private LocalSite? running;
+
+    public LocalSite Site => running.ShouldNotBeNull();
+
+    private bool IsSqlite => provider == "sqlite";
+
+    private (string, string)[] All => [("Database:Provider", provider), ("Database:ConnectionString", database), .. settings];
+
+    public async Task StartAsync()
+    {
+        if (database.Length == 0)
+            database = IsSqlite ? PreparedDatabase.OnSqlite(folder) : await PreparedDatabase.OnPostgresAsync();
+        running = new LocalSite(BrowserTestHost.StartIn("Production", All));
+    }
+
+    /// <summary>Upgrades the stored database of a released version, and keeps another copy of it as the backup.</summary>
+    public async Task StartFromReleaseAsync(int format)
+    {
+        var stored = Path.Combine(AppContext.BaseDirectory, $"../../../StoredFormats/{format}");
+        (database, backup) = (await CopyAsync("approvals.db"), await CopyAsync("backup.db"));
+        await StartAsync();
+
+        async Task<string> CopyAsync(string name)
+        {
+            if (IsSqlite)
+                return new FileInfo(Path.Combine(stored, "sqlite.db")).CopyTo(Path.Combine(folder, name)).FullName;
+            var copy = await SharedPostgres.CreateDatabaseAsync();
+            await PostgresServer.ExecuteAsync(copy, await File.ReadAllTextAsync(Path.Combine(stored, "postgres.sql")));
+            return copy;
+        }
+    }
+
+    public async Task BackUpAsync()
+    {
+        if (IsSqlite)
+        {
+            await RunAsync("db", "backup", backup = Path.Combine(folder, "backup.db"));
+            return;
+        }
+
+        await StopAsync();
+        var name = new NpgsqlConnectionStringBuilder(database).Database;
+        var server = new NpgsqlConnectionStringBuilder(database) { Database = "postgres" }.ConnectionString;
+        await PostgresServer.ExecuteAsync(
+            server, $"SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE datname = '{name}'");
+        await PostgresServer.ExecuteAsync(server, $"CREATE DATABASE \"{name}_backup\" TEMPLATE \"{name}\"");
+        backup = new NpgsqlConnectionStringBuilder(database) { Database = name + "_backup" }.ConnectionString;
+        await StartAsync();
+    }
+
+    /// <summary>Restores twice, checks the result, and starts the server.</summary>
+    /// <returns>The output of the first restore.</returns>
+    public async Task<string> RestoreAsync(bool carriesOver = true)
+    {
+        await StopAsync();
+        string[] command = IsSqlite
+            ? ["db", "restore", backup, .. carriesOver ? [] : (string[])["--no-carry-over"]]
+            : ["db", "carry-over", .. carriesOver ? (string[])["--from", database] : ["--none"]];
+        database = IsSqlite ? database : backup;
+        var output = await RunAsync(command);
+        var repeated = await RunAsync(command);
+        if (carriesOver && !IsSqlite)
+            repeated.ShouldContain("No restriction had to be carried over.", customMessage: repeated);
+        (await RunAsync("audit", "verify")).ShouldContain(" 0 faults");
+        (await RunAsync("rebuild", "--check")).ShouldContain(" 0 different");
+        await StartAsync();
+        return output;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await StopAsync();
+        Directory.Delete(folder, recursive: true);
+    }
+
+    private async Task<string> RunAsync(params string[] arguments)
+    {
+        var configuration = Settings.Configuration([TestLimits.Setting, .. All]);
+        await using var output = new StringWriter();
+        var code = await OperatorCommands.RunAsync(
+            arguments, () => ServiceSettings.Read(configuration, development: false), output, output);
+        code.ShouldBe(0, $"{string.Join(' ', arguments)}: {output}");
+        return output.ToString();
+    }
+
+    private async Task StopAsync()
+    {
+        if (running is { } site)
+            await site.DisposeAsync();
+        running = null;
+    }
+}
