@@ -1,4 +1,5 @@
 using Approvals.Application;
+using Approvals.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 
 namespace Approvals.Storage;
@@ -27,6 +28,9 @@ public sealed class DatabaseOptions
     public string? SqliteFile => Provider != Sqlite ? null : Path.GetFullPath(ConnectionString.Contains('=', StringComparison.Ordinal)
         ? new SqliteConnectionStringBuilder(ConnectionString).DataSource
         : ConnectionString);
+
+    /// <summary>True if the server would create a new SQLite database.</summary>
+    public bool IsFileMissing() => SqliteFile is { } file && !File.Exists(file) && !Directory.Exists(SqliteFiles.RestoreFolderOf(file));
 
     /// <summary>Maximum number of entries in one batch.</summary>
     public int BatchSize { get; init; } = 256;

@@ -1,6 +1,7 @@
 using Approvals.Domain.Participants;
 using Approvals.Domain.PersonalData;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
 using Approvals.Domain.Revoking;
 
 namespace Approvals.Domain.Restoring;
@@ -10,7 +11,7 @@ namespace Approvals.Domain.Restoring;
 /// </summary>
 public static class RestoreRules
 {
-    private const string Reason = "The database was restored, and this request was ended, used or erased after the backup.";
+    private const string Reason = "The database was restored, and this request was decided or restricted after the backup.";
 
     private static readonly Caller Server = new(ServerNames.Server, [], Roles.Operator);
 
@@ -33,9 +34,12 @@ public static class RestoreRules
             .ToList();
         var isErased = later.Approval is Approval.Decided { Erased: true };
         var isSpent = IsRefused(later.Approval) || IsSpent(restored, later);
-        if (restored is Approval.Pending && (isSpent || isErased || names.Count > 0 || !TryRestrictVotes(context, later)))
+        // Its timeout would approve it a second time.
+        var approvesItself = later.Approval is Approval.Decided && restored.TimeoutAction == TimeoutAction.Approve;
+        var mustEnd = isSpent || approvesItself || isErased || names.Count > 0;
+        if (restored is Approval.Pending && (mustEnd || !TryRestrictVotes(context, later)))
             CompletionRules.Cancel(context, new ApprovalCommand.Cancel(Server, Reason));
-        else if (isSpent)
+        else if (isSpent && !WasCancelledByRestore(later.Approval))
             RevocationRules.Revoke(context, new ApprovalCommand.Revoke(Server, Reason));
         if (isErased)
             CompletionRules.Erase(context, new ApprovalCommand.Erase(Server, Reason));
@@ -50,6 +54,10 @@ public static class RestoreRules
     }
 
     private static bool IsRefused(Approval approval) => approval is Approval.Decided { Decision.Outcome: not Outcome.Approved };
+
+    /// <summary>Undoing a restore must not turn its own cancellation into a revocation.</summary>
+    private static bool WasCancelledByRestore(Approval approval) =>
+        approval is Approval.Decided { Decision: { Cause: Cause.Cancel, By: [var by] } } && by == ServerNames.Server;
 
     /// <summary>True if the approval was revoked or used in a way that the restored request does not show.</summary>
     private static bool IsSpent(Approval restored, LaterState later)

@@ -99,7 +99,7 @@ public sealed class CarryOver(Func<DatabaseOptions, IServiceProvider> openStorag
         await new AccessCarryOver(previous, restored).RunAsync(Count, cancellationToken);
         await erasures.EraseAsync(erased, cancellationToken);
         Count(ErasureCarryOver.Subject, erased.Count);
-        var lost = await ListLostAsync(previous, restored, requests.PendingAgain, cancellationToken);
+        var lost = await ListLostAsync(previous, restored, requests, cancellationToken);
         return new CarryOverResult(carried, previous.Unreadable, lost);
 
         void Count(string subject, int count)
@@ -135,7 +135,7 @@ public sealed class CarryOver(Func<DatabaseOptions, IServiceProvider> openStorag
     }
 
     private static async Task<RedoList> ListLostAsync(
-        PreviousDatabase previous, SqlDatabase restored, List<string> pendingAgain, CancellationToken cancellationToken)
+        PreviousDatabase previous, SqlDatabase restored, RequestCarryOver requests, CancellationToken cancellationToken)
     {
         const string Restrictions = """
             'key.revoked', 'agent.stopped', 'account.deactivated', 'user.deactivated', 'user.deleted', 'group.member-removed',
@@ -143,7 +143,7 @@ public sealed class CarryOver(Func<DatabaseOptions, IServiceProvider> openStorag
             """;
         (string, IReadOnlyList<string>)[] tasks =
         [
-            ("These policies have an earlier version again. Apply or delete them again:",
+            ("The latest changes to these policies are lost. Apply or delete them again:",
                 await MissingAsync("policy_changes", "hash", "name", "true")),
             ("These changes are lost. Repeat those that you still need:",
                 await MissingAsync(
@@ -151,7 +151,8 @@ public sealed class CarryOver(Func<DatabaseOptions, IServiceProvider> openStorag
                     $"type NOT LIKE 'policy.%' AND type NOT IN ({Restrictions})")),
             ("These signing keys are lost. If they replaced a compromised key, rotate again:",
                 await MissingAsync("signing_keys", "key_id", "key_id", "true")),
-            ("These requests were approved but not used, and are pending again:", pendingAgain),
+            ("These requests were approved, but no use was recorded. They are pending again:", requests.PendingAgain),
+            ("These requests were approved after the backup, and are cancelled so that they cannot run twice:", requests.Cancelled),
             ("These requests are lost. Ask their requesters to create the pending ones again:",
                 await MissingAsync("approval_requests", "id", "id || ' (' || status || ', ' || requester || ')'", "true")),
         ];

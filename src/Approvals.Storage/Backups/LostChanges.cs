@@ -56,6 +56,7 @@ internal static partial class LostChanges
             "SELECT name FROM {restored} WHERE person_id NOT IN (SELECT person_id FROM local_accounts)"),
         Events("used allowances", "'allowance-used', 'allowance-ended'", "End the allowances of these approvals on the Allowances page:"),
         Events("redeemed approvals", "'redeemed'", "These approvals were redeemed. Revoke them to prevent a second use:"),
+        Events("reported results", "'result-reported'", "These approvals have a result. Revoke them to prevent a second use:"),
         new("collected decisions", "collected_decisions", "These decisions were collected. Revoke the approvals to prevent a second use:",
             """
             SELECT p.approval_id FROM collected_decisions p LEFT JOIN {restored} r ON r.approval_id = p.approval_id

@@ -4,6 +4,7 @@ using Approvals.Application.Journal;
 using Approvals.Application.Keys;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
+using Approvals.Domain.PersonalData;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Restoring;
 
@@ -19,6 +20,9 @@ internal sealed class RequestCarryOver(
 
     /// <summary>The requests that were approved after the backup, and are pending again.</summary>
     public List<string> PendingAgain { get; } = [];
+
+    /// <summary>The requests that were approved after the backup, and must not be approved again.</summary>
+    public List<string> Cancelled { get; } = [];
 
     /// <returns>The number of changed requests.</returns>
     public async Task<int> RunAsync(Action<long, string> progress, CancellationToken cancellationToken)
@@ -81,16 +85,28 @@ internal sealed class RequestCarryOver(
         var collected = await previous.TryQueryAsync(
             Subject, $"SELECT approval_id FROM collected_decisions WHERE approval_id {among} AND collected_by <> @Lapsed",
             new { ids, ICollectedDecisions.Lapsed }, row => row.GetGuid(0), cancellationToken) ?? [];
+        var announced = await previous.TryQueryAsync(
+            Subject,
+            $"""
+            SELECT approval_id FROM approval_notifications
+            WHERE approval_id {among} AND event = 'decided' AND channel IN ('webhook', 'github') AND (status = 'sent' OR attempts > 0)
+            """,
+            new { ids }, row => row.GetGuid(0), cancellationToken) ?? [];
         var chains = rows.ToLookup(row => row.Id, row => row.Row);
         var loaded = await journal.LoadAsync(ids, cancellationToken);
         var results = await Task.WhenAll(states.Select(later =>
         {
-            var wasUsed = applied.Contains(later.Id) || collected.Contains(later.Id);
             var before = loaded.Approvals[later.Id];
+            var wasUsed = applied.Contains(later.Id) || collected.Contains(later.Id)
+                || (before is Approval.Pending && announced.Contains(later.Id));
             return CarryOverAsync(before, later, [.. chains[later.Id]], wasUsed, loaded.DatabaseTime, cancellationToken);
         }));
         PendingAgain.AddRange(states.Where((later, index) => later is Approval.Decided && results[index].State is Approval.Pending)
             .Select(later => later.Id.ToString()));
+        Cancelled.AddRange(results.Select(result => result.State)
+            .Where((state, index) => states[index] is Approval.Decided { Decision.Outcome: Outcome.Approved }
+                && state is Approval.Decided { Decision.Outcome: Outcome.Cancelled })
+            .Select(state => state.Id.ToString()));
         return results.Count(result => result.IsChanged);
     }
 
@@ -100,22 +116,23 @@ internal sealed class RequestCarryOver(
         var lost = rows.FindAll(row => row.Version > before.Version);
         var later = new LaterState(newest, EventsOf(before, rows, lost), wasUsed);
         var state = before;
+        // The first notification may never have been sent. A new one must not name an erased person.
+        var notifies = !erasedPeople.Any(name => PersonEraser.IsNamed(before, name));
         if (RestoreRules.Repeat(state, later) is { } repeated)
         {
             var entry = JournalEntryFactory.Create(state.Id, state, [repeated], createKey: null);
-            state = await AppendAsync(entry with { Rows = lost, After = entry.After with { HeadHash = lost[^1].Hash } }, cancellationToken);
+            state = await AppendAsync(entry with { Rows = lost, After = entry.After with { HeadHash = lost[^1].Hash } });
         }
 
         if (RestoreRules.Restrict(state, later, erasedPeople, now) is { Events.Count: > 0 } restricted)
-            state = await AppendAsync(JournalEntryFactory.Create(state.Id, state, [restricted], createKey: null), cancellationToken);
+            state = await AppendAsync(JournalEntryFactory.Create(state.Id, state, [restricted], createKey: null));
         if (state is Approval.Decided { Erased: true })
             await deliveries.EraseTextsAsync(state.Id, cancellationToken);
         return (state, state.Version > before.Version);
-    }
 
-    /// <summary>Nobody is notified, because everyone was when the events first happened.</summary>
-    private async Task<Approval> AppendAsync(JournalEntry entry, CancellationToken cancellationToken) =>
-        (await journal.AppendAsync(entry with { Notifications = [] }, cancellationToken)).Accepted
-            ? entry.After
-            : throw new InvalidOperationException($"Request {entry.Id} was changed meanwhile. Stop all nodes, and run the command again.");
+        async Task<Approval> AppendAsync(JournalEntry entry) =>
+            (await journal.AppendAsync(notifies ? entry : entry with { Notifications = [] }, cancellationToken)).Accepted
+                ? entry.After
+                : throw new InvalidOperationException($"Request {entry.Id} was changed meanwhile. Stop all nodes, and try again.");
+    }
 }

@@ -84,7 +84,7 @@ public abstract class PersonalDataTests(SharedServices services)
     [Fact]
     public async Task Erasure_of_a_person_clears_the_run_and_host_of_their_agents()
     {
-        var kim = User.Approver("kim@company.com");
+        var kim = User.Approver("kiki@company.com");
         await CreateKeyAsync("owned-agent", new { owner = "user:" + kim.Name, run = "Kim's tax return", host = "kims-laptop" });
         await CreateKeyAsync("naming-agent", new { owner = "user:" + Bob.Name, run = "Offboard Kim@company.com" });
         await CreateKeyAsync("unrelated-agent", new { owner = "user:" + Bob.Name, run = "Nightly build" });
@@ -102,7 +102,7 @@ public abstract class PersonalDataTests(SharedServices services)
     [Fact]
     public async Task Erasure_of_a_person_lists_the_policies_whose_history_names_them()
     {
-        var lee = User.Of("lee@company.com", ["operator"]);
+        var lee = User.Of("leo@company.com", ["operator"]);
         await PutAsync(Root, "erasure-approver", lee);
         await PutAsync(Root, "erasure-approver", Bob);
         await PutAsync(lee, "erasure-author", Bob);

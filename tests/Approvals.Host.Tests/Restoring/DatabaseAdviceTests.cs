@@ -26,6 +26,8 @@ public sealed class DatabaseAdviceTests : IDisposable
         output.ShouldMatch("integrity +not checked");
         output.ShouldMatch("writes +not checked");
         File.Exists(file).ShouldBeFalse();
+        Directory.CreateDirectory(file + ".restoring");
+        (await DoctorAsync(file)).ShouldMatch("ERROR .*A restore did not finish");
     }
 
     [Fact]

@@ -1,7 +1,10 @@
 using System.Text.Json;
+using Approvals.Application.Reading;
+using Approvals.Application.Timers;
 using Approvals.Host.Tests.Accounts;
 using Approvals.Host.Tests.TwoPerson;
 using Approvals.Testing;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Host.Tests.Restoring;
 
@@ -49,21 +52,41 @@ public sealed class RestoreTests
     [InlineData("sqlite", true)]
     [InlineData("sqlite", false)]
     [InlineData("postgres", true)]
-    [InlineData("postgres", false)]
     public async Task Rejected_request_is_never_approved_by_its_timeout(string provider, bool carriesOver)
     {
         await using var server = new RestoredSite(provider);
         await server.StartAsync();
-        var body = new { title = "Deploy", approvers = (string[])["user:ann"], timeoutMs = 8_000, timeoutAction = "approve" };
+        var body = new { title = "Deploy", approvers = (string[])["user:ann"], timeoutMs = 3_600_000, timeoutAction = "approve" };
         var request = await AskAsync(server, body);
         await server.BackUpAsync();
         (await server.Site.CallAsync(Ann, HttpMethod.Post, request + "/reject", Reason)).Status.ShouldBe(200);
 
         await server.RestoreAsync(carriesOver);
+        server.Site.Host.AdvanceClock(TimeSpan.FromMinutes(provider == "sqlite" ? 60 : 0));
+        // A write makes the node read the database's clock again.
+        await AskAsync(server, body);
 
         var decision = (await ReadAsync(server, request + "/decision?wait=60")).GetProperty("decision");
         decision.GetProperty("outcome").GetString().ShouldBe("rejected");
         decision.GetProperty("reason").GetString()!.ShouldContain(carriesOver ? "No." : "a restore of the database");
+    }
+
+    [Theory]
+    [Trait("Tier", "Exhaustive")]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Postgres_restore_without_a_carry_over_prevents_approval_by_timeout(bool carriesOver)
+    {
+        await using var server = new RestoredSite("postgres");
+        await server.StartAsync();
+        var id = Guid.Parse((await AskAsync(server, new { title = "Deploy", timeoutAction = "approve" }))[^36..]);
+        await server.BackUpAsync();
+
+        await server.RestoreAsync(carriesOver);
+
+        var services = server.Site.Host.Services;
+        var request = await services.GetRequiredService<IApprovalReader>().FindAsync(id, default);
+        (await services.GetRequiredService<ISilenceCheck>().FindObstacleAsync(request!, default) is null).ShouldBe(carriesOver);
     }
 
     [MatrixTheory]
@@ -93,7 +116,7 @@ public sealed class RestoreTests
         (await ReadAsync(server, reported)).GetProperty("result").ValueKind.ShouldBe(JsonValueKind.Object);
         (await ReadAsync(server, retracted)).GetProperty("votes").GetArrayLength().ShouldBe(0);
         (await ReadAsync(server, approved)).GetProperty("status").GetString().ShouldBe("pending");
-        output.ShouldMatch($@"(?s)replaced passwords: 1.*earlier version again.*later.*pending again:\s+{approved[^36..]}");
+        output.ShouldMatch($@"(?s)replaced passwords: 1.*policies are lost.*later.*pending again:\s+{approved[^36..]}");
         using var eve = server.Site.Host.Visitor();
         (await LocalSite.SignInAsync(eve, "eve@example.com", LocalSite.Password)).Status.ShouldNotBe(303);
         (await LocalSite.SignInAsync(eve, "eve@example.com", LocalSite.OtherPassword)).Status.ShouldBe(303);
@@ -133,6 +156,36 @@ public sealed class RestoreTests
 
         output.ShouldNotContain("Not carried over");
         (await ReadAsync(server, request)).GetProperty("title").GetString().ShouldBe("(erased)");
+    }
+
+    [Fact]
+    public async Task Webhooks_after_a_restore_never_say_approved_and_announce_a_lost_revocation()
+    {
+        await using var receiver = await WebhookSink.StartAsync();
+        await using var server = new RestoredSite(
+            "sqlite", ("Channels:Webhook:Url", receiver.Url), ("Channels:Webhook:SigningSecret", new string('A', 32)),
+            ("Channels:Webhook:AllowPrivateNetworks", "true"),
+            ("Channels:Retry:Schedule", "1s,1s,2s,2s,4s,4s,8s,8s,16s,32s,1m"));
+        await server.StartAsync();
+        var body = new { title = "Deploy", approvers = (string[])["user:ann"], callback = "default" };
+        var (waiting, announced) = (await AskAsync(server, body), await AskAsync(server, body));
+        await SendAsync(server, Ann, HttpMethod.Post, waiting + "/approve");
+        await receiver.WaitForAsync(waiting[^36..], "approvals.decided");
+        await server.BackUpAsync();
+        await SendAsync(server, Root, HttpMethod.Post, waiting + "/revoke", Reason);
+        await SendAsync(server, Ann, HttpMethod.Post, announced + "/approve");
+        await Eventually.Async(async () => !0L.Equals(await server.Site.SqlAsync(
+            $"SELECT count(*) FROM approval_notifications WHERE approval_id = '{announced[^36..]}' AND attempts > 0 AND event = 'decided'"
+            + " AND channel = 'webhook'")));
+
+        var output = await server.RestoreAsync(beforeStart: receiver.Recover);
+
+        await receiver.WaitForAsync(waiting[^36..], "approvals.revoked");
+        await receiver.WaitForAsync(waiting[^36..], "approvals.decided");
+        await receiver.WaitForAsync(announced[^36..], "approvals.decided");
+        receiver.Bodies.Where(text => text.Contains("approvals.decided", StringComparison.Ordinal))
+            .ShouldAllBe(text => JsonElement.Parse(text, default).GetProperty("data").GetProperty("status").GetString() == "cancelled");
+        output.ShouldMatch($@"cannot run twice:\s+{announced[^36..]}");
     }
 
     private static IEnumerable<string> Breaches(JsonElement atBackup, JsonElement before, JsonElement after, List<string> erasedPeople)

@@ -66,7 +66,7 @@ internal sealed class RestoredSite(string provider, params (string Key, string V
 
     /// <summary>Restores twice, checks the result, and starts the server.</summary>
     /// <returns>The output of the first restore.</returns>
-    public async Task<string> RestoreAsync(bool carriesOver = true)
+    public async Task<string> RestoreAsync(bool carriesOver = true, Action? beforeStart = null)
     {
         await StopAsync();
         string[] command = IsSqlite
@@ -79,6 +79,7 @@ internal sealed class RestoredSite(string provider, params (string Key, string V
             repeated.ShouldContain("No restriction had to be carried over.", customMessage: repeated);
         (await RunAsync("audit", "verify")).ShouldContain(" 0 faults");
         (await RunAsync("rebuild", "--check")).ShouldContain(" 0 different");
+        beforeStart?.Invoke();
         await StartAsync();
         return output;
     }

@@ -1,4 +1,6 @@
 using Approvals.Application.Journal;
+using Approvals.Application.Keys;
+using Approvals.Domain;
 using Approvals.Storage.Backups;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
@@ -40,6 +42,26 @@ public sealed class SqliteBackupTests : IAsyncLifetime
             File.GetUnixFileMode(file.Path).ShouldBe(UnixFileMode.UserRead | UnixFileMode.UserWrite);
         await RestoreAsync(Path.Combine(result.PreviousFolder!, "approvals.db"));
         (await StoredAsync(first, second)).ShouldBe([first, second]);
+    }
+
+    [Fact]
+    public async Task Undoing_a_restore_does_not_revoke_what_the_restore_cancelled()
+    {
+        WriteBackup();
+        await using (var services = await file.OpenAsync())
+        {
+            var journal = services.GetRequiredService<IJournal>();
+            var loaded = await journal.LoadAsync([first], default);
+            var decide = new ApprovalCommand.Override(Some.Operator, Outcome.Approved, "Urgent");
+            await journal.AppendAsync(CommandSteps.Next(loaded.Approvals[first], loaded.DatabaseTime, decide), default);
+            await services.GetRequiredService<ICollectedDecisions>().CollectAsync(first, "job", default);
+        }
+
+        var result = await RestoreAsync(Backup);
+        var undone = await RestoreAsync(Path.Combine(result.PreviousFolder!, "approvals.db"));
+
+        result.Redo!.Tasks.ShouldHaveSingleItem().Instruction.ShouldContain("are cancelled");
+        undone.CarryOver.Carried.ShouldBeEmpty();
     }
 
     [MatrixTheory(2)]

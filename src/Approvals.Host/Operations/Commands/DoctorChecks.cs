@@ -148,10 +148,10 @@ internal static class DoctorChecks
     private static async Task<IReadOnlyList<Finding>> DatabaseAsync(ServiceSettings settings, CancellationToken cancellationToken)
     {
         var options = settings.Database;
-        if (options.SqliteFile is { } file && !File.Exists(file))
+        if (options.IsFileMissing())
         {
             const string Remedy = "if you expected data, check Database:ConnectionString and the working directory";
-            return [Finding.Notice("database", $"there is no database at {file}; the server would create an empty one", Remedy)];
+            return [Finding.Notice("database", $"there is no database at {options.SqliteFile}; the server would create one", Remedy)];
         }
 
         await using var services = new ServiceCollection().AddStorage(options).BuildServiceProvider();

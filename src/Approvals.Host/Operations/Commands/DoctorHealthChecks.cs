@@ -18,7 +18,7 @@ internal static class DoctorHealthChecks
     public static async Task<IReadOnlyList<Finding>> RunAsync(ServiceSettings settings, CancellationToken cancellationToken)
     {
         await using var services = ServicesOf(settings);
-        var isMissing = settings.Database.SqliteFile is { } file && !File.Exists(file);
+        var isMissing = settings.Database.IsFileMissing();
         var obstacle = FindSchemaObstacleAsync(services, settings, cancellationToken);
         return await Task.WhenAll(ServerChecks.For(settings).Select(async check =>
         {
