@@ -216,6 +216,7 @@ internal static class OpenApiFields
     /// <summary>How many characters the text in a field may have, or each of its texts; null if it has no such limit.</summary>
     public static int? MaxLengthOf(Type declaring, string field) => field switch
     {
+        "sources" when declaring == typeof(PolicyBatchBody) => TextRules.MaxRemark,
         "description" when declaring == typeof(PolicyDocument) => TextRules.MaxRemark,
         "audiences" when declaring == typeof(PolicyDocument) => TextRules.MaxId,
         "run" or "host" when declaring == typeof(AgentProfile) => TextRules.MaxId,
