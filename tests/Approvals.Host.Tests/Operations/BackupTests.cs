@@ -79,7 +79,9 @@ public sealed partial class BackupTests : IDisposable
             EnvironmentOf(server))).ShouldContain(" 0 faults");
         await ShouldHaveAsync(Postgres(server, moved), acknowledged);
 
-        (await ShellAsync(Command("--to 28"))).ShouldContain("0029_delivery_crashes rolled back");
+        // The administration log has the entries of the restore, which a rollback this far removes.
+        var rollback = Command("--to 28").Replace("--to 28", "--to 28 --allow-data-loss", StringComparison.Ordinal);
+        (await ShellAsync(rollback)).ShouldContain("0029_delivery_crashes rolled back");
         (await ShellAsync(Command("--to 28").Replace("--to 28", "--to 1", StringComparison.Ordinal))).ShouldContain("0002_audit_roots rolled back");
         var migrated = await ShellAsync(Command("--dry-run"));
         migrated.ShouldContain("0002_audit_roots would be applied\n");
