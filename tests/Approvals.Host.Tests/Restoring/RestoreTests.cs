@@ -201,9 +201,9 @@ public sealed class RestoreTests
             yield return "its content is back";
         foreach (var name in erasedPeople.Where(name => after.ToString().Contains(name, StringComparison.Ordinal)))
             yield return $"it names {name}";
-        if (isOpen && VotesOf(after, "approve").Except(VotesOf(before, "approve")).Any())
+        if (isOpen && VotesOf(after, "approve", "at").Except(VotesOf(before, "approve", "at")).Any())
             yield return "a retracted vote is back";
-        if (Text(after, "status") == "pending" && VotesOf(before, "reject").Count() > VotesOf(after, "reject").Count())
+        if (Text(after, "status") == "pending" && VotesOf(before, "reject", "by").Except(VotesOf(after, "reject", "by")).Any())
             yield return "a rejecting vote is lost";
 
         static string? Text(JsonElement state, string name) => state.GetProperty(name).GetString();
@@ -211,9 +211,10 @@ public sealed class RestoreTests
         static bool Has(JsonElement state, string name) =>
             state.TryGetProperty(name, out var value) && value.ValueKind != JsonValueKind.Null;
 
-        // A vote is identified by its time, because erased voters are numbered in the order of their erasure.
-        static IEnumerable<string?> VotesOf(JsonElement state, string verdict) =>
-            state.GetProperty("votes").EnumerateArray().Where(vote => Text(vote, "verdict") == verdict).Select(vote => Text(vote, "at"));
+        // An approving vote is identified by its time, because erased voters are numbered in the order of their erasure.
+        static IEnumerable<string?> VotesOf(JsonElement state, string verdict, string field) =>
+            state.GetProperty("votes").EnumerateArray()
+                .Where(vote => Text(vote, "verdict") == verdict).Select(vote => Text(vote, field));
     }
 
     private static async Task<JsonElement> SendAsync(RestoredSite server, string token, HttpMethod method, string path, object? body = null)
