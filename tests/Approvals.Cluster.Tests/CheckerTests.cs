@@ -1,4 +1,5 @@
 using Approvals.Cluster.Tests.History;
+using Approvals.Cluster.Tests.History.Checks;
 using Approvals.Cluster.Tests.Support;
 
 namespace Approvals.Cluster.Tests;
@@ -47,6 +48,7 @@ public sealed class CheckerTests
             (() => Asked().With(scenario => scenario.SettledPeriods.Add(new SettledPeriod(Micro(60), Micro(150), IsMoving: false))).Decided("rejected", "timeout", at: RecordedExample.Start.AddSeconds(123)), "2.0 s late"),
         ["a timeout fires four seconds late although its shard only moved"] =
             (() => Asked().With(scenario => scenario.SettledPeriods.Add(new SettledPeriod(Micro(60), Micro(150), IsMoving: true))).Decided("rejected", "timeout", at: RecordedExample.Start.AddSeconds(125)), "4.0 s late"),
+        ["a timeout blames an outage that did not occur"] = (BlamesAnOutage, "there was no fault"),
         ["a timeout never fires"] = (() => Asked(), "still pending"),
         ["a timeout takes the other action"] = (() => Asked().Decided("approved", "timeout", at: RecordedExample.Start.AddSeconds(121)), "a timeout was to make it rejected"),
         ["a vote is taken after the deadline"] =
@@ -111,6 +113,8 @@ public sealed class CheckerTests
             () => Asked().With(scenario => scenario.SettledPeriods.Add(new SettledPeriod(Micro(60), Micro(150), IsMoving: true))).Decided("rejected", "timeout", at: RecordedExample.Start.AddSeconds(123)),
         ["timed out late while the database was down"] =
             () => Asked().With(scenario => scenario.Faults.Add(new Fault("database down", Micro(60), Micro(150), Halts: true))).Decided("rejected", "timeout", at: RecordedExample.Start.AddSeconds(170)),
+        ["a timeout blames an outage in its last minute"] =
+            () => BlamesAnOutage().With(scenario => scenario.Faults.Add(new Fault("database down", Micro(70), Micro(80), Halts: true))),
         ["cancelled"] = () => Asked().Decided("cancelled", "cancel", RecordedExample.Requester).AddOperation(Verb.Cancel, RecordedExample.Requester),
         ["overridden"] = () => Asked().Decided("approved", "override", RecordedExample.Operator).AddOperation(Verb.Override, RecordedExample.Operator, "approved"),
         ["a vote without an answer that had its effect"] = () => Asked().Votes(RecordedExample.Ann, "approve").AddOperation(Verb.Approve, RecordedExample.Ann, end: End.Unknown).Approves(RecordedExample.Bob).Decided("approved", "votes"),
@@ -152,4 +156,8 @@ public sealed class CheckerTests
     private static RecordedExample TimedOut() => Asked().Decided("rejected", "timeout", at: RecordedExample.Start.AddSeconds(122));
 
     private static long Micro(int seconds) => (RecordedExample.Start.AddSeconds(seconds) - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
+
+    private static RecordedExample BlamesAnOutage() => Asked().AddEvent(
+        "decided", actor: null, new { outcome = "rejected", cause = "timeout", reason = JustificationCheck.OutageReason },
+        RecordedExample.Start.AddSeconds(121));
 }

@@ -1,4 +1,3 @@
-using Approvals.Application.Journal;
 using Approvals.Application.Keys;
 using Approvals.Application.People;
 using Approvals.Application.Timers;
@@ -10,8 +9,8 @@ namespace Approvals.Application.Stranding;
 
 /// <summary>Prevents an approval by timeout if the open stage had known voters, and none of them could have objected.</summary>
 public sealed class SilenceCheck(
-    StrandedRequests requests, IMembershipReader members, IDepartures departures, IApiKeyStore keys, DatabaseOutage outage,
-    DatabaseClock clock) : ISilenceCheck
+    StrandedRequests requests, IMembershipReader members, IDepartures departures, IApiKeyStore keys, ServerAvailability server)
+    : ISilenceCheck
 {
     private const int MaxMembers = 50;
     private const string Reason = "The timeout did not approve this request, because its approvers were deactivated or had no access.";
@@ -22,7 +21,7 @@ public sealed class SilenceCheck(
     public async Task<string?> FindObstacleAsync(Approval approval, CancellationToken cancellationToken)
     {
         var lastChance = new[] { approval.Deadline - TimeToRetry, approval.CreatedAt }.Max()!.Value;
-        if (outage.IsOngoing || outage.HasFailedWithin(clock.Now - lastChance))
+        if (!await server.WasUninterruptedAsync(lastChance, cancellationToken))
             return Objections.ServerWasUnavailable;
         if (await departures.MayHaveLostObjectionsAsync(approval.CreatedAt, cancellationToken))
             return "The timeout did not approve this request, because a restore of the database may have lost an objection.";

@@ -12,6 +12,7 @@ public static class StrandingSetup
 {
     /// <summary>Registers the services that find requests with too few voters, and those that react to absences and departures.</summary>
     public static IServiceCollection AddStranding(this IServiceCollection services, ServiceSettings settings) => services
+        .AddSingleton<ServerAvailability>()
         .AddSingleton<ISilenceCheck, SilenceCheck>()
         .AddSingleton<AffectedRequests>()
         .AddSingleton<IReconciler, AbsenceReconciler>()

@@ -35,6 +35,10 @@ internal sealed class LatenessRules(RecordedHistory history, DeadlineBounds boun
     public bool IsLate(DateTimeOffset due, DateTimeOffset at, TimeSpan bound) =>
         at - due - (bound == bounds.Late ? Excused(Microseconds(due), Microseconds(at)) : TimeSpan.Zero) > bound;
 
+    /// <summary>True if a fault, or the recovery from it, overlaps this period.</summary>
+    public bool HadFault(DateTimeOffset from, DateTimeOffset to) => history.Faults.Any(fault =>
+        fault.From <= Microseconds(to) && Microseconds(from) < fault.To + Microseconds(bounds.Recovery + bounds.Reconnection));
+
     public static long Microseconds(DateTimeOffset time) => Microseconds(time - DateTimeOffset.UnixEpoch);
 
     private static long Microseconds(TimeSpan duration) => duration.Ticks / TimeSpan.TicksPerMicrosecond;

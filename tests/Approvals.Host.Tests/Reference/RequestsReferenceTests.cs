@@ -135,6 +135,7 @@ public sealed class RequestsReferenceTests
         var text when text == typeof(string) => "string",
         var flag when flag == typeof(bool) => "boolean",
         var number when number == typeof(int) || number == typeof(long) || number == typeof(TimeoutSpec) => "integer",
+        { GenericTypeArguments: [{ GenericTypeArguments: [var element] }] } => $"array of arrays of {TypeOf(element)}s",
         { GenericTypeArguments: [var element] } => $"array of {TypeOf(element)}s",
         _ => "object",
     };

@@ -29,6 +29,12 @@ internal sealed class RestoredSite(string provider, params (string Key, string V
         running = new LocalSite(BrowserTestHost.StartIn("Production", All));
     }
 
+    public async Task RestartAsync()
+    {
+        await StopAsync();
+        await StartAsync();
+    }
+
     /// <summary>Upgrades the stored database of a released version, and keeps another copy of it as the backup.</summary>
     public async Task StartFromReleaseAsync(int format)
     {

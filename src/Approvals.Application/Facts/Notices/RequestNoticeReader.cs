@@ -16,14 +16,14 @@ public sealed class RequestNoticeReader(IRelatedRequests requests, IDisplayNames
     /// <param name="reader">Null for a reader who may see no other request.</param>
     public Task<IReadOnlyList<RequestNotice>> ReadAsync(Approval approval, Caller? reader, CancellationToken cancellationToken)
     {
-        var objections = new Objections(approval, author => reader?.Is(author) == true);
-        return ReadAsync(approval, objections, other => reader is not null && Visibility.MayRead(other, reader), cancellationToken);
+        var remarks = new Remarks(approval, author => reader?.Is(author) == true);
+        return ReadAsync(approval, remarks, other => reader is not null && Visibility.MayRead(other, reader), cancellationToken);
     }
 
     /// <summary>A message quotes only a request that involved its recipient, or everyone who is asked now.</summary>
     public Task<IReadOnlyList<RequestNotice>> ReadForMessageAsync(Approval approval, string recipient, CancellationToken cancellationToken)
     {
-        return ReadAsync(approval, new Objections(approval, author => author.Text == recipient), MayRead, cancellationToken);
+        return ReadAsync(approval, new Remarks(approval, author => author.Text == recipient), MayRead, cancellationToken);
 
         bool MayRead(Approval other)
         {
@@ -33,17 +33,17 @@ public sealed class RequestNoticeReader(IRelatedRequests requests, IDisplayNames
     }
 
     private async Task<IReadOnlyList<RequestNotice>> ReadAsync(
-        Approval approval, Objections objections, Func<Approval, bool> mayRead, CancellationToken token)
+        Approval approval, Remarks remarks, Func<Approval, bool> mayRead, CancellationToken token)
     {
         if (approval is not Approval.Pending { Request.Administration: null })
             return [];
         var notices = new RequestNotices(approval, await requests.FindAsync(approval, token), mayRead);
         var departed = await requests.HasStarterLeftAsync(approval, token) ? approval.Request.StartedBy : null;
-        List<Principal> named = [.. notices.Rejection?.Decision.By ?? [], .. objections.Authors];
+        List<Principal> named = [.. notices.Rejection?.Decision.By ?? [], .. remarks.Authors];
         if (departed is not null)
             named.Add(departed);
         var fullNames = await displayNames.TryFindAsync(named, notices.Rejection?.CreatedAt ?? approval.CreatedAt, token);
         var names = ShownNames.WholeOf(named, fullNames);
-        return [.. notices.List(departed, names, token), .. objections.List(names)];
+        return [.. notices.List(departed, names, token), .. remarks.List(names)];
     }
 }

@@ -5,6 +5,8 @@ namespace Approvals.Cluster.Tests.History.Checks;
 /// </summary>
 internal static class JustificationCheck
 {
+    public const string OutageReason = "The timeout did not approve this request, because the server was unavailable at the deadline.";
+
     public static IEnumerable<string> Breaches(CheckedRun run) =>
         run.Replays.SelectMany(entry => OfVotes(entry.Key, entry.Value).Concat(OfDecision(entry.Key, entry.Value, run)));
 
@@ -49,7 +51,7 @@ internal static class JustificationCheck
         var why = decided.Text("cause") switch
         {
             "votes" or "unreachable" => NaiveRule.Next(replay, before) == Words(decided) ? null : "the votes do not say so",
-            "timeout" => OfTimeout(replay, before, decided),
+            "timeout" => OfTimeout(replay, before, decided, run),
             "auto" or "allowance" when decided.Text("outcome") == "approved" && replay.HasMandatoryStage => "a mandatory stage applies",
             // RoutingCheck and AllowanceCheck judge these two causes.
             "auto" when replay.IsRejectedAutomatically => null,
@@ -66,14 +68,19 @@ internal static class JustificationCheck
             run.On(id, verb).Any(operation => operation.Person == decided.Actor && (argument is null || operation.Argument == argument));
     }
 
-    private static string? OfTimeout(ApprovalReplay replay, ReplayedState before, ReplayedEvent decided)
+    private static string? OfTimeout(ApprovalReplay replay, ReplayedState before, ReplayedEvent decided, CheckedRun run)
     {
         if (before.Deadline is null || decided.At < before.Deadline)
             return $"the deadline is {before.Deadline:O}";
         var outcome = replay.TimeoutAction == "approve" && !replay.AwaitsMandatoryStage(before) ? "approved" : "rejected";
-        // A node whose database failed around the deadline rejects instead, and says so.
-        if (decided.Text("reason") == "The timeout did not approve this request, because the server was unavailable at the deadline.")
+        if (decided.Text("reason") == OutageReason)
+        {
+            var lastChance = new[] { before.Deadline.Value.AddMinutes(-1), replay.Events[0].At }.Max();
+            if (!run.Lateness.HadFault(lastChance, decided.At))
+                return "it blames an outage, and there was no fault";
             outcome = "rejected";
+        }
+
         return decided.Text("outcome") == outcome ? null : $"a timeout was to make it {outcome}";
     }
 

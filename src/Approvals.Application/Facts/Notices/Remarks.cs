@@ -7,14 +7,14 @@ using Approvals.Domain.Text;
 namespace Approvals.Application.Facts.Notices;
 
 /// <summary>What other people have said about a pending request, for the places that show no timeline.</summary>
-internal sealed class Objections
+internal sealed class Remarks
 {
     private const int MostShown = 4;
 
     private readonly List<Remark> shown;
     private readonly int hidden;
 
-    public Objections(Approval approval, Func<Principal, bool> isReader)
+    public Remarks(Approval approval, Func<Principal, bool> isReader)
     {
         var all = RemarksIn(approval).Where(remark => !isReader(remark.By)).OrderBy(remark => remark.At).ToList();
         // One person's later comments must not displace what another person has said.
