@@ -42,6 +42,10 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
         { "-- sh -c 'DIR=sub; $DIR/deploy.sh'", "hidden $DIR/deploy.sh", "sub/deploy.sh", 0 },
         { "-- flock lock -c './deploy.sh production'", "shown ./deploy.sh", "deploy.sh", 14 },
         { """-- sh -c 'psql -c "$(cat 0042.sql)"'""", "shown 0042.sql", "0042.sql", 14 },
+        { "-- env PATH=. job", "shown ./job", "job", 14 },
+        { "-- sh -c 'PATH=sub:$PATH deploy.sh'", "shown sub/deploy.sh", "sub/deploy.sh", 14 },
+        { "-- sh -c 'export PATH=$PWD:$PATH; job'", "shown ./job", "job", 14 },
+        { "-- sh -c 'DIR=.; export PATH=$DIR:$PATH; job'", "hidden job", "job", 0 },
         { "-- node app", "shown app.js", "app.js", 14 },
         { "-- make deploy", "shown Makefile", "Makefile", 14 },
         { "-- make -C sub -frules.mk", "shown sub/rules.mk", "sub/rules.mk", 14 },
@@ -101,6 +105,16 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
     public async Task Script_that_is_found_through_the_environment_is_pinned(string variable, string command)
     {
         var (run, _) = await scripts.ApproveAfterAsync($"{Files}{variable} {Ask} -- {command}", "echo >> sub/deploy.sh");
+        (run.Exit, run.Output).ShouldBe((14, ""), run.Error);
+    }
+
+    [Theory]
+    [InlineData("cp job bin/release", "release", "bin/release")]
+    [InlineData("ln -s ../job bin/release", "release", "job")]
+    [InlineData("cp job bin/release", "bash release", "bin/release")]
+    public async Task Script_without_an_extension_on_the_PATH_is_pinned(string setup, string command, string changed)
+    {
+        var (run, _) = await scripts.ApproveAfterAsync($"{Files}{setup}; {Ask} -- {command}", $"echo >> {changed}");
         (run.Exit, run.Output).ShouldBe((14, ""), run.Error);
     }
 

@@ -30,6 +30,26 @@ public sealed class RunJobTests(RealService service) : IClassFixture<RealService
         (await scripts.RunAsync($"approvals show {id}")).Output.ShouldMatch(@"Approved with +replicas: 3\nStarted +\d{4}-");
     }
 
+    [Fact]
+    public async Task Workflow_asks_again_if_a_file_that_approvers_cannot_see_changes()
+    {
+        scripts.Folder.Write("values.yaml", "replicas: 1");
+        scripts.Folder.Write("release.yaml", """
+            id: release
+            jobs:
+              - { id: approve, type: approval, config: { title: Release, approvers: ["group:ops"] } }
+              - { id: deploy, type: deploy, dependencies: [approve], config: { run: cat values.yaml } }
+            """);
+        using var shell = scripts.Start("approvals workflow run release.yaml", [await KeyAsync()]);
+        var id = await Approver.IdInAsync(shell);
+
+        scripts.Folder.Write("values.yaml", "replicas: 0");
+        await scripts.Ann.ApproveAsync(id);
+
+        await Eventually.Async(() => shell.Error.Split(" is waiting for ").Length == 3);
+        shell.Error.ShouldNotContain("replicas");
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

@@ -5,7 +5,7 @@ using Approvals.Domain.Shell;
 namespace Approvals.Cli.Running.Files;
 
 /// <summary>Finds the files that decide what a command does, also behind wrappers such as <c>sudo</c> and in <c>sh -c</c>.</summary>
-internal sealed class CommandScan(ShellPaths shellPaths, string? searchPath)
+internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts)
 {
     private const int MaxDepth = 16;
 
@@ -24,7 +24,7 @@ internal sealed class CommandScan(ShellPaths shellPaths, string? searchPath)
 
     public static List<UsedFile> Of(IReadOnlyList<string> command, Func<string, string?> environment)
     {
-        var scan = new CommandScan(new ShellPaths(string.Join(' ', command), environment), environment("PATH"));
+        var scan = new CommandScan(new ShellPaths(string.Join(' ', command), environment), new PathScripts(environment("PATH")));
         scan.ReadCall(command.ToArray(), depth: 0);
         return [.. scan.files
             .GroupBy(file => Path.GetFullPath(file.Path), StringComparer.Ordinal)
@@ -33,6 +33,9 @@ internal sealed class CommandScan(ShellPaths shellPaths, string? searchPath)
 
     private void ReadCall(ArraySegment<string> words, int depth)
     {
+        var setting = words is ["export" or "declare" or "env" or "sudo", ..] ? words[1..] : words;
+        foreach (var word in setting.TakeWhile(word => word.StartsWith('-') || IsAssignment(word)))
+            pathScripts.ReadAssignment(word, InShell);
         while (words.Count > 0 && depth > 0 && IsAssignment(words[0]))
             words = words[1..];
         if (words.Count == 0)
@@ -41,6 +44,9 @@ internal sealed class CommandScan(ShellPaths shellPaths, string? searchPath)
             throw new UsageException($"The command has more than {MaxDepth} nested wrappers or shells, so its files cannot be pinned.");
         var name = KnownPrograms.NameOf(words[0]);
         AddProgram(words[0]);
+        // Bash looks for a script on the PATH if the current directory has none.
+        if (words is ["bash" or "source" or ".", var script, ..] && !RegularFile.Exists(InShell(script)))
+            AddFromPath(InShell(script));
         if (name is "cd" or "pushd")
             ChangeDirectory(words[^1]);
         foreach (var (file, role) in ImplicitFiles.Of(words[0] == "." ? "." : name, words[1..]))
@@ -58,9 +64,16 @@ internal sealed class CommandScan(ShellPaths shellPaths, string? searchPath)
         var program = InShell(word);
         if (KnownPrograms.FileNameOf(program) != program)
             Add(program, path => FileKinds.IsScript(path) ? RoleOfScript(path) : FileRole.Data);
-        // Many installed programs are scripts too, so only a name such as deploy.sh is looked up.
-        else if (FileKinds.HasScriptName(program) && Executable.InSearchPath(program, searchPath) is { } script)
-            Add(script, path => RoleOfScript(path));
+        else
+            AddFromPath(program);
+    }
+
+    private void AddFromPath(string program)
+    {
+        foreach (var file in pathScripts.CandidatesFor(program))
+            Add(file, path => !FileKinds.IsScript(path) ? null : PathScripts.IsInstalled(path) ? FileRole.Data : RoleOfScript(path));
+        if (pathScripts.HasComputedDirectory && program is not ("export" or "cd" or "set" or "echo"))
+            files.Add(new UsedFile(program, FileRole.UnshownCode) { IsComputed = true });
     }
 
     /// <summary>Approvers must be told if only the running shell knows which script it starts.</summary>

@@ -1,0 +1,34 @@
+namespace Approvals.Cli.Running.Files;
+
+/// <summary>Finds the scripts that a command name without a directory can start.</summary>
+/// <param name="inherited">The value of <c>PATH</c> when the command starts.</param>
+internal sealed class PathScripts(string? inherited)
+{
+    private readonly List<string> added = [];
+
+    /// <summary>True if the command adds a directory whose name is not known before it runs.</summary>
+    public bool HasComputedDirectory => added.Exists(directory => directory.Contains('$', StringComparison.Ordinal));
+
+    /// <summary>Records the directories of an assignment such as <c>PATH=bin:$PATH</c>. Other words have no effect.</summary>
+    public void ReadAssignment(string word, Func<string, string> expand)
+    {
+        if (word.Split('=', 2) is not ["PATH", var value])
+            return;
+        var directories = value.Split(Path.PathSeparator).Where(directory => directory is not ("$PATH" or "${PATH}"));
+        added.AddRange(directories.Select(expand));
+    }
+
+    /// <summary>Lists every possible file, because an assignment may apply to only a part of the command.</summary>
+    public IEnumerable<string> CandidatesFor(string program) => added
+        .Select(directory => Path.Combine(directory, program))
+        .Append(Executable.InSearchPath(program, inherited))
+        .OfType<string>()
+        .Where(path => FileKinds.HasScriptName(path) || !HasOnlyPrograms(Path.GetDirectoryName(path)));
+
+    /// <summary>Package managers install their programs as links. The code of such a program would only distract the approvers.</summary>
+    public static bool IsInstalled(string path) => !FileKinds.HasScriptName(path) && new FileInfo(path).LinkTarget is not null;
+
+    /// <summary>Version managers such as pyenv and asdf keep their launchers in a directory named <c>shims</c>.</summary>
+    private static bool HasOnlyPrograms(string? directory) =>
+        directory is "/bin" or "/sbin" or "/usr/bin" or "/usr/sbin" || Path.GetFileName(directory) == "shims";
+}
