@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Approvals.Application.Audit;
 using Approvals.Domain.Audit;
 using Approvals.Domain.NamedPolicies;
@@ -24,11 +25,9 @@ internal sealed class LoggedActs
             "account.deactivated" or "group.member-removed" => withdrawals,
             "request.overridden" => overrides,
             "request.approver-replaced" => replacements,
-            "account.updated" when Changes(row, "manager") => managerChanges,
-            "account.updated" when Changes(row, "roles") => roleChanges,
             _ => null,
         };
-        if (index is null && row.Type is not ("policy.created" or "policy.updated"))
+        if (index is null && row.Type is not ("policy.created" or "policy.updated" or "account.updated"))
             return;
         var payload = row.ReadPayload();
         var isMembership = row.Type.StartsWith("group.", StringComparison.Ordinal);
@@ -37,10 +36,13 @@ internal sealed class LoggedActs
         {
             IsApproved = row.ApprovalId is not null,
         };
-        if (index is null)
+        var subject = isMembership ? AdminRows.MemberOf(payload)?.Text : row.Subject;
+        if (index is not null)
+            Append(index, subject, act);
+        else if (row.Type == "account.updated")
+            AddAccountEdit(subject, payload, act);
+        else
             policyVersions[$"{row.Subject}:{payload?.After?["version"]}"] = act;
-        else if ((isMembership ? AdminRows.MemberOf(payload)?.Text : row.Subject) is { } subject && !index.TryAdd(subject, [act]))
-            index[subject].Add(act);
     }
 
     public LoggedAct? OverrideOf(Guid id) => overrides.GetValueOrDefault($"request:{id}")?[0];
@@ -70,6 +72,18 @@ internal sealed class LoggedActs
         .SelectMany(name => withdrawals.GetValueOrDefault(name.Text) ?? [])
         .Any(act => act.Group == grant.Group && act.Position > grant.Position && act.At - grant.At <= within);
 
-    private static bool Changes(AdminRow row, string field) =>
-        row.ReadPayload() is { } payload && (payload.Before?[field] ?? payload.After?[field]) is not null;
+    /// <summary>The entry has all fields of the account, including those that stay the same.</summary>
+    private void AddAccountEdit(string? user, AdminPayload? payload, LoggedAct act)
+    {
+        if (!JsonNode.DeepEquals(payload?.Before?["manager"], payload?.After?["manager"]))
+            Append(managerChanges, user, act);
+        if (!JsonNode.DeepEquals(payload?.Before?["roles"], payload?.After?["roles"]))
+            Append(roleChanges, user, act);
+    }
+
+    private static void Append(Dictionary<string, List<LoggedAct>> index, string? subject, LoggedAct act)
+    {
+        if (subject is not null && !index.TryAdd(subject, [act]))
+            index[subject].Add(act);
+    }
 }
