@@ -78,7 +78,7 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
         ApprovalEvent.VoteCast vote => vote.Verdict == Verdict.Approve ? "approved" : "rejected",
         ApprovalEvent.VoteRetracted => "retracted their vote",
         ApprovalEvent.Delegated delegated => $"delegated their vote to {names.Text(delegated.To)}",
-        ApprovalEvent.DelegationRevoked => "revoked a delegation",
+        ApprovalEvent.DelegationRevoked => "got their delegated vote back",
         ApprovalEvent.Commented => "commented",
         ApprovalEvent.Reminded { Scheduled: false } => "sent a reminder",
         ApprovalEvent.Revoked => "revoked the approval",

@@ -110,7 +110,8 @@ public sealed record TimelineText
             ApprovalEvent.Delegated handed => ("hand", "plain", Delegated(handed), handed.Reason),
             ApprovalEvent.DelegationRevoked back when recorded.Actor is null =>
                 ("undo", "plain", Sentence.Of($"{back.From} got their vote back, because the request can't be approved without it"), null),
-            ApprovalEvent.DelegationRevoked revoked => ("undo", "plain", Sentence.Of($"revoked the delegation to {revoked.To}"), null),
+            // The server also revokes in a user's name, when an absence changes.
+            ApprovalEvent.DelegationRevoked revoked => ("undo", "plain", Sentence.Of($"got their vote back from {revoked.To}"), null),
             ApprovalEvent.Commented comment => ("comment", "plain", Sentence.Plain("commented"), comment.Text),
             ApprovalEvent.Reminded reminded => ("bell", "plain", Reminded(reminded), null),
             ApprovalEvent.StageOpened { Deadline: not null } opened =>
