@@ -39,6 +39,19 @@ class Uses(Service):
             with self.assertRaisesRegex(NotApproved, "Once is enough."):
                 self.start(environment)
 
+    def test_starter_of_a_ci_run_is_the_initiator(self) -> None:
+        step = uuid.uuid4().hex
+        self.decide()
+        found = []
+        # The first user's request is resumed by another user.
+        for user in ("starter", "other"):
+            environment = {"GITLAB_CI": "true", "GITLAB_USER_LOGIN": user}
+            with mock.patch.dict(os.environ, environment):
+                with mock.patch.object(_gate, "_keys", Keys()):
+                    approval = gate.ask(self.title, approvers=OPS, step=step)
+            found.append((approval.id, approval.initiator))
+        self.assertEqual(found, [(found[0][0], "user:starter")] * 2)
+
     def test_build_tag_alone_names_no_job(self) -> None:
         with mock.patch.dict(os.environ, {"BUILD_TAG": "v1.4.2"}, clear=True):
             self.assertIsNone(step_of_environment())

@@ -4,6 +4,7 @@ import type { Approval, CreateApproval, Preview } from "./contracts.js";
 import { ApprovalsError, Rejected } from "./errors.js";
 import { type ApprovalsClientOptions, newKey } from "./exchange.js";
 import { withdrawnAtExit } from "./exit.js";
+import { createWithInitiator } from "./initiator.js";
 import { Counts, isNamedByEnvironment, keyOf, stepOfEnvironment } from "./step.js";
 import { runAndReport, use } from "./use.js";
 
@@ -67,7 +68,7 @@ export class Gate {
   }
 
   /**
-   * Asks, waits for as long as it takes, and returns the approval.
+   * Asks, waits for as long as it takes, and returns the approval. In CI, the user who started the run cannot vote.
    *
    * @throws NotApproved for every reason not to proceed. Its subclass `Rejected` covers a rejection, cancellation or timeout.
    */
@@ -156,7 +157,8 @@ export class Gate {
   }
 
   private create({ request, key, isReusable }: Asking, signal?: AbortSignal): Promise<Approval> {
-    return isReusable ? this.client.createUntilCollected(request, key, signal) : this.client.create(request, key, signal);
+    return createWithInitiator(request, (body) =>
+      isReusable ? this.client.createUntilCollected(body, key, signal) : this.client.create(body, key, signal));
   }
 
   private decideOrWithdraw(asking: Asking): Promise<Approval> {

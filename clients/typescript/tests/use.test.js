@@ -25,6 +25,15 @@ for (const variable of ["BUILD_TAG", "CI_JOB_ID"]) {
   });
 }
 
+test("The user who started a CI run is the initiator, also after a restart by another user", async (t) => {
+  const environment = { APPROVAL_KEY: randomUUID(), GITLAB_CI: "true", GITLAB_USER_LOGIN: "starter" };
+  const first = new Program(t, "refund.js", "12", environment);
+  const [id] = await first.asked(1);
+  assert.equal((await gate.client.get(id)).initiator, "user:starter");
+  const again = new Program(t, "refund.js", "12", { ...environment, GITLAB_USER_LOGIN: "other" });
+  assert.deepEqual(await again.asked(1), [id]);
+});
+
 test("A step that the user named is replayed", async (t) => {
   const environment = { APPROVAL_KEY: randomUUID() };
   const first = new Program(t, "refund.js", "12", environment);

@@ -31,6 +31,7 @@ from ._calls import Backoff
 from ._client import ApprovalsClient
 from ._contracts import Approval, CreateApproval, Preview
 from ._errors import ApprovalsException, ErrorCodes
+from ._initiator import create_with_initiator
 from ._json import hash_of
 from ._keys import OWN_CALL, Key, Keys
 from ._rejected import Rejected
@@ -110,6 +111,8 @@ class Gate:
         To get the same approval whenever a step is replayed, name the step in
         `step`, such as the IDs of a thread and a tool call, or pass an
         `idempotency_key`.
+
+        In CI, the user who started the run is the initiator, and cannot vote.
 
         With `cancel_on_exit` the request is withdrawn when the program is told
         to end. `fields` are further ones of CreateApproval.
@@ -374,9 +377,12 @@ class _Question:
                 self._client.cancel(approval.id, _ENDED)
 
     def _create(self) -> Approval:
-        return self._client.create(
-            self._body, self._name, until_collected=self._key.is_reusable
+        create = functools.partial(
+            self._client.create,
+            idempotency_key=self._name,
+            until_collected=self._key.is_reusable,
         )
+        return create_with_initiator(self._body, create)
 
     def _try(
         self, call: Callable[[], Approval], patience: float
