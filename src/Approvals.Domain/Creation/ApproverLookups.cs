@@ -66,15 +66,15 @@ internal sealed class ApproverLookups
     /// <summary>Finds a rule whose approvers are needed for another rule too, such as a manager who is also the CFO.</summary>
     private void ResolveTogether()
     {
-        var missing = Missing(Stages());
+        if (request.Stages.All(stage => stage.AnyOf is null) && Missing(Stages()) == 0)
+            return;
         foreach (var (rule, source) in sources.Where(entry => entry.Value.Fallback is null).Take(MaxJointAttempts).ToList())
         {
+            var missing = Missing(StagesThrough(rule));
             if (missing == 0)
-                return;
+                continue;
             sources[rule] = source with { Fallback = rule.Fallback };
-            if (Missing(Stages()) is var left && left < missing)
-                missing = left;
-            else
+            if (Missing(StagesThrough(rule)) >= missing)
                 sources[rule] = source;
         }
     }
@@ -85,6 +85,16 @@ internal sealed class ApproverLookups
         : null;
 
     private List<Stage> Stages() => [.. request.Stages.Select(stage => stage.WithEachRule(Resolved))];
+
+    /// <summary>The stages without the other alternatives of the rule's stage, which would hide that this one is a dead end.</summary>
+    private List<Stage> StagesThrough(Rule rule) =>
+    [
+        .. request.Stages
+            .Select(stage => stage.AnyOf?.FirstOrDefault(rules => rules.Any(other => ReferenceEquals(other, rule))) is { } own
+                ? stage.WithSets([own])
+                : stage)
+            .Select(stage => stage.WithEachRule(Resolved)),
+    ];
 
     private Rule Resolved(Rule rule) =>
         sources.TryGetValue(rule, out var source) ? new Rule(source.Fallback ?? [.. source.Approvers()], rule.Min) : rule;

@@ -45,7 +45,7 @@ public static class CreateRequestValidator
         if (!errors.Any)
             TimingSpecReader.CheckLevels(errors, request);
         if (!errors.Any)
-            request = ApproverLookups.Resolve(Router.Route(request), starters);
+            request = EscalationTargets.Restrict(request, ApproverLookups.Resolve(Router.Route(request), starters));
         // Nobody votes on a rejected request, and the requester needs the rule's reason.
         if (AutomaticDecision.RejectionOf(request) is null)
             CheckReachable(errors, draft, request);

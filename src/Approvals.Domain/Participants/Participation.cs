@@ -1,4 +1,5 @@
 using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
 
 namespace Approvals.Domain.Participants;
 
@@ -23,7 +24,14 @@ public static class Participation
     public static bool KeepsFromDeciding(this Approval approval, Caller caller) => !approval.Request.AllowSelfApproval
         && (approval.MayBeRequester(caller)
             || (approval.Request.Initiator is { } initiator && approval.MayBe(caller.Participant, new(initiator, approval.Request.InitiatorPerson)))
-            || approval.Request.OtherStarters?.Any(name => approval.MayBe(caller.Participant, new(name))) == true);
+            || approval.Request.OtherStarters?.Any(name => approval.MayBe(caller.Participant, new(name))) == true
+            || HasLoginOfInitiator(approval.Request, caller));
+
+    /// <summary>A CI platform reports a login such as <c>ann</c>, and ann@example.com may first sign in after the request.</summary>
+    private static bool HasLoginOfInitiator(ApprovalRequest request, Caller caller) =>
+        request is { Initiator: { } login, InitiatorPerson: null, Workload: null }
+        && login != request.Requester
+        && (caller.Person?.NamesNow ?? [caller.Self]).Any(name => name.Text.StartsWith(login.Text + "@", StringComparison.Ordinal));
 
     /// <summary>
     /// True if this person may be one of those who approved: by an override, an allowance, a vote or a delegate's vote. For votes, the

@@ -74,9 +74,15 @@ internal static class VoteRules
             ? "You have already cast a different vote. Retract it before you vote again."
             : $"You cannot vote because {vote.By}, who shares a user name or email address with you, has already voted.");
 
-    private static GuardResult? InOpenStage(DecisionContext context, VotingRight right) => right.CountsIn(context.Approval!, context.Approval!.Stage)
-        ? null
-        : GuardResult.Refused(RefusalCode.StageNotOpen, $"Your stage is not open yet. Waiting for {WaitingOn(context.Approval!)}.");
+    private static GuardResult? InOpenStage(DecisionContext context, VotingRight right)
+    {
+        var approval = context.Approval!;
+        if (right.CountsIn(approval, approval.Stage))
+            return null;
+        var isAhead = Enumerable.Range(approval.Stage, approval.RemainingStages.Count()).Any(stage => right.CountsIn(approval, stage));
+        var state = isAhead ? "is not open yet" : "has closed";
+        return GuardResult.Refused(RefusalCode.StageNotOpen, $"Your stage {state}. Waiting for {WaitingOn(approval)}.");
+    }
 
     /// <summary>Those whose votes the open stage misses, at most <see cref="MostNamed"/> by name.</summary>
     private static string WaitingOn(Approval approval)

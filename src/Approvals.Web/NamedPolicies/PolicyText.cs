@@ -207,7 +207,7 @@ internal static class PolicyText
         string?[] options =
         [
             stage.IsMandatory ? "mandatory" : null,
-            stage.ShareVotes ? "one approval can count for several rules" : null,
+            stage.ShareVotes ? "one approval can count for several rules, even from an earlier stage" : null,
             stage.TimeoutMs is { } timeout ? $"within {Duration(timeout)}" : null,
         ];
         return WithDetails("", options);

@@ -55,6 +55,18 @@ public sealed class ApproverLookupTests
         PolicyJson.Validate($"{{'stages':[{{'rules':[{rule}]}}]}}").Errors.Keys.ShouldBe([field]);
 
     [Fact]
+    public void Fallback_replaces_an_alternative_whose_approver_is_needed_in_a_later_stage()
+    {
+        var policy = PolicyJson.Parse("""
+            {'stages':[
+              {'anyOf':[[{'from':['user:bob'],'fallback':['user:carl']}],[{'from':['user:ann']}]]},
+              {'rules':[{'from':['user:bob']}]}]}
+            """);
+
+        ApproversOf(PolicyJson.Admit(policy)).ShouldBe("user:carl user:ann user:bob");
+    }
+
+    [Fact]
     public void Request_without_a_policy_cannot_use_the_fields()
     {
         var stages = PolicyJson.Parse(LeadThenCfo).Document.Stages;

@@ -27,6 +27,38 @@ public sealed class UnintendedApprovalTests
     }
 
     [Theory]
+    [InlineData("'from':['group:security'],'when':{'path':'/class','op':'eq','value':'emergency'}", "group:security")]
+    [InlineData("'from':['group:sec{/team}'],'fallback':['group:board']", "group:security")]
+    [InlineData("'from':['user:ann','user:rita'],'fallback':['group:board']", "user:ann")]
+    public void Escalation_does_not_promote_an_approver_whose_rule_was_removed(string rule, string target)
+    {
+        var policy = PolicyJson.Parse($$"""
+            {'stages':[{'anyOf':[[{'from':['group:admins']}],[{ {{rule}},'min':2}]]}],
+             'escalation':[{'afterMs':1000,'to':['{{target}}']},{'afterMs':1500,'to':['user:dora']}]}
+            """);
+        var scenario = Given().When(Create(PolicyJson.Admit(policy).Request!));
+
+        scenario.After(TimeSpan.FromSeconds(2)).When(RunDueTimers()).When(Approve(Person("ann", Security)));
+
+        scenario.Approval.ShouldBeOfType<Approval.Pending>();
+        scenario.When(Approve(Person("dora"))).Approval.ShouldBeOfType<Approval.Decided>().Decision.Outcome.ShouldBe(Outcome.Approved);
+    }
+
+    [Theory]
+    [InlineData("user:carl", false)]
+    [InlineData("user:carl@example.org", true)]
+    [InlineData("user:car", true)]
+    public void Login_of_the_initiator_excludes_an_account_that_was_unknown_at_creation(string initiator, bool canVote)
+    {
+        var request = PolicyJson.Admit(PolicyJson.Parse("{'approvers':['group:security']}")).Request!;
+        var scenario = Given().When(Create(request with { Initiator = Principal.Parse(initiator) }));
+
+        scenario.When(Approve(Person("carl@example.com", Security)));
+
+        (scenario.Approval is Approval.Decided).ShouldBe(canVote);
+    }
+
+    [Theory]
     [InlineData(false, Outcome.Rejected)]
     [InlineData(true, Outcome.Approved)]
     public void Timeout_approves_only_after_every_stage_has_had_its_own_time(bool opensSecondStage, Outcome expected)
