@@ -5,7 +5,8 @@ using Approvals.Application.Timers;
 namespace Approvals.Application.Stranding;
 
 /// <summary>Determines whether the server could store votes throughout a recent period.</summary>
-public sealed class ServerAvailability(DatabaseOutage outage, DatabaseClock clock, INodeTable nodes, ILocalNode self, TimeProvider time)
+public sealed class ServerAvailability(
+    DatabaseOutage outage, PauseDetector pauses, DatabaseClock clock, INodeTable nodes, ILocalNode self, TimeProvider time)
 {
     private readonly long started = time.GetTimestamp();
     private readonly DateTimeOffset startedAt = time.GetUtcNow();
@@ -14,6 +15,7 @@ public sealed class ServerAvailability(DatabaseOutage outage, DatabaseClock cloc
     /// <exception cref="JournalUnavailableException">The database is unavailable.</exception>
     public async Task<bool> WasUninterruptedAsync(DateTimeOffset since, CancellationToken cancellationToken)
     {
+        pauses.Check();
         var period = clock.Now - since;
         if (outage.IsOngoing || outage.HasFailedWithin(period))
             return false;

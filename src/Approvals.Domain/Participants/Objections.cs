@@ -7,7 +7,7 @@ namespace Approvals.Domain.Participants;
 public static class Objections
 {
     public const string ServerWasUnavailable =
-        "The timeout did not approve this request, because the server was unavailable at the deadline.";
+        "The timeout did not approve this request, because the server was unavailable near the deadline.";
 
     /// <summary>True if the deadline has passed, and would approve the request.</summary>
     public static bool IsSilenceDue(Approval? approval, DateTimeOffset now) =>

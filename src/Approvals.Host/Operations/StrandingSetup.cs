@@ -1,4 +1,5 @@
 using Approvals.Application.Changes;
+using Approvals.Application.Journal;
 using Approvals.Application.OutOfOffice;
 using Approvals.Application.Scim;
 using Approvals.Application.Stranding;
@@ -12,6 +13,7 @@ public static class StrandingSetup
 {
     /// <summary>Registers the services that find requests with too few voters, and those that react to absences and departures.</summary>
     public static IServiceCollection AddStranding(this IServiceCollection services, ServiceSettings settings) => services
+        .AddSingleton(provider => new PauseDetector(provider.GetRequiredService<DatabaseOutage>(), TimeProvider.System))
         .AddSingleton<ServerAvailability>()
         .AddSingleton<ISilenceCheck, SilenceCheck>()
         .AddSingleton<AffectedRequests>()

@@ -67,9 +67,26 @@ public sealed class RestartTests
             ClockOffsetMs = 0,
             Load = new NodeLoad([], 0, 0),
         })]);
-        var availability = new ServerAvailability(new DatabaseOutage(), clock, nodes, nodes, time);
+        var outage = new DatabaseOutage();
+        using var pauses = new PauseDetector(outage, time);
+        var availability = new ServerAvailability(outage, pauses, clock, nodes, nodes, time);
 
         (await availability.WasUninterruptedAsync(clock.Now.AddMinutes(-1), default)).ShouldBe(isUninterrupted);
+    }
+
+    [Theory]
+    [InlineData(3, false)]
+    [InlineData(20, true)]
+    public void Long_pause_counts_as_a_failure(int seconds, bool hasFailed)
+    {
+        var time = new ManualTime();
+        var outage = new DatabaseOutage();
+        using var pauses = new PauseDetector(outage, time);
+
+        time.Advance(TimeSpan.FromSeconds(seconds));
+        pauses.Check();
+
+        outage.HasFailedWithin(TimeSpan.FromDays(1)).ShouldBe(hasFailed);
     }
 
     private sealed class Nodes(IReadOnlyList<NodeRow> rows) : INodeTable, ILocalNode

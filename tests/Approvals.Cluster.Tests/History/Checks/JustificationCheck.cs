@@ -5,7 +5,8 @@ namespace Approvals.Cluster.Tests.History.Checks;
 /// </summary>
 internal static class JustificationCheck
 {
-    public const string OutageReason = "The timeout did not approve this request, because the server was unavailable at the deadline.";
+    public const string OutageReason =
+        "The timeout did not approve this request, because the server was unavailable near the deadline.";
 
     public static IEnumerable<string> Breaches(CheckedRun run) =>
         run.Replays.SelectMany(entry => OfVotes(entry.Key, entry.Value).Concat(OfDecision(entry.Key, entry.Value, run)));
