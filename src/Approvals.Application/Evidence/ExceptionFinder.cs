@@ -1,4 +1,5 @@
 using System.Globalization;
+using Approvals.Application.Facts;
 using Approvals.Domain;
 using Approvals.Domain.Json;
 using Approvals.Domain.Participants;
@@ -48,8 +49,13 @@ internal sealed class ExceptionFinder(
         finding.Type, approval.Id.ToString(), approval.Request.Title, approval.Decision.Outcome.ToString().ToLowerInvariant(),
         UtcJsonConverter.Text(approval.Decision.At), approval.Request.Requester.Text, approval.Request.StartedBy?.Text,
         approval.Request.Policy?.Name, finding.Actor?.Name.Text, string.Join('\n', finding.Actor?.Creators ?? []), finding.Relation,
-        finding.Voter?.Text, finding.Details, finding.Position?.ToString(CultureInfo.InvariantCulture),
+        finding.Voter?.Text, DetailsOf(approval, finding), finding.Position?.ToString(CultureInfo.InvariantCulture),
     ];
+
+    /// <summary>A finding also affects the requests that this one's allowance has approved, which have no rows of their own.</summary>
+    private static string? DetailsOf(Approval.Decided approval, ExceptionFinding finding) => approval.Allowance?.Used is [_, ..] uses
+        ? $"{finding.Details} (its allowance approved {Quantity.Of(uses.Count, "more request")})".TrimStart()
+        : finding.Details;
 
     /// <returns>The requester comes first.</returns>
     private async Task<List<(Party Party, string Role)>> StartersOfAsync(Approval approval)
@@ -64,7 +70,9 @@ internal sealed class ExceptionFinder(
     private async Task<List<ExceptionFinding>> FindReplacementsAsync(Approval approval, List<(Party Party, string Role)> involved)
     {
         var findings = new List<ExceptionFinding>();
-        foreach (var (act, details) in ReplacementsIn(approval, involved[0].Party).Where(replacement => !replacement.Act.IsApproved))
+        var changes = (await ManagerChangesAsync(approval, involved[0].Party))
+            .Select(act => (Act: act, Details: (string?)"Changed the requester's manager"));
+        foreach (var (act, details) in ReplacementsIn(approval).Concat(changes).Where(replacement => !replacement.Act.IsApproved))
         {
             if (await parties.ActorOfAsync(act) is { } actor && actor.RoleAmong(involved) is { } role)
                 findings.Add(new("approver-replaced", actor, role) { Details = details, Position = act.Position });
@@ -73,20 +81,29 @@ internal sealed class ExceptionFinder(
         return findings;
     }
 
+    private async Task<IEnumerable<LoggedAct>> ManagerChangesAsync(Approval approval, Party requester)
+    {
+        var request = approval.Request;
+        var lookups = (request.Routing?.Sources ?? []).SelectMany(source => source.Lookups);
+        // An erasure removes the lookups from the request.
+        var isUnknown = approval is Approval.Decided { Erased: true, Request.Policy: not null };
+        if (!isUnknown && lookups.All(result => result.Lookup != Lookup.Manager.Text))
+            return [];
+        var from = approval.CreatedAt.AddDays(-1);
+        var users = requester.Names.Append(request.Initiator).OfType<Principal>().Distinct();
+        var changes = acts.ManagerChangesOf(users, from, approval.CreatedAt);
+        var ofErased = acts.ManagerChangesOfErased(from, approval.CreatedAt).ToList();
+        var mayBeErased = ofErased.Count > 0 && await parties.MayBeErasedAsync(request.Initiator ?? request.Requester);
+        return mayBeErased ? changes.Union(ofErased) : changes;
+    }
+
     /// <summary>The replacements on the request, and the changes on the day before it that can have chosen other approvers.</summary>
-    private IEnumerable<(LoggedAct Act, string? Details)> ReplacementsIn(Approval approval, Party requester)
+    private IEnumerable<(LoggedAct Act, string? Details)> ReplacementsIn(Approval approval)
     {
         foreach (var act in acts.ReplacementsOf(approval.Id))
             yield return (act, null);
         var sources = approval.Request.Routing?.Sources ?? [];
         var from = approval.CreatedAt.AddDays(-1);
-        if (sources.SelectMany(source => source.Lookups).Any(result => result.Lookup == Lookup.Manager.Text))
-        {
-            var users = requester.Names.Append(approval.Request.Initiator).OfType<Principal>().Distinct();
-            foreach (var act in acts.ManagerChangesOf(users, from, approval.CreatedAt))
-                yield return (act, "Changed the requester's manager");
-        }
-
         var replaced = sources.Where(source => source.Fallback is not null).ToList();
         if (replaced.Count == 0)
             yield break;
@@ -98,7 +115,8 @@ internal sealed class ExceptionFinder(
         var isAnyUser = names.Exists(name => !name.IsUser) || lookups.Exists(result => result.Found is null);
         foreach (var (user, act) in acts.Removals(from, approval.CreatedAt))
         {
-            if (act.Group is { } group ? names.Contains(group) : isAnyUser || names.Exists(name => name.Text == user))
+            var mayBeNamed = isAnyUser || Parties.IsErased(user) || names.Exists(name => name.Text == user);
+            if (act.Group is { } group ? names.Contains(group) : mayBeNamed)
                 yield return (act, $"Changed the access of {user} before the policy used its fallback");
         }
     }

@@ -14,7 +14,7 @@ internal sealed class LoggedActs
     private readonly Dictionary<string, List<LoggedAct>> overrides = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<LoggedAct>> replacements = new(StringComparer.Ordinal);
     private readonly Dictionary<string, LoggedAct> policyVersions = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, List<LoggedAct>> roleChanges = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<LoggedAct>> lostRoles = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<LoggedAct>> managerChanges = new(StringComparer.Ordinal);
 
     public void Add(AdminRow row)
@@ -53,8 +53,12 @@ internal sealed class LoggedActs
     public IEnumerable<LoggedAct> ManagerChangesOf(IEnumerable<Principal> users, DateTimeOffset from, DateTimeOffset until) =>
         users.SelectMany(user => managerChanges.GetValueOrDefault(user.Text) ?? []).Where(act => act.At >= from && act.At <= until);
 
-    /// <summary>The deactivations, removals from groups and changes of roles in a period, each with its user.</summary>
-    public IEnumerable<(string User, LoggedAct Act)> Removals(DateTimeOffset from, DateTimeOffset until) => withdrawals.Concat(roleChanges)
+    /// <summary>The changes in a period to the managers of erased users, whose names the log no longer has.</summary>
+    public IEnumerable<LoggedAct> ManagerChangesOfErased(DateTimeOffset from, DateTimeOffset until) =>
+        ManagerChangesOf(managerChanges.Keys.Where(Parties.IsErased).Select(Principal.Parse), from, until);
+
+    /// <summary>The deactivations, removals from groups and losses of the approver role in a period, each with its user.</summary>
+    public IEnumerable<(string User, LoggedAct Act)> Removals(DateTimeOffset from, DateTimeOffset until) => withdrawals.Concat(lostRoles)
         .SelectMany(user => user.Value.Where(act => act.At >= from && act.At <= until).Select(act => (user.Key, act)))
         .OrderBy(removal => removal.act.Position);
 
@@ -77,9 +81,12 @@ internal sealed class LoggedActs
     {
         if (!JsonNode.DeepEquals(payload?.Before?["manager"], payload?.After?["manager"]))
             Append(managerChanges, user, act);
-        if (!JsonNode.DeepEquals(payload?.Before?["roles"], payload?.After?["roles"]))
-            Append(roleChanges, user, act);
+        if (IsApprover(payload?.Before) && !IsApprover(payload?.After))
+            Append(lostRoles, user, act);
     }
+
+    private static bool IsApprover(JsonObject? account) =>
+        account?["roles"] is JsonArray roles && roles.Any(role => role?.ToString() == "approver");
 
     private static void Append(Dictionary<string, List<LoggedAct>> index, string? subject, LoggedAct act)
     {

@@ -20,8 +20,10 @@ public sealed class FallbackExceptionTests(EvidenceSite site) : IClassFixture<Ev
         await EditAsync(meg, "ray", ("roles", "requester"), ("manager", ""));
 
         var id = await ApproveAsFallbackAsync("meg", "manager", requester: "ray");
-        (await site.ExceptionsAsync(id, "actor", "details"))
-            .ShouldBe(["approver-replaced | user:meg@example.com | Changed the requester's manager"]);
+        const string Finding = "approver-replaced | user:meg@example.com | Changed the requester's manager";
+        (await site.ExceptionsAsync(id, "actor", "details")).ShouldBe([Finding]);
+        await site.PostAsync(Other, "/api/people/ray@example.com/erase", new { reason = "He asked for it." });
+        (await site.ExceptionsAsync(id, "actor", "details")).ShouldBe([Finding]);
     }
 
     [Fact]
@@ -30,6 +32,7 @@ public sealed class FallbackExceptionTests(EvidenceSite site) : IClassFixture<Ev
         using var ida = await site.JoinAsync(Other, "ida", ["operator", "approver"]);
         using var lou = await site.JoinAsync(Other, "lou", ["approver"]);
 
+        await EditAsync(ida, "lou", ("roles", "approver"), ("roles", "auditor"));
         await EditAsync(ida, "lou", ("roles", "requester"));
 
         await ShouldBeReportedAsync(await ApproveAsFallbackAsync("ida", "user:lou@example.com"), "ida", "lou");
