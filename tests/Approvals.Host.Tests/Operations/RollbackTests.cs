@@ -99,6 +99,26 @@ public sealed class RollbackTests : IDisposable
     [MatrixTheory]
     [InlineData(DatabaseOptions.Sqlite)]
     [InlineData(DatabaseOptions.Postgres)]
+    public async Task Rollback_counts_alternatives_only_while_they_are_current_or_have_pending_requests(string provider)
+    {
+        var database = await NewDatabaseAsync(provider);
+        object[] anyOf = [new[] { new { from = Ann } }, new[] { new { from = (string[])["group:dev"] } }];
+        await using (var service = new Service(provider, database.ConnectionString))
+        {
+            var policy = new { stages = new[] { new { anyOf } } };
+            foreach (var name in (string[])["current", "pending", "replaced"])
+                (await service.SendAsync(Root, HttpMethod.Put, $"/api/policies/{name}", policy)).Expect(201);
+            await service.CreateAsync(Ci, new { title = "Deploy", policy = "pending" });
+            foreach (var name in (string[])["pending", "replaced"])
+                (await service.SendAsync(Root, HttpMethod.Put, $"/api/policies/{name}", new { approvers = Ann })).Expect(200);
+        }
+
+        (await MigrateAsync(database, "--to", "46")).Errors.ShouldContain("stage timeouts of policies: 2. ");
+    }
+
+    [MatrixTheory]
+    [InlineData(DatabaseOptions.Sqlite)]
+    [InlineData(DatabaseOptions.Postgres)]
     public async Task Rollback_of_an_empty_database_needs_no_flag(string provider)
     {
         var database = await NewDatabaseAsync(provider);
