@@ -35,9 +35,10 @@ internal sealed class ShellJobHandler(IReadOnlyDictionary<string, string>? comma
 
     public string? Describe(Job job) => IsEmpty(job)
         ? null
-        : CommandJobHandler.WithConfig(CommandOf(job)!.TrimEnd('\n'), job.Config, except: "run") + new JobFiles(CommandOf(job)!).Describe();
+        : CommandJobHandler.WithConfig(CommandOf(job)!.TrimEnd('\n'), job.Config, except: "run") + new JobFiles(CommandOf(job)!).Describe()
+            + (checkout?.Head(".") is { } commit ? $"\n# At commit {commit}" : "");
 
-    public string DigestOfFiles(Job job) => IsEmpty(job) ? "" : new JobFiles(CommandOf(job)!).Digest() + checkout?.Head(".");
+    public string DigestOfFiles(Job job) => IsEmpty(job) ? "" : new JobFiles(CommandOf(job)!).Digest();
 
     public async Task<JobResult> RunAsync(JobRun run, CancellationToken cancellationToken)
     {

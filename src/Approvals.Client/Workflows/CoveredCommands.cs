@@ -17,14 +17,20 @@ internal sealed class CoveredCommands
 
     private const int FingerprintBytes = 8;
 
+    private const string FinishedNotice = "These jobs ran under an earlier approval. They do not run again, even if their files changed:";
+
     private readonly List<string> entries;
+    private readonly List<string> finished;
     private readonly bool hasFiles;
 
     /// <param name="jobs">The ID of each covered job, its handler's description of it, and the digest of its files.</param>
-    public CoveredCommands(IEnumerable<(string Id, string? Command, string? Files)> jobs)
+    /// <param name="hasRun">True for a job that has succeeded. It stays in the hash, so that finishing a job does not change that.</param>
+    public CoveredCommands(IEnumerable<(string Id, string? Command, string? Files)> jobs, Func<string, bool> hasRun)
     {
         var described = jobs.Where(job => job.Command is not null).OrderBy(job => job.Id, StringComparer.Ordinal).ToList();
-        entries = [.. described.GroupBy(job => job.Command!, job => job.Id, StringComparer.Ordinal).Select(EntryOf)];
+        finished = [.. described.Select(job => job.Id).Where(hasRun)];
+        var remaining = described.Where(job => !hasRun(job.Id));
+        entries = [.. remaining.GroupBy(job => job.Command!, job => job.Id, StringComparer.Ordinal).Select(EntryOf)];
         hasFiles = described.Exists(job => !string.IsNullOrEmpty(job.Files));
         Hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', described))));
     }
@@ -35,18 +41,15 @@ internal sealed class CoveredCommands
     /// <param name="key">The idempotency key, which salts the fingerprint of the files.</param>
     public string? AddTo(string? description, string key)
     {
-        if (entries.Count == 0)
+        if (entries.Count == 0 && finished.Count == 0)
             return description;
         var length = 0;
         var shown = entries.TakeWhile(entry => (length += entry.Length) <= MaxLength).ToList();
-        var code = string.Join('\n', shown);
-        var fence = "```";
-        while (code.Contains(fence, StringComparison.Ordinal))
-            fence += fence;
         string?[] parts =
         [
             shown.Count == entries.Count ? null : $"**{entries.Count - shown.Count} of the commands are too long to show** ({Hash}).",
-            shown.Count == 0 ? null : $"This approval runs:\n\n{fence}\n{code}\n{fence}",
+            shown.Count == 0 ? null : $"This approval runs:\n\n{CodeBlockOf(string.Join('\n', shown))}",
+            finished.Count == 0 ? null : $"{FinishedNotice}\n\n{CodeBlockOf(string.Concat(NamesOf(finished).Select(Visible)))}",
             // A file that is not shown must change the request too, or its key would replay the approval of the earlier content.
             hasFiles ? $"Fingerprint of the pinned files: {FingerprintOf(key)}" : null,
             description,
@@ -57,11 +60,21 @@ internal sealed class CoveredCommands
     private string FingerprintOf(string key) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(key + Hash)), 0, FingerprintBytes);
 
-    private static string EntryOf(IGrouping<string, string> jobs)
+    private static string EntryOf(IGrouping<string, string> jobs) =>
+        string.Concat($"# {NamesOf([.. jobs])}\n{jobs.Key.TrimEnd('\n')}".Select(Visible));
+
+    private static string NamesOf(List<string> jobs)
     {
-        var others = jobs.Count() > MaxNamedJobs ? $" and {jobs.Count() - MaxNamedJobs} more" : "";
-        var names = string.Join(", ", jobs.Take(MaxNamedJobs)).ReplaceLineEndings(" ");
-        return string.Concat($"# {names}{others}\n{jobs.Key.TrimEnd('\n')}".Select(Visible));
+        var others = jobs.Count > MaxNamedJobs ? $" and {jobs.Count - MaxNamedJobs} more" : "";
+        return string.Join(", ", jobs.Take(MaxNamedJobs)).ReplaceLineEndings(" ") + others;
+    }
+
+    private static string CodeBlockOf(string code)
+    {
+        var fence = "```";
+        while (code.Contains(fence, StringComparison.Ordinal))
+            fence += fence;
+        return $"{fence}\n{code}\n{fence}";
     }
 
     /// <summary>The server refuses control characters in a description.</summary>

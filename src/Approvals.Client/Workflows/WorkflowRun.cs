@@ -129,7 +129,8 @@ internal sealed class WorkflowRun(
     private CoveredCommands CommandsOf(Job job)
     {
         var covered = (IsApproval(job) ? approvalResults.CoveredBy(job.Id) : []).Select(id => (Job: jobs[id], By: handlers[jobs[id].Type]));
-        return new(covered.Select(one => (one.Job.Id, one.By.Describe(one.Job), (one.By as IFileJobHandler)?.DigestOfFiles(one.Job))));
+        var described = covered.Select(one => (one.Job.Id, one.By.Describe(one.Job), (one.By as IFileJobHandler)?.DigestOfFiles(one.Job)));
+        return new(described, id => journal.Find(id) is { } result && handlers[jobs[id].Type].StillCounts(result));
     }
 
     private bool IsUnused(Granted approval) => !collected.ContainsKey(approval.Run);

@@ -112,7 +112,16 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
     [InlineData("cp job bin/release", "release", "bin/release")]
     [InlineData("ln -s ../job bin/release", "release", "job")]
     [InlineData("cp job bin/release", "bash release", "bin/release")]
-    public async Task Script_without_an_extension_on_the_PATH_is_pinned(string setup, string command, string changed)
+    [InlineData("cp job sub/tool; touch sub/activate", "bash -c 'source sub/activate && tool'", "sub/tool")]
+    [InlineData("ln -s /bin/true bin/npx; install -D job node_modules/.bin/tool", "npx tool", "node_modules/.bin/tool")]
+    [InlineData("ln -s /bin/true bin/npm; touch sub/package.json", "npm --prefix sub run deploy", "sub/package.json")]
+    [InlineData("ln -s /bin/true bin/npm; install -D job sub/web/package.json", "npm run deploy -w @shop/web", "sub/web/package.json")]
+    [InlineData("echo 'import os, app' > m.py; echo 'from sub import db' > app.py; touch sub/db.py", "python3 m.py", "sub/db.py")]
+    [InlineData("echo 'require(\"./sub/db\")' > app.js; touch sub/db.js", "node app.js", "sub/db.js")]
+    [InlineData("echo '. \"$DIR/lib.sh\"' >> sub/deploy.sh; touch sub/lib.sh", "sub/deploy.sh", "sub/lib.sh")]
+    [InlineData("echo 'psql -f 0042.sql' >> job", "./job", "0042.sql")]
+    [InlineData("touch package.json", "node --run deploy", "package.json")]
+    public async Task Script_that_a_program_looks_up_is_pinned(string setup, string command, string changed)
     {
         var (run, _) = await scripts.ApproveAfterAsync($"{Files}{setup}; {Ask} -- {command}", $"echo >> {changed}");
         (run.Exit, run.Output).ShouldBe((14, ""), run.Error);

@@ -31,6 +31,32 @@ public sealed class RunJobTests(RealService service) : IClassFixture<RealService
     }
 
     [Fact]
+    public async Task Resumed_workflow_does_not_ask_for_a_job_that_has_run()
+    {
+        scripts.Folder.Write("second.sh", "exit 1");
+        scripts.Folder.Write("release.yaml", """
+            id: release
+            jobs:
+              - { id: approve, type: approval, config: { title: Release, approvers: ["group:ops"] } }
+              - { id: staging, type: deploy, dependencies: [approve], config: { run: echo first } }
+              - { id: production, type: deploy, dependencies: [staging], config: { run: sh second.sh } }
+            """);
+        const string Command = "approvals workflow run release.yaml --journal run.jsonl";
+        using var failing = scripts.Start(Command, [await KeyAsync()]);
+        await scripts.Ann.ApproveAsync(await Approver.IdInAsync(failing));
+        await failing.EndAsync();
+        scripts.Folder.Write("second.sh", "echo second");
+
+        using var resumed = scripts.Start(Command, [await KeyAsync()]);
+        await Eventually.Async(() => resumed.Error.Contains(" is waiting for ", StringComparison.Ordinal));
+
+        var description = (string)(await scripts.Ann.GetAsync(await Approver.IdInAsync(resumed)))["description"]!;
+        description.ShouldContain("echo second");
+        description.ShouldNotContain("echo first");
+        description.ShouldMatch(@"They do not run again.*\s+```\s+staging\s");
+    }
+
+    [Fact]
     public async Task Workflow_asks_again_if_a_file_that_approvers_cannot_see_changes()
     {
         scripts.Folder.Write("values.yaml", "replicas: 1");

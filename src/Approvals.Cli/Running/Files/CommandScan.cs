@@ -26,6 +26,8 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
     {
         var scan = new CommandScan(new ShellPaths(string.Join(' ', command), environment), new PathScripts(environment("PATH")));
         scan.ReadCall(command.ToArray(), depth: 0);
+        var scripts = scan.files.Where(file => file is { Role: not FileRole.Data, IsComputed: false } && IsCode(file.Path));
+        scan.files.AddRange(ScriptImports.Of([.. scripts.Select(file => file.Path)]).Select(path => new UsedFile(path, FileRole.Data)));
         return [.. scan.files
             .GroupBy(file => Path.GetFullPath(file.Path), StringComparer.Ordinal)
             .Select(uses => uses.MaxBy(file => file.Role)!)];
@@ -33,9 +35,7 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
 
     private void ReadCall(ArraySegment<string> words, int depth)
     {
-        var setting = words is ["export" or "declare" or "env" or "sudo", ..] ? words[1..] : words;
-        foreach (var word in setting.TakeWhile(word => word.StartsWith('-') || IsAssignment(word)))
-            pathScripts.ReadAssignment(word, InShell);
+        pathScripts.ReadCall(words, InShell);
         while (words.Count > 0 && depth > 0 && IsAssignment(words[0]))
             words = words[1..];
         if (words.Count == 0)
@@ -164,6 +164,8 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
         var rest = word[(word.IndexOf("$(", StringComparison.Ordinal) + "$(".Length)..];
         return rest.LastIndexOf(')') is >= 0 and var end ? rest[..end] : rest;
     }
+
+    private static bool IsCode(string path) => FileKinds.IsScript(path) || FileKinds.IsSql(path);
 
     private static FileRole RoleOfScript(string path) => FileKinds.IsEnvironment(path) ? FileRole.UnshownCode : FileRole.Code;
 

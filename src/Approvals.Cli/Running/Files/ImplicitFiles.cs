@@ -12,7 +12,8 @@ internal static class ImplicitFiles
         "just" => Code(Recipes(words, ["-f", "--justfile"], ["justfile", "Justfile", ".justfile"])),
         "python" when ValuesOf(words, ["-m"]).FirstOrDefault()?.Replace('.', '/') is { } module =>
             Code([$"{module}.py", $"{module}/__main__.py"]),
-        "npm" or "pnpm" or "yarn" => Data("package.json"),
+        "npm" or "pnpm" or "yarn" => Data([.. Packages(words)]),
+        "node" when ValuesOf(words, ["--run"]).Any() => Data("package.json"),
         "task" => Data("Taskfile.yml", "Taskfile.yaml"),
         "docker-compose" or "docker" when program != "docker" || words.Contains("compose", StringComparer.Ordinal) =>
             Data("compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"),
@@ -29,6 +30,25 @@ internal static class ImplicitFiles
         var names = named.Count > 0 ? named : usualNames.Where(name => File.Exists(Path.Combine(directory, name))).Take(1);
         return names.Select(name => Path.Combine(directory, name));
     }
+
+    /// <summary>A workspace can be given by its directory or by its name, which is usually that of a directory one level down.</summary>
+    private static IEnumerable<string> Packages(ArraySegment<string> words)
+    {
+        var root = Path.Combine([.. ValuesOf(words, ["-C", "--prefix", "--dir", "--cwd"])]);
+        var isForAll = words.Any(word => word is "--workspaces" or "-ws" or "-r" or "--recursive");
+        var workspaces = ValuesOf(words, ["-w", "--workspace", "-F", "--filter", "workspace"]).ToList();
+        var start = root.Length == 0 ? "." : root;
+        var nested = (isForAll || workspaces.Count > 0) && Directory.Exists(start) ? DirectoriesIn(start) : [];
+        var chosen = nested.Concat(nested.SelectMany(DirectoriesIn))
+            .Where(directory => isForAll || workspaces.Exists(name => Path.GetFileName(name) == Path.GetFileName(directory)));
+        return workspaces.Select(workspace => Path.Combine(root, workspace)).Concat(chosen).Prepend(root)
+            .Select(directory => Path.Combine(directory, "package.json"));
+    }
+
+    private static IEnumerable<string> DirectoriesIn(string directory) => Directory
+        .EnumerateDirectories(directory, "*", new EnumerationOptions())
+        .Where(path => Path.GetFileName(path) != "node_modules")
+        .Order(StringComparer.Ordinal);
 
     private static IEnumerable<string> ValuesOf(ArraySegment<string> words, string[] options)
     {

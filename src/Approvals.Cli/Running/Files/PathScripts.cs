@@ -9,13 +9,21 @@ internal sealed class PathScripts(string? inherited)
     /// <summary>True if the command adds a directory whose name is not known before it runs.</summary>
     public bool HasComputedDirectory => added.Exists(directory => directory.Contains('$', StringComparison.Ordinal));
 
-    /// <summary>Records the directories of an assignment such as <c>PATH=bin:$PATH</c>. Other words have no effect.</summary>
-    public void ReadAssignment(string word, Func<string, string> expand)
+    /// <summary>Records the directories that an assignment, a virtual environment or a package runner adds to the PATH.</summary>
+    public void ReadCall(ArraySegment<string> words, Func<string, string> expand)
     {
-        if (word.Split('=', 2) is not ["PATH", var value])
-            return;
-        var directories = value.Split(Path.PathSeparator).Where(directory => directory is not ("$PATH" or "${PATH}"));
-        added.AddRange(directories.Select(expand));
+        var directory = words switch
+        {
+            ["source" or ".", var script, ..] when Path.GetFileName(script) == "activate" => Path.GetDirectoryName(expand(script)),
+            ["uv" or "poetry" or "pipenv", "run", ..] => ".venv/bin",
+            ["npx", ..] => "node_modules/.bin",
+            _ => null,
+        };
+        if (directory is not null)
+            added.Add(directory);
+        var settings = words is ["export" or "declare" or "env" or "sudo", ..] ? words[1..] : words;
+        foreach (var word in settings.TakeWhile(word => word.StartsWith('-') || word.Contains('=', StringComparison.Ordinal)))
+            ReadAssignment(word, expand);
     }
 
     /// <summary>Lists every possible file, because an assignment may apply to only a part of the command.</summary>
@@ -27,6 +35,14 @@ internal sealed class PathScripts(string? inherited)
 
     /// <summary>Package managers install their programs as links. The code of such a program would only distract the approvers.</summary>
     public static bool IsInstalled(string path) => !FileKinds.HasScriptName(path) && new FileInfo(path).LinkTarget is not null;
+
+    private void ReadAssignment(string word, Func<string, string> expand)
+    {
+        if (word.Split('=', 2) is not ["PATH", var value])
+            return;
+        var directories = value.Split(Path.PathSeparator).Where(directory => directory is not ("$PATH" or "${PATH}"));
+        added.AddRange(directories.Select(expand));
+    }
 
     /// <summary>Version managers such as pyenv and asdf keep their launchers in a directory named <c>shims</c>.</summary>
     private static bool HasOnlyPrograms(string? directory) =>

@@ -1,0 +1,77 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using Approvals.Cli.Arguments;
+
+namespace Approvals.Cli.Running.Files;
+
+/// <summary>
+/// Finds the local code that a script loads or starts. It matches names instead of parsing each language, so it can find too much, and
+/// cannot find a name that the script computes.
+/// </summary>
+internal static partial class ScriptImports
+{
+    private const int MaxFiles = 200;
+    private const int MaxLength = 1024 * 1024;
+
+    private static readonly string[] ModuleEndings = [".js", ".mjs", ".cjs", ".ts", ".rb", "/index.js", "/index.ts"];
+
+    /// <returns>The files that these scripts load, directly or through each other.</returns>
+    public static IEnumerable<string> Of(IReadOnlyList<string> scripts)
+    {
+        var seen = scripts.Select(Path.GetFullPath).ToHashSet(StringComparer.Ordinal);
+        var unread = new Queue<(string Path, string Root)>(scripts.Select(script => (script, Path.GetDirectoryName(script) ?? "")));
+        while (unread.TryDequeue(out var script))
+        {
+            string[] directories = [Path.GetDirectoryName(script.Path) ?? "", script.Root, ""];
+            var candidates = NamesIn(script.Path).Distinct(StringComparer.Ordinal)
+                .SelectMany(name => directories.Select(directory => Path.Combine(directory, name)));
+            foreach (var file in candidates.Where(RegularFile.Exists))
+            {
+                if (seen.Count >= scripts.Count + MaxFiles || !seen.Add(Path.GetFullPath(file)))
+                    continue;
+                unread.Enqueue((file, script.Root));
+                yield return file;
+            }
+        }
+    }
+
+    private static IEnumerable<string> NamesIn(string script)
+    {
+        var text = Encoding.UTF8.GetString(RegularFile.ReadStart(script, MaxLength) ?? []);
+        // A path such as "$DIR/lib.sh" usually starts at the script's directory.
+        var paths = PathLike().Matches(text).Select(match => match.Groups["path"].Value).Where(path => path.Length < byte.MaxValue);
+        return paths.SelectMany(FilesOfPath).Concat(PythonImport().Matches(text).SelectMany(FilesOfImport));
+    }
+
+    private static IEnumerable<string> FilesOfPath(string path)
+    {
+        // Tools renew the secrets in an environment file during a wait.
+        if (FileKinds.HasScriptName(path) || FileKinds.IsSql(path))
+            return FileKinds.IsEnvironment(path) ? [] : [path];
+        return path is ['.', '/' or '.', _, ..] ? ModuleEndings.Select(ending => path + ending) : [];
+    }
+
+    /// <summary>Each imported name can be a module, and each package on the way runs its own file.</summary>
+    private static IEnumerable<string> FilesOfImport(Match import)
+    {
+        var package = import.Groups["package"].Value;
+        var parents = string.Concat(Enumerable.Repeat("../", Math.Max(0, package.Length - package.TrimStart('.').Length - 1)));
+        foreach (var name in import.Groups["names"].Value.Split([',', ' ', '(', ')', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries))
+        {
+            var parts = $"{package}.{name}".Split('.', StringSplitOptions.RemoveEmptyEntries);
+            foreach (var module in parts.Select((_, last) => parents + string.Join('/', parts[..(last + 1)])))
+            {
+                yield return module + ".py";
+                yield return module + "/__init__.py";
+            }
+        }
+    }
+
+    [GeneratedRegex(@"(\$\{?\w+\}?""?/)?(?<path>[\w.][\w./-]*)", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex PathLike();
+
+    [GeneratedRegex(
+        @"(\bfrom +(?<package>[\w.]{1,200}) +)?\bimport +(?<names>\([\w\s,]{1,2000}\)|[\w., *]{1,200})",
+        RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex PythonImport();
+}
