@@ -49,6 +49,9 @@ public sealed record PreferenceForm
 
     public string DelegateName { get; init; } = "";
 
+    /// <summary>The unknown delegate about whom the page has warned.</summary>
+    public string ConfirmedDelegate { get; init; } = "";
+
     /// <summary>The person's time zone; UTC when the field is empty or has an unknown name.</summary>
     public TimeZoneInfo Zone => LocalTime.Zone(TimeZone) ?? TimeZoneInfo.Utc;
 
@@ -97,6 +100,7 @@ public sealed record PreferenceForm
         OutOfOfficeFromInstant = Text(form, "awayFromAt"),
         OutOfOfficeToInstant = Text(form, "awayToAt"),
         DelegateName = Text(form, "standIn"),
+        ConfirmedDelegate = Text(form, "confirmedDelegate"),
     };
 
     public PersonalPreferences ToPreferences() => new PersonalPreferences(

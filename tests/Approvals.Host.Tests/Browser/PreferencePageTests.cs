@@ -258,6 +258,20 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    public async Task Unknown_delegate_of_a_current_absence_must_be_confirmed()
+    {
+        using var ula = await site.SignedInAsync("ula-typo@company.com");
+        (string, string)[] absence = [("awayFrom", "2020-07-01T08:00"), ("awayTo", "2099-07-15T08:00"), ("standIn", "typo@company.test")];
+
+        var refused = await SaveAsync(ula, absence);
+
+        refused.Status.ShouldBe(422);
+        refused.Text.ShouldContain("name=\"confirmedDelegate\" value=\"typo@company.test\"");
+        (await ula.GetAsync("/settings")).Text.ShouldNotContain("typo@company.test");
+        (await SaveAsync(ula, [.. absence, ("confirmedDelegate", "typo@company.test")])).Status.ShouldBe(303);
+    }
+
+    [Fact]
     public async Task Delegate_suggestions_come_only_from_approvals_that_the_person_may_read()
     {
         using var ci = await site.SignedInAsync("ci-met@company.com", "requester");
