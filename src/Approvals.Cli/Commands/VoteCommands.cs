@@ -35,6 +35,7 @@ internal static class VoteCommands
             {
                 Allowance = uses is null ? null : new AllowanceGrant(uses.Value, (long)span!.Value.TotalMilliseconds),
             };
+            WarnOfOmittedInputs(session.Terminal, approval, inputs);
             if (!await ApproveConfirmation.AskAsync(session.Terminal, session.Api(parsed), approval, cancellationToken))
             {
                 session.Terminal.Tell("No vote was recorded.");
@@ -64,6 +65,18 @@ internal static class VoteCommands
             return Print(session, parsed, await client.RejectAsync(id, body, cancellationToken));
         });
         return command;
+    }
+    /// <summary>The first approving vote fixes an omitted value as not set, whatever its default is.</summary>
+    private static void WarnOfOmittedInputs(Terminal terminal, Approval approval, JsonElement? inputs)
+    {
+        if (approval.FixedInputs is not null || inputs is not { } values)
+            return;
+        var omitted = approval.Inputs
+            .Where(input => !input.Required && values.TryGetProperty(input.Name, out var value) && value.ValueKind == JsonValueKind.Null)
+            .Select(input => input.Name)
+            .ToList();
+        if (omitted.Count > 0)
+            terminal.Tell($"Your vote leaves these inputs unset: {string.Join(", ", omitted)}. To set one, add --input NAME=VALUE");
     }
 
     /// <summary>Adds the fixed values that the command shows, or nulls, so that the vote never agrees to a value that it did not show.</summary>

@@ -43,7 +43,7 @@ internal static class ApprovalView
         ("Can pre-approve", Format.Text(approval.Status == ApprovalStatus.Pending ? OfferOf(approval.Allowance) : null)),
         ("Allowance", Format.Text(AllowedBy(approval.Allowance))),
         ("Redeemed for", Format.Text(string.Join(", ", approval.Redeemed))),
-        ("Inputs", Format.Text(string.Join(", ", approval.Inputs.Select(input => $"{input.Name} ({input.Type}{(input.Required ? ", required" : "")})")))),
+        ("Inputs", Format.Text(string.Join(", ", approval.Inputs.Select(Described)))),
         ("Fixed inputs", ValuesOf(approval, approval.FixedInputs)),
         ("Description", Format.Text(approval.Description)),
         ("Context", ContextOf(approval, content)),
@@ -106,6 +106,17 @@ internal static class ApprovalView
         }
 
         return table;
+    }
+
+    private static string Described(InputDefinition input)
+    {
+        string?[] details =
+        [
+            input.Choices is { Count: > 0 } choices ? $"{input.Type} of {string.Join(" | ", choices)}" : input.Type,
+            input.Required ? "required" : null,
+            input.Default is { } value ? $"suggested: {value}" : null,
+        ];
+        return $"{input.Name} ({string.Join(", ", details.OfType<string>())})";
     }
 
     /// <summary>One line for each input that has a value in a JSON object; null if there is none.</summary>

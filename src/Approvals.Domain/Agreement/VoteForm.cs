@@ -23,6 +23,9 @@ public sealed class VoteForm
         AnswerLines = [.. request.Inputs.SelectMany(input => answers[input]
             .Distinct(StringComparer.Ordinal)
             .Select(answer => $"{input.Label ?? input.Name}: {answer}"))];
+        Open = [.. request.Inputs
+            .Where(input => !values.ContainsKey(input.Name))
+            .Where(input => input.Required || input.Type != InputType.Text || (input.Default is not null && answers[input] is []))];
         HasEarlierValues = AnswerLines.Count > 0 || request.Inputs.Any(values.Has);
     }
 
@@ -31,6 +34,9 @@ public sealed class VoteForm
 
     /// <summary>The inputs that the approver can still fill in. The default of a string is its latest answer.</summary>
     public IReadOnlyList<InputDefinition> Fields { get; }
+
+    /// <summary>The fields that a place must show to offer Approve, because a vote without them would fix them or drop a default.</summary>
+    public IReadOnlyList<InputDefinition> Open { get; }
 
     /// <summary>One line for each fixed value.</summary>
     public IReadOnlyList<string> FixedLines { get; }
@@ -42,7 +48,7 @@ public sealed class VoteForm
     public bool HasEarlierValues { get; }
 
     /// <summary>True if an approver must see the form, because there is a value to enter or to agree to.</summary>
-    public bool IsNeeded => HasEarlierValues || Fields.Any(input => input.Required || input.Default is not null);
+    public bool IsNeeded => HasEarlierValues || Open.Count > 0;
 
     /// <summary>The inputs of a vote that has no form. Such a vote is refused if an earlier approver has fixed a value.</summary>
     public static RawJson? Unseen(ApprovalRequest request) => Read(request, [], null, _ => null);

@@ -3,13 +3,16 @@ using System.Text;
 using Approvals.Application.Callers;
 using Approvals.Application.Commands;
 using Approvals.Application.ConfirmLinks;
+using Approvals.Application.Facts;
 using Approvals.Application.Facts.Notices;
+using Approvals.Application.Facts.Offers;
 using Approvals.Application.Keys;
 using Approvals.Application.People;
 using Approvals.Application.Reading;
 using Approvals.Application.Stranding;
 using Approvals.Channels.Email;
 using Approvals.Domain;
+using Approvals.Domain.Agreement;
 using Approvals.Domain.Json;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
@@ -102,8 +105,15 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
     }
 
     /// <summary>Compares nothing, because the recipient of the link may not be allowed to see earlier requests.</summary>
-    private static Task<ShownRequest> RenderAsync(HttpContext context, Approval approval, Caller caller) => ShownRequest.InFullAsync(
-        context, FactsModel.Of(approval, new Part<Approval?>(null, IsThere: true), approval.CreatedAt, context.RequestAborted), caller);
+    private static async Task<ShownRequest> RenderAsync(HttpContext context, Approval approval, Caller caller)
+    {
+        var facts = FactsModel.Of(approval, new Part<Approval?>(null, IsThere: true), approval.CreatedAt, context.RequestAborted);
+        var shown = await ShownRequest.InFullAsync(context, facts, caller);
+        var unshown = new VoteForm(approval).Open.Count(input => !input.Required);
+        return shown.Offer.IsOffered && unshown > 0
+            ? shown with { Offer = new ApproveOffer($"Not shown here: {Quantity.Of(unshown, "value")} to choose.") }
+            : shown;
+    }
 
     private async Task<Caller> CallerAsync(HttpContext context, ConfirmToken token, Approval approval)
     {

@@ -24,6 +24,7 @@ public sealed record BatchItem(ApprovalView View, string Ticket, string? Warning
     public static string? ObstacleOf(Approval approval) =>
         approval.Request.Inputs.Where(input => input.Required).Select(input => input.Label ?? input.Name).ToList() is { Count: > 0 } names ? $"Requires {string.Join(", ", names)}. Review this request individually."
         : new VoteForm(approval).HasEarlierValues ? "An earlier approver entered values. Review this request individually."
+        : new VoteForm(approval).IsNeeded ? "Has values to choose. Review this request individually."
         : approval.Request.RequireComment ? "Requires a comment. Review this request individually."
         : null;
 }

@@ -316,6 +316,19 @@ public sealed class ConfirmationTests(ConfirmationTests.Services services) : ICl
         (await PostAsync(strict, token, "verdict=approve&comment=second+draft", Ann)).Status.ShouldBe(200);
     }
 
+    [Theory]
+    [InlineData("""{"name":"limit","type":"number"}""", false)]
+    [InlineData("""{"name":"target","default":"canary"}""", false)]
+    [InlineData("""{"name":"note"}""", true)]
+    public async Task Confirm_page_does_not_approve_an_optional_value_that_it_cannot_show(string input, bool approves)
+    {
+        var approval = await AskAsync(strict, $$"""{"title":"Deploy","approvers":["user:ann@example.com"],"inputs":[{{input}}]}""");
+        var token = await IssueAsync(strict, approval);
+
+        (await GetAsync(strict, token, Ann)).Text.Contains("value=\"approve\"", StringComparison.Ordinal).ShouldBe(approves);
+        ((await PostAsync(strict, token, "verdict=approve", Ann)).Status == 200).ShouldBe(approves);
+    }
+
     [Fact]
     public async Task Confirm_page_asks_for_Yes_or_No_before_an_approval_but_not_before_a_rejection()
     {
