@@ -93,6 +93,10 @@ internal sealed class ApprovalReplay
     /// <summary>True if the open stage or a later one is mandatory.</summary>
     public bool AwaitsMandatoryStage(ReplayedState state) => IsMandatory.Skip(state.Stage).Contains(true);
 
+    /// <summary>True if a stage after the open one has its own timeout.</summary>
+    public bool AwaitsStageWithOwnTime(ReplayedState state) =>
+        Request.Entries("stages").Skip(state.Stage + 1).Any(stage => stage.Member("timeoutMs") is not null);
+
     /// <summary>The state at a version; null if the version was never reached.</summary>
     public ReplayedState? At(int version) => version >= 1 && version <= States.Count ? States[version - 1] : null;
 

@@ -73,7 +73,8 @@ internal static class JustificationCheck
     {
         if (before.Deadline is null || decided.At < before.Deadline)
             return $"the deadline is {before.Deadline:O}";
-        var outcome = replay.TimeoutAction == "approve" && !replay.AwaitsMandatoryStage(before) ? "approved" : "rejected";
+        var needsVotes = replay.AwaitsMandatoryStage(before) || replay.AwaitsStageWithOwnTime(before);
+        var outcome = replay.TimeoutAction == "approve" && !needsVotes ? "approved" : "rejected";
         if (decided.Text("reason") == OutageReason)
         {
             var lastChance = new[] { before.Deadline.Value.AddMinutes(-1), replay.Events[0].At }.Max();
