@@ -150,6 +150,7 @@ public sealed class RepeatTests(LiveService service, JenkinsWorkspace workspace)
         await File.WriteAllTextAsync(script, "echo failing; exit 13");
         var command = ("COMMAND", "sh " + script);
         await using var undecided = await CiStep.JenkinsAsync(service, workspace.Folder, run, look: "once", environment: command);
+        (await undecided.ExitAsync()).ShouldBe(13, undecided.Output);
         await service.DecideAsync((await undecided.AskedAsync())[0]);
         await using var failed = await CiStep.JenkinsAsync(service, workspace.Folder, run, look: "once", environment: command);
         (await failed.ExitAsync()).ShouldBe(1, failed.Output);
