@@ -146,9 +146,7 @@ public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
         await site.CancelAsync(first);
         var second = await site.AskAsync(new { title = "Concerns two", approvers = new[] { "group:crew" } });
         await Expect(ulf.Button("1 new")).ToBeVisibleAsync();
-        // The two counts in the navigation are refreshed on their own schedule.
-        var fetched = requests.Where(url => !url.Contains("/api/notifications/", StringComparison.Ordinal) && url != $"{ulf.Url}/waiting");
-        fetched.ShouldBe([$"{ulf.Url}/?ids={second}"]);
+        requests.Where(url => !url.Contains("/api/notifications/", StringComparison.Ordinal)).ShouldBe([$"{ulf.Url}/?ids={second}"]);
         await site.CancelAsync(second);
         await Expect(ulf.Page.Locator("[data-fresh]")).ToBeHiddenAsync();
     }
