@@ -42,7 +42,10 @@ public sealed class ActorOptions(TimeLimits timeLimits)
     /// </summary>
     public TimeSpan StandInAfter { get; set; } = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>A stand-in without a command for this long stops.</summary>
+    /// <summary>
+    /// A stand-in without a command for this long stops. Not shorter than <see cref="ScanInterval"/>, because until the next scan only the
+    /// stand-in knows the timers that it has committed.
+    /// </summary>
     public TimeSpan StandInIdleAfter { get; set; } = TimeSpan.FromSeconds(2);
 
     /// <summary>Maximum number of stand-ins on this node. A command that needs one more waits for its shard.</summary>

@@ -242,8 +242,7 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
         {
             services.Log.LogWarning("The timeout of approval {ApprovalId} is delayed: {Reason}", id, failure.Message);
             requests.ForEach(request => request.Fail(CommandFailure.NotDone, failure.Message));
-            if (!services.IsStandIn)
-                Timers.StartSingleTimer(DueTimer, EntitySignal.Due.Instance, SilenceRetry);
+            Timers.StartSingleTimer(DueTimer, EntitySignal.Due.Instance, SilenceRetry);
         }
         else
         {
@@ -399,13 +398,11 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
     }
 
     /// <summary>
-    /// Sets the timer for the next due time. The timer only sends a signal, and the entity then decides what is due. A stand-in sets no timer,
-    /// because the timers belong to the entity of the shard.
+    /// Sets the timer for the next due time. The timer only sends a signal, and the entity then decides what is due. A stand-in sets it
+    /// too, because the host of the shard does not learn of the stand-in's commit until its next scan.
     /// </summary>
     private void SetTimer()
     {
-        if (services.IsStandIn)
-            return;
         if (ApprovalTimers.Upcoming(state) is not [var timer, ..] || DelayUntil(timer.At) is var delay && delay > Horizon)
         {
             if (timerSetFor is not null)

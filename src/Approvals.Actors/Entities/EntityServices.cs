@@ -38,7 +38,7 @@ internal sealed record EntityServices
     /// <summary>Null in a process that does not know the voters, where a timeout always does what the request says.</summary>
     public ISilenceCheck? Silence { get; init; }
 
-    /// <summary>True for stand-ins: they set no timers, and stop when another writer has committed.</summary>
+    /// <summary>True for stand-ins, which stop when another writer has committed.</summary>
     public bool IsStandIn { get; init; }
 
     public static EntityServices From(IServiceProvider provider) => new()

@@ -93,16 +93,15 @@ public sealed class StandInTests : EntityTestKit
     }
 
     [Fact]
-    public async Task Stand_in_runs_no_timers()
+    public async Task Stand_in_applies_a_deadline_that_falls_due_before_the_next_scan()
     {
         var id = Guid.CreateVersion7();
         (await StandInAsync(id, Some.Create(Some.Request(timeoutMs: 1_000)))).Changed.ShouldBeTrue();
-        var ended = await WatchStandInAsync(id);
-        Time.Advance(TimeSpan.FromSeconds(1.5));
-        await TestDispatcher.DrainAsync();
-        ended.IsCompleted.ShouldBeFalse();
-        Journal.Stored(id).ShouldBeOfType<Approval.Pending>("the timer is the shard's");
-        (await StandInAsync(id, Some.Approve(Some.Ann))).Refusal!.Code.ShouldBe(RefusalCode.AlreadyDecided, "but nobody votes past the deadline");
+        var due = Journal.Now.AddSeconds(1);
+
+        await Time.PassUntil(TimeSpan.FromMilliseconds(100), () => Journal.Stored(id) is Approval.Decided, "the deadline was applied");
+
+        Journal.Stored(id).ShouldBeOfType<Approval.Decided>().Decision.At.ShouldBeInRange(due, due.AddMilliseconds(500));
     }
 
     [Fact]

@@ -278,13 +278,24 @@ public sealed class ClusterRouteTests : RouteTestKit
     [Fact]
     public async Task First_answer_to_a_timer_command_is_returned_because_every_entity_does_the_same()
     {
-        LoseOther();
         var answer = AskAsync(route, id, new ApprovalCommand.RunDueTimers());
         await ReceiveInRegionAsync();
+        LoseOther();
         await PassStandInDelayAsync();
         await standIns.ExpectMsgAsync<ExecuteCommand>();
         standIns.Reply(Unchanged);
         (await answer).ShouldBe(Unchanged);
+    }
+
+    [Fact]
+    public async Task Timer_of_a_passive_approval_does_not_wait_for_the_shard_while_members_are_changing()
+    {
+        LoseOther();
+        var answer = AskAsync(route, id, new ApprovalCommand.RunDueTimers());
+        await standIns.ExpectMsgAsync<ExecuteCommand>();
+        standIns.Reply(Done);
+        (await answer).ShouldBe(Done);
+        await Region.ShouldHaveNoMessageAsync();
     }
 
     [Fact]
