@@ -40,6 +40,16 @@ export function next(id) {
 /** How many cards still wait, without those that the person has just decided. */
 export const remaining = (decided) => cards().filter((card) => waits(card) && !decided.has(card.dataset.id)).length;
 
+/** The size of a page of the inbox (InboxQuery.cs). */
+const pageSize = 50;
+
+/** How many requests wait for the user's vote; null unless the list contains all of them. */
+export function waitingCount() {
+  if (!document.querySelector("[data-count=waiting]") || document.querySelector("#queue [rel=next], [data-list][aria-busy]")) return null;
+  const total = cards().filter((card) => card.dataset.belongs).length + entering.size;
+  return total < pageSize ? total : null;
+}
+
 export function tick(card = current()) {
   const box = card?.querySelector("[data-select]");
   if (box) box.click();
@@ -152,6 +162,7 @@ function renewRows(fresh) {
 }
 
 function showEntering() {
+  document.dispatchEvent(new CustomEvent("list:renewed"));
   const button = document.querySelector("[data-fresh]");
   if (!button) return;
   const news = `${entering.size} new`;

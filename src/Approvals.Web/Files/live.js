@@ -1,7 +1,7 @@
 // Updates the page while it is open: the stream says which approvals changed, and the server renders them.
 import { alertSetting, announce, at, fetchNow, pause, setTitle } from "./page.js";
 import { renewResult, stepBack } from "./desk.js";
-import { renewList } from "./list.js";
+import { renewList, waitingCount } from "./list.js";
 import { morphChildren } from "./morph.js";
 import { setClock } from "./times.js";
 
@@ -36,7 +36,9 @@ export function start() {
   document.addEventListener("approval:stale", catchUp);
   document.addEventListener("approval:moved", showWaiting);
   document.addEventListener("approval:voted", showWaiting);
+  document.addEventListener("list:renewed", showWaiting);
   document.addEventListener("part:shown", recheck);
+  document.addEventListener("part:shown", () => waitingCount() === null || showWaiting());
   document.addEventListener("unread:counted", ({ detail }) => showCount(detail));
   // The signal for a new notification can be lost between nodes, so the number of unread notifications is also read every minute.
   setInterval(() => document.hidden || showUnread(), 60000);
@@ -267,16 +269,22 @@ async function showUnread() {
 let waitingCounted = 0;
 let isCountingWaiting = false;
 
-/** Shows the number of requests that wait for the user's vote, at most every 2 s. */
+/** Shows the number of requests that wait for the user's vote. Unless the list has all of them, asks the server, at most every 2 s. */
 async function showWaiting() {
-  const badge = document.getElementById("waiting");
-  if (!badge || isCountingWaiting) return;
+  if (!document.getElementById("waiting")) return;
+  if (waitingCount() !== null) return showWaitingCount(waitingCount());
+  if (isCountingWaiting) return;
   isCountingWaiting = true;
   await pause(Math.max(0, waitingCounted + 2000 - Date.now()));
   [waitingCounted, isCountingWaiting] = [Date.now(), false];
   const answer = await fetch(at("/waiting"), { headers: { "X-Fragment": "1", "X-Background": "1" } }).catch(() => null);
   if (!answer?.ok) return;
   const count = Number(await answer.text());
+  showWaitingCount(waitingCount() ?? count);
+}
+
+function showWaitingCount(count) {
+  const badge = document.getElementById("waiting");
   const text = count > 99 ? "99+" : count ? String(count) : "";
   badge.hidden = !text;
   badge.querySelector("[data-waiting]").textContent = text;
