@@ -127,6 +127,32 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
         (run.Exit, run.Output).ShouldBe((14, ""), run.Error);
     }
 
+    [Theory]
+    [InlineData("sub/ship.js", 14)]
+    [InlineData("sub/check.sh", 14)]
+    [InlineData("sub/serve.js", 0)]
+    public async Task File_that_a_package_script_starts_is_pinned_if_the_command_runs_that_script(string changed, int exitCode)
+    {
+        const string Manifest = """
+            {"scripts":{"predeploy":"sh sub/check.sh","deploy":"npm run ship","ship":"node sub/ship.js","start":"node sub/serve.js"}}
+            """;
+        const string Setup = $"ln -s /bin/true bin/npm; touch sub/ship.js sub/check.sh sub/serve.js; echo '{Manifest}' > package.json";
+        var (run, _) = await scripts.ApproveAfterAsync($"{Files}{Setup}; {Ask} -- npm run deploy", $"echo >> {changed}");
+        run.Exit.ShouldBe(exitCode, run.Error);
+    }
+
+    [Theory]
+    [InlineData("for n in $(seq 201); do touch m$n.py; echo \"import m$n\"; done > app.py", "name more than 200 files")]
+    [InlineData("yes '# padding' | head -n 110000 > app.py", "only the first MiB")]
+    public async Task Approvers_are_warned_of_imports_beyond_a_limit(string setup, string reason)
+    {
+        var (run, id) = await scripts.ApproveAfterAsync($"{setup}; {Ask} -- python3 app.py", "true");
+
+        run.Exit.ShouldBe(0, run.Error);
+        run.Error.ShouldContain("Warning: other code that app.py loads is not pinned");
+        (await scripts.Ann.GetAsync(id))["context"]!.ToJsonString().ShouldContain(reason);
+    }
+
     [Fact]
     public async Task Commit_that_a_CI_run_shows_is_pinned()
     {

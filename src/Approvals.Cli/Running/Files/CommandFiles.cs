@@ -70,10 +70,10 @@ internal sealed class CommandFiles(Terminal terminal, FileChoices choices, Pinne
 
     private async Task<JsonObject> DescribeAsync(UsedFile file, CancellationToken cancellationToken)
     {
-        if (file.IsComputed)
+        if (file.UnpinnedReason is { } unpinned)
         {
-            Tell($"Warning: {file.Path} is not pinned, because {UsedFile.ComputedReason}.");
-            return Unshown(file.Path, UsedFile.ComputedReason, runs: true);
+            Tell($"Warning: {file.Path} is not pinned, because {unpinned}.");
+            return Unshown(file.Path, unpinned, runs: true);
         }
 
         // A file that may change is not shown, because approvers would take its content for what runs.
@@ -165,7 +165,7 @@ internal sealed class CommandFiles(Terminal terminal, FileChoices choices, Pinne
 
     private async Task<JsonObject> WithCommitAsync(JsonObject entry, UsedFile? file, CancellationToken cancellationToken)
     {
-        if (file is not { Role: not FileRole.Data, IsComputed: false } || FileKinds.IsSql(file.Path) || choices.IsUnpinned(file.Path))
+        if (file is not { Role: not FileRole.Data, UnpinnedReason: null } || FileKinds.IsSql(file.Path) || choices.IsUnpinned(file.Path))
             return entry;
         var directory = Path.GetDirectoryName(Path.GetFullPath(file.Path))!;
         if (await git.TracksAsync(directory, Path.GetFileName(file.Path), cancellationToken)

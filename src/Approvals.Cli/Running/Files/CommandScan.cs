@@ -26,8 +26,7 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
     {
         var scan = new CommandScan(new ShellPaths(string.Join(' ', command), environment), new PathScripts(environment("PATH")));
         scan.ReadCall(command.ToArray(), depth: 0);
-        var scripts = scan.files.Where(file => file is { Role: not FileRole.Data, IsComputed: false } && IsCode(file.Path));
-        scan.files.AddRange(ScriptImports.Of([.. scripts.Select(file => file.Path)]).Select(path => new UsedFile(path, FileRole.Data)));
+        scan.files.AddRange(ScriptImports.Of([.. scan.files.Where(NamesOtherCode).Select(file => file.Path)], command));
         return [.. scan.files
             .GroupBy(file => Path.GetFullPath(file.Path), StringComparer.Ordinal)
             .Select(uses => uses.MaxBy(file => file.Role)!)];
@@ -73,14 +72,14 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
         foreach (var file in pathScripts.CandidatesFor(program))
             Add(file, path => !FileKinds.IsScript(path) ? null : PathScripts.IsInstalled(path) ? FileRole.Data : RoleOfScript(path));
         if (pathScripts.HasComputedDirectory && program is not ("export" or "cd" or "set" or "echo"))
-            files.Add(new UsedFile(program, FileRole.UnshownCode) { IsComputed = true });
+            files.Add(UsedFile.Computed(program));
     }
 
     /// <summary>Approvers must be told if only the running shell knows which script it starts.</summary>
     private void AddIfComputed(string script)
     {
         if (shells > 0 && InShell(script).Contains('$', StringComparison.Ordinal))
-            files.Add(new UsedFile(script, FileRole.UnshownCode) { IsComputed = true });
+            files.Add(UsedFile.Computed(script));
     }
 
     private string InShell(string word) => shells > 0 ? shellPaths.Expand(word) : word;
@@ -164,6 +163,9 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
         var rest = word[(word.IndexOf("$(", StringComparison.Ordinal) + "$(".Length)..];
         return rest.LastIndexOf(')') is >= 0 and var end ? rest[..end] : rest;
     }
+
+    private static bool NamesOtherCode(UsedFile file) =>
+        file.UnpinnedReason is null && (file.Role == FileRole.Data ? PackageScripts.IsManifest(file.Path) : IsCode(file.Path));
 
     private static bool IsCode(string path) => FileKinds.IsScript(path) || FileKinds.IsSql(path);
 

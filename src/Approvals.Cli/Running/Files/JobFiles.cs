@@ -19,7 +19,7 @@ internal sealed class JobFiles(string command)
     private static string Describe(UsedFile file)
     {
         var name = file.Path.ReplaceLineEndings(" ");
-        var (bytes, reason) = file.IsComputed ? (null, UsedFile.ComputedReason) : CodeFile.Read(file, LargestShown);
+        var (bytes, reason) = file.UnpinnedReason is { } why ? (null, why) : CodeFile.Read(file, LargestShown);
         if (bytes is null)
             return $"\n# {name} is not shown, because {reason}.";
         var lines = TextInput.Decode(bytes, file.Path).TrimEnd('\n').Split('\n');

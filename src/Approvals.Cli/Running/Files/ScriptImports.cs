@@ -15,29 +15,41 @@ internal static partial class ScriptImports
 
     private static readonly string[] ModuleEndings = [".js", ".mjs", ".cjs", ".ts", ".rb", "/index.js", "/index.ts"];
 
-    /// <returns>The files that these scripts load, directly or through each other.</returns>
-    public static IEnumerable<string> Of(IReadOnlyList<string> scripts)
+    /// <param name="scripts">Scripts, and the <c>package.json</c> files whose scripts the command can run.</param>
+    /// <returns>The files that these scripts load, directly or through each other, and an unpinned entry where a limit was reached.</returns>
+    public static IEnumerable<UsedFile> Of(IReadOnlyList<string> scripts, IReadOnlyList<string> command)
     {
         var seen = scripts.Select(Path.GetFullPath).ToHashSet(StringComparer.Ordinal);
+        var limit = seen.Count + MaxFiles;
         var unread = new Queue<(string Path, string Root)>(scripts.Select(script => (script, Path.GetDirectoryName(script) ?? "")));
         while (unread.TryDequeue(out var script))
         {
+            var bytes = RegularFile.ReadStart(script.Path, MaxLength) ?? [];
+            if (bytes.Length == MaxLength && !FileKinds.IsSql(script.Path))
+                yield return Unpinned(script.Path, "only the first MiB of a script is searched for imports");
+            var text = Encoding.UTF8.GetString(bytes);
+            var code = PackageScripts.IsManifest(script.Path) ? PackageScripts.RunBy(command, text) : text;
             string[] directories = [Path.GetDirectoryName(script.Path) ?? "", script.Root, ""];
-            var candidates = NamesIn(script.Path).Distinct(StringComparer.Ordinal)
+            var candidates = NamesIn(code).Distinct(StringComparer.Ordinal)
                 .SelectMany(name => directories.Select(directory => Path.Combine(directory, name)));
-            foreach (var file in candidates.Where(RegularFile.Exists))
+            foreach (var file in candidates.Where(file => RegularFile.Exists(file) && seen.Add(Path.GetFullPath(file))))
             {
-                if (seen.Count >= scripts.Count + MaxFiles || !seen.Add(Path.GetFullPath(file)))
-                    continue;
+                if (seen.Count > limit)
+                {
+                    yield return Unpinned(script.Path, $"the scripts name more than {MaxFiles} files");
+                    yield break;
+                }
+
                 unread.Enqueue((file, script.Root));
-                yield return file;
+                yield return new UsedFile(file, FileRole.Data);
             }
         }
     }
 
-    private static IEnumerable<string> NamesIn(string script)
+    private static UsedFile Unpinned(string script, string reason) => UsedFile.Unpinned($"other code that {script} loads", reason);
+
+    private static IEnumerable<string> NamesIn(string text)
     {
-        var text = Encoding.UTF8.GetString(RegularFile.ReadStart(script, MaxLength) ?? []);
         // A path such as "$DIR/lib.sh" usually starts at the script's directory.
         var paths = PathLike().Matches(text).Select(match => match.Groups["path"].Value).Where(path => path.Length < byte.MaxValue);
         return paths.SelectMany(FilesOfPath).Concat(PythonImport().Matches(text).SelectMany(FilesOfImport));
