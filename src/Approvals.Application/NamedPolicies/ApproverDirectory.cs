@@ -65,7 +65,7 @@ public sealed class ApproverDirectory(IMembershipReader members, IManagerReader 
         if (!login.IsUser || login.Name.Contains('@', StringComparison.Ordinal) || await members.IsKnownAsync(login, token))
             return [];
         var found = await members.SearchPeopleAsync(login.Name + "@", MaxMembers, token);
-        return found.SelectMany(member => member.Names).Where(name => name.Text.StartsWith(login.Text + "@", StringComparison.Ordinal));
+        return found.SelectMany(member => member.Names).Where(name => name.HasLogin(login));
     }
 
     /// <summary>An erasure leaves nothing but the sign-out.</summary>

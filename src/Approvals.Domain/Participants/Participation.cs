@@ -31,7 +31,7 @@ public static class Participation
     private static bool HasLoginOfInitiator(ApprovalRequest request, Caller caller) =>
         request is { Initiator: { } login, InitiatorPerson: null, Workload: null }
         && login != request.Requester
-        && (caller.Person?.NamesNow ?? [caller.Self]).Any(name => name.Text.StartsWith(login.Text + "@", StringComparison.Ordinal));
+        && (caller.Person?.NamesNow ?? [caller.Self]).Any(name => name.HasLogin(login));
 
     /// <summary>
     /// True if this person may be one of those who approved: by an override, an allowance, a vote or a delegate's vote. For votes, the

@@ -87,6 +87,9 @@ public sealed record Principal
         return colon >= 0 && KindOf(text.AsSpan(0, colon)) is not null && ErrorInName(text[(colon + 1)..]) is { } fault ? $"{general} {fault}" : general;
     }
 
+    /// <summary>True if this name is an email address whose local part is the login.</summary>
+    public bool HasLogin(Principal login) => Text.StartsWith(login.Text + "@", StringComparison.Ordinal);
+
     public bool Equals(Principal? other) => Text == other?.Text;
 
     public override int GetHashCode() => Text.GetHashCode(StringComparison.Ordinal);
