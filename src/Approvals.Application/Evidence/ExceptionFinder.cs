@@ -70,8 +70,7 @@ internal sealed class ExceptionFinder(
     private async Task<List<ExceptionFinding>> FindReplacementsAsync(Approval approval, List<(Party Party, string Role)> involved)
     {
         var findings = new List<ExceptionFinding>();
-        var changes = (await ManagerChangesAsync(approval, involved[0].Party))
-            .Select(act => (Act: act, Details: (string?)"Changed the requester's manager"));
+        var changes = await ManagerChangesAsync(approval, involved[0].Party);
         foreach (var (act, details) in ReplacementsIn(approval).Concat(changes).Where(replacement => !replacement.Act.IsApproved))
         {
             if (await parties.ActorOfAsync(act) is { } actor && actor.RoleAmong(involved) is { } role)
@@ -81,7 +80,7 @@ internal sealed class ExceptionFinder(
         return findings;
     }
 
-    private async Task<IEnumerable<LoggedAct>> ManagerChangesAsync(Approval approval, Party requester)
+    private async Task<IEnumerable<(LoggedAct Act, string? Details)>> ManagerChangesAsync(Approval approval, Party requester)
     {
         var request = approval.Request;
         var lookups = (request.Routing?.Sources ?? []).SelectMany(source => source.Lookups);
@@ -91,10 +90,13 @@ internal sealed class ExceptionFinder(
             return [];
         var from = approval.CreatedAt.AddDays(-1);
         var users = requester.Names.Append(request.Initiator).OfType<Principal>().Distinct();
-        var changes = acts.ManagerChangesOf(users, from, approval.CreatedAt);
-        var ofErased = acts.ManagerChangesOfErased(from, approval.CreatedAt).ToList();
+        var changes = acts.ManagerChangesOf(users, from, approval.CreatedAt).ToList();
+        var ofErased = acts.ManagerChangesOfErased(from, approval.CreatedAt).Except(changes).ToList();
         var mayBeErased = ofErased.Count > 0 && await parties.MayBeErasedAsync(request.Initiator ?? request.Requester);
-        return mayBeErased ? changes.Union(ofErased) : changes;
+        return Describe(changes, "Changed the requester's manager")
+            .Concat(Describe(mayBeErased ? ofErased : [], "Changed the manager of an erased user, who may be the requester"));
+
+        static IEnumerable<(LoggedAct, string?)> Describe(List<LoggedAct> found, string? details) => found.Select(act => (act, details));
     }
 
     /// <summary>The replacements on the request, and the changes on the day before it that can have chosen other approvers.</summary>

@@ -23,7 +23,8 @@ public sealed class FallbackExceptionTests(EvidenceSite site) : IClassFixture<Ev
         const string Finding = "approver-replaced | user:meg@example.com | Changed the requester's manager";
         (await site.ExceptionsAsync(id, "actor", "details")).ShouldBe([Finding]);
         await site.PostAsync(Other, "/api/people/ray@example.com/erase", new { reason = "He asked for it." });
-        (await site.ExceptionsAsync(id, "actor", "details")).ShouldBe([Finding]);
+        (await site.ExceptionsAsync(id, "actor", "details"))
+            .ShouldBe(["approver-replaced | user:meg@example.com | Changed the manager of an erased user, who may be the requester"]);
     }
 
     [Fact]
