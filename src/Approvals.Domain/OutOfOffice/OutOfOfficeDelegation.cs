@@ -11,13 +11,15 @@ namespace Approvals.Domain.OutOfOffice;
 /// </summary>
 public static class OutOfOfficeDelegation
 {
+    public const string Reason = "Out of office.";
+
     /// <summary>
     /// The command that delegates for a person. The person has the role approver in it, because the approval names the person, so it must not be made for people
     /// who are known to have lost the role. Whether the delegate may vote is checked when the delegate votes.
     /// </summary>
     /// <param name="standInPerson">Who has the name of the delegate, or had it last; null if nobody ever had it.</param>
     public static ApprovalCommand.Delegate Command(Principal person, Principal standIn, Person? standInPerson = null) =>
-        new(new Caller(person, [], Roles.Approver), standIn, "Out of office.", Automatic: true) { ToPerson = standInPerson };
+        new(new Caller(person, [], Roles.Approver), standIn, Reason, Automatic: true) { ToPerson = standInPerson };
 
     /// <summary>Adds the delegations that follow from the events of a result.</summary>
     /// <param name="standInOf">Returns the delegate of a person who is out of office at that time; otherwise null.</param>

@@ -70,6 +70,16 @@ public sealed partial class ApproveConformanceTests
     }
 
     [Fact]
+    public async Task Reason_for_a_delegation_is_shown_to_the_delegate()
+    {
+        var id = await AskAsync("delegated", new { amount = 12 }, approver: "user:bob@example.com");
+
+        await places.VoteAsync(id, "delegate", new { to = "user:ann@example.com", reason = "Only after the freeze." }, "bob@example.com");
+
+        await ShouldShowAsync(id, "Only after the freeze.");
+    }
+
+    [Fact]
     public async Task Newer_request_of_the_job_is_shown()
     {
         var older = await AskAsync("newer", new { sha = PlatformClaims.Commit });

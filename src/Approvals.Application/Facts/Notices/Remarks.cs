@@ -1,5 +1,6 @@
 using Approvals.Application.Facts;
 using Approvals.Domain;
+using Approvals.Domain.OutOfOffice;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Text;
@@ -16,7 +17,10 @@ internal sealed class Remarks
 
     public Remarks(Approval approval, Func<Principal, bool> isReader)
     {
-        var all = RemarksIn(approval).Where(remark => !isReader(remark.By)).OrderBy(remark => remark.At).ToList();
+        var all = RemarksIn(approval).Concat(DelegationsTo(isReader, approval))
+            .Where(remark => !isReader(remark.By))
+            .OrderBy(remark => remark.At)
+            .ToList();
         // One person's later comments must not displace what another person has said.
         var latest = all.GroupBy(remark => remark.By).Select(remarks => remarks.Last()).ToHashSet();
         var chosen = all.OrderBy(remark => (remark.IsRejection, latest.Contains(remark))).TakeLast(MostShown);
@@ -51,6 +55,11 @@ internal sealed class Remarks
         foreach (var comment in approval.Comments)
             yield return new Remark(comment.By, "commented", comment.At, comment.Text, IsRejection: false);
     }
+
+    /// <summary>The reason for a delegation often tells the delegate what to check. An operator may have written it.</summary>
+    private static IEnumerable<Remark> DelegationsTo(Func<Principal, bool> isReader, Approval approval) => approval.Delegations
+        .Where(made => made is { IsActive: true, Reason: not (null or OutOfOfficeDelegation.Reason) } && isReader(made.To))
+        .Select(made => new Remark(made.From, "had their vote delegated to you", made.At, made.Reason, IsRejection: false));
 
     private sealed record Remark(Principal By, string Verb, DateTimeOffset At, string? Text, bool IsRejection);
 }
