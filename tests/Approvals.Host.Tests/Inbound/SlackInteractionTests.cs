@@ -509,6 +509,21 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
     }
 
     [Fact]
+    public async Task Slack_approve_button_opens_the_form_for_an_optional_value()
+    {
+        var approval = await AskAsync($$"""
+            {"title":"Deploy","approvers":["user:{{ann.Email}}"],"inputs":[{"name":"limit","type":"number"}]}
+            """);
+        await PressAsync("approve", approval, await PostAsync(approval), ann);
+        await Eventually.Async(() => ViewsOf(approval).Any());
+
+        var limit = ("input.0", (object)new { type = "plain_text_input", value = "7" });
+        (await SubmitAsync(ViewsOf(approval).Single(), ann, "", [limit])).Text.ShouldBeEmpty();
+
+        (await approval.Decided(Ci)).Json.GetProperty("votes")[0].GetProperty("inputs").GetProperty("limit").GetInt32().ShouldBe(7);
+    }
+
+    [Fact]
     public async Task Slack_dialog_of_a_later_approver_shows_the_fixed_value_and_an_older_dialog_cannot_replace_it()
     {
         var approval = await AskAsync($$"""

@@ -1,4 +1,5 @@
 using Approvals.Domain;
+using Approvals.Domain.Inputs;
 using Approvals.Http.Addresses;
 using Approvals.Testing;
 using Approvals.Web.Inbox;
@@ -29,6 +30,16 @@ public sealed class BatchSummaryTests
             .ShouldSatisfyAllConditions(
                 html => html.ShouldContain("<p>2 votes recorded, waiting on other approvers.</p>"),
                 html => html.ShouldNotContain("decided"));
+
+    [Theory]
+    [InlineData(InputType.Number, "Has values to choose. Review this request individually.")]
+    [InlineData(InputType.Text, null)]
+    public void Request_with_an_optional_value_that_a_vote_would_fix_is_left_out(InputType type, string? obstacle)
+    {
+        var request = Some.Request() with { Inputs = [new InputDefinition { Name = "limit", Type = type }] };
+
+        BatchItem.ObstacleOf(Play(Some.Create(request))).ShouldBe(obstacle);
+    }
 
     private static Approval Play(params ApprovalCommand[] commands) => CommandReplay.Play(Guid.CreateVersion7(), TimeProvider.System.GetUtcNow(), commands);
 
