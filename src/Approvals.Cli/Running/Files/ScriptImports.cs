@@ -16,7 +16,7 @@ internal static partial class ScriptImports
     private static readonly string[] ModuleEndings = [".js", ".mjs", ".cjs", ".ts", ".rb", "/index.js", "/index.ts"];
 
     /// <param name="scripts">Scripts, and the <c>package.json</c> files whose scripts the command can run.</param>
-    /// <returns>The files that these scripts load, directly or through each other, and an unpinned entry where a limit was reached.</returns>
+    /// <returns>The files that these scripts load, directly or indirectly, and an unpinned entry for each limit reached.</returns>
     public static IEnumerable<UsedFile> Of(IReadOnlyList<string> scripts, IReadOnlyList<string> command)
     {
         var seen = scripts.Select(Path.GetFullPath).ToHashSet(StringComparer.Ordinal);
