@@ -121,10 +121,26 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
     [InlineData("echo '. \"$DIR/lib.sh\"' >> sub/deploy.sh; touch sub/lib.sh", "sub/deploy.sh", "sub/lib.sh")]
     [InlineData("echo 'psql -f 0042.sql' >> job", "./job", "0042.sql")]
     [InlineData("touch package.json", "node --run deploy", "package.json")]
+    [InlineData("cp job sub/tool; echo sub/tool >> job", "./job", "sub/tool")]
+    [InlineData("touch sub/ship.js; echo 'node sub/ship' >> job", "./job", "sub/ship.js")]
+    [InlineData("touch sub/ship.js; echo 'cd sub && node ship.js' >> job", "./job", "sub/ship.js")]
+    [InlineData("touch sub/lib.sh; echo \". $PWD/sub/lib.sh\" >> job", "./job", "sub/lib.sh")]
+    [InlineData("ln -s /bin/true bin/make; printf 'all:\\n\\t./job\\n' > Makefile", "make", "job")]
+    [InlineData("""ln -s /bin/true bin/npm; echo '{"scripts":{"prepare":"./job"}}' > package.json""", "npm ci", "job")]
     public async Task Script_that_a_program_looks_up_is_pinned(string setup, string command, string changed)
     {
         var (run, _) = await scripts.ApproveAfterAsync($"{Files}{setup}; {Ask} -- {command}", $"echo >> {changed}");
         (run.Exit, run.Output).ShouldBe((14, ""), run.Error);
+    }
+
+    [Theory]
+    [InlineData("echo 'import csv' > app.py", "python3 app.py", "csv.py")]
+    [InlineData("ln -s /bin/true bin/terraform; touch main.tf", "terraform apply", "more.tf")]
+    public async Task File_that_appears_during_the_wait_is_not_loaded(string setup, string command, string added)
+    {
+        var (run, _) = await scripts.ApproveAfterAsync($"{Files}{setup}; {Ask} -- {command}", $"touch {added}");
+        run.Exit.ShouldBe(14, run.Error);
+        run.Error.ShouldContain($"'{added}' did not exist");
     }
 
     [Theory]

@@ -61,8 +61,8 @@ internal sealed class CommandFiles(Terminal terminal, FileChoices choices, Pinne
                 return $"The request is for commit {commit}, but the checkout is at {current ?? "an unknown commit"}.";
         }
 
-        var added = CommandScan.Of(scanned.Command, environment).Find(file =>
-            file.Role != FileRole.Data && !choices.IsUnpinned(file.Path) && !scanned.Files.Exists(known => known.Path == file.Path));
+        var added = CommandScan.Of(scanned.Command, environment).Find(file => (file.Role != FileRole.Data || file.IsImplied)
+            && !choices.IsUnpinned(file.Path) && !scanned.Files.Exists(known => known.Path == file.Path));
         if (added is not null)
             return $"'{added.Path}' did not exist when the request was created.";
         return await pins.FindChangeAsync(cancellationToken);

@@ -49,7 +49,7 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
         if (name is "cd" or "pushd")
             ChangeDirectory(words[^1]);
         foreach (var (file, role) in ImplicitFiles.Of(words[0] == "." ? "." : name, words[1..]))
-            Add(file, _ => role, expands: true);
+            Add(file, _ => role, isImplied: true);
         var subcommand = words.Count > 1 ? KnownPrograms.Find($"{name} {words[1]}") : null;
         var arguments = words[(subcommand is null ? 1 : 2)..];
         var syntax = subcommand ?? KnownPrograms.Find(name);
@@ -164,10 +164,12 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
         return rest.LastIndexOf(')') is >= 0 and var end ? rest[..end] : rest;
     }
 
-    private static bool NamesOtherCode(UsedFile file) =>
-        file.UnpinnedReason is null && (file.Role == FileRole.Data ? PackageScripts.IsManifest(file.Path) : IsCode(file.Path));
-
-    private static bool IsCode(string path) => FileKinds.IsScript(path) || FileKinds.IsSql(path);
+    private static bool NamesOtherCode(UsedFile file) => file.Role switch
+    {
+        FileRole.Code => true,
+        FileRole.Data => PackageScripts.IsManifest(file.Path),
+        _ => file.UnpinnedReason is null && FileKinds.IsCode(file.Path),
+    };
 
     private static FileRole RoleOfScript(string path) => FileKinds.IsEnvironment(path) ? FileRole.UnshownCode : FileRole.Code;
 
@@ -203,16 +205,16 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
     private static string FullPathOf(string directory) =>
         Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory.Length == 0 ? "." : directory));
 
-    private void Add(string name, Func<string, FileRole?> roleOf, bool expands = false)
+    private void Add(string name, Func<string, FileRole?> roleOf, bool isImplied = false)
     {
         name = InShell(name);
         var paths = directories.Select(directory => Path.Combine(directory, name));
-        foreach (var path in (expands || shells > 0 ? paths.SelectMany(Expand) : paths).Where(RegularFile.Exists))
+        foreach (var path in (isImplied || shells > 0 ? paths.SelectMany(Expand) : paths).Where(RegularFile.Exists))
         {
             if (roleOf(path) is not { } role)
                 continue;
             var isDoubtful = role == FileRole.Code && hasChangedDirectory && !Path.IsPathRooted(name);
-            files.Add(new UsedFile(path, isDoubtful ? FileRole.UnshownCode : role, isDoubtful));
+            files.Add(new UsedFile(path, isDoubtful ? FileRole.UnshownCode : role, isDoubtful) { IsImplied = isImplied });
         }
     }
 }

@@ -24,6 +24,8 @@ internal static partial class FileKinds
 
     public static bool IsScript(string path) => HasScriptName(path) || HeadOf(path, 2) == "#!";
 
+    public static bool IsCode(string path) => IsSql(path) || IsScript(path);
+
     /// <summary>True for a file such as <c>.env.production</c> or <c>secrets.sh</c>, which a shell runs only to set secrets.</summary>
     public static bool IsEnvironment(string path) => EnvironmentName().IsMatch(Path.GetFileName(path));
 

@@ -17,7 +17,8 @@ internal static class PackageScripts
         var words = new Queue<string>(command.SelectMany(WordsOf));
         while (words.TryDequeue(out var word))
         {
-            foreach (var name in new[] { "pre" + word, word, "post" + word })
+            string[] names = word is "install" or "i" or "ci" ? [word, "install", "prepare"] : [word];
+            foreach (var name in names.SelectMany(name => new[] { "pre" + name, name, "post" + name }))
             {
                 if (!unread.Remove(name, out var text))
                     continue;

@@ -11,9 +11,10 @@ namespace Approvals.Cli.Running.Files;
 internal static partial class ScriptImports
 {
     private const int MaxFiles = 200;
+    private const int MaxDirectories = 16;
     private const int MaxLength = 1024 * 1024;
 
-    private static readonly string[] ModuleEndings = [".js", ".mjs", ".cjs", ".ts", ".rb", "/index.js", "/index.ts"];
+    private static readonly string[] ModuleEndings = ["", ".js", ".mjs", ".cjs", ".ts", ".rb", "/index.js", "/index.ts"];
 
     /// <param name="scripts">Scripts, and the <c>package.json</c> files whose scripts the command can run.</param>
     /// <returns>The files that these scripts load, directly or indirectly, and an unpinned entry for each limit reached.</returns>
@@ -29,10 +30,10 @@ internal static partial class ScriptImports
                 yield return Unpinned(script.Path, "only the first MiB of a script is searched for imports");
             var text = Encoding.UTF8.GetString(bytes);
             var code = PackageScripts.IsManifest(script.Path) ? PackageScripts.RunBy(command, text) : text;
-            string[] directories = [Path.GetDirectoryName(script.Path) ?? "", script.Root, ""];
+            var directories = DirectoriesOf(code, [Path.GetDirectoryName(script.Path) ?? "", script.Root, ""]);
             var candidates = NamesIn(code).Distinct(StringComparer.Ordinal)
                 .SelectMany(name => directories.Select(directory => Path.Combine(directory, name)));
-            foreach (var file in candidates.Where(file => RegularFile.Exists(file) && seen.Add(Path.GetFullPath(file))))
+            foreach (var file in candidates.Where(file => IsLoadable(file) && seen.Add(Path.GetFullPath(file))))
             {
                 if (seen.Count > limit)
                 {
@@ -41,26 +42,36 @@ internal static partial class ScriptImports
                 }
 
                 unread.Enqueue((file, script.Root));
-                yield return new UsedFile(file, FileRole.Data);
+                yield return new UsedFile(file, FileRole.Data) { IsImplied = true };
             }
         }
     }
 
     private static UsedFile Unpinned(string script, string reason) => UsedFile.Unpinned($"other code that {script} loads", reason);
 
-    private static IEnumerable<string> NamesIn(string text)
+    /// <summary>Tools renew the secrets in an environment file during a wait.</summary>
+    private static bool IsLoadable(string path) => RegularFile.Exists(path) && FileKinds.IsCode(path) && !FileKinds.IsEnvironment(path);
+
+    /// <summary>Adds the directories that the script changes to.</summary>
+    private static List<string> DirectoriesOf(string text, string[] usual)
     {
-        // A path such as "$DIR/lib.sh" usually starts at the script's directory.
-        var paths = PathLike().Matches(text).Select(match => match.Groups["path"].Value).Where(path => path.Length < byte.MaxValue);
-        return paths.SelectMany(FilesOfPath).Concat(PythonImport().Matches(text).SelectMany(FilesOfImport));
+        var targets = ChangeOfDirectory().Matches(text).Select(match => match.Groups["target"].Value).Distinct(StringComparer.Ordinal);
+        var entered = targets.SelectMany(target => usual.Select(directory => Path.Combine(directory, target))).Where(Directory.Exists);
+        return [.. usual.Concat(entered).Distinct(StringComparer.Ordinal).Take(MaxDirectories)];
     }
 
-    private static IEnumerable<string> FilesOfPath(string path)
+    private static IEnumerable<string> NamesIn(string text) =>
+        PathLike().Matches(text).SelectMany(FilesOfPath).Concat(PythonImport().Matches(text).SelectMany(FilesOfImport));
+
+    /// <summary>A path after a variable or substitution, such as "$DIR/lib.sh", usually starts at the script's directory.</summary>
+    private static IEnumerable<string> FilesOfPath(Match match)
     {
-        // Tools renew the secrets in an environment file during a wait.
+        var path = match.Groups["path"].Value;
+        if (path.Length >= byte.MaxValue)
+            return [];
         if (FileKinds.HasScriptName(path) || FileKinds.IsSql(path))
-            return FileKinds.IsEnvironment(path) ? [] : [path];
-        return path is ['.', '/' or '.', _, ..] ? ModuleEndings.Select(ending => path + ending) : [];
+            return match.Groups["root"].Success ? [path, "/" + path] : [path];
+        return match.Value.Contains('/', StringComparison.Ordinal) ? ModuleEndings.Select(ending => path + ending) : [];
     }
 
     /// <summary>Each imported name can be a module, and each package on the way runs its own file.</summary>
@@ -79,8 +90,11 @@ internal static partial class ScriptImports
         }
     }
 
-    [GeneratedRegex(@"(\$\{?\w+\}?""?/)?(?<path>[\w.][\w./-]*)", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    [GeneratedRegex(@"(\$\{?\w+\}?""?/|(?<root>/))?(?<path>[\w.][\w./-]*)", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex PathLike();
+
+    [GeneratedRegex(@"\b(cd|pushd) {1,9}[""']?(?<target>[\w./-]{1,200})", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex ChangeOfDirectory();
 
     [GeneratedRegex(
         @"(\bfrom +(?<package>[\w.]{1,200}) +)?\bimport +(?<names>\([\w\s,]{1,2000}\)|[\w., *]{1,200})",

@@ -4,6 +4,9 @@ namespace Approvals.Cli.Running.Files;
 /// <param name="IsDoubtful">True for code whose path is relative to a directory that the command changes.</param>
 internal sealed record UsedFile(string Path, FileRole Role, bool IsDoubtful = false)
 {
+    /// <summary>True if a script or program loads the file without the command naming it, so that a new file changes what runs.</summary>
+    public bool IsImplied { get; init; }
+
     /// <summary>Why the code cannot be pinned; null if <see cref="Path"/> is a file that exists.</summary>
     public string? UnpinnedReason { get; private init; }
 
