@@ -130,7 +130,8 @@ internal sealed class WorkflowRun(
     {
         var covered = (IsApproval(job) ? approvalResults.CoveredBy(job.Id) : []).Select(id => (Job: jobs[id], By: handlers[jobs[id].Type]));
         var described = covered.Select(one => (one.Job.Id, one.By.Describe(one.Job), (one.By as IFileJobHandler)?.DigestOfFiles(one.Job)));
-        return new(described, id => journal.Find(id) is { } result && handlers[jobs[id].Type].StillCounts(result));
+        // The result of another handler can lapse during the wait, and its job then runs again.
+        return new(described, id => handlers[jobs[id].Type] is IFileJobHandler && journal.Find(id) is not null);
     }
 
     private bool IsUnused(Granted approval) => !collected.ContainsKey(approval.Run);
