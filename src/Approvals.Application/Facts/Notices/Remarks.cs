@@ -57,9 +57,13 @@ internal sealed class Remarks
     }
 
     /// <summary>The reason for a delegation often tells the delegate what to check. An operator may have written it.</summary>
-    private static IEnumerable<Remark> DelegationsTo(Func<Principal, bool> isReader, Approval approval) => approval.Delegations
-        .Where(made => made is { IsActive: true, Reason: not (null or OutOfOfficeDelegation.Reason) } && isReader(made.To))
-        .Select(made => new Remark(made.From, "had their vote delegated to you", made.At, made.Reason, IsRejection: false));
+    private static IEnumerable<Remark> DelegationsTo(Func<Principal, bool> isReader, Approval approval)
+    {
+        var chain = DelegationChain.Of(approval);
+        return chain.Active
+            .Where(made => made.Reason is not (null or OutOfOfficeDelegation.Reason) && isReader(chain.HolderOf(made.From)))
+            .Select(made => new Remark(made.From, "had their vote delegated", made.At, made.Reason, IsRejection: false));
+    }
 
     private sealed record Remark(Principal By, string Verb, DateTimeOffset At, string? Text, bool IsRejection);
 }
