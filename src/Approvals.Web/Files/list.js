@@ -43,9 +43,13 @@ export const remaining = (decided) => cards().filter((card) => waits(card) && !d
 /** The size of a page of the inbox (InboxQuery.cs). */
 const pageSize = 50;
 
+/** True if the list has got a second page since it was shown. */
+let hasOutgrownPage = false;
+
 /** How many requests wait for the user's vote; null unless the list contains all of them. */
 export function waitingCount() {
-  if (!document.querySelector("[data-count=waiting]") || document.querySelector("#queue [rel=next], [data-list][aria-busy]")) return null;
+  if (hasOutgrownPage || !document.querySelector("[data-count=waiting]")) return null;
+  if (document.querySelector("#queue [rel=next], [data-list][aria-busy]")) return null;
   const total = cards().filter((card) => card.dataset.belongs).length + entering.size;
   return total < pageSize ? total : null;
 }
@@ -111,7 +115,18 @@ function startAt(url) {
 }
 
 /** Changes the list to that of another page, and leaves what stands beside it. */
-const put = (page) => morphChildren(document.getElementById("queue") ?? document.getElementById("main"), page.querySelector("#queue") ?? page);
+function put(page) {
+  hasOutgrownPage = false;
+  morphChildren(document.getElementById("queue") ?? document.getElementById("main"), page.querySelector("#queue") ?? page);
+}
+
+/** Counts the updates that may add a row. */
+let updates = 0;
+
+/** A list that was loading during such an update may lack the row. */
+function renewIfUpdatedSince(before) {
+  if (updates !== before && rows()) renewWhole(shown()).catch(() => {});
+}
 
 /** The server returns at most 50 rows by id (NamedRows.cs). For more changes the whole list is read. */
 const most = 50;
@@ -119,6 +134,7 @@ const most = 50;
 /** Updates the rows of changed approvals in place, and counts new rows. Reads no other rows. */
 export async function renewList({ moved, everything }) {
   if (!rows()) return;
+  if (everything || [...moved.values()].some(({ types }) => mayEnter(types))) updates++;
   const before = shown();
   const asked = everything ? [] : [...moved].filter(([id, { version, types }]) => (before.has(id) ? version > Number(before.get(id).dataset.version) : isFirstPage() && (entering.has(id) || mayEnter(types)))).map(([id]) => id);
   if (everything || asked.length > most) await renewWhole(before);
@@ -131,6 +147,7 @@ async function renewWhole(before) {
   const { main, status } = await fetchNow(address);
   if (status !== 200) return put(main);
   const fresh = new Map([...main.querySelectorAll("[data-id]")].map((row) => [row.dataset.id, row]));
+  hasOutgrownPage = Boolean(main.querySelector("#queue [rel=next]"));
   entering.clear();
   for (const id of fresh.keys()) if (!before.has(id) && isFirstPage()) entering.add(id);
   renewRows(fresh);
@@ -179,13 +196,14 @@ export async function more() {
 }
 
 async function letIn() {
-  const asked = address;
+  const [asked, updatesBefore] = [address, updates];
   const { main } = await fetchNow(asked);
   // A filter was applied meanwhile.
   if (asked !== address) return;
   entering.clear();
   put(main);
   document.dispatchEvent(new CustomEvent("part:shown"));
+  renewIfUpdatedSince(updatesBefore);
 }
 
 function showSkeletons() {
@@ -203,6 +221,7 @@ async function filter(form) {
   const search = new URLSearchParams([...new FormData(form)].filter(([name, value]) => value && !isUsual(name)));
   const url = search.size ? `${form.action}?${search}` : form.action;
   const turn = ++filtered;
+  const updatesBefore = updates;
   const waiting = setTimeout(() => turn === filtered && showSkeletons(), 150);
   // On a slow network the answer to an earlier filter may come last. It is not shown, because the fields already say something else.
   const part = await fetchLong(url, undefined, () => turn === filtered);
@@ -214,6 +233,7 @@ async function filter(form) {
   // Who does not see the list change hears how long it is.
   document.querySelector("[data-found]").textContent = `${shown().size} shown`;
   document.dispatchEvent(new CustomEvent("part:shown"));
+  renewIfUpdatedSince(updatesBefore);
 }
 
 export function wire() {
