@@ -49,10 +49,12 @@ internal sealed class ClusterRoute : IDisposable
         var (sentAt, areChanging) = (services.Clock.Now, services.Members.AreChanging);
         var limit = services.Options.TimeLimits.Scale(areChanging ? ShardLimitWhileChanging : ShardLimit);
         var execute = new ExecuteCommand(id, command, Guid.NewGuid(), sentAt + limit) { TraceParent = EntityTraces.Current };
+        if (services.Members.IsOutOfReach(Shard.Of(id)))
+            return Count(byStandIn, await AskStandInAsync(execute, sentAt));
         // While members are changing, even a shard of this node can hold messages back, and a timer that is due has no time to wait.
         var isUrgent = areChanging && command is ApprovalCommand.RunDueTimers && services.Active.Find(id) is null;
-        if (isUrgent || services.Members.IsOutOfReach(Shard.Of(id)))
-            return Count(byStandIn, await AskStandInAsync(execute, sentAt));
+        if (isUrgent && await AskStandInAsync(execute, sentAt) is var first and not CommandFailed { Failure: CommandFailure.NotTaken })
+            return Count(byStandIn, first);
 
         var shard = AskShardAsync(execute);
         if (await IsAnsweredAsync(shard, Shard.Of(id), areChanging))
