@@ -82,7 +82,9 @@ public sealed class DueScanner(
         var (now, from) = (clock.Now, Earlier(scanned.Until, clock.Now));
         if (unhosted.Count > 0 || !ReferenceEquals(hosted, scanned.Shards))
             from = Earlier(from, now - Move);
-        var batch = await ReadAsync(hosted, unhosted, from, cancellationToken);
+        var reading = ReadAsync(hosted, unhosted, from, cancellationToken);
+        await EnqueueDueDuringAsync(reading, cancellationToken);
+        var batch = await reading;
         scanned = (hosted, Earlier(batch.CompleteUntil ?? batch.DatabaseTime, batch.DatabaseTime));
         ahead.Clear();
         foreach (var timer in batch.Timers)
@@ -107,6 +109,17 @@ public sealed class DueScanner(
         var batch = await source.DueAsync(query, cancellationToken);
         clock.Observe(batch.DatabaseTime, askedAt);
         return batch;
+    }
+
+    /// <summary>A scan can be slow on a busy node, so the timers that the previous scan found do not wait for its end.</summary>
+    private async Task EnqueueDueDuringAsync(Task reading, CancellationToken cancellationToken)
+    {
+        while (!reading.IsCompleted && !cancellationToken.IsCancellationRequested && ahead.TryPeek(out _, out var due))
+        {
+            var pause = Waitable(Shorter(due - clock.Now + TimeSpan.FromMilliseconds(1), CheckInterval));
+            await reading.WaitAsync(pause, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            EnqueueDue();
+        }
     }
 
     private void EnqueueDue()

@@ -6,31 +6,46 @@ using Microsoft.Extensions.Hosting;
 namespace Approvals.Actors.Timers;
 
 /// <summary>
-/// Runs late timers of other nodes while the cluster membership is changing. A moving shard has no host until the shard coordinator assigns one, which takes
-/// seconds if the coordinator moves too. <see cref="DueScanner"/> notices the missing host too late for the deadline guarantee.
+/// Runs late timers of other nodes while the cluster membership is changing. A moving shard can be without a host for seconds, and its new
+/// host can be slow, because a node that has just started still compiles its code. <see cref="DueScanner"/> notices a missing host too
+/// late for the deadline guarantee, and does not notice a slow one.
 /// </summary>
 public sealed class MovingShardScanner(
-    IDueTimerSource source, IShards shards, DueQueue queue, DatabaseClock clock, ActorOptions options, BackgroundLoop loop, TimeProvider time)
-    : BackgroundService
+    IDueTimerSource source, IShards shards, DueQueue queue, DatabaseClock clock, ActorOptions options, BackgroundLoop loop,
+    TimeProvider time) : BackgroundService
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan IdleInterval = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>A working host runs a timer within this time.</summary>
-    private static readonly TimeSpan Late = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ScanInterval = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Older timers are left to <see cref="DueScanner"/>, so that the nodes do not all process the same backlog after an outage.</summary>
+    /// <summary>A warm host runs a timer sooner, and after this time another node can still meet the bound of one second.</summary>
+    private static readonly TimeSpan Late = TimeSpan.FromMilliseconds(400);
+
+    /// <summary>If many timers are due at once, every host needs longer, and running them twice would delay them further.</summary>
+    private static readonly TimeSpan LateInBacklog = TimeSpan.FromSeconds(1);
+
+    /// <summary>Older timers are left to <see cref="DueScanner"/>, so that the nodes do not all process the same backlog.</summary>
     private static readonly TimeSpan Oldest = TimeSpan.FromSeconds(4);
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) => loop.RunAsync(nameof(MovingShardScanner), ScanAsync, stoppingToken);
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        loop.RunAsync(nameof(MovingShardScanner), ScanAsync, stoppingToken);
 
     private async Task ScanAsync(CancellationToken cancellationToken)
     {
         while (!cancellationToken.IsCancellationRequested)
         {
-            await Task.Delay(time.Align(Interval), time, cancellationToken);
+            await Task.Delay(time.Align(shards.MayBeMoving ? ScanInterval : IdleInterval), time, cancellationToken);
             if (!shards.MayBeMoving || !clock.IsKnown || Shard.All.Except(shards.Hosted).ToList() is not { Count: > 0 } others)
                 continue;
-            var query = new DueTimerQuery { Shards = [], Horizon = TimeSpan.Zero, Others = others, Overdue = Late, From = clock.Now - Oldest, Limit = options.ScanLimit };
+            var query = new DueTimerQuery
+            {
+                Shards = [],
+                Horizon = TimeSpan.Zero,
+                Others = others,
+                Overdue = queue.HasBacklog ? LateInBacklog : Late,
+                From = clock.Now - Oldest,
+                Limit = options.ScanLimit,
+            };
             foreach (var timer in (await source.DueAsync(query, cancellationToken)).Timers)
                 queue.Enqueue(timer);
         }

@@ -35,6 +35,11 @@ internal sealed class FakeJournal : IJournal, IDueTimerSource
 
     public bool Down { get; set; }
 
+    /// <summary>Queries for due timers get no answer.</summary>
+    public bool ScansHang { get; set; }
+
+    public int HangingScans { get; private set; }
+
     /// <summary>The next append is committed, but its answer is lost.</summary>
     public bool LoseNextAnswer { get; set; }
 
@@ -128,6 +133,12 @@ internal sealed class FakeJournal : IJournal, IDueTimerSource
     {
         if (Down)
             throw new JournalUnavailableException("down");
+        if (ScansHang)
+        {
+            HangingScans++;
+            return new TaskCompletionSource<DueTimerBatch>().Task.WaitAsync(cancellationToken);
+        }
+
         var due = store.Timers()
             .Where(timer => timer.DueAt >= (query.From ?? DateTimeOffset.MinValue)
                 && (query.Shards.Contains(Shard.Of(timer.Id)) && timer.DueAt < Now + query.Horizon || query.Others.Contains(Shard.Of(timer.Id)) && timer.DueAt < Now - query.Overdue))

@@ -243,14 +243,32 @@ public sealed class DeadlineTests
     }
 
     [Fact]
-    public async Task Deadline_of_a_moving_shard_is_applied_within_three_seconds_before_the_shard_is_known_to_have_no_host()
+    public async Task Deadline_that_its_host_misses_during_a_membership_change_is_applied_by_another_node_within_one_second()
     {
         var (_, there) = await TwoPassiveApprovals();
         await using var node = new Node(journal, time) { Shards = new ChangeableShards { MayBeMoving = true } };
         await node.StartTimers();
         await time.PassUntil(TimeSpan.FromMilliseconds(100), () => IsDecided(there), "another node takes it");
         var decided = (Approval.Decided)journal.Stored(there)!;
-        (decided.Decision.At - decided.CreatedAt).TotalSeconds.ShouldBeInRange(5 + 1, 5 + 3);
+        (decided.Decision.At - decided.CreatedAt).TotalSeconds.ShouldBeInRange(5.4, 6);
+    }
+
+    [Fact]
+    public async Task Deadline_that_a_scan_has_found_does_not_wait_for_a_slow_later_scan()
+    {
+        var (here, _) = await TwoPassiveApprovals();
+        // The scans then begin after 2.5 and 4.5 seconds, and the first of them finds the deadline.
+        await time.Pass(TimeSpan.FromMilliseconds(500));
+        await using var node = new Node(journal, time);
+        await node.StartTimers();
+        await time.PassUntil(TimeSpan.FromMilliseconds(100), () => node.DueTimers.Ahead > 0, "a scan finds the deadline");
+        journal.ScansHang = true;
+
+        await time.PassUntil(TimeSpan.FromMilliseconds(100), () => IsDecided(here), "the deadline is applied during the scan");
+
+        var decided = (Approval.Decided)journal.Stored(here)!;
+        (decided.Decision.At - decided.CreatedAt).TotalSeconds.ShouldBeInRange(5, 6);
+        journal.HangingScans.ShouldBeGreaterThan(0, "no scan was in progress");
     }
 
     [Fact]
