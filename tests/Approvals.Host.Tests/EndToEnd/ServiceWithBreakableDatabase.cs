@@ -1,5 +1,7 @@
+using Approvals.Actors;
 using Approvals.Host.Tests.Support;
 using Approvals.Testing;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Host.Tests.EndToEnd;
 
@@ -15,6 +17,9 @@ public sealed class ServiceWithBreakableDatabase : IAsyncLifetime
         var database = await PreparedDatabase.OnPostgresAsync();
         Wire = TcpLink.ToDatabase(database);
         Service = new Service("postgres", Wire.Over(database));
+        // For 10 seconds after the start, a slow command also goes to a stand-in, which finds out whether a lost commit took effect.
+        // These tests are about a settled cluster, where the outcome stays unknown.
+        Service.Services.GetRequiredService<ActorOptions>().StandInAfter = TimeSpan.FromMinutes(10);
     }
 
     public async Task DisposeAsync()
