@@ -125,6 +125,8 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
     [InlineData("touch sub/ship.js; echo 'node sub/ship' >> job", "./job", "sub/ship.js")]
     [InlineData("touch sub/ship.js; echo 'cd sub && node ship.js' >> job", "./job", "sub/ship.js")]
     [InlineData("touch sub/lib.sh; echo \". $PWD/sub/lib.sh\" >> job", "./job", "sub/lib.sh")]
+    [InlineData("cp job sub/tool; echo \"$PWD/sub/tool\" >> job", "./job", "sub/tool")]
+    [InlineData("install -D job shims/tool; echo ./shims/tool >> job", "./job", "shims/tool")]
     [InlineData("ln -s /bin/true bin/make; printf 'all:\\n\\t./job\\n' > Makefile", "make", "job")]
     [InlineData("""ln -s /bin/true bin/npm; echo '{"scripts":{"prepare":"./job"}}' > package.json""", "npm ci", "job")]
     public async Task Script_that_a_program_looks_up_is_pinned(string setup, string command, string changed)
@@ -159,6 +161,7 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
 
     [Theory]
     [InlineData("for n in $(seq 201); do touch m$n.py; echo \"import m$n\"; done > app.py", "name more than 200 files")]
+    [InlineData("for n in $(seq 40); do mkdir d$n; echo \"# cd d$n\"; done > app.py", "only 32 of the directories")]
     [InlineData("yes '# padding' | head -n 110000 > app.py", "only the first MiB")]
     public async Task Approvers_are_warned_of_imports_beyond_a_limit(string setup, string reason)
     {

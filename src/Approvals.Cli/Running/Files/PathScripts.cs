@@ -45,6 +45,6 @@ internal sealed class PathScripts(string? inherited)
     }
 
     /// <summary>Version managers such as pyenv and asdf keep their launchers in a directory named <c>shims</c>.</summary>
-    private static bool HasOnlyPrograms(string? directory) =>
+    public static bool HasOnlyPrograms(string? directory) =>
         directory is "/bin" or "/sbin" or "/usr/bin" or "/usr/sbin" || Path.GetFileName(directory) == "shims";
 }

@@ -11,7 +11,7 @@ namespace Approvals.Cli.Running.Files;
 internal static partial class ScriptImports
 {
     private const int MaxFiles = 200;
-    private const int MaxDirectories = 16;
+    private const int MaxDirectories = 32;
     private const int MaxLength = 1024 * 1024;
 
     private static readonly string[] ModuleEndings = ["", ".js", ".mjs", ".cjs", ".ts", ".rb", "/index.js", "/index.ts"];
@@ -31,8 +31,10 @@ internal static partial class ScriptImports
             var text = Encoding.UTF8.GetString(bytes);
             var code = PackageScripts.IsManifest(script.Path) ? PackageScripts.RunBy(command, text) : text;
             var directories = DirectoriesOf(code, [Path.GetDirectoryName(script.Path) ?? "", script.Root, ""]);
+            if (directories.Count > MaxDirectories)
+                yield return Unpinned(script.Path, $"only {MaxDirectories} of the directories that it changes to are searched");
             var candidates = NamesIn(code).Distinct(StringComparer.Ordinal)
-                .SelectMany(name => directories.Select(directory => Path.Combine(directory, name)));
+                .SelectMany(name => directories.Take(MaxDirectories).Select(directory => Path.Combine(directory, name)));
             foreach (var file in candidates.Where(file => IsLoadable(file) && seen.Add(Path.GetFullPath(file))))
             {
                 if (seen.Count > limit)
@@ -57,7 +59,7 @@ internal static partial class ScriptImports
     {
         var targets = ChangeOfDirectory().Matches(text).Select(match => match.Groups["target"].Value).Distinct(StringComparer.Ordinal);
         var entered = targets.SelectMany(target => usual.Select(directory => Path.Combine(directory, target))).Where(Directory.Exists);
-        return [.. usual.Concat(entered).Distinct(StringComparer.Ordinal).Take(MaxDirectories)];
+        return [.. usual.Concat(entered).DistinctBy(directory => Path.GetFullPath(Path.Combine(directory, ".")), StringComparer.Ordinal)];
     }
 
     private static IEnumerable<string> NamesIn(string text) =>
@@ -69,9 +71,13 @@ internal static partial class ScriptImports
         var path = match.Groups["path"].Value;
         if (path.Length >= byte.MaxValue)
             return [];
+        var isAbsolute = match.Groups["root"].Success;
         if (FileKinds.HasScriptName(path) || FileKinds.IsSql(path))
-            return match.Groups["root"].Success ? [path, "/" + path] : [path];
-        return match.Value.Contains('/', StringComparison.Ordinal) ? ModuleEndings.Select(ending => path + ending) : [];
+            return isAbsolute ? [path, "/" + path] : [path];
+        if (!match.Value.Contains('/', StringComparison.Ordinal))
+            return [];
+        string[] names = isAbsolute && !PathScripts.HasOnlyPrograms(Path.GetDirectoryName("/" + path)) ? [path, "/" + path] : [path];
+        return names.SelectMany(name => ModuleEndings.Select(ending => name + ending));
     }
 
     /// <summary>Each imported name can be a module, and each package on the way runs its own file.</summary>
