@@ -75,7 +75,8 @@ internal sealed class ClusterDiscovery : ReceiveActor, IWithTimers
     private string? contact;
 
     public ClusterDiscovery(
-        Node thisNode, IClusterDirectory directory, NodeLifecycle lifecycle, CurrentLoad load, INodeExit exit, TimeProvider time, ILogger<ClusterDiscovery> log)
+        Node thisNode, IClusterDirectory directory, ClusterMembers members, NodeLifecycle lifecycle, CurrentLoad load, INodeExit exit,
+        TimeProvider time, ILogger<ClusterDiscovery> log)
     {
         (this.thisNode, this.directory, this.lifecycle, this.load, this.exit, this.time, this.log) = (thisNode, directory, lifecycle, load, exit, time, log);
         upLimit = thisNode.UpLimit + Context.System.Settings.Config.GetTimeSpan("akka.cluster.failure-detector.acceptable-heartbeat-pause");
@@ -95,6 +96,8 @@ internal sealed class ClusterDiscovery : ReceiveActor, IWithTimers
             // The first answer, the first one after a failure, and one that came late.
             if (!isEntered || hasHeartbeatFailed || answered.RoundTrip > thisNode.NodeTimeout / 2)
                 answersSince = time.GetTimestamp();
+            if (HasCutOffMember(answered.View))
+                members.Changed();
             OnView(answered.View);
         });
         Receive<Status.Failure>(failure => OnHeartbeatFailed(failure.Cause));
@@ -223,6 +226,10 @@ internal sealed class ClusterDiscovery : ReceiveActor, IWithTimers
         _ when isUp && split.Observe(view, IsMember) is { } other => $"the cluster has split, and this node is not connected to {other}",
         _ => null,
     };
+
+    /// <summary>A member that is cut off from the database keeps its shards, so other nodes must run their commands and timers.</summary>
+    private bool HasCutOffMember(DirectoryView view) => time.GetElapsedTime(answersSince) > heartbeatsResumeWithin
+        && view.Others.Any(node => node.HeartbeatAge > heartbeatsResumeWithin && IsMember(node.Address));
 
     private bool IsMember(NodeAddress node) => cluster.State.Members.Any(member => AddressOf(member.UniqueAddress) == node);
 

@@ -55,7 +55,7 @@ public sealed class ClusterMembers(TimeProvider time) : IReachability
         Changed();
     }
 
-    /// <summary>Something has happened to the members that Akka has not noticed yet: a lost connection, or a member that does not answer.</summary>
+    /// <summary>Reports what Akka has not noticed: a lost connection, or a member that does not answer or reach the database.</summary>
     internal void Changed() => Volatile.Write(ref changedAt, time.GetTimestamp());
 
     internal void RegionEnded() => hasRegionEnded = true;

@@ -6,9 +6,9 @@ using Microsoft.Extensions.Hosting;
 namespace Approvals.Actors.Timers;
 
 /// <summary>
-/// Runs late timers of other nodes while the cluster membership is changing. A moving shard can be without a host for seconds, and its new
-/// host can be slow, because a node that has just started still compiles its code. <see cref="DueScanner"/> notices a missing host too
-/// late for the deadline guarantee, and does not notice a slow one.
+/// Runs late timers of all shards while the cluster membership is changing. A shard can then be without a host for seconds, or its host
+/// can be cut off from the database or still be compiling its code. A host can also be unaware of a timer that a slow stand-in has
+/// committed. <see cref="DueScanner"/> alone would miss the deadline guarantee in each case.
 /// </summary>
 public sealed class MovingShardScanner(
     IDueTimerSource source, IShards shards, DueQueue queue, DatabaseClock clock, ActorOptions options, BackgroundLoop loop,
@@ -24,8 +24,11 @@ public sealed class MovingShardScanner(
     /// <summary>If many timers are due at once, every host needs longer, and running them twice would delay them further.</summary>
     private static readonly TimeSpan LateInBacklog = TimeSpan.FromSeconds(1);
 
-    /// <summary>Older timers are left to <see cref="DueScanner"/>, so that the nodes do not all process the same backlog.</summary>
-    private static readonly TimeSpan Oldest = TimeSpan.FromSeconds(4);
+    /// <summary>
+    /// Longer than the 4 seconds that it takes to notice a member without a database. Older timers are left to <see cref="DueScanner"/>,
+    /// so that the nodes do not all process the same backlog.
+    /// </summary>
+    private static readonly TimeSpan Oldest = TimeSpan.FromSeconds(6);
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         loop.RunAsync(nameof(MovingShardScanner), ScanAsync, stoppingToken);
@@ -35,13 +38,13 @@ public sealed class MovingShardScanner(
         while (!cancellationToken.IsCancellationRequested)
         {
             await Task.Delay(time.Align(shards.MayBeMoving ? ScanInterval : IdleInterval), time, cancellationToken);
-            if (!shards.MayBeMoving || !clock.IsKnown || Shard.All.Except(shards.Hosted).ToList() is not { Count: > 0 } others)
+            if (!shards.MayBeMoving || !clock.IsKnown)
                 continue;
             var query = new DueTimerQuery
             {
                 Shards = [],
                 Horizon = TimeSpan.Zero,
-                Others = others,
+                Others = Shard.All,
                 Overdue = queue.HasBacklog ? LateInBacklog : Late,
                 From = clock.Now - Oldest,
                 Limit = options.ScanLimit,
