@@ -9,4 +9,7 @@ public sealed record Invitation(Principal? Name, Principal IssuedBy, DateTimeOff
 {
     /// <summary>True if the link went only to the user's mailbox, so that no operator saw it.</summary>
     public bool IsEmailed { get; init; }
+
+    /// <summary>True if the account had a password and is deactivated, so that using the link restores its access.</summary>
+    public bool IsReactivation { get; init; }
 }

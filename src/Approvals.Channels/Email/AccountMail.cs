@@ -23,6 +23,12 @@ internal sealed record AccountMail(string Subject, string Introduction, string A
             return new AccountMail("You're invited to Approvals", invited, "Create your account", url, validity);
         }
 
+        if (invitation.IsReactivation)
+        {
+            var invited = $"{issuer} invited you to Approvals again. Choose a new password to reactivate your account, {name}.";
+            return new AccountMail("Reactivate your Approvals account", invited, "Reactivate your account", url, validity);
+        }
+
         var isOwn = invitation.IssuedBy == invitation.Name;
         return new AccountMail(
             "Reset your Approvals password",

@@ -228,8 +228,9 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
     private static async Task<Link?> FindAsync(DbConnection connection, string digest, CancellationToken cancellationToken) => (await connection.QueryAsync(
         $"""
         SELECT a.person_id, a.name, i.issued_by, i.expires_at, a.invited_by IS NOT NULL, i.is_emailed,
-          a.person_id IS NOT NULL AND NOT i.is_issuer_verified AND EXISTS (SELECT 1 FROM api_keys WHERE name = @server)
-        FROM invitations i LEFT JOIN local_accounts a ON a.person_id = i.person_id
+          a.person_id IS NOT NULL AND NOT i.is_issuer_verified AND EXISTS (SELECT 1 FROM api_keys WHERE name = @server),
+          a.invited_by IS NOT NULL AND p.left_at IS NOT NULL
+        FROM invitations i LEFT JOIN local_accounts a ON a.person_id = i.person_id LEFT JOIN people p ON p.id = a.person_id
         WHERE i.token_digest = @digest AND i.expires_at > clock_timestamp() AND (a.person_id IS NOT NULL OR (i.person_id IS NULL AND {IsSetupOpen}))
         """,
         new { digest, server = ServerNames.Server.Name },
@@ -238,6 +239,7 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
             new Invitation(row.IsDBNull(1) ? null : Principal.Parse(row.GetString(1)), IssuerOf(row), row.Time(3), row.GetBoolean(4))
             {
                 IsEmailed = row.GetBoolean(5),
+                IsReactivation = row.GetBoolean(7),
             }),
         cancellationToken)).SingleOrDefault();
 

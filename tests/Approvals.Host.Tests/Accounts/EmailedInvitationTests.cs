@@ -41,6 +41,29 @@ public sealed class EmailedInvitationTests
     [MatrixTheory]
     [InlineData("sqlite")]
     [InlineData("postgres")]
+    public async Task Invitation_of_a_deactivated_user_says_that_it_reactivates_the_account(string provider)
+    {
+        await using var site = await StartAsync(provider, mailbox);
+        using var ann = await site.JoinAsync(Ann, ["operator"]);
+        using var bob = await site.JoinAsync(Bob, ["approver"]);
+        using var visitor = site.Host.Visitor();
+        await SubmitAsync(ann, "/people/reset", ("name", Bob));
+        (await mailbox.NextWithoutNoticesAsync()).Text.ShouldContain("requested a password reset");
+
+        (await SubmitAsync(ann, "/people/deactivate", ("name", Bob))).Status.ShouldBe(303);
+        await SubmitAsync(ann, "/people/reset", ("name", Bob));
+
+        var mail = await mailbox.NextWithoutNoticesAsync();
+        mail.Text.ShouldContain("reactivate your account");
+        mail.Text.ShouldNotContain("ignore");
+        var link = Mailbox.LinkIn(mail).AbsolutePath;
+        (await visitor.GetAsync(link)).Text.ShouldContain("This reactivates your account.");
+        (await SubmitAsync(visitor, link, ("password", Password))).Status.ShouldBe(303);
+    }
+
+    [MatrixTheory]
+    [InlineData("sqlite")]
+    [InlineData("postgres")]
     public async Task Failed_email_is_reported_without_the_token_and_its_link_is_revoked(string provider)
     {
         await using var site = await StartAsync(provider, mailbox);
