@@ -6,7 +6,6 @@ using Approvals.Http.Authentication;
 using Approvals.Http.Authentication.Sessions;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using ManualTime = Approvals.Host.Tests.Api.Support.ManualTime;
 
 namespace Approvals.Host.Tests.Auth;
 

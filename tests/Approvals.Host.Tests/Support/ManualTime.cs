@@ -7,6 +7,16 @@ public sealed class ManualTime : TimeProvider
     private readonly List<ManualTimer> timers = [];
     private DateTimeOffset now = new(2030, 5, 1, 12, 0, 0, TimeSpan.Zero);
 
+    /// <summary>The number of timers that have not yet fired or been stopped.</summary>
+    public int Timers
+    {
+        get
+        {
+            lock (gate)
+                return timers.Count(timer => timer.Due != DateTimeOffset.MaxValue);
+        }
+    }
+
     public override DateTimeOffset GetUtcNow() => now;
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;

@@ -8,9 +8,9 @@ using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Api.Support;
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
-using ManualTime = Approvals.Host.Tests.Support.ManualTime;
 
 namespace Approvals.Host.Tests.Api.Streaming;
 
