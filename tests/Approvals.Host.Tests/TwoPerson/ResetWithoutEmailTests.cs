@@ -25,11 +25,13 @@ public sealed class ResetWithoutEmailTests
         report.VisibleText().ShouldMatch("The reset needs approval.*Deploy.*The replacement needs approval");
         var requests = RequestLinks.In(report).FindAll(link => link != run["/api".Length..]);
         requests.Count.ShouldBe(2);
-        foreach (var request in requests)
-        {
-            (await site.CallAsync(Sam, HttpMethod.Post, $"/api{request}/approve")).Status.ShouldBe(200);
-            (await LocalSite.SubmitAsync(kim, request + "/apply")).Status.ShouldBe(303);
-        }
+        var (reset, replacement) = (requests[0], requests[1]);
+
+        // The reset shows a link once, so it waits for its proposer. The server applies the replacement by itself.
+        (await site.CallAsync(Sam, HttpMethod.Post, $"/api{reset}/approve")).Status.ShouldBe(200);
+        (await LocalSite.SubmitAsync(kim, reset + "/apply")).Status.ShouldBe(303);
+        (await site.CallAsync(Sam, HttpMethod.Post, $"/api{replacement}/approve")).Status.ShouldBe(200);
+        await ShowsAsync(kim, replacement, "This change was applied");
 
         (await site.SqlAsync("SELECT count(*) FROM admin_log WHERE type IN ('account.reset', 'request.approver-replaced')")).ShouldBe(2L);
     }
