@@ -69,6 +69,25 @@ public sealed class WorkflowUseTests(ServiceProcess service) : IDisposable
     }
 
     [Fact]
+    public async Task New_request_of_a_resumed_run_shows_each_job_that_can_run_again()
+    {
+        Job[] first = [new("backup", "backup", ["gate"]), new("lease", "lease", ["gate"])];
+        var workflow = new Workflow(name, [Gate, .. first, new Job("deploy", "deploy", ["backup", "lease"])]);
+        var failing = RunAsync("exit 1", journal, workflow);
+        await ApproveAsync();
+        await failing;
+
+        var resumed = RunAsync("echo other", journal, workflow);
+        var parts = (await ApproveAsync()).Description!.Split("They do not run again");
+
+        (await resumed).Succeeded.ShouldBeTrue();
+        parts[0].ShouldContain("echo other");
+        parts[0].ShouldContain(Lease.Command, customMessage: "the result of a custom handler can lapse during the wait");
+        parts[0].ShouldNotContain("backup");
+        parts[1].ShouldContain("```\nbackup\n```");
+    }
+
+    [Fact]
     public async Task Pending_request_for_another_command_is_replaced()
     {
         var outdated = await InterruptAsync("echo first");
@@ -137,6 +156,8 @@ public sealed class WorkflowUseTests(ServiceProcess service) : IDisposable
         var orchestrator = new WorkflowOrchestrator(new WorkflowOptions { JournalFile = file, Progress = new Recorder(lines) });
         orchestrator.RegisterHandler("approval", new ApprovalJobHandler(ci));
         orchestrator.RegisterHandler("deploy", new CommandJobHandler("sh", "-c", command));
+        orchestrator.RegisterHandler("backup", new CommandJobHandler("true"));
+        orchestrator.RegisterHandler("lease", new Lease());
         return orchestrator.ExecuteAsync(workflow ?? Deployment, "7", stop).WaitAsync(Eventually.DefaultDeadline, CancellationToken.None);
     }
 
@@ -149,6 +170,15 @@ public sealed class WorkflowUseTests(ServiceProcess service) : IDisposable
     }
 
     private async Task<Approval> ApproveAsync() => await ann.ApproveAsync((await PendingAsync()).Id);
+
+    private sealed class Lease : IJobHandler
+    {
+        public const string Command = "acquire the lock";
+
+        public string Describe(Job job) => Command;
+
+        public Task<JobResult> RunAsync(JobRun run, CancellationToken cancellationToken) => Task.FromResult(JobResult.Success());
+    }
 
     private sealed class Recorder(ConcurrentQueue<string> lines) : IProgress<JobProgress>
     {

@@ -299,6 +299,16 @@ public sealed class ClusterRouteTests : RouteTestKit
     }
 
     [Fact]
+    public async Task Timer_goes_to_the_shard_if_no_stand_in_is_free()
+    {
+        LoseOther();
+        var answer = AskAsync(route, id, new ApprovalCommand.RunDueTimers());
+        await ReplyNotTakenAsync(standIns);
+        (await ReceiveInRegionAsync()).Sender.Tell(Done);
+        (await answer).ShouldBe(Done);
+    }
+
+    [Fact]
     public async Task Command_is_not_sent_before_the_time_of_the_database_is_known()
     {
         var unknown = new DatabaseClock(Time);

@@ -58,4 +58,26 @@ public sealed class LateNoticeTests
         warning.ShouldContain("2 more comments");
         (await LocalSite.SubmitAsync(bob, page + "/approve", ("confirmed", "yes"), ("notices", ""))).Status.ShouldBe(409);
     }
+
+    [Fact]
+    public async Task Last_delegate_of_a_chain_sees_the_reason_of_each_delegation()
+    {
+        await using var site = await LocalSite.StartAsync("sqlite");
+        using var ann = await site.JoinAsync("ann@example.com");
+        using var bob = await site.JoinAsync("bob@example.com");
+        using var cy = await site.JoinAsync("cy@example.com");
+        using var dee = await site.JoinAsync("dee@example.com");
+        var body = new { title = "Pay", approvers = (string[])["user:ann@example.com", "user:dee@example.com"] };
+        var request = $"/api/approvals/{(await site.CallAsync(Job, HttpMethod.Post, "/api/approvals", body)).Json.GetProperty("id")}";
+
+        var path = request + "/delegate";
+        var first = await ann.CallAsync(HttpMethod.Post, path, new { to = "user:bob@example.com", reason = "Check the IBAN" });
+        var second = await bob.CallAsync(HttpMethod.Post, path, new { to = "user:cy@example.com", reason = "On a train" });
+
+        (first.Status, second.Status).ShouldBe((200, 200), first.Text + second.Text);
+        var warning = (await cy.GetAsync(request + "/vote-warning")).Text;
+        warning.ShouldContain("Check the IBAN");
+        warning.ShouldContain("On a train");
+        (await dee.GetAsync(request + "/vote-warning")).Text.ShouldNotContain("Check the IBAN");
+    }
 }
