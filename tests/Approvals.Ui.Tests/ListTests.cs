@@ -94,6 +94,37 @@ public sealed class ListTests(BrowserTestSite site)
     }
 
     [Fact]
+    public async Task Request_that_arrives_while_a_filter_loads_is_announced()
+    {
+        string[] approvers = ["user:ova@example.com"];
+        await site.AskAsync(new { title = "Was there", approvers });
+        await using var ova = await Person.SignInAsync(site, "ova@example.com");
+        await ova.WaitForStreamAsync();
+        var loaded = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var arrived = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await ova.Page.RouteAsync(url => url.EndsWith("?sort=priority", StringComparison.Ordinal), HoldAsync, new() { Times = 1 });
+        await ova.Page.GetByText("Filters", new() { Exact = true }).ClickAsync();
+        await ova.Page.GetByLabel("Sort by").SelectOptionAsync("priority");
+        await loaded.Task;
+
+        await site.AskAsync(new { title = "Came meanwhile", approvers });
+        await Expect(ova.Button("1 new").Or(ova.Card("Came meanwhile"))).ToBeVisibleAsync();
+        arrived.SetResult();
+
+        await Expect(ova.Page).ToHaveURLAsync(ova.Url + "/?sort=priority");
+        await ova.Button("1 new").ClickAsync();
+        await Expect(ova.Card("Came meanwhile")).ToBeVisibleAsync();
+
+        async Task HoldAsync(IRoute route)
+        {
+            var outdated = await route.FetchAsync();
+            loaded.SetResult();
+            await arrived.Task;
+            await route.FulfillAsync(new() { Response = outdated });
+        }
+    }
+
+    [Fact]
     public async Task Invalid_filter_is_marked_and_the_list_stays()
     {
         await site.AskAsync(new { title = "Stays in sight", approvers = new[] { "user:sid@example.com" } });
