@@ -73,6 +73,12 @@ public sealed record ApprovalView
     /// <summary>The person who started what asks, as the requester or its workload token says; null if nobody is known.</summary>
     public required Principal? Initiator { get; init; }
 
+    /// <summary>Other names of users who started the run. They cannot vote, and gain no access.</summary>
+    public required IReadOnlyList<Principal> AlsoStartedBy { get; init; }
+
+    /// <summary>The people whom the starters exclude from voting; null unless a service's request names starters.</summary>
+    public required StartersView? Starters { get; init; }
+
     /// <summary>The verified claims of the requester's workload token; null if the requester used another credential.</summary>
     public required WorkloadView? Workload { get; init; }
 
@@ -225,6 +231,8 @@ public sealed record ApprovalView
             Tags = request.Tags,
             Requester = request.Requester,
             Initiator = request.StartedBy,
+            AlsoStartedBy = request.AlsoStartedBy ?? [],
+            Starters = StartersView.Of(request),
             Workload = WorkloadView.Of(request.Workload),
             Policy = request.Policy,
             Concurrency = request.Concurrency,

@@ -22,9 +22,6 @@ public sealed record CreateApprovalCommand(Caller Caller, CreateApprovalRequest 
     /// </summary>
     public Func<PolicyReference?, IdempotencyKey>? KeyForPolicy { get; init; }
 
-    /// <summary>The users who started the run besides the initiator. They are excluded from deciding under all of their names.</summary>
-    public IReadOnlyList<Principal> OtherStarters { get; init; } = [];
-
     /// <summary>Receives the result of the per-minute limit; null if that limit does not apply to the request.</summary>
     public CreateQuota? Quota { get; init; }
 

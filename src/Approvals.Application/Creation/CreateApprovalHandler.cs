@@ -28,7 +28,7 @@ public sealed class CreateApprovalHandler(
     public async Task<CommandResult> HandleAsync(CreateApprovalCommand command, CancellationToken cancellationToken)
     {
         var id = new MintedId(gateway);
-        var starters = await admissions.FindStartersAsync(command.Caller, command.Draft, command.OtherStarters, cancellationToken);
+        var starters = await admissions.FindStartersAsync(command.Caller, command.Draft, cancellationToken);
         var known = await policies.KnownAsync();
         for (var attempt = 1; ; attempt++)
         {

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Approvals.Domain;
 using Approvals.Domain.Policy;
+using Approvals.Domain.Requests;
 using Approvals.Domain.Routing;
 
 namespace Approvals.Application.Creation;
@@ -22,6 +23,10 @@ public sealed record CreatePreview(ApprovalStatus Status, Cause? Cause, string? 
     /// <inheritdoc cref="ApprovalView.Unchecked"/>
     public required IReadOnlyList<string> Unchecked { get; init; }
 
+    /// <summary>The people whom the starters would exclude from voting. Omitted unless a service's request names starters.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public StartersView? Starters { get; init; }
+
     /// <summary>The preview of a new approval.</summary>
     public static CreatePreview Of(Approval created)
     {
@@ -31,6 +36,7 @@ public sealed record CreatePreview(ApprovalStatus Status, Cause? Cause, string? 
             Routing = StageRoutingView.Of(created),
             SkippedStages = SkippedStageView.Of(created),
             Unchecked = UncheckedRule.ReasonsOf(created.Request),
+            Starters = StartersView.Of(created.Request),
         };
     }
 }

@@ -35,7 +35,8 @@ public sealed class CreatePreviewService(ICurrentPolicies policies, AdmissionSer
         if (draft.Policy is null && !draft.UsesClaims())
             return (null, NoConditionReadsSample);
         // Only a service can name an initiator other than itself.
-        var requester = draft.Initiator is null ? PolicyTrial.Requester : Principal.Service(PolicyTrial.Requester.Name);
+        var namesStarters = draft.Initiator is not null || draft.AlsoStartedBy is [_, ..];
+        var requester = namesStarters ? Principal.Service(PolicyTrial.Requester.Name) : PolicyTrial.Requester;
         var job = new Caller(requester, [], Roles.Requester) { Workload = sample };
         var open = new PolicySet((await policies.CurrentAsync()).InForce.Select(PolicyTrial.ForAnyRequester));
         var (result, refusal) = await DecideAsync(job, draft, open, usesAllowances: false, cancellationToken);
@@ -56,7 +57,7 @@ public sealed class CreatePreviewService(ICurrentPolicies policies, AdmissionSer
     private async Task<(DecisionResult? Result, Refusal? Refusal)> DecideAsync(
         Caller caller, CreateApprovalRequest draft, PolicySet known, bool usesAllowances, CancellationToken cancellationToken)
     {
-        var starters = await admissions.FindStartersAsync(caller, draft, [], cancellationToken);
+        var starters = await admissions.FindStartersAsync(caller, draft, cancellationToken);
         var admission = await admissions.EvaluateAsync(draft, starters, known, cancellationToken);
         if (admission.Request is not { } request)
             return (null, admission.Refusal ?? Refusal.Invalid(admission.Errors));

@@ -13,20 +13,11 @@ public sealed class AdmissionService(
     IOlderVersions older, PersonDirectory people, IKnownPeopleStore credentials, RequestDefaults defaults, AdmissionOptions options,
     NewInstallationDefaults? installation = null, MinimumPolicy? minimum = null, ApproverDirectory? approvers = null)
 {
+    private readonly StarterLookup lookup = new(people, credentials, approvers);
+
     /// <summary>Looks up the users who started the run, so that they are excluded from deciding under all of their names.</summary>
-    /// <param name="otherStarters">The users who started the run besides the initiator.</param>
-    public async ValueTask<Starters> FindStartersAsync(Caller caller, CreateApprovalRequest draft, IReadOnlyList<Principal> otherStarters, CancellationToken cancellationToken)
-    {
-        var excluded = otherStarters;
-        foreach (var starter in otherStarters)
-            excluded = [.. excluded.Union((await people.FindAsync(starter, cancellationToken).ConfigureAwait(false))?.NamesNow ?? [])];
-        var initiator = Principal.TryParse(draft.Initiator, out var named) ? await people.FindAsync(named, cancellationToken).ConfigureAwait(false) : null;
-        if (initiator is null && named is not null && caller.RunUsers is null && approvers is not null)
-            excluded = [.. excluded.Union(await approvers.FindNamesakesAsync(named, cancellationToken).ConfigureAwait(false))];
-        var owner = await NamesOfAsync(caller.AgentOwner, cancellationToken).ConfigureAwait(false);
-        var starters = new Starters(caller, initiator) { Others = excluded, Owner = owner };
-        return caller.Workload is null ? starters : await WithRunAsync(starters, named, cancellationToken).ConfigureAwait(false);
-    }
+    public ValueTask<Starters> FindStartersAsync(Caller caller, CreateApprovalRequest draft, CancellationToken cancellationToken) =>
+        lookup.FindAsync(caller, draft, cancellationToken);
 
     /// <summary>Admits or refuses the request under the given policies. The result is valid only while those policies are current.</summary>
     /// <exception cref="OlderVersionException">A node of an older version is up, and it would misread the request.</exception>
@@ -71,44 +62,6 @@ public sealed class AdmissionService(
         }
 
         return Admission.Of(draft, starters with { Requester = caller }, policies, effective, options.IsPolicyRequired);
-    }
-
-    /// <summary>Adds the token's actor, and the user behind a login that the request names, such as that of whoever re-ran a job.</summary>
-    private async Task<Starters> WithRunAsync(Starters starters, Principal? named, CancellationToken cancellationToken)
-    {
-        var caller = starters.Requester;
-        if (named is { IsUser: true } && caller.RunUsers?.UserOf(named.Name) is { } user && user != named)
-        {
-            var (person, isKnown) = await LookUpAsync(user, cancellationToken).ConfigureAwait(false);
-            starters = starters.WithLogin(named, user, person, isKnown);
-            named = starters.MappedInitiator ?? named;
-        }
-
-        if (caller.RunActor is { } actor)
-        {
-            var (person, isKnown) = await LookUpAsync(actor, cancellationToken).ConfigureAwait(false);
-            starters = starters.WithActor(actor, person, isKnown, named);
-        }
-
-        if (starters.VerifiedInitiator is not null || caller.RunUsers?.Remedy is not { } remedy)
-            return starters;
-        var isNamedKnown = named is not null && (await LookUpAsync(named, cancellationToken).ConfigureAwait(false)).IsKnown;
-        return isNamedKnown ? starters : starters with { UnknownInitiatorRemedy = remedy };
-    }
-
-    private async Task<(Person? Person, bool IsKnown)> LookUpAsync(Principal user, CancellationToken cancellationToken)
-    {
-        var person = await people.FindAsync(user, cancellationToken).ConfigureAwait(false);
-        // A user whose credentials have no subject is recorded by name only.
-        return (person, person?.NamesNow.Contains(user) ?? await credentials.IsKnownAsync(user, cancellationToken).ConfigureAwait(false));
-    }
-
-    private async ValueTask<IReadOnlyList<Principal>> NamesOfAsync(Principal? user, CancellationToken cancellationToken)
-    {
-        if (user is null)
-            return [];
-        var person = await people.FindAsync(user, cancellationToken).ConfigureAwait(false);
-        return [.. (person?.NamesNow ?? []).Prepend(user).Distinct()];
     }
 
     /// <summary>

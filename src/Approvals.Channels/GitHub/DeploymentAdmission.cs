@@ -35,9 +35,10 @@ public sealed class DeploymentAdmission(RunStarters starters, CreateApprovalHand
             Link = deployment.Run ?? deployment.Commit,
             Policy = policy?.Name,
             Initiator = users is [var first, ..] ? first.Text : null,
+            AlsoStartedBy = [.. users.Skip(1).Select(user => user.Text)],
             Highlights = policy?.Document.Highlights is null ? HighlightsOf(deployment) : null,
         };
-        return await handler.HandleAsync(new CreateApprovalCommand(caller, draft) { KeyForPolicy = keyOf, OtherStarters = [.. users.Skip(1)] }, cancellationToken);
+        return await handler.HandleAsync(new CreateApprovalCommand(caller, draft) { KeyForPolicy = keyOf }, cancellationToken);
     }
 
     private static List<HighlightSpec> HighlightsOf(GitHubDeployment deployment) =>

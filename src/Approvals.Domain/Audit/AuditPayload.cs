@@ -26,6 +26,10 @@ public sealed record AuditPayload(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Source { get; init; }
 
+    /// <summary>True if version 0.5.0 or later stored a policy with <c>requireInitiator</c>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool RequiresKnownStarter { get; init; }
+
     /// <inheritdoc cref="RecordedEvent.Aliases"/>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<Principal>? SharedNames { get; init; }

@@ -17,6 +17,9 @@ public static class CreateRequestValidator
     /// <summary>The most addresses, and the most channels.</summary>
     public const int MaxNotified = 100;
 
+    /// <summary>The most names in <see cref="ApprovalRequest.AlsoStartedBy"/>.</summary>
+    public const int MaxAlsoStartedBy = 10;
+
     /// <summary>The longest <see cref="ApprovalRequest.Link"/>, in characters. Browsers and proxies take addresses of this length.</summary>
     public const int MaxLink = 2_000;
 
@@ -34,11 +37,16 @@ public static class CreateRequestValidator
             CheckPolicyOnlyFields(errors, draft);
         var request = Read(errors, draft, requester, defaults) with { Policy = policy, Initiator = InitiatorOf(errors, draft, requester, starters) };
         var initiator = starters?.VerifiedInitiator ?? starters?.MappedInitiator ?? request.Initiator;
-        request = request with { Workload = starters?.Workload, Initiator = initiator };
+        request = request with { Workload = starters?.Workload, Initiator = initiator, AlsoStartedBy = AlsoStartedBy(errors, draft) };
         // An outsider's run can have the subject of a run for which people granted an allowance.
         if (request.Workload?.OutsiderEvent is not null && policy is not null)
             request = request with { Allowance = null };
-        request = request with { OtherStarters = starters?.OtherNamesIn(request), InitiatorPerson = request.Initiator is null ? null : starters?.Initiator?.Id };
+        request = request with
+        {
+            OtherStarters = starters is null ? request.AlsoStartedBy : starters.OtherNamesIn(request),
+            InitiatorPerson = request.Initiator is null ? null : starters?.Initiator?.Id,
+            StarterMatches = starters?.Matches,
+        };
         request = request with { HasPolicyHighlights = !hasOwnHighlights && request.Highlights is not null };
         if (hasOwnHighlights && request.ContextHash.Length > 0)
             HighlightSpecReader.CheckValues(errors, request.Highlights ?? [], request.Context);
@@ -97,8 +105,31 @@ public static class CreateRequestValidator
     /// <summary>Checks that the named approvers can meet the quorum, unless there are other errors.</summary>
     internal static void CheckReachable(ValidationErrors errors, RequestTerms terms, ApprovalRequest request)
     {
-        if (!errors.Any && !Reachability.IsReachable(request))
-            errors.Add(terms.Stages is null ? "approvers" : "stages", $"There are not enough approvers to reach the quorum. The requester{(request is { Initiator: null, Workload: null } ? "" : " and the initiator")} cannot vote unless self-approval is allowed.");
+        if (errors.Any || Reachability.IsReachable(request))
+            return;
+
+        var excluded = request is { Initiator: null, Workload: null } ? "The requester" : "The requester and the initiator";
+        if (request.AlsoStartedBy is not null)
+            excluded = "The requester and the users who started the run";
+        errors.Add(
+            terms.Stages is null ? "approvers" : "stages",
+            $"There are not enough approvers to reach the quorum. {excluded} cannot vote unless self-approval is allowed.");
+    }
+
+    private static List<Principal>? AlsoStartedBy(ValidationErrors errors, CreateApprovalRequest draft)
+    {
+        var texts = draft.AlsoStartedBy ?? [];
+        errors.Add("alsoStartedBy", $"Must have at most {MaxAlsoStartedBy} names.", when: texts.Count > MaxAlsoStartedBy);
+        List<Principal> users = [];
+        foreach (var (index, text) in texts.Take(MaxAlsoStartedBy).Index())
+        {
+            if (!Principal.TryParse(text, out var user) || !user.IsUser)
+                errors.Add($"alsoStartedBy[{index}]", Principal.DescribeError(text, "Must be a user who started the run (user:NAME)."));
+            else if (!users.Contains(user))
+                users.Add(user);
+        }
+
+        return users.Count == 0 ? null : users;
     }
 
     /// <summary>Who asks with an own token is the one who started it, so nobody else can be named.</summary>

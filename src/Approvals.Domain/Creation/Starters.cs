@@ -20,8 +20,8 @@ public sealed record Starters(Caller Requester, Person? Initiator)
     /// <summary>The known user behind the platform login that the request names as its initiator.</summary>
     public Principal? MappedInitiator { get; init; }
 
-    /// <summary>Set if the workload's entry maps actors, but no known user started the run. It says which setting to change.</summary>
-    public string? UnknownInitiatorRemedy { get; init; }
+    /// <summary>Each starter with the people whom it matches. Null if there are no starters, or if they were not looked up.</summary>
+    public IReadOnlyList<StarterMatch>? Matches { get; init; }
 
     /// <summary>True if the policy excludes the agent's owner from deciding.</summary>
     public bool ExcludesOwner { get; init; }
@@ -59,7 +59,21 @@ public sealed record Starters(Caller Requester, Person? Initiator)
     public bool IsRequester(Principal initiator) => Requester.Is(initiator);
 
     /// <summary>The names besides the requester and the initiator that are excluded from deciding; null if there are none.</summary>
-    public IReadOnlyList<Principal>? OtherNamesIn(ApprovalRequest request) => Others.Count == 0 ? OwnNamesIn(request) : [.. Others.Union(OwnNamesIn(request) ?? [])];
+    public IReadOnlyList<Principal>? OtherNamesIn(ApprovalRequest request)
+    {
+        var others = Others.Union(request.AlsoStartedBy ?? []).Where(name => name != request.Initiator);
+        List<Principal> names = [.. others.Union(OwnNamesIn(request) ?? [])];
+        return names.Count == 0 ? null : names;
+    }
+
+    /// <summary>Excludes the agent's owner from deciding, and lists the owner with the starters if there are any.</summary>
+    public Starters WithOwnerExcluded()
+    {
+        var excluding = this with { Others = [.. Others.Union(Owner)], ExcludesOwner = true };
+        if (Matches is null || Owner is not [var owner, ..])
+            return excluding;
+        return excluding with { Matches = [.. Matches.Where(match => match.Name != owner), new StarterMatch(owner, [owner])] };
+    }
 
     /// <summary>The names that are excluded from deciding because of a credential, and not because the request says so.</summary>
     public IEnumerable<Principal> VerifiedNames() => (Requester.Person?.NamesNow ?? [])

@@ -101,10 +101,9 @@ public sealed record Admission
         var differences = PolicyTerms.Differences(errors, policy.Document, draft, held);
         if (errors.Any)
             return new Admission { Errors = errors.ToErrors() };
-        if (policy.Document.ExcludeOwner == true)
-            starters = starters with { Others = [.. starters.Others.Union(starters.Owner)], ExcludesOwner = true };
+        var counted = policy.Document.ExcludeOwner == true ? starters.WithOwnerExcluded() : starters;
         var (request, faults) = CreateRequestValidator.Validate(
-            PolicyTerms.Apply(policy.Document, draft), caller.Name, defaults, policy.Reference, hasOwnHighlights: policy.Document.Highlights is null, starters);
+            PolicyTerms.Apply(policy.Document, draft), caller.Name, defaults, policy.Reference, hasOwnHighlights: policy.Document.Highlights is null, counted);
         if (request is null)
             return new Admission { Errors = faults };
         if (FormEnforcement.ErrorsIn(policy.Document, request.Context) is { Count: > 0 } invalid)
@@ -118,15 +117,14 @@ public sealed record Admission
         }
 
         request = request with { ExcludesResetAccounts = policy.RestrictsOverrides, ForbidsOverride = policy.Document.AllowOverride == false };
-        if (policy.Document.RequireInitiator == true && starters.UnknownInitiatorRemedy is { } remedy)
+        if (policy.Document.RequireInitiator == true
+            && InitiatorRequirement.UnmetBy(request, starters, policy.AcceptsAnyInitiator) is { } unmet)
         {
-            var fields = new Dictionary<string, string[]>(StringComparer.Ordinal) { ["initiator"] = [remedy] };
-            return Refuse(caller, $"Policy {policy.Name} requires an initiator, but no known user started this run. {remedy}", fields);
+            var fields = new Dictionary<string, string[]>(StringComparer.Ordinal) { ["initiator"] = [unmet.Remedy] };
+            return Refuse(caller, $"Policy {policy.Name} {unmet.Message}", fields);
         }
 
-        return policy.Document.RequireInitiator == true && request.StartedBy is null
-            ? Refuse(caller, $"Policy {policy.Name} requires an initiator.", new Dictionary<string, string[]>(StringComparer.Ordinal) { ["initiator"] = ["Specify the user who started the run, as user:NAME."] })
-            : Accept(WithVetoChannels(request, policy, defaults), caller);
+        return Accept(WithVetoChannels(request, policy, defaults), caller);
     }
 
     private static Admission Accept(ApprovalRequest request, Caller caller) => request.Stages.Count == 0 && AutomaticDecision.Of(request) is null

@@ -24,6 +24,9 @@ public sealed record NamedPolicy(string Name, int Version, PolicyDocument Docume
     /// <summary>True after a delete. Its requesters stay bound, because otherwise a delete would let them choose their own rules.</summary>
     public bool IsDeleted { get; init; }
 
+    /// <summary>True for a version with <c>requireInitiator</c> that was stored before 0.5.0. Any name satisfies it.</summary>
+    public bool AcceptsAnyInitiator { get; init; }
+
     /// <summary>True if the policy names no requesters.</summary>
     public bool IsForAnyone => requesters.Length == 0;
 

@@ -29,7 +29,12 @@ public sealed record PolicyChange(string Name, int PolicyVersion, JournalRow Row
             : (Put, JsonSerializer.Serialize(document, DomainJson.Compact.PolicyDocument));
         var version = (last?.PolicyVersion ?? 0) + (document is null ? 0 : 1);
         var number = (last?.Row.Version ?? 0) + 1;
-        var payload = JsonSerializer.Serialize(new AuditPayload(type, by.Name, by.Channel, by.Address, key, salt, new RawJson(body)) { Source = source }, DomainJson.Compact.AuditPayload);
+        var content = new AuditPayload(type, by.Name, by.Channel, by.Address, key, salt, new RawJson(body))
+        {
+            Source = source,
+            RequiresKnownStarter = document?.RequireInitiator == true,
+        };
+        var payload = JsonSerializer.Serialize(content, DomainJson.Compact.AuditPayload);
         var record = JsonSerializer.Serialize(
             new PolicyRecord { Policy = name, PolicyVersion = version, Version = number, Type = type, At = now, PayloadHash = HashChain.Sha256(payload) }, DomainJson.Compact.PolicyRecord);
         var previous = last?.Row.Hash ?? HashChain.Genesis;
@@ -50,12 +55,14 @@ public sealed record PolicyChange(string Name, int PolicyVersion, JournalRow Row
     public NamedPolicy ToPolicy()
     {
         var payload = Payload();
-        return new NamedPolicy(Name, PolicyVersion, JsonSerializer.Deserialize(payload.Event.Text, DomainJson.Compact.PolicyDocument)!)
+        var document = JsonSerializer.Deserialize(payload.Event.Text, DomainJson.Compact.PolicyDocument)!;
+        return new NamedPolicy(Name, PolicyVersion, document)
         {
             UpdatedAt = Row.At,
             UpdatedBy = payload.Actor!,
             Source = payload.Source,
             IsDeleted = Row.Type == Delete,
+            AcceptsAnyInitiator = document.RequireInitiator == true && !payload.RequiresKnownStarter,
         };
     }
 

@@ -19,5 +19,6 @@ public static class PolicyTrial
         {
             UpdatedAt = policy.UpdatedAt,
             UpdatedBy = policy.UpdatedBy,
+            AcceptsAnyInitiator = policy.AcceptsAnyInitiator,
         };
 }

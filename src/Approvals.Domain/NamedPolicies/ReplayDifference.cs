@@ -33,18 +33,23 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
     public static ReplayDifference? Of(Approval past, PolicyDocument draft, RequestDefaults defaults, MinimumPolicy minimum)
     {
         var original = past.Request;
-        var sent = new CreateApprovalRequest { Title = original.Title, Context = original.Context, WorkflowId = original.WorkflowId, Initiator = original.Initiator?.Text };
+        var sent = new CreateApprovalRequest
+        {
+            Title = original.Title,
+            Context = original.Context,
+            WorkflowId = original.WorkflowId,
+            Initiator = original.Initiator?.Text,
+            AlsoStartedBy = original.AlsoStartedBy?.Select(name => name.Text).ToList(),
+        };
         var starters = new Starters(new Caller(original.Requester, [], Roles.Requester) { Workload = original.Workload }, null)
         {
             VerifiedInitiator = original.Workload?.HasVerifiedInitiator == true ? original.Initiator : null,
+            Matches = original.StarterMatches,
             Approvers = draft.UsesAlternatives() ? KnownApprovers.RecordedIn(original) : null,
         };
         var (request, errors) = CreateRequestValidator.Validate(
             PolicyTerms.Apply(draft, sent), original.Requester, defaults, original.Policy, hasOwnHighlights: false, starters);
-        var refusal = request is null ? errors.First().Value[0]
-            : FormEnforcement.ErrorsIn(draft, request.Context).FirstOrDefault() is ({ } field, var faults) ? $"{field}: {faults[0]}"
-            : draft.RequireInitiator == true && request.StartedBy is null ? "The policy requires an initiator."
-            : minimum.Violation(request);
+        var refusal = request is null ? errors.First().Value[0] : RefusalOf(request, starters, draft, minimum);
         var difference = refusal is null
             ? Compare(past, minimum.Restrict(request! with { ForbidsOverride = draft.AllowOverride == false }))
             : (ReplayChange.Refuses, $"refused: {refusal}");
@@ -87,6 +92,18 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
 
     private static bool WasRefusedByPeople(Approval past) =>
         past is Approval.Decided { Decision: { Outcome: Outcome.Rejected, Cause: Cause.Votes or Cause.Override or Cause.Unreachable } } or Approval.Decided { Revocation: not null };
+
+    private static string? RefusalOf(ApprovalRequest request, Starters starters, PolicyDocument draft, MinimumPolicy minimum)
+    {
+        if (FormEnforcement.ErrorsIn(draft, request.Context).FirstOrDefault() is ({ } field, var faults))
+            return $"{field}: {faults[0]}";
+
+        // A request from before version 0.5.0 does not record whether its initiator was known.
+        var acceptsAnyName = starters.Matches is null;
+        if (draft.RequireInitiator == true && InitiatorRequirement.UnmetBy(request, starters, acceptsAnyName) is { } unmet)
+            return $"The policy {unmet.Message}";
+        return minimum.Violation(request);
+    }
 
     private static string Describe(Approval past) => past switch
     {

@@ -25,13 +25,22 @@ public static class Participation
         && (approval.MayBeRequester(caller)
             || (approval.Request.Initiator is { } initiator && approval.MayBe(caller.Participant, new(initiator, approval.Request.InitiatorPerson)))
             || approval.Request.OtherStarters?.Any(name => approval.MayBe(caller.Participant, new(name))) == true
-            || HasLoginOfInitiator(approval.Request, caller));
+            || OwnsLoginOfStarter(approval.Request, caller)
+            || HasAddressOfStarter(approval.Request, caller));
+
+    /// <summary>An operator may give the caller a login while the request is pending.</summary>
+    private static bool OwnsLoginOfStarter(ApprovalRequest request, Caller caller) =>
+        caller.Person?.Logins?.Any(login => login == request.Initiator || request.OtherStarters?.Contains(login) == true) == true;
 
     /// <summary>A CI platform reports a login such as <c>ann</c>, and ann@example.com may first sign in after the request.</summary>
-    private static bool HasLoginOfInitiator(ApprovalRequest request, Caller caller) =>
-        request is { Initiator: { } login, InitiatorPerson: null, Workload: null }
-        && login != request.Requester
-        && (caller.Person?.NamesNow ?? [caller.Self]).Any(name => name.HasLogin(login));
+    private static bool HasAddressOfStarter(ApprovalRequest request, Caller caller)
+    {
+        var logins = (request.StarterMatches ?? []).Where(match => match.IsLogin).Select(match => match.Name);
+        // A request that version 0.4.0 stored has no matches.
+        if (request is { Initiator: { } initiator, InitiatorPerson: null, Workload: null })
+            logins = logins.Append(initiator);
+        return logins.Any(login => (caller.Person?.NamesNow ?? [caller.Self]).Any(name => name.HasLogin(login)));
+    }
 
     /// <summary>
     /// True if this person may be one of those who approved: by an override, an allowance, a vote or a delegate's vote. For votes, the

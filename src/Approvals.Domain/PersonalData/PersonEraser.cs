@@ -68,6 +68,8 @@ public static class PersonEraser
         Requester = request.Requester,
         Initiator = request.Initiator,
         OtherStarters = request.OtherStarters,
+        AlsoStartedBy = request.AlsoStartedBy,
+        StarterMatches = request.StarterMatches,
         Policy = request.Policy,
         ValidForMs = request.ValidForMs,
         Allowance = request.Allowance,

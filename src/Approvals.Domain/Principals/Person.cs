@@ -14,6 +14,10 @@ public sealed record Person(Guid Id, IReadOnlyList<HeldName> Names)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public AccountOrigin? Account { get; init; }
 
+    /// <summary>The person's names on other platforms, or null if there are none. They exclude from voting, and permit nothing.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<Principal>? Logins { get; init; }
+
     /// <summary>Links to other accounts that had one of this person's names, or whose name the caller's credential shows. Null if there are none.</summary>
     [JsonPropertyName("namesakes")]
     public IReadOnlyList<Alias>? Aliases { get; init; }

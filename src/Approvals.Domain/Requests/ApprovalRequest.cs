@@ -49,6 +49,17 @@ public sealed record ApprovalRequest
     public Guid? InitiatorPerson { get; init; }
 
     /// <summary>
+    /// The other starters, as the requester named them; null if there are none. They are excluded through <see cref="OtherStarters"/>,
+    /// which version 0.4.0 enforces too.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<Principal>? AlsoStartedBy { get; init; }
+
+    /// <summary>Each starter with the people whom it matched. Null if there are no starters, and before version 0.5.0.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<StarterMatch>? StarterMatches { get; init; }
+
+    /// <summary>
     /// Other users who started the run, an excluded agent owner, and the requester's and initiator's other names that the request lists
     /// as approvers. Null if there are none.
     /// </summary>

@@ -29,6 +29,8 @@ public sealed record CreateApprovalRequest : RequestTerms
 
     public string? Initiator { get; init; }
 
+    public IReadOnlyList<string?>? AlsoStartedBy { get; init; }
+
     public string? Concurrency { get; init; }
 
     public string? Link { get; init; }

@@ -122,6 +122,7 @@ internal static class BatchForms
                 found.Add(new BatchItem(view, $"{entry.Id}:{entry.Revision}", warning)
                 {
                     Shown = shown,
+                    Starters = approval is Approval.Pending ? StartersView.SummaryOf(approval.Request) : null,
                     Summary = shown is { Offer.IsOffered: true } ? null : RowSummary.Of(approval.Request, context.RequestAborted),
                     Obstacle = isRejection ? null : tooLong ?? BatchItem.ObstacleOf(approval) ?? (warning is null ? null : ReviewIndividually),
                 });

@@ -15,6 +15,9 @@ public sealed record BatchItem(ApprovalView View, string Ticket, string? Warning
     /// <summary>The content of the request; null in a bulk rejection.</summary>
     public ShownRequest? Shown { get; init; }
 
+    /// <summary>Says who is excluded from voting; null if the request names no starters.</summary>
+    public string? Starters { get; init; }
+
     /// <summary>Why the request has to be decided by itself; null when it can be decided with the others.</summary>
     public string? Obstacle { get; init; }
 

@@ -60,6 +60,7 @@ internal sealed class DraftTrials(IApprovalReader reader, CreatePreviewService p
             Context = past.Request.Context,
             WorkflowId = past.Request.WorkflowId,
             Initiator = past.Request.Initiator?.Text,
+            AlsoStartedBy = past.Request.AlsoStartedBy?.Select(name => name.Text).ToList(),
         };
         return await TryAsync(draft, request, past.Request.Workload, past.Request, cancellationToken);
     }

@@ -26,6 +26,7 @@ public sealed class RequestsReferenceTests
         ("policy",
             "The [named policy](../rules/policies.md) to apply. If only one policy lists the requester, that policy is the default."),
         ("initiator", "The user on whose behalf a service creates the request, as `user:NAME`. Like the requester, the initiator cannot vote."),
+        ("alsoStartedBy", "Up to 10 more `user:NAME` values for people who started the run. They cannot vote, and gain no access."),
         ("concurrency", "A concurrency group. A newer request with the same requester, policy, workflow and group supersedes this request, unless `autoReject` rejects the newer one."),
         ("approvers", "The users, groups and services that can vote, such as `group:security`. Defaults to any user with the approver role."),
         ("requireMinApprovers", "The quorum: how many of `approvers` must approve. Defaults to 1."),

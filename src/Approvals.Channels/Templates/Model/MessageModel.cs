@@ -203,6 +203,7 @@ internal static class ApprovalModel
             ["descriptionLimit"] = Math.Max(StartOfDescription, content.Description.Length <= limit.Characters ? limit.Characters : 0),
             ["requester"] = names.Text(request.Requester),
             ["startedBy"] = OriginText.StarterOf(request, names),
+            ["starters"] = approval is Approval.Pending ? StartersView.SummaryOf(request) : null,
             ["verified"] = MessageVerification.Of(content.Facts.Verified, limit),
             ["warnings"] = content.RequestWarnings.ToList<object?>(),
             ["policy"] = OriginText.RulesOf(request),

@@ -1,0 +1,108 @@
+using Approvals.Application.People;
+using Approvals.Domain.Creation;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+
+namespace Approvals.Application.NamedPolicies;
+
+/// <summary>Finds the people who started a run, so that they are excluded from voting under all of their names.</summary>
+internal sealed class StarterLookup(PersonDirectory people, IKnownPeopleStore credentials, ApproverDirectory? approvers)
+{
+    public async ValueTask<Starters> FindAsync(Caller caller, CreateApprovalRequest draft, CancellationToken cancellationToken)
+    {
+        var named = UserOf(draft.Initiator);
+        var initiator = named is null ? null : await people.FindAsync(named, cancellationToken);
+        var starters = new Starters(caller, initiator) { Owner = await NamesOfAsync(caller.AgentOwner, cancellationToken) };
+        if (caller.Workload is not null)
+            starters = await WithRunAsync(starters, named, cancellationToken);
+
+        foreach (var name in NamesIn(caller, draft))
+            starters = await WithMatchAsync(starters, name, cancellationToken);
+        return starters;
+    }
+
+    /// <summary>The request's starters and the token's actor. Validation reports the invalid names.</summary>
+    private static List<Principal> NamesIn(Caller caller, CreateApprovalRequest draft)
+    {
+        // A user who calls is the initiator, and is excluded as the requester.
+        var initiator = caller.Self.IsUser ? null : draft.Initiator;
+        var texts = (draft.AlsoStartedBy ?? []).Take(CreateRequestValidator.MaxAlsoStartedBy).Prepend(initiator);
+        List<Principal> names = [.. texts.Select(UserOf).OfType<Principal>().Distinct()];
+        if (caller.RunActor is { } actor && !names.Exists(name => name == actor || MappedUser(caller, name) == actor))
+            names.Insert(0, actor);
+        return names;
+    }
+
+    private static Principal? UserOf(string? text) => Principal.TryParse(text, out var name) && name.IsUser ? name : null;
+
+    private static Principal? MappedUser(Caller caller, Principal login) => caller.RunUsers?.UserOf(login.Name);
+
+    private async Task<Starters> WithMatchAsync(Starters starters, Principal name, CancellationToken cancellationToken)
+    {
+        List<Principal> excluded = [];
+        List<Principal> known = [];
+        foreach (var user in new[] { MappedUser(starters.Requester, name), name }.OfType<Principal>().Distinct())
+        {
+            var (person, isKnown) = await LookUpAsync(user, cancellationToken);
+            // An unknown user may sign in for the first time while the request is pending.
+            excluded.Add(user);
+            // The initiator's other names are excluded through the ID that the request records.
+            if (person is not null && person.Id != starters.Initiator?.Id)
+                excluded.AddRange(person.NamesNow);
+            if (isKnown)
+                known.Add(user);
+        }
+
+        var isLogin = known.Count == 0;
+        var owners = await FindOwnersAsync(name, isLogin, cancellationToken);
+        foreach (var owner in owners)
+            excluded.AddRange(await NamesOfAsync(owner, cancellationToken));
+
+        var match = new StarterMatch(name, [.. known.Union(owners)]) { IsLogin = isLogin };
+        return starters with { Others = [.. starters.Others.Union(excluded)], Matches = [.. starters.Matches ?? [], match] };
+    }
+
+    /// <summary>Giving a login to one person never lets another person vote, so the owner does not replace the namesakes.</summary>
+    private async Task<List<Principal>> FindOwnersAsync(Principal login, bool includesNamesakes, CancellationToken cancellationToken)
+    {
+        List<Principal> owners = [];
+        if (includesNamesakes && approvers is not null)
+            owners.AddRange(await approvers.FindNamesakesAsync(login, cancellationToken));
+        return owners;
+    }
+
+    /// <summary>Adds the token's actor, and the user behind a login that the request names, such as the user who re-ran a job.</summary>
+    private async Task<Starters> WithRunAsync(Starters starters, Principal? named, CancellationToken cancellationToken)
+    {
+        var caller = starters.Requester;
+        if (named is not null && MappedUser(caller, named) is { } user && user != named)
+        {
+            var (person, isKnown) = await LookUpAsync(user, cancellationToken);
+            starters = starters.WithLogin(named, user, person, isKnown);
+            named = starters.MappedInitiator ?? named;
+        }
+
+        if (caller.RunActor is { } actor)
+        {
+            var (person, isKnown) = await LookUpAsync(actor, cancellationToken);
+            starters = starters.WithActor(actor, person, isKnown, named);
+        }
+
+        return starters;
+    }
+
+    private async Task<(Person? Person, bool IsKnown)> LookUpAsync(Principal user, CancellationToken cancellationToken)
+    {
+        var person = await people.FindAsync(user, cancellationToken);
+        // A user whose credentials have no subject is recorded by name only.
+        return (person, person?.NamesNow.Contains(user) ?? await credentials.IsKnownAsync(user, cancellationToken));
+    }
+
+    private async ValueTask<IReadOnlyList<Principal>> NamesOfAsync(Principal? user, CancellationToken cancellationToken)
+    {
+        if (user is null)
+            return [];
+        var person = await people.FindAsync(user, cancellationToken);
+        return [.. (person?.NamesNow ?? []).Prepend(user).Distinct()];
+    }
+}
