@@ -12,7 +12,7 @@ deploy:
     APPROVERS: group:ops
     # Approvers see this JSON object. To show files too, list them in APPROVAL_FILES, one per line.
     APPROVAL_CONTEXT: '{"environment": "production"}'
-    APPROVAL_INITIATOR: user:$GITLAB_USER_LOGIN
+    APPROVAL_INITIATOR: user:$GITLAB_USER_EMAIL
     # A retried job has a new ID, so it creates a new request. That request supersedes any that a killed job left pending.
     APPROVAL_RUN_KEY: gitlab-job-$CI_JOB_ID
     APPROVAL_CONCURRENCY: $CI_PROJECT_PATH $CI_JOB_NAME

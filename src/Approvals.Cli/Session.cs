@@ -6,6 +6,7 @@ using Approvals.Cli.Login;
 using Approvals.Cli.Output;
 using Approvals.Cli.Service;
 using Approvals.Client;
+using Approvals.Client.Ci;
 using Approvals.Client.Transport;
 using Spectre.Console.Rendering;
 
@@ -54,6 +55,9 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     public TimeProvider Time { get; } = time ?? TimeProvider.System;
 
     public TextWriter Output => terminal.Output;
+
+    /// <summary>All requests of the command share them, so that it learns only once what the server accepts.</summary>
+    public RunStarters Starters => field ??= RunStarters.Of(environment);
 
     public SignalRouter Signals { get; init; } = new();
 

@@ -241,6 +241,7 @@ public sealed class WorkflowTests : IAsyncLifetime
     [InlineData("""{"title":"t","timeoutMs":0.5}""", "'timeoutMs' must be between 0 and ten years, in milliseconds.")]
     [InlineData("""{"title":"t","requireMinApprovers":4294967297}""", "'requireMinApprovers' must be between 1 and 500.")]
     [InlineData("""{"title":"t","initiator":"group:ops"}""", "'initiator' must be user:NAME.")]
+    [InlineData("""{"title":"t","alsoStartedBy":["group:ops"]}""", "'alsoStartedBy' must be a list of at most ten user:NAME.")]
     [InlineData("""{"title":"t","validForMs":0}""", "'validForMs' must be at least 1 millisecond.")]
     [InlineData("""{"title":null}""", "'title' is required.")]
     [InlineData("""{"title":"t","timeoutAction":"escalate","escalation":null}""", "'escalation' is required when 'timeoutAction' is escalate.")]

@@ -85,6 +85,8 @@ export interface CreateApproval {
   priority?: Priority | undefined;
   /** The person who started the run, as `user:NAME`. They do not vote. */
   initiator?: Principal | undefined;
+  /** Up to ten more `user:` names that cannot vote, such as the user who started a re-run. Needs server version 0.5.0. */
+  alsoStartedBy?: readonly Principal[] | undefined;
   /** A newer request with the same text replaces a pending one. */
   concurrency?: string | undefined;
   /** How long an approval counts; absent: for ever. */
@@ -135,6 +137,15 @@ export interface Workload {
   claims: Record<string, unknown>;
 }
 
+/** The people whom the starters of a request exclude from voting. */
+export interface Starters {
+  excluded: Principal[];
+  /** The names that match no known person. */
+  unmatched: Principal[];
+  /** The sentence that approvers read. */
+  summary: string;
+}
+
 /** The body of `POST /api/approvals/{id}/result`. */
 export interface ResultReport {
   outcome: "succeeded" | "failed";
@@ -172,6 +183,10 @@ export interface Approval {
   policy: { name: string; version: number } | null;
   requester: Principal;
   initiator: Principal | null;
+  /** Other names that cannot vote. Servers before 0.5.0 omit it. */
+  alsoStartedBy?: Principal[];
+  /** null unless a service's request names starters. Servers before 0.5.0 omit it. */
+  starters?: Starters | null;
   /** null unless the requester authenticated with a workload token. Servers before 0.3.0 omit it. */
   workload?: Workload | null;
   approvers: Principal[];
@@ -253,6 +268,7 @@ export interface Preview {
   skippedStages?: SkippedStage[];
   /** Missing before server 0.3.0. */
   unchecked?: string[];
+  starters?: Starters;
 }
 
 /** What a policy lets people allow when they approve, and after the decision what they allowed for later requests like this one. */

@@ -4,7 +4,7 @@ import type { Approval, CreateApproval, Preview } from "./contracts.js";
 import { ApprovalsError, Rejected } from "./errors.js";
 import { type ApprovalsClientOptions, newKey } from "./exchange.js";
 import { withdrawnAtExit } from "./exit.js";
-import { createWithInitiator } from "./initiator.js";
+import { RunStarters } from "./starters.js";
 import { Counts, isNamedByEnvironment, keyOf, stepOfEnvironment } from "./step.js";
 import { runAndReport, use } from "./use.js";
 
@@ -21,7 +21,7 @@ export interface AskOptions extends Omit<CreateApproval, "title"> {
   signal?: AbortSignal | undefined;
   /** Withdraws the request when the process is told to end, so that nobody is asked for a job that was cancelled. */
   cancelOnExit?: boolean | undefined;
-  /** Gets the request while people decide. Absent: the link to it is printed on standard error. */
+  /** Gets the request while people decide. Absent: its link and `starters.summary` are printed on standard error. */
   onAsked?: ((approval: Approval) => void) | undefined;
 }
 
@@ -55,6 +55,7 @@ interface Asking {
 /** Asks people, and lets the program go on only when they have approved. */
 export class Gate {
   private readonly options: ApprovalsClientOptions;
+  private readonly starters = new RunStarters();
   private made: ApprovalsClient | undefined;
 
   constructor(options: ApprovalsClientOptions = {}) {
@@ -68,7 +69,7 @@ export class Gate {
   }
 
   /**
-   * Asks, waits for as long as it takes, and returns the approval. In CI, the user who started the run cannot vote.
+   * Asks, waits for as long as it takes, and returns the approval. In CI, the users who started the run cannot vote.
    *
    * @throws NotApproved for every reason not to proceed. Its subclass `Rejected` covers a rejection, cancellation or timeout.
    */
@@ -157,8 +158,8 @@ export class Gate {
   }
 
   private create({ request, key, isReusable }: Asking, signal?: AbortSignal): Promise<Approval> {
-    return createWithInitiator(request, (body) =>
-      isReusable ? this.client.createUntilCollected(body, key, signal) : this.client.create(body, key, signal));
+    return this.starters.create(request, key, (body, next) =>
+      isReusable ? this.client.createUntilCollected(body, next, signal) : this.client.create(body, next, signal));
   }
 
   private decideOrWithdraw(asking: Asking): Promise<Approval> {
@@ -177,7 +178,10 @@ export class Gate {
     });
   }
 
-  private readonly print = ({ id }: Approval) => console.error(`Waiting for ${this.client.url}/approvals/${id}`);
+  private readonly print = ({ id, starters }: Approval) => {
+    if (starters) console.error(starters.summary);
+    console.error(`Waiting for ${this.client.url}/approvals/${id}`);
+  };
 }
 
 /** Asks the service at `APPROVALS_URL` with the key in `APPROVALS_TOKEN`. */

@@ -35,7 +35,9 @@ internal static class RequestCommand
                 // Exit code 0 of a waiting command means "approved", so a dry run must not return it.
                 if (isWaiting)
                     throw new UsageException("--dry-run cannot be combined with --wait or --wait-for.");
-                session.Print(parsed, ApprovalView.Preview(await session.Api(parsed).PreviewAsync(request, claims, cancellationToken)));
+                var api = session.Api(parsed);
+                var preview = await session.Starters.SendAsync(request, body => api.PreviewAsync(body, claims, cancellationToken));
+                session.Print(parsed, ApprovalView.Preview(preview));
                 return ExitCodes.Ok;
             }
 
@@ -47,8 +49,7 @@ internal static class RequestCommand
 
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
             await using var parent = isWithdrawn ? ParentProcess.OnEnd(stop.Cancel) : null;
-            var approval = await RequestCreation.CreateAsync(
-                session, (next, token) => client.CreateAsync(request, next, token), chosen, isWithdrawn, stop.Token);
+            var approval = await RequestCreation.CreateAsync(session, request, client.CreateAsync, chosen, isWithdrawn, stop.Token);
             if (isWaiting)
                 return await new DecisionWait(session, client, parsed.GetValue(limit), isWithdrawn, parsed.GetValue(audience)).RunAsync(parsed, approval, stop.Token);
             session.Print(parsed, ApprovalView.Details(approval, session.PageOf(approval.Id)));

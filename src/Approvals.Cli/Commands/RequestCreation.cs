@@ -7,19 +7,20 @@ namespace Approvals.Cli.Commands;
 /// <summary>Creates the request of a command, and says how to retry if the outcome is unknown.</summary>
 internal static class RequestCreation
 {
-    /// <param name="create">Sends the request with the given idempotency key.</param>
+    /// <param name="create">Sends a body with an idempotency key.</param>
     /// <param name="mayWithdraw">Whether the caller withdraws the request after an interruption, for which it needs the response.</param>
     public static async Task<Approval> CreateAsync(
-        Session session, Func<string, CancellationToken, Task<Approval>> create, string key, bool mayWithdraw, CancellationToken stop)
+        Session session, CreateApproval request, Func<CreateApproval, string, CancellationToken, Task<Approval>> create, string key,
+        bool mayWithdraw, CancellationToken stop)
     {
         using var creation = new CancellationTokenSource(Timeout.InfiniteTimeSpan, session.Time);
         await using var interruption = stop.Register(() => creation.CancelAfter(mayWithdraw ? DecisionWait.LongestExit : TimeSpan.Zero));
         try
         {
-            var approval = await create(key, creation.Token);
+            var approval = await SendAsync(key);
             // An earlier run had the same key, and withdrew its request when it was stopped. That is no answer for this one.
             for (var next = key + "+"; DecisionWait.HasWithdrawn(approval); next += "+")
-                approval = await create(next, creation.Token);
+                approval = await SendAsync(next);
             return approval;
         }
         catch (ArgumentException wrong)
@@ -35,6 +36,9 @@ internal static class RequestCreation
             session.Terminal.Tell(HowToRepeat(key));
             throw;
         }
+
+        Task<Approval> SendAsync(string next) =>
+            session.Starters.CreateAsync(request, next, (body, name) => create(body, name, creation.Token), session.Terminal.Tell);
     }
 
     private static string HowToRepeat(string key) =>

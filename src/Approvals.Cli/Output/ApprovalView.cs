@@ -29,6 +29,8 @@ internal static class ApprovalView
         ("Verified by", Format.Text(approval.Workload?.Issuer)),
         ("Verified claims", Lines(approval.Workload is { } workload ? WorkloadText.Claims(workload) : [])),
         ("Started by", Format.Text(StartedBy(approval.Initiator, approval.Requester, approval.Workload is not null))),
+        ("Also started by", Format.Text(string.Join(", ", approval.AlsoStartedBy))),
+        ("Voting", Format.Text(approval.Starters?.Summary)),
         ("Policy", Format.Text(PolicyOf(approval.Policy))),
         ("Workflow", Format.Text(string.Join(" / ", new[] { approval.WorkflowId, approval.JobId }.OfType<string>()))),
         ("Concurrency", Format.Text(approval.Concurrency)),
@@ -61,6 +63,7 @@ internal static class ApprovalView
         ("Unchecked", UncheckedRules(preview.Unchecked ?? [])),
         ("Policy", Format.Text(PolicyOf(preview.Policy))),
         ("Would ask", Lines(preview.Status == ApprovalStatus.Pending ? preview.Stages.Select(StageLine) : [])),
+        ("Voting", Format.Text(preview.Starters?.Summary)),
         ("Routing", Lines(RoutingOf(preview))));
 
     /// <returns>Null if every rejection rule was checked.</returns>

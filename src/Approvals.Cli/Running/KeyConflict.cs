@@ -15,7 +15,7 @@ internal static class KeyConflict
     public static string Describe(Approval? earlier, CreateApproval request, Uri? page)
     {
         var differences = earlier is null ? [] : DifferencesOf(earlier, request).ToList();
-        var what = differences.Count == 0 ? "its options" : string.Join("; ", differences);
+        var what = differences.Count == 0 ? "its options or in the users who started the run" : string.Join("; ", differences);
         var next = earlier?.Status == ApprovalStatus.Pending ? $" The other request is still pending: {page}" : "";
         return HiddenCharacters.MarkLine(
             $"This idempotency key belongs to another request, which differs in {what}. The command did not run. "

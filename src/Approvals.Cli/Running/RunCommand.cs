@@ -101,10 +101,11 @@ internal sealed class RunCommand(Session session)
         if (facts?.Commit is not null)
             await files.PinCheckoutAsync(cancellationToken);
         var api = parsed.GetValue(dryRun) ? session.Api(parsed) : session.PatientApi(parsed);
-        var forms = await CiRequest.FormsAsync(request, facts, api, session.Terminal, cancellationToken);
+        request = await new CiRequest(api, session.Starters, session.Terminal).AddFactsAsync(request, facts, cancellationToken);
         if (parsed.GetValue(dryRun))
         {
-            session.Print(parsed, ApprovalView.Preview(await api.PreviewAsync(forms[0], claims, cancellationToken)));
+            var preview = await session.Starters.SendAsync(request, body => api.PreviewAsync(body, claims, cancellationToken));
+            session.Print(parsed, ApprovalView.Preview(preview));
             return ExitCodes.Ok;
         }
 
@@ -114,7 +115,7 @@ internal sealed class RunCommand(Session session)
             Limit = parsed.GetValue(limit),
             CancelsOnExit = parsed.GetValue(cancelsOnExit),
         };
-        var (approval, code, refusal) = await asking.AskAsync(forms, files.UnsentDigests, cancellationToken);
+        var (approval, code, refusal) = await asking.AskAsync(request, files.UnsentDigests, cancellationToken);
         var run = new ApprovedRun(session, client, approval) { Audience = parsed.GetValue(audience) };
         if (code != ExitCodes.Ok)
             return run.Refuse(refusal, code);

@@ -1,9 +1,9 @@
-using System.Net;
 using Approvals.Cli.Commands;
 using Approvals.Cli.Running.Ci;
 using Approvals.Cli.Running.Files;
 using Approvals.Cli.Service;
 using Approvals.Client;
+using Approvals.Client.Ci;
 using Approvals.Client.Contracts;
 
 namespace Approvals.Cli.Running;
@@ -18,17 +18,17 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
 
     public bool CancelsOnExit { get; init; }
 
-    /// <param name="forms">See <see cref="CiRequest.FormsAsync"/>.</param>
     /// <param name="digests">See <see cref="CommandFiles.UnsentDigests"/>.</param>
     /// <returns>The exit code is 0 if the command may run. Otherwise the refusal says why, unless that has been printed.</returns>
     public async Task<(Approval Approval, int Code, string? Refusal)> AskAsync(
-        List<CreateApproval> forms, Dictionary<string, string> digests, CancellationToken cancellationToken)
+        CreateApproval request, Dictionary<string, string> digests, CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         await using var parent = CancelsOnExit ? ParentProcess.OnEnd(stop.Cancel) : null;
         await using var job = CiFacts.IsInCi(session.Environment) && session.Terminal.HasProcessInput ? new CiJobWatch(stop.Cancel) : null;
-        var created = await RequestCreation.CreateAsync(
-            session, (next, token) => CreateAsync(forms, next, token), key, mayWithdraw: true, stop.Token);
+        var created = await RequestCreation.CreateAsync(session, request, CreateAsync, key, mayWithdraw: true, stop.Token);
+        if (CiFacts.IsInCi(session.Environment) && !NamesPerson(created))
+            session.Terminal.Tell(RunStarters.NobodyExcluded);
         if (created.CollectedAt is not null)
             return (created, ExitCodes.Expired, ApprovedRun.AlreadyUsed);
         var record = new PinRecord(session.Environment, created.Id);
@@ -58,30 +58,23 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
         }
     }
 
-    private async Task<Approval> CreateAsync(List<CreateApproval> forms, string next, CancellationToken cancellationToken)
+    private static bool NamesPerson(Approval approval) =>
+        approval.Starters is not null || approval.Initiator is not null || approval.Requester.StartsWith("user:", StringComparison.Ordinal);
+
+    /// <summary>A key never resumes a request with other starters, because this run's starters could vote on it.</summary>
+    private async Task<Approval> CreateAsync(CreateApproval request, string next, CancellationToken cancellationToken)
     {
-        for (var index = 0; ; index++)
+        try
         {
-            try
-            {
-                return await api.CreateOnceAsync(forms[index], next, cancellationToken);
-            }
-            catch (ApprovalsException reused) when (reused.Code == ErrorCodes.IdempotencyKeyReused)
-            {
-                if (reused.Problem?.Approval is { CollectedAt: not null } used)
-                    return used;
-                if (index < forms.Count - 1)
-                    continue;
-                var earlier = reused.Problem?.Approval;
-                var page = earlier is null ? null : session.PageOf(earlier.Id);
-                throw new InvalidOperationException(KeyConflict.Describe(earlier, forms[0], page), reused);
-            }
-            catch (ApprovalsException invalid)
-                when (index < forms.Count - 2 && invalid.Status is HttpStatusCode.BadRequest or HttpStatusCode.RequestEntityTooLarge)
-            {
-                // The facts of the run must not make a request invalid or too large, so the form with only its initiator is next.
-                index = forms.Count - 3;
-            }
+            return await api.CreateOnceAsync(request, next, cancellationToken);
+        }
+        catch (ApprovalsException reused) when (reused.Code == ErrorCodes.IdempotencyKeyReused)
+        {
+            var earlier = reused.Problem?.Approval;
+            if (earlier?.CollectedAt is not null)
+                return earlier;
+            var page = earlier is null ? null : session.PageOf(earlier.Id);
+            throw new InvalidOperationException(KeyConflict.Describe(earlier, request, page), reused);
         }
     }
 }

@@ -58,10 +58,8 @@ internal static class WorkflowCommand
             var shell = new ShellJobHandler(parsed.GetValue(commands), signals, facts is null ? null : git);
             foreach (var type in types)
                 orchestrator.RegisterHandler(type, shell);
-            orchestrator.RegisterHandler(ApprovalType, new ApprovalJobHandler(session.PatientClient(parsed))
-            {
-                Initiator = facts?.User is { } user ? $"user:{user}" : null,
-            });
+            var approvals = new ApprovalJobHandler(session.PatientClient(parsed)) { Starters = session.Starters };
+            orchestrator.RegisterHandler(ApprovalType, approvals);
             if (orchestrator.Validate(workflow) is { Count: > 0 } errors)
                 throw new UsageException(string.Join(Environment.NewLine, errors));
             foreach (var warning in workflow.Jobs.Where(job => job.Type != ApprovalType).Select(shell.WarningFor).OfType<string>())

@@ -31,6 +31,9 @@ public sealed record CreateApproval
     /// <summary>The person who started the run, <c>user:NAME</c>, by the name with which they sign in. They do not vote on it.</summary>
     public string? Initiator { get; set; }
 
+    /// <summary>Up to ten more <c>user:</c> names that cannot vote, such as the user who started a re-run. Needs server 0.5.0.</summary>
+    public IReadOnlyList<string>? AlsoStartedBy { get; set; }
+
     /// <summary>
     /// One line of at most 200 characters, such as <c>checkout-production</c>. The request replaces the pending ones with the same text, policy, workflow and
     /// requester. These end as cancelled, with the cause <see cref="DecisionCauses.Superseded"/>.

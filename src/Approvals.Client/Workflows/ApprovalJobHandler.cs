@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Approvals.Client.Ci;
 using Approvals.Client.Contracts;
 using Approvals.Domain.Json;
 
@@ -14,8 +15,18 @@ namespace Approvals.Client.Workflows;
 /// <param name="client">The client that creates the approval.</param>
 public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHandler, IExpiringJobHandler
 {
-    /// <summary>The user who started the run, as <c>user:NAME</c>, for jobs that name no initiator. That user cannot vote.</summary>
-    public string? Initiator { get; init; }
+    /// <summary>The user who started the run, as <c>user:NAME</c>. That user cannot vote, even if a job names another initiator.</summary>
+    public string? Initiator
+    {
+        get;
+        init
+        {
+            field = value;
+            Starters = new RunStarters(value is null ? [] : [value]);
+        }
+    }
+
+    internal RunStarters Starters { get; init; } = new([]);
 
     /// <summary>Checks the settings of the job as far as this is possible without the service.</summary>
     /// <param name="job">The job; its <see cref="Job.Config"/> is the body of the create request, with the fields of <see cref="CreateApproval"/>.</param>
@@ -43,7 +54,7 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
             request.Concurrency ??= run.IdempotencyKey;
         }
 
-        var result = await AskAsInitiatorAsync(request, key, run, cancellationToken).ConfigureAwait(false);
+        var result = await AskAsync(request, key, run, cancellationToken).ConfigureAwait(false);
         return result.Status == JobStatus.Succeeded
             ? JobResult.Success(ToJson(ApprovalOutput.Of(result) with { Context = values, CommandsHash = run.Scope?.Commands.Hash }))
             : result;
@@ -79,26 +90,9 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
             await client.CommentAsync(id, text, cancellationToken: cancellationToken).ConfigureAwait(false);
     }
 
-    private async Task<JobResult> AskAsInitiatorAsync(CreateApproval request, string key, JobRun run, CancellationToken cancellationToken)
-    {
-        if (request.Initiator is not null || Initiator is null)
-            return await AskAsync(request, key, run, cancellationToken).ConfigureAwait(false);
-        try
-        {
-            return await AskAsync(request with { Initiator = Initiator }, key, run, cancellationToken).ConfigureAwait(false);
-        }
-        catch (ApprovalsException refused)
-            when (refused.Code == ErrorCodes.IdempotencyKeyReused || refused.Problem?.Errors?.ContainsKey("initiator") == true)
-        {
-            // A resumed request keeps the initiator of its first run, and a user with their own token is always the initiator.
-            var earlier = refused.Problem?.Approval?.Initiator;
-            return await AskAsync(request with { Initiator = earlier }, key, run, cancellationToken).ConfigureAwait(false);
-        }
-    }
-
     private async Task<JobResult> AskAsync(CreateApproval request, string key, JobRun run, CancellationToken cancellationToken)
     {
-        var requests = new JobRequests(client, run, request, key);
+        var requests = new JobRequests(client, run, request, key, Starters);
         for (var renewals = 0; ; renewals++)
         {
             var result = await DecideAsync(requests, run, cancellationToken).ConfigureAwait(false);
@@ -224,6 +218,7 @@ internal static class ApprovalConfig
         ["notifyUsers"] = ("a list of email addresses", users => users.EnumerateArray().All(user => user.GetString()?.Trim('@').Contains('@') == true)),
         ["notifyChannels"] = ($"a list of {string.Join(", ", Channels)}", channels => channels.EnumerateArray().All(channel => Channels.Contains(channel.GetString(), StringComparer.Ordinal))),
         ["initiator"] = ("user:NAME", initiator => IsPrincipal(initiator.GetString()!, "user:")),
+        ["alsoStartedBy"] = ("a list of at most ten user:NAME", IsStarterList),
         ["validForMs"] = ("at least 1 millisecond", time => time.GetDecimal() >= 1),
         ["waitsForMs"] = ("at least 1 millisecond", time => time.GetDecimal() >= 1),
         ["context"] = ("an object", IsObject),
@@ -284,6 +279,9 @@ internal static class ApprovalConfig
     private static bool IsLine(string text) => text.Length <= 200 && !string.IsNullOrWhiteSpace(text) && !text.Any(char.IsControl);
 
     private static bool IsCount(JsonElement number) => number.GetDecimal() is >= 1 and <= 500;
+
+    private static bool IsStarterList(JsonElement names) =>
+        names.GetArrayLength() <= 10 && names.EnumerateArray().All(name => IsPrincipal(name.GetString() ?? "", "user:"));
 
     private static bool IsObject(JsonElement value) => value.ValueKind == JsonValueKind.Object;
 

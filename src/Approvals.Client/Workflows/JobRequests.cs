@@ -1,3 +1,4 @@
+using Approvals.Client.Ci;
 using Approvals.Client.Contracts;
 using Approvals.Client.Transport;
 
@@ -5,15 +6,14 @@ namespace Approvals.Client.Workflows;
 
 /// <summary>Creates, finds and withdraws the requests of one approval job.</summary>
 /// <param name="request">The request without the commands that it covers.</param>
-internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateApproval request, string key)
+internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateApproval request, string key, RunStarters starters)
 {
     // A resumed run compares this stored reason, so its wording must not change.
     public const string WithdrawalReason = "No job of the workflow can use this approval any more.";
 
     private static readonly TimeSpan WithdrawalTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly CreateApproval withCommands =
-        run.Scope is { } scope ? request with { Description = scope.Commands.AddTo(request.Description, key) } : request;
+    private readonly string? descriptionWithCommands = run.Scope?.Commands.AddTo(request.Description, key);
 
     private bool mayHaveEarlierRequest = run.Scope?.MayHaveEarlierRequest == true;
 
@@ -26,7 +26,9 @@ internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateAppr
             run.Unneeded.ThrowIfCancellationRequested();
             try
             {
-                var approval = await SendAsync(next, cancellationToken).ConfigureAwait(false);
+                var approval = await starters
+                    .CreateAsync(request, next, (body, name) => SendAsync(body, name, cancellationToken), run.Report)
+                    .ConfigureAwait(false);
                 if (!WasCancelledByRun(approval))
                 {
                     mayHaveEarlierRequest = false;
@@ -62,31 +64,36 @@ internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateAppr
         }
     }
 
-    private async Task<Approval> SendAsync(string next, CancellationToken cancellationToken)
+    private async Task<Approval> SendAsync(CreateApproval body, string next, CancellationToken cancellationToken)
     {
         // A program that calls the handler itself has named the run, so its key replays the approval.
         if (run.Scope is not { } scope)
-            return await client.CreateAsync(request, next, cancellationToken).ConfigureAwait(false);
-        if (mayHaveEarlierRequest && await FindEarlierAsync(next, cancellationToken).ConfigureAwait(false) is { } earlier)
+            return await client.CreateAsync(body, next, cancellationToken).ConfigureAwait(false);
+        var withCommands = body with { Description = descriptionWithCommands };
+        if (mayHaveEarlierRequest
+            && await FindEarlierAsync([withCommands, body], next, cancellationToken).ConfigureAwait(false) is { } earlier)
+        {
             return earlier;
+        }
+
         try
         {
-            return await CreateUntilCollectedAsync(next, cancellationToken).ConfigureAwait(false);
+            return await CreateUntilCollectedAsync(withCommands, next, cancellationToken).ConfigureAwait(false);
         }
         catch (ApprovalsException reused) when (reused.Code == ErrorCodes.IdempotencyKeyReused)
         {
             run.Report("the run has an unused request for other commands or settings; requesting a new approval");
             if (reused.Problem?.Approval is { Status: ApprovalStatus.Pending } outdated)
                 await WithdrawAsync(outdated.Id).ConfigureAwait(false);
-            return await CreateUntilCollectedAsync($"{next}-{scope.Commands.Hash}", cancellationToken).ConfigureAwait(false);
+            return await CreateUntilCollectedAsync(withCommands, $"{next}-{scope.Commands.Hash}", cancellationToken).ConfigureAwait(false);
         }
     }
 
     /// <summary>Uses the key as versions before 0.4.0 did. If the key is unused, the request that it creates shows the commands.</summary>
     /// <returns>Null if the key has a request for other commands.</returns>
-    private async Task<Approval?> FindEarlierAsync(string next, CancellationToken cancellationToken)
+    private async Task<Approval?> FindEarlierAsync(CreateApproval[] bodies, string next, CancellationToken cancellationToken)
     {
-        foreach (var body in (CreateApproval[])[withCommands, request])
+        foreach (var body in bodies)
         {
             try
             {
@@ -101,7 +108,7 @@ internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateAppr
         return null;
     }
 
-    private async Task<Approval> CreateUntilCollectedAsync(string next, CancellationToken cancellationToken)
+    private async Task<Approval> CreateUntilCollectedAsync(CreateApproval body, string next, CancellationToken cancellationToken)
     {
         for (var attempt = 0; ; attempt++)
         {
@@ -109,7 +116,7 @@ internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateAppr
             {
                 // The refusal releases the key. A server older than 0.1.0 needs another one.
                 var suffix = new string('+', Math.Max(0, attempt - 1));
-                return await client.CreateUntilCollectedAsync(withCommands, next + suffix, cancellationToken).ConfigureAwait(false);
+                return await client.CreateUntilCollectedAsync(body, next + suffix, cancellationToken).ConfigureAwait(false);
             }
             catch (ApprovalsException late) when (late.Code == ErrorCodes.Expired)
             {

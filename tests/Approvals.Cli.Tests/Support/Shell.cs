@@ -7,6 +7,9 @@ namespace Approvals.Cli.Tests.Support;
 /// <summary>A script in bash, in which <c>approvals</c> is the tool as it was built.</summary>
 internal sealed class Shell : IDisposable
 {
+    private static readonly string[] CiMarkers =
+        ["CI", "GITHUB_ACTIONS", "GITLAB_CI", "TF_BUILD", "JENKINS_URL", "CIRCLECI", "BUILDKITE", "BITBUCKET_BUILD_NUMBER"];
+
     private readonly Process process;
     private readonly StringBuilder output = new();
     private readonly StringBuilder error = new();
@@ -16,7 +19,7 @@ internal sealed class Shell : IDisposable
         var start = new ProcessStartInfo("bash", ["-c", script]) { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true, UseShellExecute = false };
         start.Environment["PATH"] = Built.ToolFolder + ":" + start.Environment["PATH"];
         // The tests may run in CI themselves.
-        foreach (var name in (string[])["CI", "GITHUB_ACTIONS", "GITLAB_CI", "TF_BUILD", "JENKINS_URL"])
+        foreach (var name in CiMarkers)
             start.Environment.Remove(name);
         foreach (var (name, value) in environment)
             start.Environment[name] = value;

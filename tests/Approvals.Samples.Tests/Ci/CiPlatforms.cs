@@ -24,7 +24,7 @@ internal static class CiPlatforms
     [
         .. None, ("GITLAB_CI", "true"), ("CI_COMMIT_SHA", Commit), ("CI_COMMIT_REF_NAME", "main"), ("CI_PROJECT_PATH", "acme/shop"),
         ("CI_PIPELINE_URL", "https://gitlab.com/acme/shop/-/pipelines/574"), ("CI_JOB_ID", "302"), ("CI_JOB_NAME", "deploy"),
-        ("GITLAB_USER_LOGIN", "sample-user"),
+        ("GITLAB_USER_LOGIN", "sample-user"), ("GITLAB_USER_EMAIL", "sample.user@example.org"),
     ];
 
     public static (string Name, string Value)[] Azure =>

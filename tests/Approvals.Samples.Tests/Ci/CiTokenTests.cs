@@ -191,7 +191,7 @@ public sealed class CiTokenTests(WorkloadService server) : IClassFixture<Workloa
         var approval = await Service.DecideAsync((await job.AskedAsync())[0]);
 
         ShouldAgreeWithClaims(approval, "project_path");
-        approval.GetProperty("initiator").GetString().ShouldBe("user:sample-user");
+        approval.GetProperty("initiator").GetString().ShouldBe("user:sample.user@example.org");
         approval.GetProperty("context").GetProperty("environment").GetString().ShouldBe("production");
         (await job.ExitAsync()).ShouldBe(0, job.Output);
         job.Output.ShouldContain("deployed");

@@ -186,6 +186,16 @@ class Workload(JsonObject):
     claims: Dict[str, Any]
 
 
+class Starters(JsonObject):
+    """The people whom the starters of a request exclude from voting."""
+
+    excluded: List[str]
+    unmatched: List[str]
+    """The names that match no known person."""
+    summary: str
+    """The sentence that approvers read."""
+
+
 class ReportedResult(JsonObject):
     """What happened when the approved action ran, as the requester reports."""
 
@@ -215,6 +225,10 @@ class Approval(JsonObject):
     tags: Dict[str, str]
     requester: str
     initiator: Optional[str]
+    also_started_by: Optional[List[str]]
+    """Other names that cannot vote; None before server 0.5.0."""
+    starters: Optional[Starters]
+    """None unless a service's request names starters."""
     workload: Optional[Workload]
     """None unless the requester authenticated with a workload token."""
     policy: Optional[PolicyReference]
@@ -282,6 +296,7 @@ class Preview(JsonObject):
     routing: Optional[List[StageRouting]]
     skipped_stages: Optional[List[SkippedStage]]
     unchecked: List[str]
+    starters: Optional[Starters]
 
 
 class AuditEntry(JsonObject):
@@ -369,6 +384,7 @@ class CreateApproval:
     callback: Optional[str] = None
     waits_for_ms: Optional[int] = None
     auto_reject: Optional[Sequence[Mapping[str, Any]]] = None
+    also_started_by: Optional[Sequence[str]] = None
 
     def to_json(
         self, default: Callable[[Any], Any] = refuse

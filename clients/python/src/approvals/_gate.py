@@ -31,11 +31,11 @@ from ._calls import Backoff
 from ._client import ApprovalsClient
 from ._contracts import Approval, CreateApproval, Preview
 from ._errors import ApprovalsException, ErrorCodes
-from ._initiator import create_with_initiator
 from ._json import hash_of
 from ._keys import OWN_CALL, Key, Keys
 from ._rejected import Rejected
 from ._signatures import AskArguments, takes
+from ._starters import RunStarters
 from ._use import is_unfinished, report, use
 
 F = TypeVar("F", bound=Callable[..., Any])
@@ -75,6 +75,7 @@ class Gate:
     def __init__(self, client: Optional[ApprovalsClient] = None) -> None:
         self._client = client
         self._lock = threading.Lock()
+        self._starters = RunStarters()
 
     @functools.cached_property
     def _calls(self) -> AsyncApprovalsClient:
@@ -112,7 +113,8 @@ class Gate:
         `step`, such as the IDs of a thread and a tool call, or pass an
         `idempotency_key`.
 
-        In CI, the user who started the run is the initiator, and cannot vote.
+        In CI, the request names the users who started the run. They cannot
+        vote, and the log says whom the server has recognized.
 
         With `cancel_on_exit` the request is withdrawn when the program is told
         to end. `fields` are further ones of CreateApproval.
@@ -281,7 +283,7 @@ class Gate:
     ) -> "_Question":
         body = request.to_json()
         made = Key(key) if key is not None else _keys.take(step, body)
-        return _Question(self.client, body, made)
+        return _Question(self.client, body, made, self._starters)
 
 
 class _Outage:
@@ -304,9 +306,14 @@ class _Question:
     """One question, from its first attempt until somebody was told."""
 
     def __init__(
-        self, client: ApprovalsClient, body: Dict[str, Any], key: Key
+        self,
+        client: ApprovalsClient,
+        body: Dict[str, Any],
+        key: Key,
+        starters: RunStarters,
     ) -> None:
         self._client, self._body, self._key = client, body, key
+        self._starters = starters
         self._name = key.name
         self._collector = uuid.uuid4().hex
         self._is_told = False
@@ -360,6 +367,8 @@ class _Question:
 
     def announce(self, approval: Approval, is_alone: bool = False) -> None:
         text = f"Waiting for {self._client.url}/approvals/{approval.id}"
+        if approval.starters is not None:
+            text = f"{approval.starters.summary}\n{text}"
         _log.info(text)
         # A program that says nothing seems to hang. Where there are logs, it
         # is said there, and thousands of questions are not said one by one.
@@ -378,11 +387,9 @@ class _Question:
 
     def _create(self) -> Approval:
         create = functools.partial(
-            self._client.create,
-            idempotency_key=self._name,
-            until_collected=self._key.is_reusable,
+            self._client.create, until_collected=self._key.is_reusable
         )
-        return create_with_initiator(self._body, create)
+        return self._starters.create(self._body, self._name, create)
 
     def _try(
         self, call: Callable[[], Approval], patience: float

@@ -4,8 +4,7 @@ using System.Text.RegularExpressions;
 namespace Approvals.Cli.Running.Ci;
 
 /// <summary>What a CI platform says about its run. The values equal the claims in the platform's ID token.</summary>
-/// <param name="User">The name on the platform of the person who started the run.</param>
-internal sealed partial record CiFacts(string? Commit, string? Ref, string? Repository, string? Link, string? User)
+internal sealed partial record CiFacts(string? Commit, string? Ref, string? Repository, string? Link)
 {
     private static readonly string[] Platforms = ["CI", "GITHUB_ACTIONS", "GITLAB_CI", "TF_BUILD", "JENKINS_URL"];
 
@@ -40,21 +39,17 @@ internal sealed partial record CiFacts(string? Commit, string? Ref, string? Repo
         {
             var repository = variable("GITHUB_REPOSITORY");
             var link = $"{variable("GITHUB_SERVER_URL")}/{repository}/actions/runs/{variable("GITHUB_RUN_ID")}";
-            var user = variable("GITHUB_TRIGGERING_ACTOR") ?? variable("GITHUB_ACTOR");
-            return new(variable("GITHUB_SHA"), variable("GITHUB_REF"), repository, link, user);
+            return new(variable("GITHUB_SHA"), variable("GITHUB_REF"), repository, link);
         }
 
         if (variable("GITLAB_CI") is not null)
-        {
-            var (link, user) = (variable("CI_PIPELINE_URL"), variable("GITLAB_USER_LOGIN"));
-            return new(variable("CI_COMMIT_SHA"), variable("CI_COMMIT_REF_NAME"), variable("CI_PROJECT_PATH"), link, user);
-        }
+            return new(variable("CI_COMMIT_SHA"), variable("CI_COMMIT_REF_NAME"), variable("CI_PROJECT_PATH"), variable("CI_PIPELINE_URL"));
 
         if (variable("TF_BUILD") is not null)
         {
             var project = variable("SYSTEM_COLLECTIONURI") + variable("SYSTEM_TEAMPROJECTID");
-            var (link, user) = ($"{project}/_build/results?buildId={variable("BUILD_BUILDID")}", variable("BUILD_REQUESTEDFOREMAIL"));
-            return new(variable("BUILD_SOURCEVERSION"), variable("BUILD_SOURCEBRANCH"), variable("BUILD_REPOSITORY_NAME"), link, user);
+            var link = $"{project}/_build/results?buildId={variable("BUILD_BUILDID")}";
+            return new(variable("BUILD_SOURCEVERSION"), variable("BUILD_SOURCEBRANCH"), variable("BUILD_REPOSITORY_NAME"), link);
         }
 
         return null;
@@ -72,8 +67,7 @@ internal sealed partial record CiFacts(string? Commit, string? Ref, string? Repo
             jenkins("GIT_COMMIT") ?? await git.HeadAsync(".", cancellationToken),
             jenkins("BRANCH_NAME") ?? branch ?? await git.ReadAsync(".", ["symbolic-ref", "-q", "--short", "HEAD"], cancellationToken),
             RemotePath().Match(remote ?? "") is { Success: true } match ? match.Groups["path"].Value : null,
-            jenkins("BUILD_URL"),
-            jenkins("BUILD_USER_ID"));
+            jenkins("BUILD_URL"));
     }
 
     [GeneratedRegex(@"^https?://[^\s@]+$", RegexOptions.ExplicitCapture, Timeout.Infinite)]

@@ -1,0 +1,161 @@
+"""Names the users who started a CI run, so that they cannot vote."""
+
+import logging
+import os
+from typing import Any, Callable, Dict, Iterable, List, Optional, Tuple
+
+from ._contracts import Approval
+from ._errors import ApprovalsException, ErrorCodes
+
+Body = Dict[str, Any]
+Create = Callable[[Body, str], Approval]
+
+# A variable that identifies a platform, and those that name its starters. The
+# first name is the initiator. A server before 0.5.0 accepts only one name, and
+# gets the last.
+_PLATFORMS = {
+    "GITHUB_ACTIONS": ("GITHUB_ACTOR", "GITHUB_TRIGGERING_ACTOR"),
+    "GITLAB_CI": ("GITLAB_USER_EMAIL", "GITLAB_USER_LOGIN"),
+    "TF_BUILD": ("BUILD_REQUESTEDFOREMAIL",),
+    "JENKINS_URL": ("BUILD_USER_EMAIL", "BUILD_USER_ID"),
+    "CIRCLECI": ("CIRCLE_USERNAME",),
+    "BUILDKITE": (
+        "BUILDKITE_BUILD_CREATOR_EMAIL",
+        "BUILDKITE_UNBLOCKER_EMAIL",
+    ),
+    "BITBUCKET_BUILD_NUMBER": ("BITBUCKET_STEP_TRIGGERER_UUID",),
+}
+
+_LONGEST_NAME = 190
+
+_log = logging.getLogger("approvals")
+
+
+def starters_of_environment() -> List[str]:
+    """Empty outside CI, and if APPROVAL_FACTS turns the run's facts off."""
+    if os.environ.get("APPROVAL_FACTS", "").strip() in ("false", "off"):
+        return []
+    names = (
+        os.environ.get(variable, "").strip()
+        for platform, variables in _PLATFORMS.items()
+        if os.environ.get(platform, "") not in ("", "false", "0")
+        for variable in variables
+    )
+    return _distinct(f"user:{name}" for name in names if _is_valid(name))
+
+
+class RunStarters:
+    """Adds the starters to requests, and remembers what the server refuses."""
+
+    def __init__(self) -> None:
+        self._accepts_initiator = True
+        self._accepts_others = True
+
+    def create(self, request: Body, key: str, create: Create) -> Approval:
+        """Creates or resumes a request. Warns about names that it lacks."""
+        names = starters_of_environment()
+        if not names:
+            return create(request, key)
+        while True:
+            body = self._add(request, names)
+            try:
+                approval = create(body, key)
+            except ApprovalsException as refusal:
+                earlier = _holder_of_key(refusal)
+                if earlier is None:
+                    self._learn(request, refusal)
+                    if self._add(request, names) == body:
+                        raise
+                    continue
+                if earlier.effective_status == "expired":
+                    # The new request must name this run's starters.
+                    key += "+"
+                    continue
+                resumed = _resume(request, body, earlier, key, create)
+                if resumed is None:
+                    raise
+                approval, body = resumed
+                _warn("An earlier run created the request", names, body)
+                return approval
+            _warn("The server refused alsoStartedBy", names, body)
+            return approval
+
+    def _add(self, request: Body, names: List[str]) -> Body:
+        initiator = names[0] if self._accepts_others else names[-1]
+        return _with(
+            request,
+            initiator if self._accepts_initiator else None,
+            names if self._accepts_others else [],
+        )
+
+    def _learn(self, request: Body, refusal: ApprovalsException) -> None:
+        """An error in a field that the caller has set is the caller's."""
+        if refusal.code != ErrorCodes.INVALID_REQUEST:
+            return
+        errors = refusal.problem.get("errors") or {}
+        fields = {name.split("[")[0] for name in errors}
+        # A user with their own token is always the initiator.
+        if "initiator" in fields and request.get("initiator") is None:
+            self._accepts_initiator = False
+        if "alsoStartedBy" in fields and not request.get("alsoStartedBy"):
+            self._accepts_others = False
+
+
+def _holder_of_key(refusal: ApprovalsException) -> Optional[Approval]:
+    is_reused = refusal.code == ErrorCodes.IDEMPOTENCY_KEY_REUSED
+    return refusal.approval if is_reused else None
+
+
+def _resume(
+    request: Body, refused: Body, earlier: Approval, key: str, create: Create
+) -> Optional[Tuple[Approval, Body]]:
+    """Repeats the body of the first run. None if more than its starters
+    differ. The server may show another name than the initiator that it got."""
+    tried = [refused]
+    for initiator in (refused.get("initiator"), earlier.initiator):
+        body = _with(request, initiator, earlier.also_started_by or [])
+        if body in tried:
+            continue
+        tried.append(body)
+        try:
+            return create(body, key), body
+        except ApprovalsException as refusal:
+            if refusal.status not in (400, 403, 422):
+                raise
+    return None
+
+
+def _with(request: Body, initiator: Optional[str], others: List[str]) -> Body:
+    """The request's own names take precedence."""
+    body = dict(request)
+    if initiator is not None and body.get("initiator") is None:
+        body["initiator"] = initiator
+    added = _missing(others, body)
+    if added:
+        body["alsoStartedBy"] = [*(body.get("alsoStartedBy") or []), *added]
+    return body
+
+
+def _missing(names: List[str], body: Body) -> List[str]:
+    sent = [body.get("initiator") or "", *(body.get("alsoStartedBy") or [])]
+    folded = {name.lower() for name in sent}
+    return [name for name in names if name.lower() not in folded]
+
+
+def _warn(reason: str, names: List[str], body: Body) -> None:
+    missing = _missing(names, body)
+    if missing:
+        text = "%s, so these names are not excluded from voting: %s."
+        _log.warning(text, reason, ", ".join(missing))
+
+
+def _distinct(names: Iterable[str]) -> List[str]:
+    first: Dict[str, str] = {}
+    for name in names:
+        first.setdefault(name.lower(), name)
+    return list(first.values())
+
+
+def _is_valid(name: str) -> bool:
+    has_valid_length = 0 < len(name) <= _LONGEST_NAME
+    return has_valid_length and name.isprintable() and "  " not in name

@@ -1,0 +1,215 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using Approvals.Cli.Tests.Support;
+using Approvals.Testing;
+using static Approvals.Cli.Tests.Running.RunScripts;
+
+namespace Approvals.Cli.Tests.Running;
+
+/// <summary>The users who started a CI run cannot approve it, or the log says that they match nobody.</summary>
+[Trait("Tier", "System")]
+public sealed class StarterTests(RealService service) : IClassFixture<RealService>, IDisposable
+{
+    private const string AnnLee = "ann.lee@example.com";
+    private const string Nobody = "No known person is excluded from voting.";
+    private const string RunCommand = $"{Ask} -- true";
+    private const string RequestCommand = "approvals request --title Deploy --approver group:ops --wait";
+
+    private static readonly string[] Commands =
+        [RunCommand, RequestCommand, "approvals workflow run w.json", "python3 deploy.py", "node deploy.mjs"];
+
+    private readonly RunScripts scripts = Prepare(service);
+
+    public static TheoryData<string> EveryClient => [.. Commands];
+
+    public void Dispose() => scripts.Dispose();
+
+    [Theory]
+    [MemberData(nameof(EveryClient))]
+    public async Task GitLab_user_whose_login_matches_nobody_is_excluded_by_email_address(string command)
+    {
+        var log = await RefusesAsync(command, "GitLab", AnnLee);
+
+        log.ShouldContain($"Excluded from voting: {AnnLee}. Starters that matched nobody when the request was created: alee.");
+    }
+
+    [Theory]
+    [InlineData(RunCommand)]
+    [InlineData(RequestCommand)]
+    public async Task Both_users_of_a_GitHub_rerun_are_excluded(string command) =>
+        (await RefusesAsync(command, "GitHub re-run by another user", "annlee-acme", "bob-acme")).ShouldContain("annlee-acme, bob-acme.");
+
+    [Theory]
+    [InlineData(RunCommand, "Buildkite with a block step")]
+    [InlineData(RequestCommand, "Buildkite with a block step")]
+    [InlineData($"{Ask} --initiator user:eva -- true", "GitLab")]
+    public async Task Starter_with_an_email_address_is_excluded(string command, string platform) =>
+        (await RefusesAsync(command, platform, AnnLee)).ShouldContain($"Excluded from voting: {AnnLee}");
+
+    [Theory]
+    [InlineData(RunCommand)]
+    [InlineData(RequestCommand)]
+    public async Task CircleCI_login_that_matches_nobody_is_reported(string command)
+    {
+        (string, string)[] job = [("CI", "true"), ("CIRCLECI", "true"), ("CIRCLE_USERNAME", "stranger"), await KeyAsync(scripts)];
+
+        var (run, id) = await scripts.ApproveAfterAsync(command, "true", job);
+
+        var summary = (string)(await scripts.Ann.GetAsync(id))["starters"]!["summary"]!;
+        summary.ShouldBe($"{Nobody} Starters that matched nobody when the request was created: stranger.");
+        run.Error.ShouldContain(summary);
+        (await scripts.RunAsync($"approvals show {id}", job)).Output.ShouldContain(Nobody);
+    }
+
+    [Fact]
+    public async Task Dry_run_says_who_would_be_excluded()
+    {
+        await SignInAsync(AnnLee);
+
+        var run = await scripts.RunAsync($"{Ask} --dry-run -- true", [.. VariablesOf("GitLab"), await KeyAsync(scripts)]);
+
+        run.Output.ShouldContain($"Excluded from voting: {AnnLee}.");
+    }
+
+    [Fact]
+    public async Task Run_without_a_starter_says_that_nobody_is_excluded()
+    {
+        var (run, _) = await scripts.ApproveAfterAsync(RunCommand, "true", ("CI", "true"), await KeyAsync(scripts));
+
+        run.Error.ShouldContain(Nobody);
+    }
+
+    [Fact]
+    public async Task Personal_token_excludes_its_owner_and_the_starter()
+    {
+        await SignInAsync(AnnLee);
+        var token = ("APPROVALS_TOKEN", Tokens.Create("eva", ["requester", "approver"], ["ops"]));
+        using var shell = scripts.Start(RunCommand, [.. VariablesOf("GitLab"), token]);
+        var id = await Approver.IdInAsync(shell);
+
+        await ExpectSelfApprovalAsync(id, "eva");
+        await ExpectSelfApprovalAsync(id, AnnLee);
+        shell.Error.ShouldNotContain(Nobody);
+    }
+
+    [Fact]
+    public async Task Name_that_the_server_refuses_does_not_stop_the_run()
+    {
+        (string, string)[] job = [("CI", "true"), ("CIRCLECI", "true"), ("CIRCLE_USERNAME", "\u0301ann"), await KeyAsync(scripts)];
+
+        var (run, _) = await scripts.ApproveAfterAsync(RunCommand, "true", job);
+
+        run.Exit.ShouldBe(0, run.Error);
+        run.Error.ShouldContain(Nobody);
+    }
+
+    [Fact]
+    public async Task Key_of_another_starter_resumes_a_request_but_not_a_run()
+    {
+        var token = await KeyAsync(scripts);
+        var request = $"approvals request --title Deploy --idempotency-key {Guid.NewGuid()} -o json";
+        var run = $"{Ask} --idempotency-key {Guid.NewGuid()} --wait-for 0s -- true";
+        var first = await scripts.RunAsync($"{request}; {run}", [.. VariablesOf("GitHub"), token]);
+        first.Exit.ShouldBe(13, first.Error);
+
+        var again = await scripts.RunAsync($"{request}; {run}", [.. VariablesOf("GitHub re-run by another user"), token]);
+
+        ((string?)JsonNode.Parse(again.Output)!["id"]).ShouldBe((string?)JsonNode.Parse(first.Output)!["id"]);
+        again.Error.ShouldContain("An earlier run created the request, so these names are not excluded from voting: user:bob-acme.");
+        again.Error.ShouldContain("the users who started the run. The command did not run.");
+        again.Exit.ShouldBe(1);
+    }
+
+    [Fact]
+    public async Task Every_client_works_with_version_0_4_and_says_who_is_not_excluded()
+    {
+        var older = new RealService { Assembly = ReleasedServer.Of("0.4.0") };
+        await older.InitializeAsync();
+        try
+        {
+            using var against = Prepare(older);
+            (string, string)[] job = [.. VariablesOf("GitLab"), await KeyAsync(against)];
+            foreach (var command in Commands)
+            {
+                var (run, id) = await against.ApproveAfterAsync(command, "true", job);
+                run.Exit.ShouldBe(0, run.Error);
+                run.Error.ShouldContain($"these names are not excluded from voting: user:{AnnLee}.");
+                ((string?)(await against.Ann.GetAsync(id))["initiator"]).ShouldBe("user:alee");
+            }
+        }
+        finally
+        {
+            await older.DisposeAsync();
+        }
+    }
+
+    /// <summary>Checks that the starters cannot approve the command, and that it succeeds after another approval.</summary>
+    /// <returns>The command's log.</returns>
+    private async Task<string> RefusesAsync(string command, string platform, params string[] starters)
+    {
+        foreach (var starter in starters)
+            await SignInAsync(starter);
+        using var shell = scripts.Start(command, [.. VariablesOf(platform), await KeyAsync(scripts)]);
+        var id = await Approver.IdInAsync(shell);
+
+        foreach (var starter in starters)
+            await ExpectSelfApprovalAsync(id, starter);
+
+        await scripts.Ann.ApproveAsync(id);
+        var run = await shell.EndAsync();
+        run.Exit.ShouldBe(0, run.Error);
+        return run.Error;
+    }
+
+    private async Task SignInAsync(string user)
+    {
+        using var http = ConnectAs(user);
+        (await http.GetStringAsync("me")).ShouldContain(user);
+    }
+
+    private async Task ExpectSelfApprovalAsync(string id, string user)
+    {
+        using var http = ConnectAs(user);
+        using var answer = await http.PostAsync($"approvals/{id}/approve", new StringContent("{}", null, "application/json"));
+        answer.StatusCode.ShouldBe(HttpStatusCode.Forbidden);
+        (await answer.Content.ReadAsStringAsync()).ShouldContain("self-approval");
+    }
+
+    private HttpClient ConnectAs(string user) => new()
+    {
+        BaseAddress = new Uri(service.Url + "/api/"),
+        DefaultRequestHeaders = { Authorization = new("Bearer", Tokens.Create(user, ["approver"], ["ops"])) },
+    };
+
+    private static IEnumerable<(string, string)> VariablesOf(string platform)
+    {
+        var cases = JsonNode.Parse(File.ReadAllText(Path.Combine(Built.Root, "tests/ci-starters.json")))!["cases"]!.AsArray();
+        var variables = cases.Single(row => (string?)row!["name"] == platform)!["environment"]!.AsObject();
+        return variables.Select(variable => (variable.Key, (string)variable.Value!))
+            .Append(("PYTHONPATH", Path.Combine(Built.Root, "clients/python/src")));
+    }
+
+    private static async Task<(string, string)> KeyAsync(RunScripts against)
+    {
+        var admin = ("APPROVALS_TOKEN", Tokens.Create("oliver", ["operator"], []));
+        var key = await against.RunAsync("approvals key create ci --role requester -o json", admin);
+        return ("APPROVALS_TOKEN", (string)JsonNode.Parse(key.Output)!["key"]!);
+    }
+
+    private static RunScripts Prepare(RealService server)
+    {
+        var prepared = new RunScripts(server);
+        prepared.Folder.Write("w.json", """
+            {"id":"w","jobs":[{"id":"gate","type":"approval","config":{"title":"Deploy","approvers":["group:ops"]}}]}
+            """);
+        prepared.Folder.Write("deploy.py", """
+            from approvals import gate
+            gate.ask("Deploy", approvers=["group:ops"])
+            """);
+        prepared.Folder.Write("deploy.mjs", $$"""
+            import { gate } from "{{Built.Root}}/clients/typescript/dist/index.js";
+            await gate.ask("Deploy", { approvers: ["group:ops"] });
+            """);
+        return prepared;
+    }
+}

@@ -1,0 +1,90 @@
+using System.Net;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Approvals.Client.Ci;
+using Approvals.Client.Contracts;
+using Approvals.Client.Tests.Support;
+
+namespace Approvals.Client.Tests;
+
+/// <summary>The cases that the Python and TypeScript clients also run.</summary>
+public sealed class StarterTests
+{
+    private const string RequiredFields = """
+        {"id":"0199aaaa-0000-7000-8000-000000000001","version":1,"revision":1,"status":"pending","title":"Deploy","requester":"service:ci"}
+        """;
+
+    private static readonly string Table = Path.Combine(ServiceProcess.Metadata("Root"), "tests/ci-starters.json");
+
+    public static TheoryData<string> Names => [.. Cases().Select(row => (string)row["name"]!)];
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public async Task Request_names_the_starters(string name)
+    {
+        var row = Cases().Single(other => (string?)other["name"] == name);
+        var refusals = new Queue<JsonNode?>(row["refusals"]?.AsArray() ?? []);
+        var request = Merge("""{"title":"Deploy"}""", row["request"]).Deserialize(ClientJson.Default.CreateApproval)!;
+        var starters = RunStarters.Of(variable => (string?)row["environment"]![variable]);
+        JsonArray sent = [];
+        List<string> keys = [];
+        List<string> log = [];
+
+        var failure = await Record.ExceptionAsync(() => starters.CreateAsync(request, "key", CreateAsync, log.Add));
+
+        sent.ToJsonString().ShouldBe(row["sent"]!.ToJsonString());
+        keys[^1].ShouldBe((string?)row["lastKey"] ?? "key");
+        (failure?.ShouldBeOfType<ApprovalsException>().Code).ShouldBe((string?)row["error"]);
+        string.Join('\n', log).ShouldBe((string?)row["warning"] ?? "");
+        if (row["sentNext"] is { } next)
+        {
+            sent.Clear();
+            await starters.CreateAsync(request, "next", CreateAsync, log.Add);
+            sent.ToJsonString().ShouldBe($"[{next.ToJsonString()}]");
+        }
+
+        Task<Approval> CreateAsync(CreateApproval body, string key)
+        {
+            var fields = JsonSerializer.SerializeToNode(body, ClientJson.Default.CreateApproval)!.AsObject();
+            fields.Remove("title");
+            fields.Remove("timeoutMs");
+            sent.Add(fields);
+            keys.Add(key);
+            if (refusals.TryDequeue(out var problem))
+                throw RefusalOf(problem!);
+            return Task.FromResult(JsonSerializer.Deserialize(RequiredFields, ClientJson.Default.Approval)!);
+        }
+    }
+
+    [Fact]
+    public void Approval_has_the_starters_that_the_server_found()
+    {
+        var fields = JsonNode.Parse("""
+            {"alsoStartedBy":["user:alee"],"starters":{"excluded":["user:ann"],"unmatched":["user:alee"],"summary":"Ann cannot vote."}}
+            """);
+
+        var approval = Merge(RequiredFields, fields).Deserialize(ClientJson.Default.Approval)!;
+
+        approval.AlsoStartedBy.ShouldBe(["user:alee"]);
+        var starters = approval.Starters.ShouldNotBeNull();
+        (starters.Excluded.Single(), starters.Unmatched.Single(), starters.Summary).ShouldBe(("user:ann", "user:alee", "Ann cannot vote."));
+    }
+
+    private static IEnumerable<JsonNode> Cases() => JsonNode.Parse(File.ReadAllText(Table))!["cases"]!.AsArray().OfType<JsonNode>();
+
+    private static ApprovalsException RefusalOf(JsonNode problem)
+    {
+        if (problem["approval"] is { } earlier)
+            problem["approval"] = Merge(RequiredFields, earlier);
+        var status = (HttpStatusCode)(int)problem["status"]!;
+        return new ApprovalsException("No.", status, problem.Deserialize(ClientJson.Default.Problem), null);
+    }
+
+    private static JsonNode Merge(string defaults, JsonNode? fields)
+    {
+        var merged = JsonNode.Parse(defaults)!;
+        foreach (var (name, value) in fields?.AsObject() ?? [])
+            merged[name] = value?.DeepClone();
+        return merged;
+    }
+}
