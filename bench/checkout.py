@@ -1,0 +1,113 @@
+#!/usr/bin/env python3
+"""Measures `approvals run` in a large Git checkout. See bench/README.md."""
+import argparse
+import contextlib
+import json
+import os
+import pathlib
+import resource
+import statistics
+import subprocess
+import tempfile
+import time
+
+from upgrade import Server, Sqlite, token
+
+FILES_PER_DIRECTORY = 100
+REQUEST = {
+    "context": {"benchmark": True},
+    "autoApprove": {"path": "/benchmark", "op": "eq", "value": True},
+}
+
+
+def generate(checkout: pathlib.Path, count: int) -> None:
+    """Commits the files. Importing them as one pack is much faster."""
+    def git(*arguments: str, text: str = "") -> None:
+        subprocess.run(
+            ["git", "-C", checkout, *arguments], input=text.encode(),
+            check=True)
+
+    commit = [
+        "commit refs/heads/main\n"
+        "committer Bench <bench@example.com> 0 +0000\ndata 0\n"]
+    for number in range(count):
+        path = f"src/module{number // FILES_PER_DIRECTORY}/file{number}.txt"
+        content = f"This is file {number}.\n"
+        commit.append(f"M 644 inline {path}\ndata {len(content)}\n{content}")
+    checkout.mkdir()
+    git("init", "--quiet", "--initial-branch=main")
+    git("fast-import", "--quiet", text="".join(commit))
+    git("reset", "--quiet", "--hard")
+    # Git rereads every file that is as recent as the index.
+    time.sleep(1)
+    git("update-index", "--refresh", "--force-write-index")
+
+
+def children_seconds() -> float:
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return usage.ru_utime + usage.ru_stime
+
+
+def run(command: list[str], checkout: pathlib.Path, server: Server) -> float:
+    """Returns the CPU time of the CLI and its child processes."""
+    environment = {
+        "PATH": os.environ["PATH"],
+        "HOME": str(checkout.parent),
+        "DOTNET_ROOT": os.environ.get("DOTNET_ROOT", ""),
+        "APPROVALS_URL": f"http://127.0.0.1:{server.port}",
+        "APPROVALS_TOKEN": token("ci@example.com"),
+    }
+    request = checkout.parent / "request.json"
+    request.write_text(json.dumps(REQUEST))
+    before = children_seconds()
+    result = subprocess.run(
+        [*command, "--file", request, "--wait-for", "30s", "--", "true"],
+        cwd=checkout, env=environment, stdin=subprocess.DEVNULL,
+        capture_output=True, text=True)
+    # A run that warns has pinned less than the whole checkout.
+    if result.returncode != 0 or "Warning" in result.stderr:
+        raise RuntimeError(f"Exit code {result.returncode}: {result.stderr}")
+    return children_seconds() - before
+
+
+def measure(
+        commands: dict[str, list[str]], checkout: pathlib.Path,
+        server: Server, pairs: int) -> None:
+    # The first pair warms the server and the file cache up.
+    turns = [
+        [run(command, checkout, server) for command in commands.values()]
+        for _ in range(pairs + 1)][1:]
+    medians = []
+    for name, times in zip(commands, zip(*turns)):
+        medians.append(statistics.median(times))
+        print(f"{name}: {medians[-1]:.2f} s of CPU time "
+              f"({min(times):.2f} to {max(times):.2f})")
+    print(f"ratio: {medians[0] / medians[1]:.2f}")
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("assembly", help="the path of Approvals.Host.dll")
+    parser.add_argument("cli", help="the path of the CLI")
+    parser.add_argument(
+        "baseline", nargs="?",
+        help="the path of another CLI; default: the same with --no-pin .")
+    parser.add_argument("--files", type=int, default=100_000)
+    parser.add_argument("--pairs", type=int, default=7)
+    options = parser.parse_args()
+    pinned = [os.path.abspath(options.cli), "run"]
+    baseline = (
+        [os.path.abspath(options.baseline), "run"] if options.baseline
+        else [*pinned, "--no-pin", "."])
+    with contextlib.ExitStack() as cleanup:
+        folder = pathlib.Path(
+            cleanup.enter_context(tempfile.TemporaryDirectory())).resolve()
+        generate(folder / "checkout", options.files)
+        server = Server(options.assembly, Sqlite(folder), folder, cleanup)
+        measure(
+            {"pinned": pinned, "baseline": baseline}, folder / "checkout",
+            server, options.pairs)
+
+
+if __name__ == "__main__":
+    main()
