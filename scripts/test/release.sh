@@ -33,6 +33,7 @@ provide_released_servers() {
     [0.1.0]=3241a9b2b2dda8da5932f42accb28f863f47b836
     [0.2.0]=853adc858ae4004a32120ef5eb8145d2622879e3
     [0.3.0]=3a9089de299250751c34fab1ca6b0e08be25d853
+    [0.4.0]=7172b720eab269729b33344d9ce7853e35f94cca
   )
   local version server
   for version in "$@"; do

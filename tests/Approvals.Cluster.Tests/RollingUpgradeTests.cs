@@ -21,6 +21,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
     [InlineData("0.1.0")]
     [InlineData("0.2.0")]
     [InlineData("0.3.0")]
+    [InlineData("0.4.0")]
     public async Task Upgrade_under_load_loses_nothing_and_revocations_cross_versions(string version)
     {
         await using var cluster = await TestCluster.StartReleasedAsync(3, ReleasedServer.Of(version));

@@ -14,10 +14,12 @@ public sealed class RollbackAfterUseTests
         ("PYTHONPATH", Path.Combine(Built.Root, "clients/python/src")),
     ];
 
-    [Fact]
-    public async Task Version_0_3_starts_again_after_ordinary_work_with_the_new_clients()
+    [Theory]
+    [InlineData("0.3.0")]
+    [InlineData("0.4.0")]
+    public async Task Release_starts_again_after_ordinary_work_with_the_new_clients(string version)
     {
-        var released = ReleasedServer.Of("0.3.0");
+        var released = ReleasedServer.Of(version);
         var service = new RealService { Assembly = released };
         await service.InitializeAsync();
         try

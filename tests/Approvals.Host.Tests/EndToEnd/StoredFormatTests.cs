@@ -20,7 +20,7 @@ namespace Approvals.Host.Tests.EndToEnd;
 /// <summary>
 /// Opens databases that released versions made, and asks everything again that those were asked. Answers may have new fields, and are the same otherwise.
 /// The databases and the answers are in <c>StoredFormats</c>; <c>record.py</c> there makes them with a real host. Format 1 had other migrations, 0001 to 0009.
-/// Format 2 has today's 0001 to 0014. Formats 3, 4 and 5 (versions 0.1.0, 0.2.0 and 0.3.0) end with 0028, 0035 and 0043.
+/// Format 2 has today's 0001 to 0014. Formats 3 to 6 (versions 0.1.0 to 0.4.0) end with 0028, 0035, 0043 and 0047.
 /// </summary>
 public sealed class StoredFormatTests : IDisposable
 {
@@ -41,6 +41,8 @@ public sealed class StoredFormatTests : IDisposable
     }
 
     [MatrixTheory]
+    [InlineData(6, "sqlite")]
+    [InlineData(6, "postgres")]
     [InlineData(5, "sqlite")]
     [InlineData(5, "postgres")]
     [InlineData(4, "sqlite")]
@@ -90,6 +92,9 @@ public sealed class StoredFormatTests : IDisposable
 
         if (format >= 5)
             await ApplyChangesAsync(service, lines[0].GetProperty("changes"));
+
+        if (format >= 6)
+            await ContinueRequestsAsync(service, lines[0].GetProperty("continued"));
 
         var overdue = new Approval(service, lines[0].GetProperty("overdue").GetString()!);
         (await overdue.Decided(Auditor)).Cause.ShouldBe("timeout");
@@ -217,8 +222,40 @@ public sealed class StoredFormatTests : IDisposable
         }
     }
 
-    /// <summary>The settings that format 5 was recorded with: a workload and two-person administration.</summary>
-    private IEnumerable<(string, string)> SettingsOf(int format) => format < 5 ? [] :
+    /// <summary>A used approval stays used, and pending requests keep their stages and looked-up approvers.</summary>
+    private async Task ContinueRequestsAsync(Service service, JsonElement requests)
+    {
+        string PathTo(string request, string action) => $"/api/approvals/{requests.GetProperty(request).GetString()}/{action}";
+
+        var collection = await service.PostAsync(UserOf("ann@example.com", ["requester"], []), PathTo("collected", "collect"));
+        collection.Expect(409).String("code").ShouldBe("already-collected");
+
+        (string Request, string Voter, string Status)[] votes =
+        [
+            ("manager", "local@example.com", "pending"),
+            ("manager", "jürgen@example.com", "approved"),
+            ("timeoutWithOneStage", "bob@example.com", "approved"),
+            ("timeoutInFirstStage", "carol@example.com", "pending"),
+            ("timeoutInLastStage", "bob@example.com", "approved"),
+            ("stageTimeoutInFirstStage", "carol@example.com", "pending"),
+            ("stageTimeoutInLastStage", "bob@example.com", "approved"),
+        ];
+        foreach (var (request, voter, status) in votes)
+        {
+            var answer = await service.PostAsync(UserOf(voter, ["approver"], []), PathTo(request, "approve"));
+            answer.Expect(200).String("status").ShouldBe(status, request);
+        }
+    }
+
+    /// <summary>The settings that a format was recorded with. Format 6 adds a legal hold.</summary>
+    private IEnumerable<(string, string)> SettingsOf(int format) => format switch
+    {
+        < 5 => [],
+        5 => WorkloadAndAdministration(),
+        _ => [.. WorkloadAndAdministration(), ("Retention:Minimum", "365d")],
+    };
+
+    private IEnumerable<(string, string)> WorkloadAndAdministration() =>
     [
         ("Channels:Default", "in-app"),
         ("Approvals:Admin:Approvers:0", "user:carol@example.com"),

@@ -100,6 +100,7 @@ class Host:
         self.is_newer = "/api/keys" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
         self.can_revoke = "/api/approvals/{id}/revoke" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
         self.has_results = "/api/approvals/{id}/result" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
+        self.has_lookups = "put" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"].get("/api/policies", {})
 
     def is_ready(self):
         if self.process.poll() is not None:
@@ -157,6 +158,7 @@ ALICE = Person("alice", ["auditor"])
 OLIVER = Person("oliver", ["operator"])
 CI = Service(API_KEY)
 AGENT = Person("agent", ["requester"])
+LEAVER, HELD = Person("leaver@example.com", BOTH), Person("held@example.com", BOTH)
 ACCOUNT = {"name": "local@example.com", "password": "walnut ferry lantern"}
 DAY = 24 * 3600 * 1000
 PEOPLE = [ANN, BOB, CAROL, DAVE, JURGEN, AWAY]
@@ -189,7 +191,9 @@ class Round:
                   {"name": "region", "label": "Region", "type": "choice", "choices": ["eu", "us"]}, {"name": "dry", "label": "Dry run", "type": "boolean"}]
         id = ask("Approved with inputs", inputs=inputs, requireMinApprovers=2, approvers=["group:platform", "group:security"], requester=JURGEN)
         act(BOB, id, "approve", {"comment": "One", "inputs": {"ticket": "CHG-1", "share": 12.50, "dry": False}})
-        act(CAROL, id, "approve", {"inputs": {"ticket": "CHG-2", "region": "eu"}})
+        # From version 0.4.0, the first vote fixes every input that is not a string.
+        further = {"share": 12.50, "dry": False} if self.host.has_lookups else {"region": "eu"}
+        act(CAROL, id, "approve", {"inputs": {"ticket": "CHG-2", **further}})
         if self.host.is_newer:
             act(ANN, id, "comments", {"text": "After the decision"})
         act(BOB, ask("Rejected"), "reject", {"reason": "Tests are red.", "comment": "See the log"})
@@ -310,6 +314,115 @@ class Round:
         id = ask("One of two has chosen an amount", approvers=["user:bob@example.com", "user:carol@example.com"], requireMinApprovers=2,
                  inputs=[{"name": "amount", "type": "number", "default": "5000"}])
         act(BOB, id, "approve", {"inputs": {"amount": 200}})
+
+    def run_lookups(self, reporter):
+        """Records what version 0.4.0 stores in a request. Returns the IDs of the requests that the test continues."""
+        def ask(title, policy, requester=JURGEN, **context):
+            body = {"title": f"{title} {self.number}", "policy": policy, "context": context}
+            approval = self.host.must(requester, "POST", "/api/approvals", body)
+            self.made.append((approval["id"], requester))
+            return approval["id"]
+
+        act, ids = self.act, {}
+        ids["manager"] = ask("Manager was looked up", "routed", reporter, suffix="form")
+        ask("Fallbacks replace both lookups", "routed", CI, suffix="unknown")
+        id = ask("One alternative is half met", "routed", reporter, suffix="form")
+        act(Person(ACCOUNT["name"], ["approver"]), id, "approve")
+        act(ANN, id, "approve")
+        id = ask("One approval counts twice", "shared", area="keys")
+        act(BOB, id, "approve")
+        ask("Conditional rule does not apply", "shared", area="docs")
+        ask("Command is allowed", "commands", command="git status -s")
+        ask("Command is not allowed", "commands", command="git status; make deploy")
+        ask("Command is rejected by a POSIX pattern", "commands", command="sudo make deploy")
+        id = self.ask("Overridden with inputs", inputs=[{"name": "amount", "type": "number", "default": "5000"}])
+        act(OLIVER, id, "override", {"outcome": "approved", "reason": "Incident 9", "inputs": {"amount": 300}})
+        id = self.ask("Collected and revoked")
+        act(BOB, id, "approve")
+        act(ANN, id, "collect", key=f"started-{self.number}")
+        act(BOB, id, "revoke", {"reason": "Too late"})
+        ids["collected"] = self.ask("Collected")
+        act(BOB, ids["collected"], "approve")
+        act(ANN, ids["collected"], "collect")
+        act(BOB, self.ask("Lists a person who is erased", approvers=["user:bob@example.com", f"user:{LEAVER.name}"]), "approve")
+        act(BOB, self.ask("Requester is erased", requester=LEAVER), "approve")
+        # The requester cannot read the request after the erasure.
+        self.made[-1] = (self.made[-1][0], ALICE)
+        act(BOB, self.ask("Erasure waits for a legal hold", requester=HELD), "approve")
+        self.made[-1] = (self.made[-1][0], ALICE)
+
+        # These deadlines are a day away, so they are still pending when a test starts its clock an hour after the recording.
+        stages = [{"name": "security", "rules": [{"from": ["user:carol@example.com"]}]},
+                  {"name": "release", "rules": [{"from": ["user:bob@example.com"]}]}]
+        silent = {"timeoutMs": DAY, "timeoutAction": "approve"}
+        ids["timeoutWithOneStage"] = self.ask("Timeout approves one stage", **silent)
+        ids["timeoutInFirstStage"] = self.ask("Timeout approves in the first stage", approvers=None, stages=stages, **silent)
+        ids["timeoutInLastStage"] = self.ask("Timeout approves in the last stage", approvers=None, stages=stages, **silent)
+        act(CAROL, ids["timeoutInLastStage"], "approve")
+        ids["stageTimeoutInFirstStage"] = ask("Each stage has its time, and the first is open", "timed")
+        ids["stageTimeoutInLastStage"] = ask("Each stage has its time, and the last is open", "timed")
+        act(CAROL, ids["stageTimeoutInLastStage"], "approve")
+        return ids
+
+
+def new_browser(*headers):
+    browser = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPCookieProcessor())
+    browser.addheaders = [("Sec-Fetch-Site", "same-origin"), *headers]
+    return browser
+
+
+def submit(host, browser, page, fields, action=None):
+    """Submits a form of a page, with its antiforgery token and version."""
+    root = f"http://127.0.0.1:{host.port}"
+    html = browser.open(root + page).read().decode()
+    hidden = dict(re.findall(r'name="(__RequestVerificationToken|version)"[^>]*value="([^"]+)', html))
+    browser.open(root + (action or page), urllib.parse.urlencode({**hidden, **fields}, doseq=True).encode()).close()
+
+
+def sign_in_cli(host):
+    """Creates a local account that has a manager, and returns it with the token of `approvals login`."""
+    name = "reporter@example.com"
+    url = host.must(OLIVER, "POST", "/api/invitations", {"name": name, "roles": BOTH})["url"]
+    submit(host, new_browser(), urllib.parse.urlparse(url).path, {"password": ACCOUNT["password"]})
+    operator = new_browser(("Authorization", f"Bearer {OLIVER.token}"))
+    account = {"name": f"user:{name}", "roles": BOTH, "manager": ACCOUNT["name"]}
+    submit(host, operator, f"/people/account?name={name}", account, "/people/edit")
+
+    def post(path, form):
+        return json.load(new_browser().open(f"http://127.0.0.1:{host.port}/api/device/{path}", urllib.parse.urlencode(form).encode()))
+
+    browser = new_browser()
+    submit(host, browser, "/sign-in", {"name": name, "password": ACCOUNT["password"]})
+    codes = post("code", {"client_id": "approvals-cli", "host": "laptop"})
+    submit(host, browser, "/device", {"code": codes["user_code"], "answer": "confirm"})
+    grant = {"grant_type": "urn:ietf:params:oauth:grant-type:device_code", "device_code": codes["device_code"]}
+    return Service(post("token", grant)["access_token"])
+
+
+def set_up_lookups(host):
+    """Creates policies with the stage and rule fields, conditions and examples of version 0.4.0."""
+    def rule(*principals, **more):
+        return {"from": list(principals), **more}
+
+    bob, carol = "user:bob@example.com", "user:carol@example.com"
+    policies = {
+        "routed": {"stages": [
+            {"name": "Manager", "rules": [rule("manager", fallback=[carol])]},
+            {"name": "Review", "anyOf": [[rule("user:jürgen@example.com")], [rule("group:plat{/suffix}", min=2, fallback=["group:platform"])]]}]},
+        "shared": {"stages": [{"name": "Owners", "shareVotes": True, "rules": [
+            rule(bob), rule(bob, carol, when={"path": "/area", "op": "eq", "value": "keys"})]}]},
+        "commands": {
+            "approvers": [bob], "autoApprove": {"path": "/command", "op": "runsOnly", "value": ["git status"]},
+            "autoReject": [{"when": {"path": "/command", "op": "matches", "value": r"\<sudo\>[[:space:]]"}, "reason": "Never as root."}],
+            "examples": [{"name": "Status", "context": {"command": "git status"}, "expect": {"status": "approved"}}]},
+        "timed": {"timeoutAction": "approve", "stages": [
+            {"name": "security", "timeoutMs": DAY, "rules": [rule(carol)]}, {"name": "release", "timeoutMs": 2 * DAY, "rules": [rule(bob)]}]}}
+    for name, policy in policies.items():
+        host.must(OLIVER, "PUT", f"/api/policies/{name}", {"timeoutMs": LONG, **policy})
+
+
+def erase(host, person):
+    return host.must(OLIVER, "POST", f"/api/people/{person.name}/erase", {"reason": "Asked for"})
 
 
 def propose_changes(host, made):
@@ -435,6 +548,11 @@ def main(dll, folder, provider, count):
             one.run()
             if host.has_results:
                 one.run_workloads(job)
+        if host.has_lookups:
+            set_up_lookups(host)
+            reporter = sign_in_cli(host)
+            local["continued"] = [one.run_lookups(reporter) for one in rounds][0]
+            erase(host, LEAVER)
         if host.has_results:
             leave_policy_notices(host)
         for one in rounds:
@@ -455,8 +573,14 @@ def main(dll, folder, provider, count):
                     status, receipt = host.send(ALICE, "GET", f"/api/approvals/{id}/receipt")
                     if status == 200:
                         open(os.path.join(folder, f"{provider}.jws"), "w").write(receipt)
+        hold = {"Retention__Minimum": "365d"} if host.has_lookups else {}
+        if hold:
+            host = host.restart({**database, **job.settings(), "Channels__Default": "in-app", **hold})
+            if not erase(host, HELD)["held"]:
+                raise SystemExit("The legal hold did not delay the erasure.")
         if host.has_results:
-            host = host.restart({**database, **job.settings(), "Channels__Default": "in-app", "Approvals__Admin__Approvers__0": "user:carol@example.com"})
+            administration = {"Approvals__Admin__Approvers__0": "user:carol@example.com"}
+            host = host.restart({**database, **job.settings(), "Channels__Default": "in-app", **administration, **hold})
             local["changes"] = propose_changes(host, rounds[0].made)
             # Notifications are planned in the background, and the log is read up to the current second.
             time.sleep(3)
