@@ -1,15 +1,40 @@
 """One approval runs a function once."""
 
 import os
+import subprocess
+import sys
 import uuid
 from decimal import Decimal
 from typing import Any, Dict, List
 from unittest import mock
 
-from approvals import ApprovalsException, NotApproved, _gate, gate
+from approvals import (
+    ApprovalsClient,
+    ApprovalsException,
+    ErrorCodes,
+    NotApproved,
+    _gate,
+    gate,
+)
+from approvals._handover import Handover
 from approvals._keys import Keys, step_of_environment
 
-from .test_service import OPS, Service, asked, people
+from .test_service import OPS, SECONDS, Service, asked, people
+
+# Asks, and then collects in a forked child and in the parent.
+FORKING_PROGRAM = """
+import os, sys
+from approvals import ApprovalsException, gate
+id = gate.ask(sys.argv[1], approvers=["group:ops"]).id
+child = os.fork()
+if child:
+    os.waitpid(child, 0)
+try:
+    gate.client.collect(id)
+    print("parent" if child else "child", "collected", flush=True)
+except ApprovalsException as failure:
+    print("parent" if child else "child", failure.code, flush=True)
+"""
 
 
 class Uses(Service):
@@ -98,3 +123,49 @@ class Uses(Service):
         self.in_background(approve)
         with self.assertRaisesRegex(ApprovalsException, "chose 200"):
             refund(Decimal(5000))
+
+
+class CollectAfterAsk(Service):
+    """Programs written for version 0.3.0 collect for themselves."""
+
+    def ask_in_ci(self) -> str:
+        self.decide()
+        with mock.patch.dict(os.environ, {"CI_JOB_ID": uuid.uuid4().hex}):
+            approval = gate.ask(self.title, approvers=OPS)
+        self.assertIsNotNone(approval.collected_at)
+        return approval.id
+
+    def assert_used(self, id: str, *key: str) -> None:
+        with self.assertRaises(ApprovalsException) as raised:
+            gate.client.collect(id, *key)
+        self.assertEqual(raised.exception.code, ErrorCodes.ALREADY_COLLECTED)
+
+    def test_any_client_of_the_process_collects_once(self) -> None:
+        id = self.ask_in_ci()
+        self.assertEqual(ApprovalsClient().collect(id).id, id)
+        self.assert_used(id)
+
+    def test_only_the_first_key_can_retry(self) -> None:
+        id = self.ask_in_ci()
+        for _ in range(2):
+            self.assertEqual(gate.client.collect(id, "first").id, id)
+        self.assert_used(id, "second")
+        self.assert_used(id)
+
+    def test_forked_process_cannot_collect(self) -> None:
+        self.decide()
+        output = subprocess.check_output(
+            [sys.executable, "-c", FORKING_PROGRAM, self.title],
+            env={**os.environ, "CI_JOB_ID": uuid.uuid4().hex},
+            stderr=subprocess.DEVNULL,
+            text=True,
+            timeout=SECONDS,
+        )
+        self.assertEqual(output, "child already-collected\nparent collected\n")
+
+    def test_oldest_approval_is_forgotten(self) -> None:
+        handover = Handover()
+        for number in range(10_001):
+            handover.offer(str(number), "gate")
+        self.assertEqual(handover.key_for("0", "own"), "own")
+        self.assertEqual(handover.key_for("1", "own"), "gate")

@@ -7,6 +7,7 @@ import type {
 import { changesPauseMs, changesSince, DecisionWaits } from "./decision-waits.js";
 import { ApprovalsError } from "./errors.js";
 import { type ApprovalsClientOptions, Exchange, newKey } from "./exchange.js";
+import { keyFor } from "./handover.js";
 import type { KeySet } from "./receipt.js";
 import { Backoff, pause } from "./timing.js";
 
@@ -47,9 +48,13 @@ export class ApprovalsClient {
     return this.send(request, idempotencyKey, true, signal);
   }
 
-  /** Takes a decision for one run. A second call fails with the code `already-collected`, unless both calls have the same key. */
+  /**
+   * Takes a decision for one run. A second call fails with the code `already-collected`, unless both calls have the same key.
+   * A collection by this process's gate and the first call after it count as one.
+   */
   async collect(id: string, idempotencyKey: string = newKey(), signal?: AbortSignal): Promise<Approval> {
-    return this.exchange.repeat({ method: "POST", path: pathOf(id, "/collect"), key: checked(idempotencyKey), signal });
+    const key = keyFor(id, checked(idempotencyKey));
+    return this.exchange.repeat({ method: "POST", path: pathOf(id, "/collect"), key, signal });
   }
 
   /** Shows who would be asked for a request. Nothing is stored or sent. */

@@ -6,7 +6,7 @@ import { type ApprovalsClientOptions, newKey } from "./exchange.js";
 import { withdrawnAtExit } from "./exit.js";
 import { RunStarters } from "./starters.js";
 import { Counts, isNamedByEnvironment, keyOf, stepOfEnvironment } from "./step.js";
-import { runAndReport, use } from "./use.js";
+import { runAndReport, useAndOffer } from "./use.js";
 
 /** The fields of a request, and how to ask. */
 export interface AskOptions extends Omit<CreateApproval, "title"> {
@@ -149,7 +149,7 @@ export class Gate {
       // The check keeps a rejection from being collected, which would let a restart ask again.
       const approval = await this.check(asked.id, signal);
       try {
-        return asking.collects ? await use(this.client, asked.id, signal) : approval;
+        return asking.collects ? await useAndOffer(this.client, asked.id, signal) : approval;
       } catch (failure) {
         // Another process with the same key has collected the approval first.
         if (!(failure instanceof ApprovalsError) || failure.code !== "already-collected" || !asking.isReusable) throw failure;

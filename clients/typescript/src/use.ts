@@ -1,16 +1,26 @@
 import type { ApprovalsClient } from "./client.js";
 import type { Approval, ResultReport } from "./contracts.js";
 import { ApprovalsError } from "./errors.js";
+import { newKey } from "./exchange.js";
+import { offer } from "./handover.js";
 
 /** Collects an approved request, and returns it if it still holds afterward. */
-export async function use(client: ApprovalsClient, id: string, signal: AbortSignal | undefined): Promise<Approval> {
+export async function use(client: ApprovalsClient, id: string, signal: AbortSignal | undefined, collector?: string): Promise<Approval> {
   try {
-    await client.collect(id, undefined, signal);
+    await client.collect(id, collector, signal);
   } catch (failure) {
     // The check reports a lapse. Servers before 0.1.0 cannot collect.
     if (!(failure instanceof ApprovalsError) || (failure.code !== "expired" && failure.status !== 404)) throw failure;
   }
   return client.check(id, signal);
+}
+
+/** Like `use`, but this process can still call `collect` once. */
+export async function useAndOffer(client: ApprovalsClient, id: string, signal: AbortSignal | undefined): Promise<Approval> {
+  const collector = newKey();
+  const approval = await use(client, id, signal, collector);
+  offer(id, collector);
+  return approval;
 }
 
 /** Runs an approved action and reports how it ended. A failure to report changes nothing, because the action has run. */

@@ -25,6 +25,17 @@ for (const variable of ["BUILD_TAG", "CI_JOB_ID"]) {
   });
 }
 
+for (const [keys, results] of [[",", "collected,already-collected"], ["a,a,b", "collected,collected,already-collected"]]) {
+  test(`In CI, only the process that asked can collect after the gate, and only once: ${keys}`, async (t) => {
+    const program = new Program(t, "collect.js", keys, { CI_JOB_ID: randomUUID() });
+    const [id] = await program.asked(1);
+    await approver.approve(id);
+    assert.equal(await program.ended, 0, program.output);
+    assert.ok(program.output.includes(`Results: ${results}.`), program.output);
+    await assert.rejects(gate.client.collect(id, "a"), { code: "already-collected" });
+  });
+}
+
 test("The user who started a CI run is the initiator, also after a restart by another user", async (t) => {
   const environment = { APPROVAL_KEY: randomUUID(), GITLAB_CI: "true", GITLAB_USER_LOGIN: "starter" };
   const first = new Program(t, "refund.js", "12", environment);

@@ -33,6 +33,7 @@ from ._contracts import (
     camel,
 )
 from ._errors import ApprovalsException, ErrorCodes
+from ._handover import handover
 from ._http import Connections
 from ._json import hash_of, plain
 from ._tokens import source_from_environment
@@ -275,9 +276,10 @@ class ApprovalsClient:
         """Takes the decision for this run alone.
 
         A second call fails with the code `already-collected`, unless both
-        calls have the same key.
+        calls have the same key. A collection by this process's gate and the
+        first call after it count as one.
         """
-        key = _checked(idempotency_key)
+        key = handover.key_for(id, _checked(idempotency_key))
         return self._approval(Call.post(_path(id, "collect"), None, key))
 
     def redeem(

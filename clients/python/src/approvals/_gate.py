@@ -36,7 +36,7 @@ from ._keys import OWN_CALL, Key, Keys
 from ._rejected import Rejected
 from ._signatures import AskArguments, takes
 from ._starters import RunStarters
-from ._use import is_unfinished, report, use
+from ._use import is_unfinished, report, use_and_offer
 
 F = TypeVar("F", bound=Callable[..., Any])
 
@@ -356,7 +356,9 @@ class _Question:
         """Checks or uses the approval. Returns None during an outage."""
         check = functools.partial(self._client.check, id)
         if self._key.collects:
-            check = functools.partial(use, self._client, id, self._collector)
+            check = functools.partial(
+                use_and_offer, self._client, id, self._collector
+            )
         try:
             approval = self._try(check, _CHECK_PATIENCE)
         except Rejected:

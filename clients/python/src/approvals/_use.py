@@ -7,6 +7,7 @@ from typing import Optional
 from ._client import ApprovalsClient
 from ._contracts import Approval, ResultOutcome
 from ._errors import ApprovalsException, ErrorCodes
+from ._handover import handover
 
 _log = logging.getLogger("approvals")
 
@@ -25,6 +26,15 @@ def use(client: ApprovalsClient, id: str, collector: str) -> Approval:
         if failure.code != ErrorCodes.EXPIRED and failure.status != 404:
             raise
     return client.check(id)
+
+
+def use_and_offer(
+    client: ApprovalsClient, id: str, collector: str
+) -> Approval:
+    """Like `use`, but this process can still call `collect` once."""
+    approval = use(client, id, collector)
+    handover.offer(id, collector)
+    return approval
 
 
 def is_unfinished(result: object) -> bool:
