@@ -52,6 +52,23 @@ public sealed class ApprovalsClient
     internal string PageOf(Guid id) => new Uri(http.BaseAddress!, $"approvals/{id:D}").GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped);
 
     /// <summary>
+    /// Requests approval, waits for the decision, and collects the approval, so that no other call can use it.
+    /// Run the action immediately after this call returns.
+    /// </summary>
+    /// <param name="request">What to decide, and who decides.</param>
+    /// <param name="resumeKey">
+    /// 1 to 255 visible ASCII characters that a restarted program can reproduce, such as its build number. A call with the same key
+    /// resumes a pending or unused approval, repeats a rejection, and asks again after a used approval. If it is null, every call asks.
+    /// </param>
+    /// <param name="cancellationToken">Ends the wait; the request stays pending.</param>
+    /// <returns>The approval, whose <see cref="Approval.EffectiveStatus"/> is approved.</returns>
+    /// <exception cref="ApprovalsException">
+    /// The action must not run. See <see cref="CreateAsync"/> and <see cref="EnsureApprovedAsync"/> for the codes.
+    /// </exception>
+    public Task<Approval> AskAsync(CreateApproval request, string? resumeKey = null, CancellationToken cancellationToken = default) =>
+        SingleUse.AskAsync(this, request, resumeKey ?? Guid.NewGuid().ToString("N"), cancellationToken);
+
+    /// <summary>
     /// Creates a request. Repeated with the same key and the same body, the call returns the approval that the first call created. When that approval has
     /// expired, the call asks anew, under the key with a <c>+</c> at its end.
     /// </summary>
@@ -67,18 +84,26 @@ public sealed class ApprovalsClient
     /// 409 <c>revoked</c> when the key's approval was revoked, or 422 <c>idempotency-key-reused</c> when the key was used with another body.
     /// </exception>
     public Task<Approval> CreateAsync(CreateApproval request, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
-        AskAsync(Call.Post("api/approvals", request, ClientJson.Default.CreateApproval, idempotencyKey), cancellationToken);
+        CreateOrRenewAsync(Call.Post("api/approvals", request, ClientJson.Default.CreateApproval, idempotencyKey), cancellationToken);
 
     /// <summary>Creates a request that the key finds until the request is collected or has expired. After that, the key asks again.</summary>
     /// <exception cref="ApprovalsException">409 <c>expired</c> or <c>revoked</c>, once. The next call creates a request.</exception>
     internal Task<Approval> CreateUntilCollectedAsync(CreateApproval request, string key, CancellationToken cancellationToken) =>
         ChangeAsync(Call.Post("api/approvals?untilCollected=true", request, ClientJson.Default.CreateApproval, key), cancellationToken);
 
-    /// <summary>Takes a decision for one run.</summary>
-    /// <param name="collector">A key with which that run can collect the decision again; null for a random key.</param>
-    /// <exception cref="ApprovalsException">409 <c>already-collected</c>, or 410 <c>expired</c>.</exception>
-    internal Task<Approval> CollectAsync(Guid id, string? collector, CancellationToken cancellationToken) =>
-        ChangeAsync(Call.Post(PathOf(id, "/collect"), collector), cancellationToken);
+    /// <summary>
+    /// Takes a decision for one run, so that no other run can use it. The decision can be a rejection, so call
+    /// <see cref="EnsureApprovedAsync"/> before the action. <see cref="AskAsync"/> makes both calls.
+    /// </summary>
+    /// <param name="id">The approval.</param>
+    /// <param name="idempotencyKey">A key with which the same run can collect the decision again; null for a random key.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    /// <returns>The decided approval.</returns>
+    /// <exception cref="ApprovalsException">
+    /// 403 unless the caller is the requester, 409 <c>not-decided</c> or <c>already-collected</c>, or 410 <c>expired</c>.
+    /// </exception>
+    public Task<Approval> CollectAsync(Guid id, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
+        ChangeAsync(Call.Post(PathOf(id, "/collect"), idempotencyKey), cancellationToken);
 
     /// <summary>Reads an approval with its context and its comments.</summary>
     /// <param name="id">The approval.</param>
@@ -361,7 +386,7 @@ public sealed class ApprovalsClient
 
     private static string PathOf(Guid id, string rest = "") => $"api/approvals/{id:D}{rest}";
 
-    private async Task<Approval> AskAsync(Call call, CancellationToken cancellationToken)
+    private async Task<Approval> CreateOrRenewAsync(Call call, CancellationToken cancellationToken)
     {
         while (true)
         {

@@ -21,10 +21,7 @@ public sealed class ClientInstallationTests(LiveService service)
             var settings = Directory.CreateDirectory(Path.Combine(folder, ".nuget/NuGet")).FullName;
             var feed = Environment.GetEnvironmentVariable("NUGET_PACKAGES") ?? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget/packages");
             await File.WriteAllTextAsync(Path.Combine(settings, "NuGet.Config"), $"""<configuration><packageSources><add key="nuget.org" value="{feed}" /></packageSources></configuration>""");
-            var program = blocks[5]["csharp\n".Length..]
-                .Replace("https://approvals.example.com", service.Url, StringComparison.Ordinal).Replace("apiKey", $"\"{LiveService.ApiKey}\"", StringComparison.Ordinal)
-                .Replace("group:security", "group:ops", StringComparison.Ordinal);
-            program += "void Deploy() => Console.WriteLine(\"Deployed\");\n";
+            var program = blocks[5]["csharp\n".Length..].Replace("group:security", "group:ops", StringComparison.Ordinal);
             await File.WriteAllTextAsync(Path.Combine(folder, "Program.cs"), program);
             // The package goes elsewhere than into the checkout, which is built already. A restore would make its next build look for packages in this folder.
             var inCheckout = blocks[1].Replace("-o packages", $"--no-restore -o {folder}/packages", StringComparison.Ordinal).Replace("$PWD", folder, StringComparison.Ordinal);
@@ -49,7 +46,7 @@ public sealed class ClientInstallationTests(LiveService service)
             await using var run = Sample.Start(service, "dotnet", [Path.Combine(folder, "built/project.dll")]);
             await service.ApproveAsync("Deploy build 4711");
             (await run.ExitAsync()).ShouldBe(0, run.Output);
-            run.Output.ShouldBe("Deployed\n");
+            run.Output.ShouldBe("Deploying\n");
         }
         finally
         {

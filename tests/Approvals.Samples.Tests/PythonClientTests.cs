@@ -30,7 +30,7 @@ public sealed class PythonClientTests(LiveService service)
         try
         {
             // The rules of the page are named policies, which this service does not have.
-            var program = page.Split("```python\n")[1].Split("```")[0]
+            var program = string.Concat(page.Split("```python\n")[1..3].Select(block => block.Split("```")[0]))
                 .Replace("policy=\"production\"", "approvers=[\"group:ops\"]", StringComparison.Ordinal).Replace("policy=\"refunds\"", "approvers=[\"group:ops\"]", StringComparison.Ordinal);
             await File.WriteAllTextAsync(Path.Combine(folder, "program.py"), program + "print(\"refunded\")\n");
             // A build writes beside its sources, so it gets a copy of them. Nothing comes from the network.

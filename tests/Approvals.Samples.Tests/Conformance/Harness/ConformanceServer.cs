@@ -13,6 +13,8 @@ public sealed class ConformanceServer : IAsyncLifetime
     /// <summary>The name of the webhook endpoint.</summary>
     public const string Callback = "conformance";
 
+    public const string CancellationReason = "No longer needed.";
+
     private static readonly string OperatorToken = Tokens.Create("root@example.com", ["operator"], []);
 
     private WebApplication? webhooks;
@@ -53,7 +55,7 @@ public sealed class ConformanceServer : IAsyncLifetime
     public Task<JsonElement> GetAsync(string id) => Service.SendAsync(HttpMethod.Get, $"/api/approvals/{id}", null, OperatorToken);
 
     public Task CancelAsync(string id) =>
-        Service.SendAsync(HttpMethod.Post, $"/api/approvals/{id}/cancel", new { reason = "No longer needed." }, OperatorToken);
+        Service.SendAsync(HttpMethod.Post, $"/api/approvals/{id}/cancel", new { reason = CancellationReason }, OperatorToken);
 
     public Task RevokeAsync(string id) =>
         Service.SendAsync(HttpMethod.Post, $"/api/approvals/{id}/revoke", new { reason = "Approved by mistake." }, OperatorToken);

@@ -28,6 +28,32 @@ internal sealed class ScenarioScript(ConformanceServer server, Consumer consumer
             Assert.Fail($"{failure.Message}\n{await trial.DescribeAsync()}");
     }
 
+    /// <summary>Starts the consumer three times as the same job, and approves only its first request.</summary>
+    public static async Task RunThreeTimesAsync(ConformanceServer server, Consumer consumer)
+    {
+        await using var trial = await RunningTrial.StartAsync(server, consumer, Scenario.UsedTwice);
+        var script = new ScenarioScript(server, consumer, trial);
+        if (await Record.ExceptionAsync(script.RunThreeTimesAsync) is { } failure)
+            Assert.Fail($"{failure.Message}\n{await trial.DescribeAsync()}");
+    }
+
+    private async Task RunThreeTimesAsync()
+    {
+        var used = await trial.RequestAsync();
+        await ApproveAsync(trial, used);
+        var collectedAt = (await server.GetAsync(used)).GetProperty("collectedAt");
+        Assert.True(collectedAt.ValueKind != JsonValueKind.Null, "The approval was not collected.");
+
+        trial.Restart();
+        await trial.UntilAsync(() => Proxy.Requests.Count > 1, "ask again");
+        await trial.KillAsync();
+        Assert.False(trial.HasActed, "The second run acted.");
+
+        trial.Restart();
+        await CancelAsync(Proxy.Requests.Last().Id);
+        Assert.True(Proxy.Requests.Count == 2, "The third run did not resume the request of the second.");
+    }
+
     private async Task RestartAsync(bool isApproved)
     {
         var id = await trial.RequestAsync();
