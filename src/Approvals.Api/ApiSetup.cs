@@ -119,6 +119,7 @@ public static class ApiSetup
         operators.MapKeys();
         operators.MapInvitations();
         operators.MapUnlock();
+        operators.MapPersonChanges();
         operators.MapPeople();
         operators.MapTemplates();
         operators.MapWebhooks();

@@ -115,6 +115,7 @@ public static class StorageServices
             .AddSingleton<IMembershipStore, MembershipStore>()
             .AddSingleton<IManagerReader, Managers>()
             .AddSingleton<ILocalAccountStore, LocalAccountStore>()
+            .AddSingleton<ILoginStore, LoginStore>()
             .AddSingleton<IInvitationStore, InvitationStore>()
             .AddSingleton<ISignInAttempts, SignInAttempts>()
             .AddSingleton<IFirstOperatorSetup, FirstOperatorSetup>()

@@ -99,6 +99,7 @@ public static class UiSetup
         pages.MapPolicyEditor();
         pages.MapPersonalDataPages();
         pages.MapAccountPages();
+        pages.MapLoginPages();
         pages.MapChangePassword();
         pages.MapDevicePages();
         pages.MapChecklistForms();

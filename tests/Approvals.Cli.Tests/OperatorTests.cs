@@ -62,6 +62,21 @@ public sealed class OperatorTests
     }
 
     [Fact]
+    public async Task Logins_of_a_person_are_replaced_or_removed()
+    {
+        var service = new FakeService()
+            .On("PATCH /api/people/ann%40example.com", """{"name":"user:ann@example.com","logins":["alee","annlee-acme"]}""");
+
+        var set = await Run.Async(service, "person", "edit", "ann@example.com", "--login", "AnnLee-acme", "--login", "alee");
+        await Run.Async(service, "person", "edit", "ann@example.com", "--no-logins");
+        var neither = await Run.Async(service, "person", "edit", "ann@example.com");
+
+        set.Error.ShouldBe("Logins of ann@example.com: alee, annlee-acme.\n");
+        neither.Error.ShouldContain("Specify either --login or --no-logins.");
+        service.Calls.Select(call => call.Body).ShouldBe(["""{"logins":["AnnLee-acme","alee"]}""", """{"logins":[]}"""]);
+    }
+
+    [Fact]
     public async Task Person_is_invited_by_email_and_unlocked()
     {
         var service = new FakeService()

@@ -68,6 +68,8 @@ public sealed class MemoryPersonStore(Func<DateTimeOffset> now) : IPersonStore
         var found = query is { Issuer: { } issuer, Subject: { } subject }
             ? subjects.TryGetValue((issuer, subject), out var id) ? people[id] : null
             : people.Values.Where(person => person.Names.Any(held => held.Name == query.Name)).MaxBy(person => person.Names.Where(held => held.Name == query.Name).Max(held => held.Since));
+        if (query.IsLogin)
+            found = people.Values.SingleOrDefault(person => person.Logins?.Contains(query.Name) == true);
         var permissions = SignedOut.TryGetValue(SignOuts.DigestOf(query.Name), out var at) ? new KnownPerson(SignOuts.RightsAfter(at), TimeSpan.Zero, at) : null;
         return Task.FromResult(new Versioned<PersonAccess>(
             token, new(found is null ? null : WithAliases(found), DirectoryGroups.GetValueOrDefault(query.Name), permissions, permissions?.SignedOutAt)));

@@ -50,5 +50,8 @@ internal static class MembershipEndpoints
         person.Source.ToString().ToLowerInvariant(),
         member is null ? "deactivated" : member.IsInvited ? "invited" : "active",
         RoleNames.Of(member?.Roles ?? Roles.None),
-        member is null ? [] : [.. member.Groups.OrderBy(group => group.Text, StringComparer.Ordinal)]);
+        member is null ? [] : [.. member.Groups.OrderBy(group => group.Text, StringComparer.Ordinal)])
+    {
+        Logins = [.. person.Logins.Select(login => login.Name)],
+    };
 }

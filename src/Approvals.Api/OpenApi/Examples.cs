@@ -53,6 +53,8 @@ public static class Examples
     public const string Invite =
         """{ "name": "dana@company.com", "displayName": "Dana Reyes", "roles": ["requester", "approver"], "groups": ["security"] }""";
 
+    public const string ChangePerson = """{ "logins": ["annlee-acme"] }""";
+
     public const string Batch = """
         {
           "decisions": [
@@ -108,6 +110,7 @@ public static class Examples
         "Comment" => Comment,
         "CreateKey" => CreateKey,
         "Invite" => Invite,
+        "ChangePerson" => ChangePerson,
         "Batch" => Batch,
         "PutPreferences" => Preferences,
         "PutPolicy" => PutPolicy,

@@ -120,7 +120,7 @@ internal static class OpenApiOperations
             yield return ErrorKind.IdempotencyKeyReused;
         }
 
-        if (method is "POST" or "DELETE" or "PUT")
+        if (method is "POST" or "DELETE" or "PUT" or "PATCH")
         {
             yield return ErrorKind.TooLarge;
             yield return ErrorKind.UnsupportedMediaType;

@@ -24,6 +24,7 @@ internal static class PeopleEndpoints
         .AddSingleton<ErasurePreview>()
         .AddSingleton<RequestEraser>()
         .AddSingleton<PersonErasureService>()
+        .AddSingleton<LoginService>()
         .AddSingleton<PersonSignOut>();
 
     public static void MapPeople(this RouteGroupBuilder operators)
@@ -40,15 +41,18 @@ internal static class PeopleEndpoints
     }
 
     private static async Task<JsonAnswer<PersonExportView>> Export(
-        string name, HttpContext context, PersonalDataService data, ILocalAccountStore accounts, IDisplayNames displayNames)
+        string name, HttpContext context, PersonalDataService data, ILocalAccountStore accounts, IDisplayNames displayNames,
+        PersonDirectory people)
     {
         var request = PersonRequest.Read(name, context.Request);
         var export = await data.ExportAsync(request.Person, request.After, context.RequestAborted);
         var fullNames = await displayNames.FindAsync([request.Person], context.DatabaseClock().Now, context.RequestAborted);
+        var person = await people.FindAsync(request.Person, context.RequestAborted);
         return JsonAnswer.Of(new PersonExportView
         {
             Person = request.Person,
             DisplayName = fullNames.GetValueOrDefault(request.Person),
+            Logins = person?.Logins?.Select(login => login.Name).ToList(),
             Preferences = export.Profile.Preferences,
             Groups = [.. export.Profile.Known?.Rights.Groups.OrderBy(group => group.Text, StringComparer.Ordinal) ?? Enumerable.Empty<Principal>()],
             Approvals = [.. export.Approvals.Select(approval => PersonApprovalView.Of(approval, request.Person, context.DatabaseClock()))],

@@ -14,6 +14,10 @@ public sealed record PersonExportView
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? DisplayName { get; init; }
 
+    /// <summary>The person's names on other platforms. Omitted if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Logins { get; init; }
+
     public required PersonalPreferences Preferences { get; init; }
 
     /// <summary>Those that the newest credential of the person showed.</summary>

@@ -154,6 +154,13 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
             starters = [.. excluded.Select(other => new Participant(other))];
         }
 
+        // An operator may have given someone a starter's login while the request was waiting.
+        foreach (var login in (request.OtherStarters ?? []).Prepend(request.Initiator).OfType<Principal>())
+        {
+            if (await people.FindLoginOwnerAsync(login, cancellationToken).ConfigureAwait(false) is { } owner)
+                starters = [.. starters, Participant.Of(owner, await people.FindAsync(owner, cancellationToken).ConfigureAwait(false))];
+        }
+
         return new(requester ?? new Caller(request.Requester, [], Roles.Requester), id, call) { Target = CallTarget.Of(request), Starters = starters, SkippedStages = request.Routing?.SkippedStages.ToList() };
     }
 

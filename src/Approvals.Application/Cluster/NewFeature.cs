@@ -53,4 +53,7 @@ public enum NewFeature
 
     /// <summary>Alternatives, conditional rules, lookups, shared votes and stage timeouts, which older versions would misread.</summary>
     Alternatives,
+
+    /// <summary>The logins of people, whose owners older versions would let vote on their own runs.</summary>
+    Logins,
 }

@@ -66,6 +66,8 @@ internal sealed class StarterLookup(PersonDirectory people, IKnownPeopleStore cr
     private async Task<List<Principal>> FindOwnersAsync(Principal login, bool includesNamesakes, CancellationToken cancellationToken)
     {
         List<Principal> owners = [];
+        if (await people.FindLoginOwnerAsync(login, cancellationToken) is { } owner)
+            owners.Add(owner);
         if (includesNamesakes && approvers is not null)
             owners.AddRange(await approvers.FindNamesakesAsync(login, cancellationToken));
         return owners;

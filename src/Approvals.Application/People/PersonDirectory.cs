@@ -16,6 +16,13 @@ public sealed class PersonDirectory(IPersonStore store, AccessCache cache)
     public async ValueTask<Person?> FindAsync(Principal name, CancellationToken cancellationToken) =>
         name.IsUser ? (await GetAsync(new PersonQuery(name)).WaitAsync(cancellationToken)).Person : null;
 
+    /// <summary>A current name of the active person who has this login, or null if there is none.</summary>
+    public async ValueTask<Principal?> FindLoginOwnerAsync(Principal login, CancellationToken cancellationToken)
+    {
+        var access = await GetAsync(new PersonQuery(login) { IsLogin = true }).WaitAsync(cancellationToken);
+        return access.Person?.NamesNow.FirstOrDefault();
+    }
+
     /// <summary>Stores the person and the names that a credential shows for the first time.</summary>
     /// <param name="known">The result of <paramref name="query"/> before this call.</param>
     /// <returns>The result of the query afterward, including the aliases that the credential shows.</returns>

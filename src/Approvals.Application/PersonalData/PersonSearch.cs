@@ -36,7 +36,8 @@ public sealed class PersonSearch(
     {
         var started = time.GetTimestamp();
         var position = after ?? Guid.Empty;
-        while (await ReadPageAsync(names, position, cancellationToken) is ({ } last, var found))
+        List<Principal> namesAndLogins = [.. names.Union(await LoginsOfAsync(names[0], cancellationToken))];
+        while (await ReadPageAsync(namesAndLogins, position, cancellationToken) is ({ } last, var found))
         {
             foreach (var request in found.GroupBy(one => one.Occurrence.ApprovalId).OrderBy(request => request.Key))
             {
@@ -52,6 +53,19 @@ public sealed class PersonSearch(
         return null;
 
         bool IsTimeUp() => time.GetElapsedTime(started) >= (timeLimits ?? TimeLimits.Standard).Scale(limit);
+    }
+
+    /// <summary>A request may name its starter only by a login. A login that has become a user's name belongs to that user.</summary>
+    private async Task<List<Principal>> LoginsOfAsync(Principal person, CancellationToken cancellationToken)
+    {
+        List<Principal> logins = [];
+        foreach (var login in (await people.FindAsync(person, cancellationToken))?.Logins ?? [])
+        {
+            if (await people.ReadAsync(new PersonQuery(login), cancellationToken) is { Person: null, Permissions: null })
+                logins.Add(login);
+        }
+
+        return logins;
     }
 
     /// <summary>All names have the same requests on a page, unless one was created in between.</summary>

@@ -14,6 +14,7 @@ namespace Approvals.Application.Protection;
 [JsonDerivedType(typeof(CreateKey), "create-key")]
 [JsonDerivedType(typeof(Invite), "invite")]
 [JsonDerivedType(typeof(EditAccount), "edit-account")]
+[JsonDerivedType(typeof(SetLogins), "set-logins")]
 [JsonDerivedType(typeof(CreateGroup), "create-group")]
 [JsonDerivedType(typeof(DeleteGroup), "delete-group")]
 [JsonDerivedType(typeof(ErasePerson), "erase-person")]
@@ -72,6 +73,9 @@ public abstract record ProtectedCall
         /// <summary>A local group that is stored with the change, so that it exists even without members.</summary>
         public Principal? KeptGroup { get; init; }
     }
+
+    /// <summary>Replaces the logins of a local, SSO or SCIM user.</summary>
+    public sealed record SetLogins(Principal Name, IReadOnlyList<Principal> Logins) : ProtectedCall;
 
     public sealed record CreateGroup(Principal Group) : ProtectedCall;
 

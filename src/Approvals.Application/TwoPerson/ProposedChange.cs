@@ -100,6 +100,7 @@ public sealed record ProposedChange(AdminChange Main, IReadOnlyList<AdminChange>
         "group.member-removed" => $"Remove {MemberIn(change.Before!)} from group {NameOf(change)}",
         "group.created" => $"Create group {NameOf(change)}",
         "group.deleted" => $"Delete group {NameOf(change)}",
+        "person.updated" => $"Change the logins of {NameOf(change)}",
         "person.erased" => $"Erase the data of {NameOf(change)}",
         "request.overridden" => $"{VerbOf(change.After!)} by override: {(string?)change.After!["title"]}",
         "request.approver-replaced" => $"Replace an approver: {(string?)change.After!["title"]}",

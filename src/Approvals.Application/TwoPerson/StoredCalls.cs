@@ -4,6 +4,7 @@ using Approvals.Application.Commands;
 using Approvals.Application.Groups;
 using Approvals.Application.Keys;
 using Approvals.Application.NamedPolicies;
+using Approvals.Application.People;
 using Approvals.Application.PersonalData;
 using Approvals.Application.Protection;
 using Approvals.Domain;
@@ -21,6 +22,7 @@ public sealed class StoredCalls(IServiceProvider services, TimeProvider time)
         ProtectedCall.CreateKey key => await CreateKeyAsync(key, caller, token),
         ProtectedCall.Invite invitation => await InviteAsync(invitation, caller, token),
         ProtectedCall.EditAccount edit => Done(await Get<LocalAccountService>().EditAsync(edit, version: null, caller, token)),
+        ProtectedCall.SetLogins logins => Done((await Get<LoginService>().SetAsync(logins, caller, token))?.Message),
         ProtectedCall.CreateGroup create => Done(await Get<LocalGroupService>().CreateAsync(create.Group, caller, token)),
         ProtectedCall.DeleteGroup delete => Done(await Get<LocalGroupService>().DeleteAsync(delete.Group, caller, token)),
         ProtectedCall.ErasePerson erase => await ErasePersonAsync(erase, caller, token),

@@ -11,7 +11,10 @@ internal static class DirectoryCommands
 {
     public static Command ListPeople(Session session) => List(
         session, "List people with their roles and groups.", "api/people",
-        [("Name", "name"), ("Full name", "displayName"), ("Status", "status"), ("Roles", "roles"), ("Groups", "groups")]);
+        [
+            ("Name", "name"), ("Full name", "displayName"), ("Status", "status"), ("Roles", "roles"), ("Groups", "groups"),
+            ("Logins", "logins"),
+        ]);
 
     public static Command Groups(Session session) => new("group", "List groups. Requires the operator or auditor role.")
     {

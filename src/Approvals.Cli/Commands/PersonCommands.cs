@@ -13,9 +13,10 @@ namespace Approvals.Cli.Commands;
 internal static class PersonCommands
 {
     public static Command Build(Session session) =>
-        new("person", "List, invite, unlock or sign out people, or export or erase their data. Requires the operator role.")
+        new("person", "List, invite, edit, unlock or sign out people, or export or erase their data. Requires the operator role.")
         {
-            DirectoryCommands.ListPeople(session), Invite(session), Unlock(session), SignOut(session), Export(session), Erase(session),
+            DirectoryCommands.ListPeople(session), Invite(session), Edit(session), Unlock(session), SignOut(session), Export(session),
+            Erase(session),
         };
 
     public static void PrintLink(Session session, ParseResult parsed, InvitationLink link, string recipient)
@@ -77,6 +78,36 @@ internal static class PersonCommands
             string[]? ListOf(Option<string[]> option) => parsed.GetResult(option) is null
                 ? null
                 : [.. parsed.GetValue(option)!.SelectMany(value => value.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))];
+        });
+        return command;
+    }
+
+    private static Command Edit(Session session)
+    {
+        var name = Name();
+        var logins = new Option<string[]>("--login")
+        {
+            Description = "The person's name on a CI platform. Can be repeated. The list replaces all of the person's logins.",
+            HelpName = "LOGIN",
+        };
+        var noLogins = new Option<bool>("--no-logins") { Description = "Remove all of the person's logins." };
+        var command = new Command("edit", "Set a person's logins, so that they cannot vote on runs that those logins start.")
+        {
+            name, logins, noLogins, AdminApproval.WaitOption(),
+        };
+        command.SetAction(async (parsed, cancellationToken) =>
+        {
+            var given = parsed.GetValue(logins) ?? [];
+            var hasLogins = given.Length > 0;
+            if (hasLogins == parsed.GetValue(noLogins))
+                throw new UsageException("Specify either --login or --no-logins.");
+
+            var body = new JsonObject { ["logins"] = new JsonArray([.. given.Select(login => (JsonNode)login)]) };
+            var path = $"api/people/{Uri.EscapeDataString(parsed.GetValue(name)!)}";
+            var person = await session.ProtectedApi(parsed).PatchAsync(path, body, cancellationToken);
+            var saved = string.Join(", ", person["logins"]!.AsArray().Select(login => (string?)login));
+            session.Terminal.Tell($"Logins of {parsed.GetValue(name)}: {(hasLogins ? saved : "none")}.");
+            return ExitCodes.Ok;
         });
         return command;
     }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
 using Approvals.Client;
 using Approvals.Client.Contracts;
@@ -41,6 +42,12 @@ internal sealed class ServiceApi(HttpClient http, ApprovalsClientOptions options
 
     public Task<JsonElement> PutAsync(string path, JsonElement body, CancellationToken cancellationToken) =>
         ChangeAsync(Call.Put(path, body, AnswerJson.Default.JsonElement), AnswerJson.Default.JsonElement, cancellationToken);
+
+    public Task<JsonObject> PatchAsync(string path, JsonObject body, CancellationToken cancellationToken)
+    {
+        var call = Call.Put(path, body, AnswerJson.Default.JsonObject) with { Method = HttpMethod.Patch };
+        return ChangeAsync(call, AnswerJson.Default.JsonObject, cancellationToken);
+    }
 
     public Task PostAsync(string path, CancellationToken cancellationToken) => repeater.SendAsync(Call.Post(path), cancellationToken);
 

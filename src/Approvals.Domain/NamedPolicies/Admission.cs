@@ -103,7 +103,8 @@ public sealed record Admission
             return new Admission { Errors = errors.ToErrors() };
         var counted = policy.Document.ExcludeOwner == true ? starters.WithOwnerExcluded() : starters;
         var (request, faults) = CreateRequestValidator.Validate(
-            PolicyTerms.Apply(policy.Document, draft), caller.Name, defaults, policy.Reference, hasOwnHighlights: policy.Document.Highlights is null, counted);
+            PolicyTerms.Apply(policy.Document, draft), caller.Name, defaults, policy.Reference,
+            hasOwnHighlights: policy.Document.Highlights is null, counted);
         if (request is null)
             return new Admission { Errors = faults };
         if (FormEnforcement.ErrorsIn(policy.Document, request.Context) is { Count: > 0 } invalid)

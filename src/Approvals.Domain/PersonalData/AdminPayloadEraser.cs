@@ -10,7 +10,7 @@ namespace Approvals.Domain.PersonalData;
 public sealed class AdminPayloadEraser(IEnumerable<Principal> names, Principal pseudonym)
 {
     /// <summary>The fields that describe the subject of an entry about a person.</summary>
-    private static readonly string[] ProfileFields = ["displayName", "externalId", "emails"];
+    private static readonly string[] ProfileFields = ["displayName", "externalId", "emails", "logins"];
 
     private readonly PersonMentions[] mentions = [.. names.Select(name => new PersonMentions(name))];
 

@@ -20,7 +20,8 @@ public static class CrossOrigin
         var origins = app.Services.GetRequiredService<Origins>().Listed;
         if (origins.Count == 0)
             return;
-        var policy = new CorsPolicyBuilder([.. origins]).WithHeaders(Sent).WithExposedHeaders(Shown).WithMethods("GET", "HEAD", "POST", "PUT", "DELETE")
+        var policy = new CorsPolicyBuilder([.. origins]).WithHeaders(Sent).WithExposedHeaders(Shown)
+            .WithMethods("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE")
             .SetPreflightMaxAge(TimeSpan.FromMinutes(10)).Build();
         app.UseWhen(IsOpen, api => api.UseMiddleware<CorsMiddleware>(policy));
     }

@@ -26,7 +26,7 @@ public sealed record ErrorKind(string Code, int Status, string Title)
     public static readonly ErrorKind AlreadyReported = new("already-reported", 409, "A result has already been reported");
     public static readonly ErrorKind ContextMismatch = new("context-mismatch", 409, "The context does not match what was approved");
     public static readonly ErrorKind InputsConflict = new("inputs-conflict", 409, "An earlier approval fixed other input values");
-    public static readonly ErrorKind NameTaken = new("name-taken", 409, "The name belongs to an SSO or SCIM user");
+    public static readonly ErrorKind NameTaken = new("name-taken", 409, "The name belongs to another user");
     public static readonly ErrorKind ExpiredByKey = new("expired", 409, "The approval for this Idempotency-Key has expired");
     public static readonly ErrorKind Revoked = new("revoked", 409, "The approval for this Idempotency-Key was revoked");
     public static readonly ErrorKind Expired = new("expired", 410, "The approval has expired");

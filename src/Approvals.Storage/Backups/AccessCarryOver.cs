@@ -55,6 +55,13 @@ internal sealed class AccessCarryOver(PreviousDatabase previous, SqlDatabase res
             UPDATE managers SET changed_at = @p1, manager_id = @p2, directory_value = @p3
             WHERE person_id = @p0 AND changed_at < @p1 AND (manager_id IS DISTINCT FROM @p2 OR directory_value IS DISTINCT FROM @p3)
             """),
+        new("added logins", "person_logins", "login, person_id, added_at", "true",
+            """
+            INSERT INTO person_logins (login, person_id, added_at)
+            SELECT @p0, @p1, @p2 WHERE EXISTS (SELECT 1 FROM person_names WHERE person_id = @p1)
+            ON CONFLICT (login) DO UPDATE SET person_id = @p1, added_at = @p2
+            WHERE person_logins.person_id <> @p1 AND person_logins.added_at < @p2
+            """),
         new("changed SSO groups", "known_people", "person, groups, roles, as_of, is_dated, issued_at", "true",
             """
             UPDATE known_people SET groups = @p1, roles = @p2, as_of = @p3, is_dated = @p4, issued_at = @p5

@@ -2,6 +2,7 @@ using System.Data.Common;
 using Approvals.Application.AdminLog;
 using Approvals.Application.Keys;
 using Approvals.Application.Scim;
+using Approvals.Domain.Principals;
 using Approvals.Storage.AdminLog;
 using Approvals.Storage.Keys;
 using Approvals.Storage.People;
@@ -9,13 +10,14 @@ using Approvals.Storage.Scim;
 
 namespace Approvals.Storage.Backups;
 
-/// <summary>The keys, accounts and memberships of a database. A carry-over logs the difference between two of these.</summary>
+/// <summary>The keys, accounts, memberships and logins of a database. A carry-over logs the difference between two of these.</summary>
 internal sealed record LoggedAccess(
     IReadOnlyList<ApiKey> Keys,
     IReadOnlyList<AccountState> Accounts,
     IReadOnlyList<DirectoryUser> Users,
     IReadOnlyList<DirectoryGroup> Groups,
-    IReadOnlyList<(string Group, string User)> Members)
+    IReadOnlyList<(string Group, string User)> Members,
+    ILookup<Principal, Principal> Logins)
 {
     private const string MembersSql = """
         SELECT g.name, u.name FROM directory_members m
@@ -27,17 +29,20 @@ internal sealed record LoggedAccess(
         await AccountState.ReadAllAsync(connection, token),
         await connection.QueryAsync("SELECT * FROM directory_users", null, DirectoryUserStore.Read, token),
         await connection.QueryAsync("SELECT * FROM directory_groups", null, DirectoryGroupStore.Read, token),
-        await connection.QueryAsync(MembersSql, null, row => (row.GetString(0), row.GetString(1)), token));
+        await connection.QueryAsync(MembersSql, null, row => (row.GetString(0), row.GetString(1)), token),
+        await LoginRows.ReadAllAsync(connection, token));
 
-    /// <summary>A carry-over only restricts, so nothing is created.</summary>
+    /// <summary>A carry-over only restricts, so it creates nothing but logins.</summary>
     public IEnumerable<AdminChange> ChangesSince(LoggedAccess before)
     {
         var accounts = Accounts.ToDictionary(account => account.Name);
         var users = Users.ToDictionary(user => user.Id);
+        var owners = before.Logins.Concat(Logins).Select(logins => logins.Key).Distinct();
         return
         [
             .. before.Keys.ExceptBy(Keys.Select(key => key.Id), key => key.Id).Select(KeyChanges.Revoked),
             .. before.Accounts.SelectMany(account => ChangesOf(account, accounts[account.Name])),
+            .. owners.SelectMany(owner => LoginRows.ChangeOf(owner, before.Logins[owner], Logins[owner])),
             .. before.Members.Except(Members).Select(ended => LoggedValues.Membership(ended.Group, ended.User, isAdded: false)),
             .. before.Users.SelectMany(user => DirectoryChanges.Of(user, users.GetValueOrDefault(user.Id))),
             .. before.Groups.ExceptBy(Groups.Select(kept => kept.Id), kept => kept.Id).SelectMany(gone => DirectoryChanges.Of(gone, null)),

@@ -27,6 +27,13 @@ internal static partial class LostChanges
             WHERE NOT EXISTS (SELECT 1 FROM {restored} r WHERE r.person_id = p.person_id AND r.number = p.number AND r.at = p.at)
             GROUP BY p.person_id
             """),
+        new("login changes", "person_logins", "Repeat the changes to these logins with 'approvals person edit NAME --login LOGIN':", """
+            SELECT substr(p.login, 6) || ' (added to ' || (SELECT min(n.name) FROM person_names n WHERE n.person_id = p.person_id) || ')'
+            FROM person_logins p WHERE NOT EXISTS (SELECT 1 FROM {restored} r WHERE r.login = p.login AND r.person_id = p.person_id)
+            UNION ALL
+            SELECT substr(r.login, 6) || ' (removed)' FROM {restored} r
+            WHERE r.login NOT IN (SELECT login FROM main.person_logins) AND r.person_id IN (SELECT person_id FROM main.person_names)
+            """),
         new("deleted SCIM users", "directory_users", "Have your identity provider delete these SCIM users again:",
             "SELECT name FROM {restored} WHERE id NOT IN (SELECT id FROM directory_users)"),
         new("removed group members", "directory_members", "Have your identity provider remove these SCIM group members again:", """

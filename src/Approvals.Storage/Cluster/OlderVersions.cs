@@ -29,6 +29,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time, ILo
         [NewFeature.ExactConditions] = new(database, time, log, since: 45),
         [NewFeature.Governance] = new(database, time, log, since: 46),
         [NewFeature.Alternatives] = new(database, time, log, since: 47),
+        [NewFeature.Logins] = new(database, time, log, since: 48),
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)

@@ -7,10 +7,10 @@ namespace Approvals.Storage.Migrations;
 /// <param name="Version">The argument for <c>db migrate --to</c>.</param>
 public sealed record RollbackPlan(int Version, IReadOnlyList<DataLoss> Losses)
 {
-    public const string PreviousRelease = "0.3.0";
+    public const string PreviousRelease = "0.4.0";
 
     /// <summary>The newest migration that the previous release knows.</summary>
-    internal const int PreviousSchema = 43;
+    internal const int PreviousSchema = 47;
 
     /// <returns>Null if the previous release can start without a rollback.</returns>
     public static Task<RollbackPlan?> ReadAsync(IServiceProvider storage, CancellationToken cancellationToken)

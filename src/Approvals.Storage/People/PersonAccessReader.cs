@@ -22,10 +22,12 @@ internal sealed class PersonAccessReader(SqlDatabase database)
     private readonly string byName = Statement(database.Dialect, PersonRows.HolderOf("@name"));
     private readonly string bySubject = Statement(database.Dialect, "(SELECT person_id FROM person_subjects WHERE subject = @Subject AND issuer = @Issuer)");
 
+    private readonly string byLogin = Statement(database.Dialect, "(SELECT person_id FROM person_logins WHERE login = @name)");
+
     public async Task<Versioned<PersonAccess>> LoadAsync(PersonQuery query, CancellationToken cancellationToken)
     {
         var rows = await database.Requests.QueryAsync(
-            query.Subject is null ? byName : bySubject, new { name = query.Name.Text, query.Issuer, query.Subject }, Read, cancellationToken);
+            StatementFor(query), new { name = query.Name.Text, query.Issuer, query.Subject }, Read, cancellationToken);
         return new(rows[0].Token, ToAccess(rows));
     }
 
@@ -72,6 +74,13 @@ internal sealed class PersonAccessReader(SqlDatabase database)
             row.GetGuid(AccountColumn), (Roles)row.GetInt32(AccountColumn + 1), [.. LocalAccountRows.GroupsOf(row, AccountColumn + 2)!], row.TimeOrNull(AccountColumn + 3)),
         Permissions = KnownPersonRows.Read(row, PermissionsColumn),
     };
+
+    private string StatementFor(PersonQuery query)
+    {
+        if (query.IsLogin)
+            return byLogin;
+        return query.Subject is null ? byName : bySubject;
+    }
 
     private static Principal[] NamesOfGroup(string group)
     {

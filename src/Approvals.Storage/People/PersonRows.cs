@@ -6,8 +6,15 @@ namespace Approvals.Storage.People;
 /// <summary>The SQL that selects people, and the mapping of its rows. Queries name the table <c>people</c> as <c>p</c>.</summary>
 internal static class PersonRows
 {
-    public const string Columns = "p.id, n.name, n.since, n.until, p.left_at IS NULL, o.person_id, CASE WHEN o.since < n.since THEN o.until ELSE n.until END, a.invited_by, a.reset_at";
-    public const int ColumnCount = 9;
+    /// <summary>The logins of <c>p</c>, one on each line. Names cannot contain a line break.</summary>
+    public const string Logins = "(SELECT string_agg(pl.login, '\n') FROM person_logins pl WHERE pl.person_id = p.id)";
+
+    public const string Columns = $"""
+        p.id, n.name, n.since, n.until, p.left_at IS NULL, o.person_id, CASE WHEN o.since < n.since THEN o.until ELSE n.until END,
+        a.invited_by, a.reset_at, {Logins}
+        """;
+
+    public const int ColumnCount = 10;
 
     /// <summary>
     /// Yields one row for each name, and for each other person who had that name. A name can move between two accounts every day, so the other holders
@@ -27,7 +34,12 @@ internal static class PersonRows
     {
         Alias = row.IsDBNull(5) ? null : new Alias(row.GetGuid(5), NameOf(row).Name, row.Time(6)),
         Account = row.IsDBNull(7) ? null : new AccountOrigin(Principal.Parse(row.GetString(7)), row.TimeOrNull(8)),
+        LoginLines = row.TextOrNull(9),
     };
+
+    /// <summary>Reads the value of <see cref="Logins"/>.</summary>
+    public static IReadOnlyList<Principal> ParseLogins(string? lines) =>
+        [.. (lines?.Split('\n') ?? []).Order(StringComparer.Ordinal).Select(Principal.Parse)];
 
     /// <param name="row">Has name, since and until in columns 1 to 3.</param>
     public static HeldName NameOf(DbDataReader row) => new(Principal.Parse(row.GetString(1)), row.Time(2), row.TimeOrNull(3));
@@ -41,6 +53,7 @@ internal static class PersonRows
         {
             IsActive = rows[0].IsActive,
             Account = rows[0].Account,
+            Logins = rows[0].LoginLines is { } lines ? ParseLogins(lines) : null,
             Aliases = aliases.Count > 0 ? aliases : null,
         };
     }
@@ -50,5 +63,7 @@ internal static class PersonRows
         public Alias? Alias { get; init; }
 
         public AccountOrigin? Account { get; init; }
+
+        public string? LoginLines { get; init; }
     }
 }

@@ -106,6 +106,7 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
                 """
                 DELETE FROM person_names WHERE person_id = @id;
                 DELETE FROM person_subjects WHERE person_id = @id;
+                DELETE FROM person_logins WHERE person_id = @id;
                 UPDATE people SET display_name = NULL, left_at = NULL, changed_at = clock_timestamp() WHERE id = @id
                 """,
                 new { id }, cancellationToken);
@@ -182,8 +183,12 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
 
             await LocalAccountRows.RemoveAsync(connection, owner, name, cancellationToken);
             await LocalAccountRows.RecordAsync(connection, owner, owner == person ? AccountChangeType.Merged : AccountChangeType.Deactivated, null, null, null, cancellationToken);
-            if (owner != person)
-                await DeactivateAsync(connection, await ReadAsync(connection, owner, cancellationToken), cancellationToken);
+            if (owner == person)
+                continue;
+
+            await DeactivateAsync(connection, await ReadAsync(connection, owner, cancellationToken), cancellationToken);
+            // Both accounts probably belong to one human, who must stay excluded from their own runs.
+            retired.AddRange(await LoginRows.MoveAsync(connection, owner, person, name, cancellationToken));
         }
     }
 

@@ -13,7 +13,7 @@ internal static class AdminLogText
     public static (string Value, string Text)[] Nouns { get; } =
     [
         ("", "All"), ("policy", "Policies"), ("key", "API keys"), ("account", "Local accounts"), ("group", "Groups"),
-        ("user", "SCIM users"), ("person", "Sign-outs and erasures"), ("request", "Requests"), ("agent", "Agents"),
+        ("user", "SCIM users"), ("person", "Logins, sign-outs and erasures"), ("request", "Requests"), ("agent", "Agents"),
         ("settings", "Settings"), ("node", "Nodes"), ("delivery", "Deliveries"), ("database", "Restores"),
     ];
 
@@ -45,6 +45,7 @@ internal static class AdminLogText
             "user.updated" => Sentence.Of($"Changed the SCIM user {subject}"),
             "user.deactivated" => Sentence.Of($"Deactivated {subject}"),
             "user.deleted" => Sentence.Of($"Deleted the SCIM user {subject}"),
+            "person.updated" => Sentence.Of($"Changed the logins of {subject}"),
             "person.signed-out" => Sentence.Of($"Signed out {subject} everywhere"),
             AdminChain.ErasureType => Sentence.Plain("Erased a person's data"),
             "settings.changed" when payload is { Before: null } => Sentence.Of($"Started with the {subject} settings"),

@@ -56,6 +56,10 @@ internal sealed partial class OperatorActions(LocalSite site, BrowserClient brow
             s => s.FormAsync("/people/invite", ("name", "eve@example.com"), ("roles", "approver"), ("groups", "legal"))),
         Protected("POST /people/reset", "account.reset", s => s.FormAsync("/people/reset", Bob)),
         Protected("POST /people/edit", "account.updated", s => s.FormAsync("/people/edit", Bob, ("version", "2"), ("roles", "auditor"))),
+        Protected(
+            "PATCH /api/people/{name}", "person.updated",
+            s => s.ApiAsync(HttpMethod.Patch, "/api/people/bob@example.com", new { logins = (string[])["bob-acme"] })),
+        Protected("POST /people/logins", "person.updated", s => s.FormAsync("/people/logins", Bob, ("logins", "bob-acme\r\nbobby"))),
         Protected("POST /groups", "group.created", s => s.FormAsync("/groups", ("name", "team"))),
         Protected("POST /groups/add", "account.updated group.member-added", s => s.FormAsync("/groups/add", Team, Bob))
             with { Proposed = ["group.member-added"] },

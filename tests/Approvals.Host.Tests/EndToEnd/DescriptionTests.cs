@@ -118,6 +118,7 @@ public sealed class DescriptionTests(SqliteServices services) : IClassFixture<Sq
         await Call(404, Ann, "GET /api/approvals/{id}", Guid.NewGuid().ToString());
         await Call(404, Root, "POST /api/approvals/{id}/apply", id);
         await Call(200, Root, "POST /api/people/{name}/unlock");
+        await Call(200, Root, "PATCH /api/people/{name}", body: new { logins = (string[])["annlee-acme"] });
         await Call(200, Root, "GET /api/people/{name}/export");
         await Call(200, Root, "POST /api/people/{name}/erase", body: new { reason = "Asked to be forgotten." });
         await Call(200, Root, "POST /api/people/{name}/sign-out");

@@ -35,7 +35,7 @@ public sealed class ApiReferenceTests
         [ErrorKind.NotApproved] = "Create a new request. A rejected or cancelled request cannot be redeemed or have a result.",
         [ErrorKind.AlreadyRedeemed] = "Create a new request. The token for this audience has expired.",
         [ErrorKind.AlreadyReported] = "Do not retry. The first [result](../integrate/integrations.md#report-a-result) is final.",
-        [ErrorKind.NameTaken] = "Choose another name, or let the user sign in through the identity provider.",
+        [ErrorKind.NameTaken] = "Choose another name or login, or let the user sign in through the identity provider.",
         [ErrorKind.ContextMismatch] = "Request approval for the action that you are about to perform.",
         [ErrorKind.ExpiredByKey] = "Create a new request with a different idempotency key.",
         [ErrorKind.Revoked] = "Stop. Find out why the approval was revoked before you request another.",

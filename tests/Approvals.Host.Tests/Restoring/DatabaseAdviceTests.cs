@@ -34,16 +34,16 @@ public sealed class DatabaseAdviceTests : IDisposable
     public async Task Doctor_names_the_smallest_rollback_once_the_previous_release_cannot_start()
     {
         var file = PreparedDatabase.OnSqlite(folder);
-        (await DoctorAsync(file)).ShouldContain("version 0.3.0 can start on this database");
+        (await DoctorAsync(file)).ShouldContain("version 0.4.0 can start on this database");
 
         var options = new DatabaseOptions { ConnectionString = file };
         await using (var storage = new ServiceCollection().AddStorage(options).BuildServiceProvider())
         {
             await storage.GetRequiredService<ISchema>().PrepareAsync(default);
-            await storage.GetRequiredService<IOlderVersions>().ShutOutAsync(NewFeature.Governance, default);
+            await storage.GetRequiredService<IOlderVersions>().ShutOutAsync(NewFeature.Logins, default);
         }
 
-        (await DoctorAsync(file)).ShouldContain("run 'db migrate --to 45', which loses nothing");
+        (await DoctorAsync(file)).ShouldContain("run 'db migrate --to 47', which loses nothing");
     }
 
     [Theory]

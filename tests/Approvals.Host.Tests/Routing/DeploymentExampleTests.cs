@@ -62,7 +62,7 @@ public sealed class DeploymentExampleTests
         JsonObject? claims, string context = """{"branch":"main","ref":"main","testsPassed":true,"changedFiles":["README.md"]}""")
     {
         var workload = claims is null ? null : new Workload("https://issuer.test", new RawJson(claims.ToJsonString()), "run");
-        var draft = new CreateApprovalRequest { Title = "Deploy", Initiator = "user:ann", Context = new RawJson(context) };
+        var draft = new CreateApprovalRequest { Title = "Deploy", Initiator = "user:ann@example.com", Context = new RawJson(context) };
         var caller = PolicyExample.Requester with { Workload = workload };
         var request = Admission.Of(draft, caller, new PolicySet([Policy]), new RequestDefaults()).Request.ShouldNotBeNull();
         var warnings = UncheckedRule.ReasonsOf(request).Select(reason => $"unchecked: {reason}");

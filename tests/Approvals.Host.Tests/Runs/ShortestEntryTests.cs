@@ -43,6 +43,22 @@ public sealed class ShortestEntryTests(SqlitePipeline pipeline)
         (await mapped.Get(Root)).String("initiator").ShouldBe("user:" + bob.Name);
     }
 
+    [Fact]
+    public async Task Login_satisfies_a_policy_that_requires_an_initiator_but_verifies_nobody()
+    {
+        await PutAsync(new { requireInitiator = true });
+        var ann = await KnownAsync("a");
+        var run = pipeline.NewRun("acme" + id);
+        var body = new { title = "Deploy", policy = id, initiator = $"user:acme{id}", alsoStartedBy = (string[])["user:new@example.com"] };
+        (await service.PostAsync(run, "/api/approvals", body)).ExpectProblem(403, "policy-violation");
+
+        (await service.SendAsync(Root, HttpMethod.Patch, "/api/people/" + ann.Name, new { logins = new[] { "acme" + id } })).Expect(200);
+        var approval = await service.CreateAsync(run, body);
+
+        (await approval.Get(Root)).String("initiator").ShouldBe($"user:acme{id}");
+        (await approval.Approve(ann)).ExpectProblem(403, "self-approval");
+    }
+
     [Theory]
     [InlineData("push", false)]
     [InlineData("pull_request_target", true)]

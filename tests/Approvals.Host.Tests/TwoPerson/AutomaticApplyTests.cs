@@ -43,6 +43,20 @@ public sealed class AutomaticApplyTests(AdminSite admin) : IClassFixture<AdminSi
     }
 
     [Fact]
+    public async Task Logins_are_set_when_the_change_is_approved()
+    {
+        const string Page = "/people/logins?name=max@example.com";
+        using var max = await admin.JoinAsync("max@example.com");
+        var proposal = await ProposeAsync(max, "/people/logins", ("name", "max@example.com"), ("logins", "max-acme"));
+        (await max.GetAsync(Page)).Text.ShouldNotContain("max-acme");
+
+        await ApplyAsync(max, proposal);
+
+        (await max.GetAsync(proposal)).VisibleText().ShouldContain("Change the logins of max@example.com");
+        (await max.GetAsync(Page)).Text.ShouldContain("max-acme");
+    }
+
+    [Fact]
     public async Task Change_of_a_proposer_who_was_deactivated_is_not_applied()
     {
         using var kim = await admin.JoinAsync("kim@example.com");

@@ -11,6 +11,7 @@ public sealed class OperatorModelTests
 
     private const string Rules = """
         SELECT (SELECT count(*) FROM policy_changes) || ' ' || (SELECT count(*) FROM api_keys) || ' ' || (SELECT count(*) FROM local_groups)
+          || ' ' || (SELECT count(*) FROM person_logins)
           || ' ' || (SELECT group_concat(name || roles || groups ORDER BY name) FROM local_accounts)
           || ' ' || (SELECT count(*) FROM admin_log WHERE type NOT IN ('account.deactivated', 'account.unlocked', 'person.signed-out'))
         """;

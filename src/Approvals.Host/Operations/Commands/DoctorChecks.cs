@@ -187,6 +187,7 @@ internal static class DoctorChecks
             .. (await PolicyWarningCheck.RunAsync(services, settings.Auth, cancellationToken))
                 .Select(warning => Finding.Notice("policies", $"{warning.Policy}: {warning.Problem}", warning.Remedy))
                 .Select(finding => finding with { Code = "policy-warning" }),
+            .. await InitiatorCheck.RunAsync(services, cancellationToken),
             .. await DefaultChannelCheck.RunAsync(services, settings.Channels, cancellationToken),
             .. await UnboundRequestersAsync(services, settings.Auth, databaseTime, cancellationToken),
         ];

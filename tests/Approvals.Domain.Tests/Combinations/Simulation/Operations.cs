@@ -83,7 +83,7 @@ internal sealed class Operations(Random random, World world)
         var submission = new Submission(++submitted, requester, random.OneIn(8) ? "delete" : "deploy", amount)
         {
             Initiator = initiator,
-            OtherStarter = initiator is not null && random.OneIn(4) ? random.Pick([.. Cast.Users.Except([initiator])]) : null,
+            OtherStarter = random.OneIn(5) ? random.Pick(Cast.Users) : null,
             Owner = !requester.IsUser && random.OneIn(3) ? random.Pick(Cast.Users) : null,
             Concurrency = random.OneIn(2) ? "production" : null,
             HasOwnRules = random.OneIn(8),

@@ -55,7 +55,7 @@ internal static class Services
     private static Starters StartersOf(World world, Submission submission, Caller requester)
     {
         var initiator = submission.Initiator is { } named ? world.CallerOf(named).Person : null;
-        var starters = new Starters(requester, initiator) { Others = submission.OtherStarter is { } other ? [other] : [] };
+        var starters = new Starters(requester, initiator);
         if (submission.Actor is not { } actor)
             return starters;
         var person = submission.IsActorKnown ? world.CallerOf(actor).Person : null;

@@ -50,6 +50,7 @@ internal sealed record Submission(int Number, Principal Requester, string Tool, 
             Title = "Deploy",
             Context = new RawJson($"{{\"tool\":\"{Tool}\"{amount}}}"),
             Initiator = Initiator?.Text,
+            AlsoStartedBy = OtherStarter is null ? null : [OtherStarter.Text],
             Concurrency = Concurrency,
         };
         return !HasOwnRules ? draft with { Policy = policy } : draft with

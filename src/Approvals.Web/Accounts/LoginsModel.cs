@@ -1,0 +1,13 @@
+using Approvals.Domain.Principals;
+
+namespace Approvals.Web.Accounts;
+
+/// <summary>The content of the page that edits a person's logins.</summary>
+/// <param name="Logins">One login on each line.</param>
+/// <param name="MayChange">False if the operator must sign in again before changing the logins.</param>
+public sealed record LoginsModel(Principal Name, string Logins, bool MayChange)
+{
+    public string? Error { get; init; }
+
+    public bool IsSaved { get; init; }
+}

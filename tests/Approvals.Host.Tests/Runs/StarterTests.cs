@@ -1,0 +1,417 @@
+using System.Text.Json;
+using Approvals.Application.AdminLog;
+using Approvals.Application.NamedPolicies;
+using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Principals;
+using Approvals.Host.Operations.Commands;
+using Approvals.Host.Tests.Accounts;
+using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Restoring;
+using Approvals.Host.Tests.Support;
+using Approvals.Testing;
+using Microsoft.Extensions.DependencyInjection;
+using static Approvals.Host.Tests.Accounts.LocalSite;
+
+namespace Approvals.Host.Tests.Runs;
+
+/// <summary>The people who started a run cannot vote on it, or approvers are told that a starter matches nobody.</summary>
+public sealed class StarterTests
+{
+    private const string Key = "ak_of_the_pipeline_in_the_starter_tests";
+    private const string AnnName = "ann.lee@example.com";
+    private const string Login = "annlee-acme";
+    private const string NobodyIsExcluded = "No known person is excluded from voting.";
+
+    private static readonly string Ann = SsoToken("ann", AnnName);
+    private static readonly string Bob = SsoToken("bob", "bob@example.com");
+    private static readonly string[] Team = ["group:team"];
+
+    private static readonly (string, string)[] Pipeline =
+        [("Auth:ApiKeys:0:Key", Key), ("Auth:ApiKeys:0:Name", "ci"), ("Auth:ApiKeys:0:Roles:0", "requester")];
+
+    public static TheoryData<string> Databases => Providers;
+
+    [MatrixTheory]
+    [MemberData(nameof(Databases))]
+    public async Task Unknown_login_is_refused_until_it_has_an_owner_who_then_cannot_vote(string provider)
+    {
+        await using var site = await StartWithPeopleAsync(provider);
+        await PutPolicyAsync(site, new { approvers = Team, requireInitiator = true });
+
+        var refused = await CreateAsync(site, Login);
+        ShouldBeProblem(refused, 403, "policy-violation");
+        refused.Text.ShouldContain("No known person has the name or login annlee-acme.");
+
+        var given = await SetLoginsAsync(site, AnnName, "AnnLee-Acme", "user:alee", "alee");
+        NamesIn(given.Json, "logins").ShouldBe(["alee", Login]);
+        var created = await CreateAsync(site, Login);
+
+        created.Json.GetProperty("initiator").GetString().ShouldBe("user:" + Login);
+        NamesIn(created.Json.GetProperty("starters"), "excluded").ShouldBe(["user:" + AnnName]);
+        SummaryOf(created).ShouldBe($"Excluded from voting: {AnnName}.");
+        ShouldBeProblem(await PostAsync(site, Ann, created, "approve"), 403, "self-approval");
+        (await PostAsync(site, Ann, created, "cancel")).Status.ShouldBe(403, "a login grants no access");
+        (await SetLoginsAsync(site, AnnName)).Status.ShouldBe(200);
+        ShouldBeProblem(await PostAsync(site, Ann, created, "approve"), 403, "self-approval");
+        (await PostAsync(site, Bob, created, "approve")).Status.ShouldBe(200);
+        ShouldBeProblem(await CreateAsync(site, Login), 403, "policy-violation");
+    }
+
+    [Fact]
+    public async Task Only_a_known_person_or_an_email_address_satisfies_requireInitiator()
+    {
+        await using var site = await StartWithPeopleAsync("sqlite");
+        await PutPolicyAsync(site, new { approvers = Team, requireInitiator = true });
+        (string? Initiator, string[] Others, int Status)[] runs =
+        [
+            ("scmChange", [], 403),
+            ("scmChange", ["timer"], 403),
+            ("scmChange", ["bob"], 201),
+            ("new@example.com", [], 201),
+            ("ann.lee", [], 201),
+            (null, [AnnName], 201),
+            (null, [], 403),
+        ];
+
+        foreach (var (initiator, others, status) in runs)
+            (await CreateAsync(site, initiator, others)).Status.ShouldBe(status, $"{initiator} and {string.Join(", ", others)}");
+    }
+
+    [Fact]
+    public async Task Policy_version_from_before_0_5_0_accepts_any_name_and_doctor_lists_it()
+    {
+        const string Notice = "deploy: requireInitiator accepts any name";
+        await using var site = await StartWithPeopleAsync("sqlite");
+        var author = new Caller(Principal.User("op@example.com"), [], Roles.Operator);
+        var document = new PolicyDocument { Approvers = Team, RequireInitiator = true };
+        var change = PolicyChange.After(null, "deploy", document, author, TimeProvider.System.GetUtcNow(), "salt");
+        var payload = change.Row.Payload!.Replace(",\"requiresKnownStarter\":true", "", StringComparison.Ordinal);
+        var earlier = change with { Row = change.Row with { Payload = payload } };
+        await site.Host.Services.GetRequiredService<INamedPolicyStore>().AppendAsync([earlier], AdminCall.Of(author), default);
+
+        SummaryOf(await CreateAsync(site, "scmChange")).ShouldStartWith(NobodyIsExcluded);
+        (await CreateAsync(site, null)).Status.ShouldBe(403);
+        (await DoctorAsync(site)).ShouldContain(Notice);
+
+        await PutPolicyAsync(site, new { approvers = Team, requireInitiator = true });
+
+        (await CreateAsync(site, "scmChange")).Status.ShouldBe(403);
+        (await DoctorAsync(site)).ShouldNotContain(Notice);
+    }
+
+    [Fact]
+    public async Task Other_starters_cannot_vote_or_become_delegates_and_gain_no_access()
+    {
+        await using var site = await StartWithPeopleAsync("sqlite");
+        var outsider = SsoToken("eve", "eve@example.com", group: "other");
+        await SignInAsync(site, outsider);
+        await PutPolicyAsync(site, new { approvers = Team });
+
+        var created = await CreateAsync(site, "alee", AnnName, "eve", "newcomer", "eve");
+
+        var path = PathOf(created);
+        var read = await site.CallAsync(Bob, HttpMethod.Get, path);
+        NamesIn(read.Json, "alsoStartedBy").ShouldBe(["user:" + AnnName, "user:eve", "user:newcomer"]);
+        NamesIn(read.Json.GetProperty("starters"), "unmatched").ShouldBe(["user:alee", "user:newcomer"]);
+        SummaryOf(read).ShouldBe(
+            $"Excluded from voting: {AnnName}, eve@example.com. "
+            + "Starters that matched nobody when the request was created: alee, newcomer.");
+        ShouldBeProblem(await PostAsync(site, Ann, created, "approve"), 403, "self-approval");
+        ShouldBeProblem(await PostAsync(site, SsoToken("new", "newcomer@example.com"), created, "approve"), 403, "self-approval");
+        ShouldBeProblem(await PostAsync(site, Bob, created, "delegate", new { to = "user:eve@example.com" }), 409, "delegation-refused");
+        (await site.CallAsync(outsider, HttpMethod.Get, path)).Status.ShouldBe(404);
+        (await site.CallAsync(outsider, HttpMethod.Get, "/api/approvals/pending")).Text.ShouldNotContain(IdOf(created));
+        (await site.CallAsync(Ann, HttpMethod.Get, "/api/approvals/pending?mine=true")).Text.ShouldNotContain(IdOf(created));
+        (await site.SqlAsync("SELECT count(*) FROM schema_migrations WHERE compatible_from > 47")).ShouldBe(0L);
+    }
+
+    [Fact]
+    public async Task Summary_is_given_for_previews_and_self_approval_but_not_without_starters()
+    {
+        await using var site = await StartWithPeopleAsync("sqlite");
+        var body = new { title = "Deploy", approvers = Team, allowSelfApproval = true, alsoStartedBy = (string[])["user:bob"] };
+
+        var preview = await site.CallAsync(Key, HttpMethod.Post, "/api/approvals/preview", body);
+        var created = await site.CallAsync(Key, HttpMethod.Post, "/api/approvals", body);
+        var ofUser = await site.CallAsync(Operator, HttpMethod.Post, "/api/approvals", body);
+        var unnamed = await site.CallAsync(Key, HttpMethod.Post, "/api/approvals", new { title = "Deploy", approvers = Team });
+
+        SummaryOf(preview).ShouldBe(NobodyIsExcluded + " Self-approval is allowed.");
+        (await PostAsync(site, Bob, created, "approve")).Status.ShouldBe(200);
+        ofUser.Json.GetProperty("starters").ValueKind.ShouldBe(JsonValueKind.Null);
+        unnamed.Json.GetProperty("starters").ValueKind.ShouldBe(JsonValueKind.Null);
+        NamesIn(unnamed.Json, "alsoStartedBy").ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Invalid_starters_and_logins_are_refused()
+    {
+        await using var site = await StartWithPeopleAsync("sqlite");
+        string?[][] invalid = [["group:team"], [null], [""], [.. Enumerable.Range(0, 21).Select(number => $"user:n{number}")]];
+
+        foreach (var names in invalid)
+        {
+            var body = new { title = "Deploy", approvers = Team, alsoStartedBy = names };
+            var created = await site.CallAsync(Key, HttpMethod.Post, "/api/approvals", body);
+            created.Status.ShouldBe(400, created.Text);
+            created.Text.ShouldContain("\"alsoStartedBy");
+            (await SetLoginsAsync(site, AnnName, names)).Status.ShouldBe(400);
+        }
+
+        (await SetLoginsAsync(site, "nobody@example.com", Login)).Status.ShouldBe(404);
+    }
+
+    [Fact]
+    public async Task Login_that_is_given_later_excludes_its_owner_from_pending_requests()
+    {
+        await using var site = await StartWithPeopleAsync("sqlite");
+        var allowance = new { sameAs = (string[])["/target"], uses = 5, forMs = 3_600_000 };
+        await PutPolicyAsync(site, new { approvers = Team, allowance });
+        var started = await CreateAsync(site, Login);
+        var rerun = await CreateAsync(site, "octocat", Login);
+        var unrelated = await CreateAsync(site, "octocat");
+        var granting = await CreateAsync(site, "octocat");
+        SummaryOf(started).ShouldBe($"{NobodyIsExcluded} Starters that matched nobody when the request was created: {Login}.");
+
+        await SetLoginsAsync(site, AnnName, Login);
+
+        ShouldBeProblem(await PostAsync(site, Ann, started, "approve"), 403, "self-approval");
+        ShouldBeProblem(await PostAsync(site, Ann, rerun, "approve"), 403, "self-approval");
+        ShouldBeProblem(await PostAsync(site, Bob, started, "delegate", new { to = "user:" + AnnName }), 409, "delegation-refused");
+        (await PostAsync(site, Ann, granting, "approve", new { allowance = new { uses = 5, forMs = 3_600_000 } })).Status.ShouldBe(200);
+        // An allowance approves the waiting requests from the oldest to the newest.
+        await Eventually.Async(async () => await StatusAsync(site, unrelated) == "approved");
+        (await StatusAsync(site, started)).ShouldBe("pending");
+        (await StatusAsync(site, rerun)).ShouldBe("pending");
+    }
+
+    [MatrixTheory]
+    [MemberData(nameof(Databases))]
+    public async Task Name_or_login_of_another_person_is_taken(string provider)
+    {
+        await using var site = await StartWithPeopleAsync(provider);
+        var withoutIssuer = Testing.Tokens.Create("cy", ["approver"], ["team"]);
+        await SignInAsync(site, withoutIssuer);
+
+        ShouldBeProblem(await SetLoginsAsync(site, AnnName, Login, "bob@example.com"), 409, "name-taken");
+        ShouldBeProblem(await SetLoginsAsync(site, AnnName, "cy"), 409, "name-taken");
+        (await site.SqlAsync("SELECT count(*) FROM schema_migrations WHERE compatible_from > 47")).ShouldBe(0L);
+        (await SetLoginsAsync(site, "cy", "octocat")).Status.ShouldBe(200);
+        ShouldBeProblem(await SetLoginsAsync(site, AnnName, "Octocat"), 409, "name-taken");
+        (await SetLoginsAsync(site, "cy", "octocat")).Status.ShouldBe(200);
+
+        await PutPolicyAsync(site, new { approvers = Team });
+        ShouldBeProblem(await PostAsync(site, withoutIssuer, await CreateAsync(site, "octocat"), "approve"), 403, "self-approval");
+        (await LoginsAsync(site, "cy")).ShouldBe(["octocat"]);
+        (await LoginsAsync(site, AnnName)).ShouldBeEmpty();
+        (await site.SqlAsync("SELECT count(*) FROM admin_log WHERE type = 'person.updated'")).ShouldBe(1L);
+    }
+
+    [Fact]
+    public async Task Login_is_not_given_while_an_older_node_runs_but_starters_are_accepted()
+    {
+        await using var site = await StartWithPeopleAsync("postgres");
+        await PutPolicyAsync(site, new { approvers = Team });
+        await site.SqlAsync($"""
+            INSERT INTO cluster_nodes (id, state, version, started_at, heartbeat_at, armed, akka_address, akka_uid, schema_version)
+            VALUES ('older', 'up', '0.4.0', now(), now() + interval '1 hour', 0, 'akka.tcp://approvals@127.0.0.1:{Ports.Free()}', 1, 47)
+            """);
+
+        (await SetLoginsAsync(site, AnnName, Login)).Status.ShouldBe(503);
+        var created = await CreateAsync(site, "octocat", "bob");
+
+        // Version 0.4.0 excludes the users in starterNames, and ignores the other two fields.
+        var stored = await site.SqlAsync($"SELECT request::json ->> 'starterNames' FROM approval_requests WHERE id = '{IdOf(created)}'");
+        $"{stored}".ShouldContain("user:bob@example.com");
+        await site.SqlAsync("DELETE FROM cluster_nodes WHERE id = 'older'");
+        await Eventually.Async(async () => (await SetLoginsAsync(site, AnnName, Login)).Status == 200);
+        (await site.SqlAsync("SELECT max(compatible_from) FROM schema_migrations")).ShouldBe(48);
+    }
+
+    [Fact]
+    public async Task Operator_edits_logins_on_the_People_page()
+    {
+        await using var site = await StartWithPeopleAsync("sqlite");
+        using var admin = await site.JoinAsync("admin@example.com", ["operator"]);
+        (await admin.GetAsync("/people")).Text.ShouldContain("/people/logins?name=user%3Aann.lee");
+
+        var saved = await SubmitAsync(admin, "/people/logins", ("name", AnnName), ("logins", $"{Login}\r\n alee \r\n"));
+        var taken = await SubmitAsync(admin, "/people/logins", ("name", "bob@example.com"), ("logins", "alee"));
+        var invalid = await SubmitAsync(admin, "/people/logins", ("name", "bob@example.com"), ("logins", "group:team"));
+
+        (await FollowAsync(admin, saved)).VisibleText().ShouldContain("Logins saved.");
+        taken.Status.ShouldBe(409);
+        taken.VisibleText().ShouldContain("alee is another person's name or login.");
+        invalid.Status.ShouldBe(422);
+        (await admin.GetAsync("/people")).VisibleText().ShouldContain($"alee, {Login}");
+        (await admin.GetAsync("/people/logins?name=nobody")).Status.ShouldBe(404);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Logins_of_a_local_account_pass_to_the_SSO_user_who_gets_its_name(bool hasSignedInBefore)
+    {
+        await using var site = await StartWithPeopleAsync("sqlite");
+        await PutPolicyAsync(site, new { approvers = Team });
+        using var local = await site.JoinAsync("dana@example.com");
+        await SetLoginsAsync(site, "dana@example.com", "dreyes");
+        if (hasSignedInBefore)
+            await SignInAsync(site, SsoToken("dana", "d.reyes@example.com"));
+
+        var dana = SsoToken("dana", "dana@example.com");
+        await SignInAsync(site, dana);
+
+        ShouldBeProblem(await PostAsync(site, dana, await CreateAsync(site, "dreyes"), "approve"), 403, "self-approval");
+    }
+
+    [MatrixTheory]
+    [MemberData(nameof(Databases))]
+    public async Task Export_and_erasure_cover_logins_and_the_requests_that_name_them(string provider)
+    {
+        await using var site = await StartWithPeopleAsync(provider);
+        await PutPolicyAsync(site, new { approvers = Team });
+        var earlier = await CreateAsync(site, Login);
+        await SetLoginsAsync(site, AnnName, Login);
+        BrowserResponse[] runs = [earlier, await CreateAsync(site, "octocat", Login)];
+        foreach (var run in runs)
+            (await PostAsync(site, Bob, run, "approve")).Status.ShouldBe(200);
+
+        var export = await site.CallAsync(Operator, HttpMethod.Get, $"/api/people/{AnnName}/export");
+        var erasure = await site.CallAsync(Operator, HttpMethod.Post, $"/api/people/{AnnName}/erase", new { reason = "Asked to." });
+
+        NamesIn(export.Json, "logins").ShouldBe([Login]);
+        export.Json.GetProperty("approvals").GetArrayLength().ShouldBe(2);
+        erasure.Json.GetProperty("erased").GetInt32().ShouldBe(2, erasure.Text);
+        foreach (var path in runs.Select(PathOf).Append("/api/audit/admin?limit=200"))
+        {
+            var text = (await site.CallAsync(Operator, HttpMethod.Get, path)).Text;
+            text.ShouldNotContain(Login);
+            text.ShouldNotContain(AnnName);
+        }
+
+        (await site.SqlAsync("SELECT count(*) FROM person_logins")).ShouldBe(0L);
+    }
+
+    [MatrixTheory]
+    [MemberData(nameof(Databases))]
+    public async Task Restore_keeps_the_logins_that_were_added_or_moved(string provider)
+    {
+        await using var server = new RestoredSite(provider, Pipeline);
+        await server.StartAsync();
+        await SignInAsync(server.Site, Ann, Bob);
+        await SetLoginsAsync(server.Site, "bob@example.com", "alee", "removed");
+        await server.BackUpAsync();
+        await SetLoginsAsync(server.Site, "bob@example.com");
+        await SetLoginsAsync(server.Site, AnnName, "alee", Login);
+
+        var output = await server.RestoreAsync();
+
+        (await LoginsAsync(server.Site, AnnName)).ShouldBe(["alee", Login]);
+        (await LoginsAsync(server.Site, "bob@example.com")).ShouldBe(["removed"]);
+        (await server.Site.CallAsync(Operator, HttpMethod.Get, "/api/audit/admin?type=person.updated")).Text.ShouldContain(Login);
+        output.ShouldContain("person.updated user:bob@example.com");
+    }
+
+    [Fact]
+    public async Task Restore_without_carry_over_lists_the_changed_logins()
+    {
+        await using var server = new RestoredSite("sqlite", Pipeline);
+        await server.StartAsync();
+        await SignInAsync(server.Site, Ann);
+        await SetLoginsAsync(server.Site, AnnName, "alee");
+        await server.BackUpAsync();
+        await SetLoginsAsync(server.Site, AnnName, Login);
+
+        var output = await server.RestoreAsync(carriesOver: false);
+
+        output.ShouldContain("alee (removed)");
+        output.ShouldContain($"{Login} (added to user:{AnnName})");
+    }
+
+    private static string SsoToken(string subject, string email, string group = "team")
+    {
+        var now = TimeProvider.System.GetUtcNow();
+        return Testing.Tokens.Of(new
+        {
+            iss = "https://sso.example.com",
+            oid = subject,
+            tid = "tenant",
+            sub = email,
+            roles = (string[])["approver", "requester"],
+            groups = new[] { group },
+            // A token takes a name from its holder only if it is newer than the holder's claim to the name.
+            iat = now.AddSeconds(30).ToUnixTimeSeconds(),
+            exp = now.AddHours(12).ToUnixTimeSeconds(),
+        });
+    }
+
+    private static async Task<LocalSite> StartWithPeopleAsync(string provider)
+    {
+        var site = await StartAsync(provider, Pipeline);
+        await SignInAsync(site, Ann, Bob);
+        return site;
+    }
+
+    private static async Task SignInAsync(LocalSite site, params string[] tokens)
+    {
+        foreach (var token in tokens)
+            (await site.CallAsync(token, HttpMethod.Get, "/api/me")).Status.ShouldBe(200);
+    }
+
+    private static async Task PutPolicyAsync(LocalSite site, object policy) =>
+        (await site.CallAsync(Operator, HttpMethod.Put, "/api/policies/deploy", policy)).Status.ShouldBeInRange(200, 201);
+
+    private static Task<BrowserResponse> CreateAsync(LocalSite site, string? initiator, params string[] others) =>
+        site.CallAsync(Key, HttpMethod.Post, "/api/approvals", new
+        {
+            title = "Deploy",
+            policy = "deploy",
+            context = new { target = "shop" },
+            initiator = initiator is null ? null : "user:" + initiator,
+            alsoStartedBy = others.Select(name => "user:" + name),
+        });
+
+    private static Task<BrowserResponse> SetLoginsAsync(LocalSite site, string name, params string?[] logins) =>
+        site.CallAsync(Operator, HttpMethod.Patch, "/api/people/" + name, new { logins });
+
+    private static async Task<List<string?>> LoginsAsync(LocalSite site, string name)
+    {
+        var people = (await site.CallAsync(Operator, HttpMethod.Get, "/api/people")).Json.GetProperty("items").EnumerateArray();
+        return NamesIn(people.Single(person => person.GetProperty("name").GetString() == "user:" + name), "logins");
+    }
+
+    private static Task<BrowserResponse> PostAsync(
+        LocalSite site, string token, BrowserResponse created, string action, object? body = null) =>
+        site.CallAsync(token, HttpMethod.Post, $"{PathOf(created)}/{action}", body);
+
+    private static async Task<string?> StatusAsync(LocalSite site, BrowserResponse created) =>
+        (await site.CallAsync(Key, HttpMethod.Get, PathOf(created))).Json.GetProperty("status").GetString();
+
+    private static async Task<string> DoctorAsync(LocalSite site)
+    {
+        using var output = new StringWriter();
+        (string, string)[] settings = [TestLimits.Setting, ("Database:ConnectionString", site.Database.ConnectionString)];
+        await OperatorCommands.RunAsync(["doctor"], () => Settings.Read(settings), output, TextWriter.Null);
+        return output.ToString();
+    }
+
+    private static string IdOf(BrowserResponse created)
+    {
+        created.Status.ShouldBe(201, created.Text);
+        return created.Json.GetProperty("id").GetString()!;
+    }
+
+    private static string PathOf(BrowserResponse created) => "/api/approvals/" + IdOf(created);
+
+    private static string? SummaryOf(BrowserResponse approval) => approval.Json.GetProperty("starters").GetProperty("summary").GetString();
+
+    private static List<string?> NamesIn(JsonElement parent, string member) =>
+        [.. parent.GetProperty(member).EnumerateArray().Select(name => name.GetString())];
+
+    private static void ShouldBeProblem(BrowserResponse response, int status, string code)
+    {
+        response.Status.ShouldBe(status, response.Text);
+        response.Text.ShouldContain(code);
+    }
+}
