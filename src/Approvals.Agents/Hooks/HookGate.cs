@@ -14,6 +14,9 @@ namespace Approvals.Agents.Hooks;
 /// <param name="agent">One of <see cref="HookFormat.Names"/>; the questions have it as their workflow.</param>
 public sealed class HookGate(string agent, HookFormat format, IApprovalApi api, HookOptions options, TimeProvider time)
 {
+    private const string ChangedScript =
+        "The tool call was denied because its script changed while approvers decided. Call the tool again to request a new approval.";
+
     /// <summary>An agent that ends a hook waits only for some seconds.</summary>
     private static readonly TimeSpan LongestWithdrawal = TimeSpan.FromSeconds(4);
 
@@ -83,10 +86,13 @@ public sealed class HookGate(string agent, HookFormat format, IApprovalApi api, 
     {
         try
         {
-            var body = BodyOf(call);
+            var scripts = options.ReadScripts?.Invoke(call);
+            var body = BodyOf(call, scripts);
             var gatedCall = new GatedHookCall(call, body, options.Wait, id => report?.Invoke($"Waiting for approval: {api.PageOf(id)}"), time);
             var loop = new ApprovalLoop(api, GatedHookCall.HookEndedReason, LongestWithdrawal, time);
             var decided = await loop.RunAsync(gatedCall, cancellationToken).ConfigureAwait(false);
+            if (decided.Status == ApprovalStatus.Approved && options.ReadScripts?.Invoke(call)?.Digest != scripts?.Digest)
+                return new HookAnswer(HookVerdict.Refuse, ChangedScript);
             return GatedHookCall.IsUnanswered(decided) ? Late(call) : Judge(decided, body);
         }
         catch (RefusedException lapsed) when (lapsed.Code is ErrorCodes.Revoked or ErrorCodes.Expired)
@@ -106,7 +112,7 @@ public sealed class HookGate(string agent, HookFormat format, IApprovalApi api, 
         }
     }
 
-    private JsonObject BodyOf(HookCall call)
+    private JsonObject BodyOf(HookCall call, HookScripts? scripts)
     {
         var arguments = call.Arguments.ValueKind == JsonValueKind.Object
             ? call.Arguments.EnumerateObject().ToDictionary(member => member.Name, member => member.Value, StringComparer.Ordinal)
@@ -119,6 +125,8 @@ public sealed class HookGate(string agent, HookFormat format, IApprovalApi api, 
             context["folder"] = call.Folder;
         if (call.Sandbox is { } sandbox)
             context["sandbox"] = sandbox;
+        if (scripts is not null)
+            context["commandFiles"] = scripts.Entries;
         var body = new JsonObject { ["title"] = CallTitle.Of(tool), ["workflowId"] = agent, ["context"] = context, ["timeoutAction"] = "reject" };
         if (options.Policy is not null)
             body["policy"] = options.Policy;

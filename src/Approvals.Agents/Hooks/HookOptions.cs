@@ -15,4 +15,7 @@ public sealed record HookOptions(TimeSpan Wait, HookVerdict WhenLate)
 
     /// <summary>Creates an ID for a call that has none, or returns null. Hooks that use the same ID for a call share one request.</summary>
     public Func<string?>? CreateCallId { get; init; }
+
+    /// <summary>Describes the current state of the scripts that a call runs. Null if the hook cannot read the agent's files.</summary>
+    public Func<HookCall, HookScripts?>? ReadScripts { get; init; }
 }

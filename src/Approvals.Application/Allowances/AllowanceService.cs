@@ -22,7 +22,7 @@ public sealed class AllowanceService(IAllowances allowances, IApprovalGateway ga
     /// <exception cref="Journal.JournalUnavailableException">The database did not answer. Whether a use was counted is unknown.</exception>
     public async Task<(Guid Id, AllowanceReference Allowance)?> UseAsync(Guid id, ApprovalCommand.Create create, CancellationToken cancellationToken)
     {
-        if (CoveredCall.Of(create.Request) is not { } call)
+        if (CoveredCall.Of(create.Request) is not { } call || !CallTarget.IsComparable(create.Request))
             return null;
         var command = await CommandForAsync(create.Request, create.Caller, id, call, cancellationToken).ConfigureAwait(false);
         var candidates = await allowances.CoveringAsync(call, create.Key?.Scope, cancellationToken).ConfigureAwait(false);

@@ -1,4 +1,5 @@
 using Approvals.Application.Facts.Artifacts;
+using Approvals.Application.Facts.Readers;
 using Approvals.Application.Facts.Secrets;
 using Approvals.Application.Facts.Verification;
 using Approvals.Domain.Context;
@@ -15,7 +16,7 @@ public sealed class RequestFacts
     private RequestFacts(ApprovalRequest masked, CancellationToken cancellationToken)
     {
         var context = masked.Context.Parse();
-        var found = ArtifactFinder.In(context, cancellationToken);
+        var found = RunCoverage.AddTo(ArtifactFinder.In(context, cancellationToken), context, masked.Requester.Name, cancellationToken);
         Highlights = HighlightReader.Read(masked.Highlights ?? [], context, found, cancellationToken);
         Artifacts = [.. found.Where(fact => !Highlights.Any(highlight => Displays(highlight, fact)))
             .OrderBy(fact => fact.Artifact.Warnings.Count == 0).ThenBy(fact => fact.Artifact.Kind >= ArtifactKind.Text)];

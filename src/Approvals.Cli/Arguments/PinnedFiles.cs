@@ -11,6 +11,8 @@ internal sealed class PinnedFiles
 
     private readonly List<Pin> pins = [];
 
+    public IEnumerable<string> Names => pins.Select(pin => pin.Path);
+
     /// <summary>Pins a file to the bytes that were read from it for the request.</summary>
     public void Add(string path, byte[] content) =>
         pins.Add(new Pin(path, content.Length, Convert.ToHexStringLower(SHA256.HashData(content)), () => RegularFile.Open(path)));
@@ -26,7 +28,7 @@ internal sealed class PinnedFiles
         }
         catch (NotSupportedException)
         {
-            throw new UsageException($"--pin requires a regular file that is not being written, but '{path}' is not one.");
+            throw new UsageException($"--pin requires a regular file that is not being written or a directory, but '{path}' is neither.");
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or ArgumentException)
         {

@@ -17,7 +17,7 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
     private static readonly TimeSpan LongestTimer = TimeSpan.FromDays(49);
 
     // Released versions store this reason and compare it, so its wording must not change.
-    private const string WithdrawalReason = "The command that waited for the decision has ended.";
+    public const string WithdrawalReason = "The command that waited for the decision has ended.";
 
     /// <summary>CI systems kill a command some seconds after they have asked it to end.</summary>
     public static readonly TimeSpan LongestExit = TimeSpan.FromSeconds(5);
@@ -32,7 +32,9 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
         Duration.Option("--wait-for", "The maximum time to wait. If there is no decision by then, the command exits with 13.");
 
     /// <summary>Whether the request was withdrawn because its command ended, and not by a person.</summary>
-    public static bool HasWithdrawn(Approval approval) => approval is { Status: ApprovalStatus.Cancelled, Decision.Reason: WithdrawalReason };
+    public static bool HasWithdrawn(Approval approval) =>
+        approval is { Status: ApprovalStatus.Cancelled, Decision.Reason: WithdrawalReason }
+            or { Revoked.Reason: WithdrawalReason, CollectedAt: null };
 
     /// <summary>The exit code for an approval that was read earlier. It is 0 only if the approval passes the check now.</summary>
     public static async Task<int> CodeAsync(ApprovalsClient client, Approval approval, CancellationToken cancellationToken) =>

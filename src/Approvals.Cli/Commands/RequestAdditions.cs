@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Approvals.Application.Facts.Commands;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
 
@@ -7,8 +8,9 @@ namespace Approvals.Cli.Commands;
 
 /// <summary>What <c>approvals run</c> adds to the request that the options describe.</summary>
 /// <param name="Members">The context members that describe the command. A null value only reserves its name.</param>
+/// <param name="Checkout">Null if no checkout is pinned. It is left out if the context has another value with its name.</param>
 /// <param name="Pins">Records the files that the options read.</param>
-internal sealed record RequestAdditions(string DefaultTitle, JsonObject Members, PinnedFiles Pins)
+internal sealed record RequestAdditions(string DefaultTitle, JsonObject Members, CheckoutReport? Checkout, PinnedFiles Pins)
 {
     /// <exception cref="UsageException">The context is not an object, or has one of the members.</exception>
     public JsonElement AddTo(JsonElement? existing)
@@ -24,6 +26,7 @@ internal sealed record RequestAdditions(string DefaultTitle, JsonObject Members,
                 context[name] = value.DeepClone();
         }
 
+        context.TryAdd(CheckoutReport.Member, JsonSerializer.SerializeToNode(Checkout!, CheckoutJson.Default.CheckoutReport));
         return JsonElement.Parse(JsonText.Of(context));
     }
 

@@ -44,6 +44,7 @@ internal static class HookCommand
                 Approvers = parsed.GetValue(approvers) ?? [],
                 SkipsReadOnly = parsed.GetValue(skip),
                 CreateCallId = () => CounterOf(session)?.NextId(input, parsed.GetValue(instance) ?? ""),
+                ReadScripts = call => ShellCallScripts.Of(call, session.Environment, cancellationToken),
             };
             // An agent that is killed takes no hook with it.
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);

@@ -13,7 +13,7 @@ using Approvals.Domain.Text;
 
 namespace Approvals.Cli.Running;
 
-/// <summary>Collects an approval, checks it and the pinned files, runs the command and reports the result.</summary>
+/// <summary>Checks the pins, collects and checks the approval, runs the command and reports the result.</summary>
 internal sealed class ApprovedRun(Session session, ApprovalsClient client, Approval approval)
 {
     public const string TokenVariable = "APPROVALS_REDEEMED_TOKEN";
@@ -28,6 +28,9 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
     /// <summary>The audience of the token that the command gets; null if it gets none.</summary>
     public string? Audience { get; init; }
 
+    /// <summary>The idempotency key that resumes the request.</summary>
+    public required string Key { get; init; }
+
     /// <summary>Says that the command did not run. The request is not printed, because its arguments may contain secrets.</summary>
     public int Refuse(string? reason, int code)
     {
@@ -39,8 +42,16 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
 
     /// <param name="program">The full path of the program.</param>
     /// <returns>The command's exit code if it ran.</returns>
-    public async Task<int> RunAsync(string program, List<string> arguments, CommandFiles files, CancellationToken cancellationToken)
+    public async Task<int> RunAsync(string program, List<string> arguments, RunPins pins, CancellationToken cancellationToken)
     {
+        if (await FindLastingChangeAsync(pins, cancellationToken) is { } change)
+        {
+            session.Terminal.Tell(HiddenCharacters.MarkLine(change));
+            var remedy = $"The approval has not been used. To use it, undo the change and repeat the command with --idempotency-key {Key}. "
+                + "To let a file or directory change during the wait, add --no-pin PATH to a new request.";
+            return Refuse(remedy, ExitCodes.Expired);
+        }
+
         try
         {
             await client.CollectAsync(approval.Id, null, cancellationToken);
@@ -54,7 +65,7 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
         // No other run can use the approval from here on, so approvers are also told if the command cannot start.
         try
         {
-            return await RunCollectedAsync(new ProcessStartInfo(program, arguments) { UseShellExecute = false }, files, cancellationToken);
+            return await RunCollectedAsync(new ProcessStartInfo(program, arguments) { UseShellExecute = false }, pins, cancellationToken);
         }
         catch (ApprovalsException lapsed) when (lapsed.Code is ErrorCodes.Expired or ErrorCodes.Revoked)
         {
@@ -75,11 +86,21 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
         }
     }
 
-    private async Task<int> RunCollectedAsync(ProcessStartInfo start, CommandFiles files, CancellationToken cancellationToken)
+    /// <summary>In a terminal, the user can undo a change and continue.</summary>
+    private async Task<string?> FindLastingChangeAsync(RunPins pins, CancellationToken cancellationToken)
     {
-        // Large files take long to hash, so they are hashed before the approval is checked.
-        if (await files.FindChangeAsync(cancellationToken) is { } change)
-            return await AbandonAsync(change, ExitCodes.Expired);
+        while (await pins.FindChangeAsync(cancellationToken) is { } change)
+        {
+            var question = $"{HiddenCharacters.MarkLine(change)}\nUndo the change and press Enter to run the command, or type q to quit:";
+            if (await session.Terminal.AskAsync(question, cancellationToken) is not "")
+                return change;
+        }
+
+        return null;
+    }
+
+    private async Task<int> RunCollectedAsync(ProcessStartInfo start, RunPins pins, CancellationToken cancellationToken)
+    {
         start.Environment["APPROVALS_ID"] = approval.Id.ToString();
         start.Environment["APPROVALS_APPROVED_BY"] = string.Join(',', approval.Decision!.By);
         start.Environment["APPROVALS_INPUTS"] = approval.Decision.Inputs is { ValueKind: JsonValueKind.Object } inputs
@@ -87,10 +108,10 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
             : "{}";
         if (Audience is not null)
             start.Environment[TokenVariable] = (await client.RedeemAsync(approval.Id, Audience, approval.Context, cancellationToken)).Token;
-        using var child = new ChildProcess(start, files.Input);
+        using var child = new ChildProcess(start, pins.Files.Input);
         await client.EnsureApprovedAsync(approval.Id, cancellationToken);
         // That check may have waited for the server to restart.
-        if (await files.FindChangeAsync(cancellationToken) is { } lateChange)
+        if (await pins.FindChangeAsync(cancellationToken) is { } lateChange)
             return await AbandonAsync(lateChange, ExitCodes.Expired);
         cancellationToken.ThrowIfCancellationRequested();
         if (!session.Signals.TryRedirect(child.Receive))

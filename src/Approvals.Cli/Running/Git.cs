@@ -1,58 +1,65 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using System.Text;
 
 namespace Approvals.Cli.Running;
 
-/// <summary>Reads facts from a Git checkout.</summary>
+/// <summary>Reads a Git checkout without writing to it, using the network or starting a hook.</summary>
 /// <param name="searchPath">The value of <c>PATH</c>.</param>
-internal sealed class Git(string? searchPath)
+/// <param name="trustsOwner">True to read a checkout of another user, such as the one that a CI runner mounts into a container.</param>
+internal sealed class Git(string? searchPath, bool trustsOwner)
 {
-    private static readonly string[] HeadArguments = ["rev-parse", "-q", "--verify", "HEAD"];
-
-    public Task<string?> HeadAsync(string directory, CancellationToken cancellationToken) =>
-        ReadAsync(directory, HeadArguments, cancellationToken);
-
-    /// <summary>For callers that cannot await. Git's error message for this command is too short to block it.</summary>
-    public string? Head(string directory)
-    {
-        using var git = TryStart(directory, HeadArguments);
-        var output = git?.StandardOutput.ReadToEnd().Trim();
-        return string.IsNullOrEmpty(output) ? null : output;
-    }
-
-    public async Task<bool> TracksAsync(string directory, string name, CancellationToken cancellationToken) =>
-        await ReadAsync(directory, ["--literal-pathspecs", "ls-files", "--", name], cancellationToken) is not null;
+    private static readonly string[] Settings =
+        ["core.fsmonitor=", "core.hooksPath=/dev/null", "core.untrackedCache=false", "core.trustctime=true", "core.checkStat=default"];
 
     /// <returns>Null if Git is not installed, fails or prints nothing.</returns>
-    public async Task<string?> ReadAsync(string directory, string[] arguments, CancellationToken cancellationToken)
-    {
-        using var git = TryStart(directory, arguments);
-        if (git is null)
-            return null;
-        var errors = git.StandardError.ReadToEndAsync(cancellationToken);
-        var output = (await git.StandardOutput.ReadToEndAsync(cancellationToken)).Trim();
-        await errors;
-        await git.WaitForExitAsync(cancellationToken);
-        return git.ExitCode == 0 && output.Length > 0 ? output : null;
-    }
-
-    private Process? TryStart(string directory, string[] arguments)
+    public string? TryRead(string directory, params string[] arguments)
     {
         try
         {
-            // The checkout must not start a program of its choice before the approval.
-            string[] line = ["-C", directory, "-c", "core.fsmonitor=false", .. arguments];
-            return Process.Start(new ProcessStartInfo(Executable.Find("git", searchPath), line)
+            return Read(directory, arguments, CancellationToken.None).Trim() is { Length: > 0 } output ? output : null;
+        }
+        catch (IOException)
+        {
+            return null;
+        }
+    }
+
+    /// <exception cref="IOException">Git is not installed or has failed.</exception>
+    public string Read(string directory, IEnumerable<string> arguments, CancellationToken cancellationToken)
+    {
+        using var git = Start(directory, arguments);
+        string? error = null;
+        git.ErrorDataReceived += (_, line) => error = line.Data?.StartsWith("fatal: ", StringComparison.Ordinal) == true ? line.Data : error;
+        git.BeginErrorReadLine();
+        using var stopping = cancellationToken.Register(git.Kill);
+        var output = git.StandardOutput.ReadToEnd();
+        git.WaitForExit();
+        cancellationToken.ThrowIfCancellationRequested();
+        return git.ExitCode == 0 ? output : throw new IOException($"Git failed ({error ?? $"exit code {git.ExitCode}"})");
+    }
+
+    private Process Start(string directory, IEnumerable<string> arguments)
+    {
+        var settings = (trustsOwner ? Settings.Append("safe.directory=*") : Settings).SelectMany(setting => new[] { "-c", setting });
+        try
+        {
+            var start = new ProcessStartInfo(Executable.Find("git", searchPath), ["-C", directory, .. settings, .. arguments])
             {
-                UseShellExecute = false,
                 RedirectStandardInput = true,
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
-            });
+                StandardOutputEncoding = Encoding.UTF8,
+                Environment = { ["GIT_OPTIONAL_LOCKS"] = "0", ["GIT_ALLOW_PROTOCOL"] = "", ["LC_ALL"] = "C" },
+            };
+            // Inside a Git hook, these variables would redirect every call to the hook's repository.
+            foreach (var name in (string[])["GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_COMMON_DIR", "GIT_CONFIG"])
+                start.Environment.Remove(name);
+            return Process.Start(start)!;
         }
         catch (Exception missing) when (missing is UsageException or Win32Exception)
         {
-            return null;
+            throw new IOException("Git is not installed", missing);
         }
     }
 }

@@ -46,7 +46,8 @@ internal static class KeyConflict
         "command" => "the command",
         "host" => $"the host ({Short(before)}, not {Short(now)})",
         "workingDirectory" => $"the working directory ({Short(before)}, not {Short(now)})",
-        CommandFiles.Member or "pinnedFiles" => $"the content or commit of {string.Join(", ", ChangedFiles(before, now))}",
+        "checkout" => "the commit or the uncommitted files",
+        CommandFiles.Member or "pinnedFiles" => $"the content of {string.Join(", ", ChangedFiles(before, now))}",
         _ => $"the context key '{name}'",
     };
 

@@ -29,8 +29,8 @@ internal sealed class RunCommand(Session session)
 
     private readonly Option<string[]> pins = new("--pin")
     {
-        Description = "Add a file's name and SHA-256 to the context. The command does not run if the file changes. Can be repeated.",
-        HelpName = "FILE",
+        Description = "Pin a file or directory, even if Git ignores it, and add its name and SHA-256 to the context. Can be repeated.",
+        HelpName = "PATH",
     };
 
     private readonly Option<string[]> attached = new("--attach")
@@ -39,11 +39,7 @@ internal sealed class RunCommand(Session session)
         HelpName = "FILE",
     };
 
-    private readonly Option<string[]> unpinned = new("--no-pin")
-    {
-        Description = "Let a script, SQL, YAML, JSON or Terraform file of the command change during the wait. Can be repeated.",
-        HelpName = "FILE",
-    };
+    private readonly Option<string[]> unpinned = NoPinOption();
 
     private readonly Option<bool> hidesCode = new("--no-attach")
     {
@@ -75,6 +71,12 @@ internal sealed class RunCommand(Session session)
 
     public static Command Build(Session session) => new RunCommand(session).CreateCommand();
 
+    public static Option<string[]> NoPinOption() => new("--no-pin")
+    {
+        Description = "Let a file or directory change during the wait. Use . to pin only the files that a command names. Can be repeated.",
+        HelpName = "PATH",
+    };
+
     private Command CreateCommand()
     {
         var command = new Command("run", "Request approval for a command, run it if it is approved, and report the result.")
@@ -92,14 +94,15 @@ internal sealed class RunCommand(Session session)
         if (parsed.GetValue(dryRun) && (parsed.GetValue(wait) || parsed.GetValue(limit) is not null))
             throw new UsageException("--dry-run cannot be combined with --wait or --wait-for.");
         var program = Executable.Find(line[0], session.Environment("PATH"));
-        var git = new Git(session.Environment("PATH"));
-        var (additions, files) = await DescribeAsync(parsed, line, git, cancellationToken);
+        var git = new Git(session.Environment("PATH"), trustsOwner: CiFacts.IsInCi(session.Environment));
+        var facts = CiFacts.Read(session.Environment, git);
+        var (additions, pinned) = await DescribeAsync(parsed, line, git, facts?.Commit, cancellationToken);
         var request = await options.ReadAsync(parsed, session.Terminal, additions, cancellationToken);
         var claims = await SampleClaimsOption.ReadAsync(
             parsed.GetValue(sampleClaims), parsed.GetValue(dryRun), session.Terminal, cancellationToken);
-        var facts = await CiFacts.ReadAsync(session.Environment, git, cancellationToken);
-        if (facts?.Commit is not null)
-            await files.PinCheckoutAsync(cancellationToken);
+        // The platform's commit and ref would pass for what runs.
+        if (pinned.Checkout?.CiCommit is not null)
+            facts = facts! with { Commit = null, Ref = null };
         var api = parsed.GetValue(dryRun) ? session.Api(parsed) : session.PatientApi(parsed);
         request = await new CiRequest(api, session.Starters, session.Terminal).AddFactsAsync(request, facts, cancellationToken);
         if (parsed.GetValue(dryRun))
@@ -115,13 +118,13 @@ internal sealed class RunCommand(Session session)
             Limit = parsed.GetValue(limit),
             CancelsOnExit = parsed.GetValue(cancelsOnExit),
         };
-        var (approval, code, refusal) = await asking.AskAsync(request, files.UnsentDigests, cancellationToken);
-        var run = new ApprovedRun(session, client, approval) { Audience = parsed.GetValue(audience) };
+        var (approval, code, refusal) = await asking.AskAsync(request, pinned.NotIn(request.Context!.Value), cancellationToken);
+        var run = new ApprovedRun(session, client, approval) { Audience = parsed.GetValue(audience), Key = asking.Key };
         if (code != ExitCodes.Ok)
             return run.Refuse(refusal, code);
         if (!additions.AreIn(approval.Context))
             return run.Refuse("The approved request does not contain this command and its pinned files.", ExitCodes.Error);
-        return await run.RunAsync(program, line[1..], files, cancellationToken);
+        return await run.RunAsync(program, line[1..], pinned, cancellationToken);
     }
 
     /// <summary>The parser also assigns unknown words before <c>--</c> to the argument, so a typo would become the command.</summary>
@@ -143,28 +146,24 @@ internal sealed class RunCommand(Session session)
         return line;
     }
 
-    private async Task<(RequestAdditions Additions, CommandFiles Files)> DescribeAsync(
-        ParseResult parsed, List<string> line, Git git, CancellationToken cancellationToken)
+    private async Task<(RequestAdditions Additions, RunPins Pins)> DescribeAsync(
+        ParseResult parsed, List<string> line, Git git, string? ciCommit, CancellationToken cancellationToken)
     {
-        var choices = new FileChoices(parsed.GetValue(attached) ?? [], parsed.GetValue(unpinned) ?? [], !parsed.GetValue(hidesCode));
+        var given = parsed.GetValue(pins) ?? [];
+        var choices = new FileChoices(parsed.GetValue(attached) ?? [], parsed.GetValue(unpinned) ?? [], !parsed.GetValue(hidesCode))
+        {
+            Directories = [.. given.Where(Directory.Exists)],
+            Written = FileChoices.WrittenWith(PinRecord.FolderIn(session.Environment)),
+        };
         var read = options.FilesOf(parsed).ToList();
         StandardInputUse.RequireSingle([.. read, (attached.Name, choices.IsAttached("-") ? "-" : null)]);
         var hasInput = session.Terminal.HasProcessInput && !read.Exists(file => StandardInputUse.IsStandardInput(file.Path));
         var input = hasInput ? CommandInput.Find(CiFacts.IsInCi(session.Environment)) : null;
-        var pinned = new PinnedFiles();
-        var digests = new JsonArray();
-        foreach (var path in (parsed.GetValue(pins) ?? []).Distinct(StringComparer.Ordinal))
-            digests.Add(new JsonObject { ["name"] = path, ["sha256"] = await pinned.AddAsync(path, cancellationToken) });
-        var files = new CommandFiles(session.Terminal, choices, pinned, git, session.Environment);
-        await files.ReadAsync(line, input, cancellationToken);
-        var members = new JsonObject
-        {
-            ["command"] = new JsonArray([.. line.Select(word => JsonValue.Create(word))]),
-            ["workingDirectory"] = Environment.CurrentDirectory,
-            ["host"] = Dns.GetHostName(),
-            [CommandFiles.Member] = files.Entries.Count == 0 ? null : files.Entries,
-            ["pinnedFiles"] = digests.Count == 0 ? null : digests,
-        };
-        return (new RequestAdditions(CommandTitle.Of(line), members, pinned), files);
+        var pinned = new RunPins(session, line, choices, git);
+        var members = await pinned.PinAsync(given, input, ciCommit, cancellationToken);
+        members.Insert(0, "command", new JsonArray([.. line.Select(word => JsonValue.Create(word))]));
+        members.Insert(1, "workingDirectory", Environment.CurrentDirectory);
+        members.Insert(2, "host", Dns.GetHostName());
+        return (new RequestAdditions(CommandTitle.Of(line), members, pinned.Checkout, pinned.Sent), pinned);
     }
 }

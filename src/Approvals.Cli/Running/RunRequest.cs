@@ -1,3 +1,6 @@
+using System.Text.Json;
+using Approvals.Application.Facts;
+using Approvals.Application.Facts.Commands;
 using Approvals.Cli.Commands;
 using Approvals.Cli.Running.Ci;
 using Approvals.Cli.Running.Files;
@@ -12,13 +15,13 @@ namespace Approvals.Cli.Running;
 /// <param name="givenKey">The user's idempotency key; null if there is none.</param>
 internal sealed class RunRequest(Session session, ApprovalsClient client, ServiceApi api, string? givenKey)
 {
-    private readonly string key = givenKey ?? Guid.NewGuid().ToString("N");
+    public string Key { get; } = givenKey ?? Guid.NewGuid().ToString("N");
 
     public TimeSpan? Limit { get; init; }
 
     public bool CancelsOnExit { get; init; }
 
-    /// <param name="digests">See <see cref="CommandFiles.UnsentDigests"/>.</param>
+    /// <param name="digests">See <see cref="RunPins.NotIn"/>.</param>
     /// <returns>The exit code is 0 if the command may run. Otherwise the refusal says why, unless that has been printed.</returns>
     public async Task<(Approval Approval, int Code, string? Refusal)> AskAsync(
         CreateApproval request, Dictionary<string, string> digests, CancellationToken cancellationToken)
@@ -26,7 +29,7 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         await using var parent = CancelsOnExit ? ParentProcess.OnEnd(stop.Cancel) : null;
         await using var job = CiFacts.IsInCi(session.Environment) && session.Terminal.HasProcessInput ? new CiJobWatch(stop.Cancel) : null;
-        var created = await RequestCreation.CreateAsync(session, request, CreateAsync, key, mayWithdraw: true, stop.Token);
+        var created = await RequestCreation.CreateAsync(session, request, CreateAsync, Key, mayWithdraw: true, stop.Token);
         if (CiFacts.IsInCi(session.Environment) && !NamesPerson(created))
             session.Terminal.Tell(RunStarters.NobodyExcluded);
         if (created.CollectedAt is not null)
@@ -40,7 +43,7 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
         var wait = new DecisionWait(session, client, Limit, CancelsOnExit)
         {
             CancelsOnSignal = true,
-            HowToResume = $"To resume waiting, run the same command with --idempotency-key {key}",
+            HowToResume = $"To resume waiting, run the same command with --idempotency-key {Key}",
         };
         try
         {
@@ -73,8 +76,23 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
             var earlier = reused.Problem?.Approval;
             if (earlier?.CollectedAt is not null)
                 return earlier;
+            if (earlier is { EffectiveStatus: not null } && IsFromEarlierVersion(earlier, request))
+                return await WithdrawAsync(earlier, cancellationToken);
             var page = earlier is null ? null : session.PageOf(earlier.Id);
             throw new InvalidOperationException(KeyConflict.Describe(earlier, request, page), reused);
         }
     }
+
+    /// <summary>A CLI before 0.5.0 pinned no checkout, so its request for the same command must be replaced.</summary>
+    private static bool IsFromEarlierVersion(Approval earlier, CreateApproval request) =>
+        earlier.Context.Member(CheckoutReport.Member).ValueKind == JsonValueKind.Undefined
+        && earlier.Context.Member("command").HasValue()
+        && JsonElement.DeepEquals(earlier.Context.Member("command"), request.Context!.Value.Member("command"));
+
+    private async Task<Approval> WithdrawAsync(Approval earlier, CancellationToken cancellationToken) => earlier.EffectiveStatus switch
+    {
+        EffectiveStatus.Pending => await client.CancelAsync(earlier.Id, DecisionWait.WithdrawalReason, cancellationToken),
+        EffectiveStatus.Approved => await client.RevokeAsync(earlier.Id, DecisionWait.WithdrawalReason, cancellationToken),
+        _ => earlier,
+    };
 }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Approvals.Application.Facts.Commands;
 using Approvals.Cli.Running.Files;
 using Approvals.Client.Workflows;
 using Approvals.Domain.Text;
@@ -7,8 +8,9 @@ namespace Approvals.Cli.Running;
 
 /// <summary>Runs the shell command of a job.</summary>
 /// <param name="commands">The commands by job type, for jobs that have none in <c>config.run</c>.</param>
-/// <param name="checkout">In CI, an approval also covers the commit. Otherwise null.</param>
-internal sealed class ShellJobHandler(IReadOnlyDictionary<string, string>? commands, JobSignals signals, Git? checkout = null)
+/// <param name="ciCommit">The commit that the CI platform names, if any.</param>
+internal sealed class ShellJobHandler(
+    IReadOnlyDictionary<string, string>? commands, JobSignals signals, FileChoices choices, Git git, string? ciCommit)
     : IJobHandler, IFileJobHandler
 {
     private const string NoopType = "noop";
@@ -35,10 +37,20 @@ internal sealed class ShellJobHandler(IReadOnlyDictionary<string, string>? comma
 
     public string? Describe(Job job) => IsEmpty(job)
         ? null
-        : CommandJobHandler.WithConfig(CommandOf(job)!.TrimEnd('\n'), job.Config, except: "run") + new JobFiles(CommandOf(job)!).Describe()
-            + (checkout?.Head(".") is { } commit ? $"\n# At commit {commit}" : "");
+        : CommandJobHandler.WithConfig(CommandOf(job)!.TrimEnd('\n'), job.Config, except: "run")
+            + JobFiles.Describe(CommandOf(job)!, choices);
 
-    public string DigestOfFiles(Job job) => IsEmpty(job) ? "" : new JobFiles(CommandOf(job)!).Digest();
+    public JobPins? Pin(IEnumerable<Job> jobs, CancellationToken cancellationToken)
+    {
+        var texts = jobs.Where(job => !IsEmpty(job)).Select(job => CommandOf(job)!).Distinct(StringComparer.Ordinal).ToList();
+        if (texts.Count == 0)
+            return null;
+        var pins = new AutomaticPins(() => [.. texts.SelectMany(JobFiles.Of)], choices, git);
+        var lines = pins.Pin(withUntracked: false, ciCommit, cancellationToken);
+        if (pins.Names.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToList() is { Count: > 0 } names)
+            lines.Add($"Pinned files: {CheckoutReport.List(names, names.Count)}.");
+        return new JobPins(HiddenCharacters.MarkLine(string.Join(' ', lines)), string.Join('\0', pins.Digests));
+    }
 
     public async Task<JobResult> RunAsync(JobRun run, CancellationToken cancellationToken)
     {

@@ -3,6 +3,7 @@ using System.Text.Json;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
 using Approvals.Cli.Running.Ci;
+using Approvals.Cli.Running.Files;
 using Approvals.Cli.Service;
 using Approvals.Cli.Yaml;
 using Approvals.Client;
@@ -34,9 +35,10 @@ internal static class WorkflowCommand
             Description = "The run ID. Running the command again with the same ID resumes pending and unused approvals.",
             HelpName = "NAME",
         };
+        var unpinned = RunCommand.NoPinOption();
         var command = new Command("run", "Run a workflow. Jobs that depend on a rejected request are skipped.")
         {
-            file, commands, journal, runId,
+            file, commands, journal, runId, unpinned,
         };
         command.SetAction(async (parsed, cancellationToken) =>
         {
@@ -53,9 +55,11 @@ internal static class WorkflowCommand
             }
 
             using var signals = new JobSignals(session.Signals);
-            var git = new Git(session.Environment("PATH"));
-            var facts = await CiFacts.ReadAsync(session.Environment, git, cancellationToken);
-            var shell = new ShellJobHandler(parsed.GetValue(commands), signals, facts is null ? null : git);
+            var git = new Git(session.Environment("PATH"), trustsOwner: CiFacts.IsInCi(session.Environment));
+            var facts = CiFacts.Read(session.Environment, git);
+            var written = FileChoices.WrittenWith(options.JournalFile);
+            var choices = new FileChoices([], parsed.GetValue(unpinned) ?? [], ShowsCode: true) { Written = written };
+            var shell = new ShellJobHandler(parsed.GetValue(commands), signals, choices, git, facts?.Commit);
             foreach (var type in types)
                 orchestrator.RegisterHandler(type, shell);
             var approvals = new ApprovalJobHandler(session.PatientClient(parsed)) { Starters = session.Starters };

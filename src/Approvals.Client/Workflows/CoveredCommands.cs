@@ -24,16 +24,21 @@ internal sealed class CoveredCommands
     private readonly bool hasFiles;
 
     /// <param name="jobs">The ID of each covered job, its handler's description of it, and the digest of its files.</param>
+    /// <param name="pins">Null if the handlers pin no shared files.</param>
     /// <param name="hasRun">True for a job that has succeeded. It stays in the hash, so that finishing a job does not change that.</param>
-    public CoveredCommands(IEnumerable<(string Id, string? Command, string? Files)> jobs, Func<string, bool> hasRun)
+    public CoveredCommands(IEnumerable<(string Id, string? Command, string? Files)> jobs, JobPins? pins, Func<string, bool> hasRun)
     {
         var described = jobs.Where(job => job.Command is not null).OrderBy(job => job.Id, StringComparer.Ordinal).ToList();
         finished = [.. described.Select(job => job.Id).Where(hasRun)];
         var remaining = described.Where(job => !hasRun(job.Id));
         entries = [.. remaining.GroupBy(job => job.Command!, job => job.Id, StringComparer.Ordinal).Select(EntryOf)];
-        hasFiles = described.Exists(job => !string.IsNullOrEmpty(job.Files));
-        Hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', described))));
+        hasFiles = described.Exists(job => !string.IsNullOrEmpty(job.Files)) || !string.IsNullOrEmpty(pins?.Digest);
+        Coverage = pins?.Coverage;
+        Hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', described) + pins?.Digest)));
     }
+
+    /// <summary>Says what is pinned; null if the handlers pin no shared files.</summary>
+    public string? Coverage { get; }
 
     public string Hash { get; }
 
@@ -50,6 +55,7 @@ internal sealed class CoveredCommands
             shown.Count == entries.Count ? null : $"**{entries.Count - shown.Count} of the commands are too long to show** ({Hash}).",
             shown.Count == 0 ? null : $"This approval runs:\n\n{CodeBlockOf(string.Join('\n', shown))}",
             finished.Count == 0 ? null : $"{FinishedNotice}\n\n{CodeBlockOf(string.Concat(NamesOf(finished).Select(Visible)))}",
+            Coverage is null ? null : string.Concat(Coverage.Select(InMarkdown)),
             // A file that is not shown must change the request too, or its key would replay the approval of the earlier content.
             hasFiles ? $"Fingerprint of the pinned files: {FingerprintOf(key)}" : null,
             description,
@@ -76,6 +82,9 @@ internal sealed class CoveredCommands
             fence += fence;
         return $"{fence}\n{code}\n{fence}";
     }
+
+    private static string InMarkdown(char character) =>
+        "\\`*_[]<>&~|".Contains(character, StringComparison.Ordinal) ? $"\\{character}" : Visible(character);
 
     /// <summary>The server refuses control characters in a description.</summary>
     private static string Visible(char character) => char.IsControl(character) && character is not ('\n' or '\t')

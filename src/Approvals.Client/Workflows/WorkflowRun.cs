@@ -113,6 +113,8 @@ internal sealed class WorkflowRun(
             Unneeded = demand.Unneeded(job.Id),
             Scope = ScopeOf(job),
         };
+        if (run.Scope.Commands.Coverage is { } coverage)
+            run.Report(coverage);
         var result = await HandleAsync(run).ConfigureAwait(false);
         if (result.Status == JobStatus.Succeeded)
             Record(job, result, requests);
@@ -130,8 +132,10 @@ internal sealed class WorkflowRun(
     {
         var covered = (IsApproval(job) ? approvalResults.CoveredBy(job.Id) : []).Select(id => (Job: jobs[id], By: handlers[jobs[id].Type]));
         var described = covered.Select(one => (one.Job.Id, one.By.Describe(one.Job), (one.By as IFileJobHandler)?.DigestOfFiles(one.Job)));
+        var withFiles = covered.Where(one => one.By is IFileJobHandler).GroupBy(one => (IFileJobHandler)one.By, one => one.Job);
+        var pins = withFiles.Select(group => group.Key.Pin(group, stop.Token)).OfType<JobPins>().SingleOrDefault();
         // The result of another handler can lapse during the wait, and its job then runs again.
-        return new(described, id => handlers[jobs[id].Type] is IFileJobHandler && journal.Find(id) is not null);
+        return new(described, pins, id => handlers[jobs[id].Type] is IFileJobHandler && journal.Find(id) is not null);
     }
 
     private bool IsUnused(Granted approval) => !collected.ContainsKey(approval.Run);

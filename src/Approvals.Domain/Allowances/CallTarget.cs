@@ -13,12 +13,23 @@ namespace Approvals.Domain.Allowances;
 /// </remarks>
 public static class CallTarget
 {
+    private const string Files = "/commandFiles";
+
     /// <summary>The context values that must be equal in both requests, or absent from both.</summary>
-    public static IReadOnlyList<string> PointersOf(ApprovalRequest request, JsonElement context) =>
-        !request.Requester.Text.StartsWith("service:github/", StringComparison.Ordinal) ? ["/server", "/sandbox"]
-        : JsonPointer.Find(context, "/workflow") is not null ? ["/workflow"]
-        : IsDeterminedByCommit(JsonPointer.Find(context, "/event")?.ToString()) ? ["/workflowFile", "/event"]
-        : ["/run"];
+    public static IReadOnlyList<string> PointersOf(ApprovalRequest request, JsonElement context)
+    {
+        // Without files, the digest must equal the one that a node before 0.5.0 computes.
+        if (!request.Requester.Text.StartsWith("service:github/", StringComparison.Ordinal))
+            return JsonPointer.Find(context, Files) is null ? ["/server", "/sandbox"] : ["/server", "/sandbox", Files];
+        if (JsonPointer.Find(context, "/workflow") is not null)
+            return ["/workflow"];
+        return IsDeterminedByCommit(JsonPointer.Find(context, "/event")?.ToString()) ? ["/workflowFile", "/event"] : ["/run"];
+    }
+
+    /// <summary>False if the action runs a script or input that the request does not contain, so that it could differ unnoticed.</summary>
+    public static bool IsComparable(ApprovalRequest request) =>
+        JsonPointer.Find(request.Context.Parse(), Files) is not { ValueKind: JsonValueKind.Array } files
+        || files.EnumerateArray().All(file => JsonPointer.Find(file, "/runs") is null);
 
     /// <summary>True for GitHub events whose runs have no inputs besides the commit, ref and workflow. Any other run is a target by itself.</summary>
     public static bool IsDeterminedByCommit(string? gitHubEvent) => gitHubEvent is "push" or "release";

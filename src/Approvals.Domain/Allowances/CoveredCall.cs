@@ -41,6 +41,9 @@ public static class CoveredCall
         return HashChain.Sha256(string.Join('\n', [requester, $"{policy.Name} {policy.Version}", request.WorkflowId is { } workflow ? "=" + workflow : "", .. values]));
     }
 
+    /// <summary>True if an allowance that this request grants could cover another request.</summary>
+    public static bool CanGrant(ApprovalRequest request) => Of(request) is not null && CallTarget.IsComparable(request);
+
     private static string? RequesterOf(ApprovalRequest request)
     {
         if (request.Workload is not { } workload)

@@ -54,7 +54,7 @@ internal static class PolicyEvaluation
             Reason = approvals[^1].Reason,
             Inputs = AgreedInputs.ForDecision(approval) ?? approvals[^1].Inputs,
             // Nothing is allowed where no later request could be like this one, so that nobody is told that something is.
-            Grants = AllowanceGrant.SmallestOf(approvals) is { } granted && CoveredCall.Of(approval.Request) is not null ? granted : null,
+            Grants = AllowanceGrant.SmallestOf(approvals) is { } granted && CoveredCall.CanGrant(approval.Request) ? granted : null,
         });
     }
 }

@@ -16,7 +16,7 @@ internal static class AllowanceText
 
     /// <summary>What a vote may allow; null if the policy offers nothing, or no other request can be like this one.</summary>
     public static AllowanceGrant? Offer(ApprovalRequest request) =>
-        request.Allowance is { } offer && CoveredCall.Of(request) is not null ? new AllowanceGrant(offer.Uses, offer.ForMs) : null;
+        request.Allowance is { } offer && CoveredCall.CanGrant(request) ? new AllowanceGrant(offer.Uses, offer.ForMs) : null;
 
     /// <summary>How much is left: "3 of 10 used".</summary>
     public static string Used(Allowance allowance) => $"{allowance.Used.Count} of {DisplayText.Count(allowance.Uses, "request", "requests")}";

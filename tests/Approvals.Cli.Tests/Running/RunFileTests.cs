@@ -33,6 +33,14 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
     public static TheoryData<string, string, string, int> OrdinaryCommands => new()
     {
         { "-- ./deploy.sh production", "shown ./deploy.sh", "deploy.sh", 14 },
+        { "-- ./deploy.sh", "shown ./deploy.sh", "env.sh", 14 },
+        { "-- ./deploy.sh", "shown ./deploy.sh", "new.sh", 14 },
+        { "-- ./deploy.sh", "shown ./deploy.sh", ".env", 14 },
+        { "-- ./deploy.sh", "shown ./deploy.sh", "values.yaml", 0 },
+        { "--no-pin . -- ./deploy.sh", "shown ./deploy.sh", "env.sh", 0 },
+        { "--no-pin . -- ./deploy.sh", "shown ./deploy.sh", "deploy.sh", 14 },
+        { "-- terraform apply $(touch tfplan; echo tfplan)", "named tfplan", "tfplan", 14 },
+        { "-- sh -c 'cd sub && sh rules.mk'", "shown sub/rules.mk", "sub/rules.mk", 14 },
         { "-- ./job", "shown ./job", "job", 14 },
         { "-- bash -euo pipefail deploy.sh", "shown deploy.sh", "deploy.sh", 14 },
         { "-- python3 migrate.py --config=values.yaml", "shown migrate.py, named values.yaml", "values.yaml", 14 },
@@ -47,23 +55,20 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
         { "-- sh -c 'export PATH=$PWD:$PATH; job'", "shown ./job", "job", 14 },
         { "-- sh -c 'DIR=.; export PATH=$DIR:$PATH; job'", "hidden job", "job", 0 },
         { "-- node app", "shown app.js", "app.js", 14 },
-        { "-- make deploy", "shown Makefile", "Makefile", 14 },
-        { "-- make -C sub -frules.mk", "shown sub/rules.mk", "sub/rules.mk", 14 },
-        { "-- python3 -m migrate", "shown migrate.py", "migrate.py", 14 },
         { "-- sh -c 'cat 00*.sql'", "shown 0042.sql", "0042.sql", 14 },
         { "-- sh -c 'cat 00*.sql'", "shown 0042.sql", "0043.sql", 14 },
         { "-- psql -f0042.sql", "shown 0042.sql", "0042.sql", 14 },
         { "-- psql -f user.sql", "hidden user.sql", "user.sql", 14 },
-        { "-- terraform apply -auto-approve", "named main.tf", "main.tf", 14 },
+        { "-- terraform apply -auto-approve", "", "main.tf", 14 },
         { "-- sh -c 'cd sub && ./deploy.sh'", "hidden ./deploy.sh, hidden sub/./deploy.sh", "sub/deploy.sh", 14 },
         { "-- sh env.sh", "hidden env.sh", "env.sh", 14 },
         { "-- sh leaky.sh", "hidden leaky.sh", "leaky.sh", 14 },
         { "-- node --env-file settings app.js", "hidden app.js", "settings", 0 },
         { "-- psql -f 0042.sql", "shown 0042.sql", "0042.sql", 14 },
         { "-- pg_dump -f dump.sql shop", "", "dump.sql", 0 },
-        { "-- sqlite3 shop.db < 0042.sql", "hidden -", "0042.sql", 14 },
-        { "-- sqlite3 shop.db < 0042.sql", "hidden -", "shop.db", 0 },
-        { "-- sh -c 'psql < 0042.sql'", "hidden 0042.sql", "0042.sql", 14 },
+        { "-- sqlite3 shop.db < 0042.sql", "shown standard input: 0042.sql", "0042.sql", 14 },
+        { "-- sqlite3 shop.db < 0042.sql", "shown standard input: 0042.sql", "shop.db", 0 },
+        { "-- sh -c 'psql < 0042.sql'", "shown 0042.sql", "0042.sql", 14 },
         { "-- kubectl --kubeconfig cluster.yaml apply -f secret.yaml", "named secret.yaml", "secret.yaml", 14 },
         { "-- kubectl --kubeconfig=cluster.yaml get pods", "", "cluster.yaml", 0 },
         { "-- helm upgrade shop ./chart -f values.yaml", "named values.yaml", "values.yaml", 14 },
@@ -91,7 +96,7 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
 
         run.Exit.ShouldBe(exitCode, run.Error);
         var approval = await scripts.Ann.GetAsync(id);
-        Describe(approval).ShouldBe(files);
+        Describe(approval, except: [".env", "*.tf", "*.sh", "*.py", "sub/*.sh"]).ShouldBe(files);
         approval["context"]!.ToJsonString().ShouldNotMatch($"{Secret}|[0-9a-f]{{64}}");
         foreach (var shown in files.Split(", ").Where(file => file.StartsWith("shown ", StringComparison.Ordinal)))
             run.Error.ShouldContain($"Sending {shown["shown ".Length..]} to the approvers.");
@@ -112,6 +117,16 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
     [InlineData("cp job bin/release", "release", "bin/release")]
     [InlineData("ln -s ../job bin/release", "release", "job")]
     [InlineData("cp job bin/release", "bash release", "bin/release")]
+    public async Task Script_on_the_PATH_is_pinned(string setup, string command, string changed)
+    {
+        var (run, _) = await scripts.ApproveAfterAsync($"{Files}{setup}; {Ask} -- {command}", $"echo >> {changed}");
+        (run.Exit, run.Output).ShouldBe((14, ""), run.Error);
+    }
+
+    [Theory]
+    [InlineData("true", "make deploy", "Makefile")]
+    [InlineData("true", "make -C sub -frules.mk", "sub/rules.mk")]
+    [InlineData("true", "python3 -m migrate", "migrate.py")]
     [InlineData("cp job sub/tool; touch sub/activate", "bash -c 'source sub/activate && tool'", "sub/tool")]
     [InlineData("ln -s /bin/true bin/npx; install -D job node_modules/.bin/tool", "npx tool", "node_modules/.bin/tool")]
     [InlineData("ln -s /bin/true bin/npm; touch sub/package.json", "npm --prefix sub run deploy", "sub/package.json")]
@@ -129,9 +144,9 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
     [InlineData("install -D job shims/tool; echo ./shims/tool >> job", "./job", "shims/tool")]
     [InlineData("ln -s /bin/true bin/make; printf 'all:\\n\\t./job\\n' > Makefile", "make", "job")]
     [InlineData("""ln -s /bin/true bin/npm; echo '{"scripts":{"prepare":"./job"}}' > package.json""", "npm ci", "job")]
-    public async Task Script_that_a_program_looks_up_is_pinned(string setup, string command, string changed)
+    public async Task Script_that_a_program_looks_up_is_pinned_with_its_checkout(string setup, string command, string changed)
     {
-        var (run, _) = await scripts.ApproveAfterAsync($"{Files}{setup}; {Ask} -- {command}", $"echo >> {changed}");
+        var (run, _) = await scripts.ApproveAfterAsync($"{Files}git init -q; {setup}; {Ask} -- {command}", $"echo >> {changed}");
         (run.Exit, run.Output).ShouldBe((14, ""), run.Error);
     }
 
@@ -142,34 +157,7 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
     {
         var (run, _) = await scripts.ApproveAfterAsync($"{Files}{setup}; {Ask} -- {command}", $"touch {added}");
         run.Exit.ShouldBe(14, run.Error);
-        run.Error.ShouldContain($"'{added}' did not exist");
-    }
-
-    [Theory]
-    [InlineData("sub/ship.js", 14)]
-    [InlineData("sub/check.sh", 14)]
-    [InlineData("sub/serve.js", 0)]
-    public async Task File_that_a_package_script_starts_is_pinned_if_the_command_runs_that_script(string changed, int exitCode)
-    {
-        const string Manifest = """
-            {"scripts":{"predeploy":"sh sub/check.sh","deploy":"npm run ship","ship":"node sub/ship.js","start":"node sub/serve.js"}}
-            """;
-        const string Setup = $"ln -s /bin/true bin/npm; touch sub/ship.js sub/check.sh sub/serve.js; echo '{Manifest}' > package.json";
-        var (run, _) = await scripts.ApproveAfterAsync($"{Files}{Setup}; {Ask} -- npm run deploy", $"echo >> {changed}");
-        run.Exit.ShouldBe(exitCode, run.Error);
-    }
-
-    [Theory]
-    [InlineData("for n in $(seq 201); do touch m$n.py; echo \"import m$n\"; done > app.py", "name more than 200 files")]
-    [InlineData("for n in $(seq 40); do mkdir d$n; echo \"# cd d$n\"; done > app.py", "only 32 of the directories")]
-    [InlineData("yes '# padding' | head -n 110000 > app.py", "only the first MiB")]
-    public async Task Approvers_are_warned_of_imports_beyond_a_limit(string setup, string reason)
-    {
-        var (run, id) = await scripts.ApproveAfterAsync($"{setup}; {Ask} -- python3 app.py", "true");
-
-        run.Exit.ShouldBe(0, run.Error);
-        run.Error.ShouldContain("Warning: other code that app.py loads is not pinned");
-        (await scripts.Ann.GetAsync(id))["context"]!.ToJsonString().ShouldContain(reason);
+        run.Error.ShouldContain($"Changed since the request was created: {added}.");
     }
 
     [Fact]
@@ -211,7 +199,7 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
     {
         var (run, id) = await scripts.ApproveAfterAsync($"{Files}{Ask} -- cat < 0042.sql", "echo DROP > new; mv new 0042.sql");
         (run.Exit, run.Output).ShouldBe((14, ""), run.Error);
-        ((string?)(await scripts.Ann.GetAsync(id))["result"]!["outcome"]).ShouldBe("failed");
+        (await scripts.Ann.GetAsync(id))["collectedAt"].ShouldBeNull();
     }
 
     [Theory]
@@ -242,15 +230,15 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
 
         var (run, id) = await scripts.ApproveAfterAsync(script, Commit);
 
-        var commit = (string?)(await scripts.Ann.GetAsync(id))["context"]!["commandFiles"]![0]!["commit"];
+        var commit = (string?)(await scripts.Ann.GetAsync(id))["context"]!["checkout"]!["commit"];
         (run.Exit, run.Output).ShouldBe((14, commit + "\n"), run.Error);
         run.Error.ShouldContain($"The request is for commit {commit}");
     }
 
     [Theory]
     [InlineData("true", 0, "Running the command")]
-    [InlineData("echo >> values.yaml", 14, "'values.yaml' has changed")]
-    [InlineData("rm -r state", 14, "has no record of 'values.yaml'")]
+    [InlineData("echo >> values.yaml", 14, "was created: values.yaml.")]
+    [InlineData("rm -r state", 14, "has no record of '")]
     public async Task Resumed_run_checks_the_files_whose_digests_were_not_sent(string change, int exitCode, string message)
     {
         var line = $"{Ask} --idempotency-key {Guid.NewGuid()} --wait-for 1s -- true values.yaml";
@@ -261,6 +249,17 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
         resumed.Error.ShouldContain(message);
     }
 
-    private static string Describe(JsonNode approval) => string.Join(", ", (approval["context"]!["commandFiles"]?.AsArray() ?? []).Select(
-        file => $"{(file!["content"] is not null ? "shown" : file["runs"] is null ? "named" : "hidden")} {file["name"]}"));
+    /// <param name="except">The patterns of the files that are pinned although the command does not name them.</param>
+    private static string Describe(JsonNode approval, params string[] except)
+    {
+        var files = (approval["context"]!["commandFiles"]?.AsArray() ?? []).Where(file => !except.Contains((string?)file!["name"]));
+        return string.Join(", ", files.Select(file => $"{KindOf(file!)} {file!["name"]}"));
+    }
+
+    private static string KindOf(JsonNode file)
+    {
+        if (file["content"] is not null)
+            return "shown";
+        return file["runs"] is null ? "named" : "hidden";
+    }
 }

@@ -62,7 +62,7 @@ public sealed class RunTests : IDisposable
         (await File.ReadAllTextAsync(Marker)).Split('\0')[..^1].ShouldBe(arguments);
         var context = Request["context"]!.AsObject();
         context["command"]!.AsArray().Select(word => (string?)word).ShouldBe(command);
-        context.Select(member => member.Key).ShouldBe(["build", "command", "workingDirectory", "host"]);
+        context.Select(member => member.Key).ShouldBe(["build", "command", "workingDirectory", "host", "checkout"]);
         ((string?)context["workingDirectory"]).ShouldBe(Environment.CurrentDirectory);
         service.Calls.Select(call => call.Line.Split('?')[0]).ShouldBe([Create, Decision, Read, Collect, Read, Report]);
     }
@@ -89,7 +89,7 @@ public sealed class RunTests : IDisposable
     [InlineData("run -- no-such-program", "was not found on the PATH")]
     [InlineData("run -- true a\uFFFD", "not valid UTF-8")]
     [InlineData("run --pin - -- true", "requires a regular file")]
-    [InlineData("run --pin / -- true", "requires a regular file")]
+    [InlineData("run --pin /usr -- true", "A directory cannot be pinned")]
     [InlineData("run --pin /dev/zero -- true", "requires a regular file")]
     [InlineData("run --pin no-such-file -- true", "cannot read 'no-such-file'")]
     [InlineData("""run --context {"command":"ls"} -- true""", "'command' is set by")]
@@ -226,7 +226,7 @@ public sealed class RunTests : IDisposable
     }
 
     [Fact]
-    public async Task Program_that_disappears_during_the_wait_is_reported_as_a_failure()
+    public async Task Program_that_disappears_during_the_wait_leaves_the_approval_unused()
     {
         var script = folder.Write("deploy", "#!/bin/sh\n", isExecutable: true);
         before = _ =>
@@ -234,8 +234,9 @@ public sealed class RunTests : IDisposable
             File.Delete(script);
             return Task.CompletedTask;
         };
-        (await Run.Async(service, "run", "--", script)).Exit.ShouldBe(14);
-        ((string)Result!["message"]!).ShouldContain("was deleted");
+        var run = await Run.Async(service, "run", "--", script);
+        (run.Exit, service.Has(Collect), service.Has(Report)).ShouldBe((14, false, false));
+        run.Error.ShouldMatch(@"Changed since the request was created: .*deploy\.");
     }
 
     [Fact]

@@ -114,6 +114,9 @@ public sealed class AllowanceTests
     [InlineData("""{"sandbox":true}""", """{"sandbox":false}""", false)]
     [InlineData("""{"sandbox":true}""", """{"other":1}""", false)]
     [InlineData("""{"sandbox":true}""", """{"server":true}""", false)]
+    [InlineData("""{"commandFiles":[{"name":"a.sh","content":"ls"}]}""", """{"commandFiles":[{"name":"a.sh","content":"ls"}]}""", true)]
+    [InlineData("""{"commandFiles":[{"name":"a.sh","content":"ls"}]}""", """{"commandFiles":[{"name":"a.sh","content":"rm"}]}""", false)]
+    [InlineData("""{"other":1}""", """{"commandFiles":[{"name":"a.sh","content":"rm"}]}""", false)]
     public void Server_and_sandbox_must_match_even_if_the_policy_does_not_list_them(string granted, string requested, bool isCovered)
     {
         var scenario = Given(Asked(WriteWith(granted)), Allowed(Ann, 1)).When(Use(1, WriteWith(requested)));
@@ -123,6 +126,13 @@ public sealed class AllowanceTests
             scenario.ThenRefused(RefusalCode.Forbidden);
 
         static ApprovalRequest WriteWith(string members) => Asking("""{"tool":"write","path":"/a",""" + members[1..]);
+    }
+
+    [Fact]
+    public void Request_whose_script_is_not_shown_grants_no_allowance()
+    {
+        var request = Asking("""{"tool":"write","path":"/a","commandFiles":[{"name":"a.sh","notShown":"it is too large.","runs":true}]}""");
+        Given(Asked(request), Allowed(Ann, 1)).Decision().Allowance.ShouldBeNull();
     }
 
     [Fact]

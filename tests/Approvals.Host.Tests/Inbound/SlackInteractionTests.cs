@@ -579,6 +579,20 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         text.Contains("\"approve\"", StringComparison.Ordinal).ShouldBe(isOffered, text);
     }
 
+    [Fact]
+    public async Task Slack_says_what_is_pinned_and_offers_Approve_however_many_files_are_uncommitted()
+    {
+        var paths = JsonSerializer.Serialize(Enumerable.Range(0, 100).Select(number => $"{new string('d', 200)}/{number}.py"));
+        var approval = await AskAsync($$$"""
+            {"title":"make deploy","approvers":["user:{{{ann.Email}}}"],
+             "context":{"command":["make","deploy"],"workingDirectory":"/srv/shop","host":"runner-1",
+               "checkout":{"commit":"1701c0c9","uncommitted":{{{paths}}},"uncommittedCount":900,"exempt":[]} }}
+            """);
+        var text = await TextOfMessageAsync(approval);
+        text.ShouldContain("Runs at commit 1701c0c with 900 uncommitted files, according to");
+        text.ShouldContain("\"approve\"");
+    }
+
     [Theory]
     [InlineData(0, true)]
     [InlineData(1, false)]

@@ -34,7 +34,9 @@ public static class RunIdentity
     internal static string? CommitOf(ApprovalRequest request)
     {
         var context = request.Context.Parse();
-        var named = context.Member("sha").AsString() ?? context.Member("commit").AsString();
+        var named = context.Member("sha").AsString()
+            ?? context.Member("commit").AsString()
+            ?? context.Member("checkout").Member("commit").AsString();
         return ClaimOf(request, "Commit") ?? named ?? context.Member("ci").Member("commit").AsString();
     }
 

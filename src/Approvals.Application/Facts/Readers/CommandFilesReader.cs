@@ -11,14 +11,34 @@ internal static class CommandFilesReader
 
     public const string Pointer = "/" + Member;
 
+    private const int MostListed = 5;
+    private const int LongestListed = 60;
+
     /// <returns>Null unless every entry has only the members that this reader shows.</returns>
-    public static Artifact? Read(JsonElement list, CancellationToken cancellationToken)
+    public static Artifact? Read(JsonElement list, CancellationToken cancellationToken) => Read([.. list.Items()], cancellationToken);
+
+    /// <returns>The names of the pinned files that are not code; null if there are none, or too many for a sentence.</returns>
+    public static string? ListNamedFiles(JsonElement list)
     {
-        if (!list.Items().Any() || !list.Items().All(IsFile))
+        var names = list.Items().Where(IsOnlyNamed).Select(NameOf).ToList();
+        var fits = names.Count is > 0 and <= MostListed && names.TrueForAll(name => name.Length <= LongestListed);
+        return fits ? string.Join(", ", names) : null;
+    }
+
+    /// <returns>Null if <see cref="ListNamedFiles"/> has all files.</returns>
+    public static Artifact? ReadWithoutNamedFiles(JsonElement list, CancellationToken cancellationToken) =>
+        Read([.. list.Items().Where(file => !IsOnlyNamed(file))], cancellationToken);
+
+    private static bool IsOnlyNamed(JsonElement file) =>
+        file.Member("notShown").AsString() == "it can contain secrets." && !file.Member("runs").IsTrue();
+
+    private static Artifact? Read(List<JsonElement> files, CancellationToken cancellationToken)
+    {
+        if (files.Count == 0 || !files.TrueForAll(IsFile))
             return null;
-        var parts = list.Items().Select(file => ArtifactParts.Named(PartOf(file, cancellationToken), HeadingOf(file))).ToList();
+        var parts = files.ConvertAll(file => ArtifactParts.Named(PartOf(file, cancellationToken), HeadingOf(file)));
         var artifact = ArtifactParts.Join(ArtifactKind.CommandFiles, parts);
-        var unshown = list.Items().Where(file => file.Member("runs").ValueKind == JsonValueKind.True).Select(NameOf).ToList();
+        var unshown = files.Where(file => file.Member("runs").IsTrue()).Select(NameOf).ToList();
         if (unshown.Count == 0)
             return artifact;
         var warning = $"The command uses content that is not shown: {string.Join(", ", unshown.Take(3))}";

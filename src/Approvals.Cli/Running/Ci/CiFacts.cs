@@ -12,7 +12,7 @@ internal sealed partial record CiFacts(string? Commit, string? Ref, string? Repo
 
     /// <returns>Null outside CI, and if <c>APPROVAL_FACTS</c> turns the facts off.</returns>
     /// <exception cref="UsageException"><c>APPROVAL_FACTS</c> has an unknown value.</exception>
-    public static async Task<CiFacts?> ReadAsync(Func<string, string?> variable, Git git, CancellationToken cancellationToken)
+    public static CiFacts? Read(Func<string, string?> variable, Git git)
     {
         var isOn = variable("APPROVAL_FACTS")?.Trim() switch
         {
@@ -22,7 +22,7 @@ internal sealed partial record CiFacts(string? Commit, string? Ref, string? Repo
         };
         if (!isOn || !IsInCi(variable))
             return null;
-        var facts = OfPlatform(variable) ?? await OfCheckoutAsync(variable, git, cancellationToken);
+        var facts = OfPlatform(variable) ?? OfCheckout(variable, git);
         return facts with { Link = facts.Link is { } link && WebAddress().IsMatch(link) ? link : null };
     }
 
@@ -56,16 +56,16 @@ internal sealed partial record CiFacts(string? Commit, string? Ref, string? Repo
     }
 
     /// <summary>Jenkins sets only some of the values, and other platforms set none.</summary>
-    private static async Task<CiFacts> OfCheckoutAsync(Func<string, string?> variable, Git git, CancellationToken cancellationToken)
+    private static CiFacts OfCheckout(Func<string, string?> variable, Git git)
     {
         var jenkins = variable("JENKINS_URL") is null ? _ => null : variable;
         var branch = jenkins("GIT_BRANCH") is { } name && name.StartsWith("origin/", StringComparison.Ordinal)
             ? name["origin/".Length..]
             : jenkins("GIT_BRANCH");
-        var remote = jenkins("GIT_URL") ?? await git.ReadAsync(".", ["config", "--local", "--get", "remote.origin.url"], cancellationToken);
+        var remote = jenkins("GIT_URL") ?? git.TryRead(".", "config", "--local", "--get", "remote.origin.url");
         return new CiFacts(
-            jenkins("GIT_COMMIT") ?? await git.HeadAsync(".", cancellationToken),
-            jenkins("BRANCH_NAME") ?? branch ?? await git.ReadAsync(".", ["symbolic-ref", "-q", "--short", "HEAD"], cancellationToken),
+            jenkins("GIT_COMMIT") ?? git.TryRead(".", "rev-parse", "-q", "--verify", "HEAD"),
+            jenkins("BRANCH_NAME") ?? branch ?? git.TryRead(".", "symbolic-ref", "-q", "--short", "HEAD"),
             RemotePath().Match(remote ?? "") is { Success: true } match ? match.Groups["path"].Value : null,
             jenkins("BUILD_URL"));
     }

@@ -5,11 +5,16 @@ namespace Approvals.Cli.Running.Files;
 /// <summary>Decides whether a script or SQL file can be sent to approvers without the user asking for that.</summary>
 internal static class CodeFile
 {
+    /// <summary>The server recognizes this reason, and lists such files in one sentence.</summary>
+    public const string OnlyNamed = "it can contain secrets";
+
     /// <returns>The content, or the reason why it is not shown.</returns>
     public static (byte[]? Bytes, string Reason) Read(UsedFile file, int maxLength)
     {
+        if (file.IsDoubtful)
+            return (null, "the command changes its directory, and may use another file");
         if (file.Role != FileRole.Code)
-            return (null, file.IsDoubtful ? "the command changes its directory, and may use another file" : "it can contain secrets");
+            return (null, file.UnpinnedReason ?? OnlyNamed);
         if (RegularFile.ReadStart(file.Path, maxLength + 1) is not { } bytes)
             return (null, "it cannot be read");
         if (bytes.Length > maxLength)

@@ -5,99 +5,88 @@ using Approvals.Domain.Text;
 
 namespace Approvals.Cli.Running.Files;
 
-/// <summary>Pins the files and input of a command, and describes them for the approvers.</summary>
-internal sealed class CommandFiles(Terminal terminal, FileChoices choices, PinnedFiles pins, Git git, Func<string, string?> environment)
+/// <summary>Describes the files and input of a command for the approvers, and pins the content that they see.</summary>
+/// <param name="terminal">Null for a hook, whose output belongs to its agent.</param>
+internal sealed class CommandFiles(Terminal? terminal, FileChoices choices, PinnedFiles pins)
 {
     public const string Member = "commandFiles";
+
+    private const string InputName = "standard input";
 
     private const int LargestShown = 64 * 1024;
 
     /// <summary>Leaves half of a request to its other fields.</summary>
     private int room = 2 * LargestShown;
 
-    private readonly List<(string Directory, string Commit)> checkouts = [];
-
-    private (IReadOnlyList<string> Command, List<UsedFile> Files) scanned = ([], []);
-
     /// <summary>The value of the context member.</summary>
     public JsonArray Entries { get; } = [];
 
-    /// <summary>The SHA-256 of each pinned file of which the request has neither the content nor a digest.</summary>
-    public Dictionary<string, string> UnsentDigests { get; } = new(StringComparer.Ordinal);
+    /// <summary>The SHA-256 of standard input, if it is a pinned file that approvers do not see.</summary>
+    public string? InputDigest { get; private set; }
 
     /// <summary>The attached standard input, which the command gets instead; null if it is not attached.</summary>
     public byte[]? Input { get; private set; }
 
-    /// <exception cref="UsageException">An attached file cannot be read, or is not text.</exception>
-    public async Task ReadAsync(IReadOnlyList<string> command, CommandInput? input, CancellationToken cancellationToken)
+    public void Add(IEnumerable<UsedFile> files)
     {
-        var used = CommandScan.Of(command, environment);
-        scanned = (command, used);
-        foreach (var file in used.Where(file => !choices.IsAttached(file.Path)))
-            Entries.Add(await WithCommitAsync(await DescribeAsync(file, cancellationToken), file, cancellationToken));
-        foreach (var path in choices.Attached.Distinct(StringComparer.Ordinal))
-        {
-            var file = used.Find(file => (choices with { Attached = [path] }).IsAttached(file.Path));
-            Entries.Add(await WithCommitAsync(await AttachAsync(path, input, cancellationToken), file, cancellationToken));
-        }
+        foreach (var file in files.Where(file => !choices.IsAttached(file.Path)))
+            Entries.Add(Describe(file));
+    }
 
+    public void AddPatterns(IEnumerable<string> patterns)
+    {
+        foreach (var pattern in patterns)
+            Entries.Add(Unshown(pattern, CodeFile.OnlyNamed, runs: false));
+    }
+
+    /// <exception cref="UsageException">An attached file cannot be read, or is not text.</exception>
+    public async Task AddAttachedAsync(CommandInput? input, CancellationToken cancellationToken)
+    {
+        foreach (var path in choices.Attached.Distinct(StringComparer.Ordinal))
+            Entries.Add(await AttachAsync(path, input, cancellationToken));
         if (input is not null && Input is null)
             await AddInputAsync(input, cancellationToken);
     }
 
-    /// <summary>Requires the current directory's checkout to stay at its commit.</summary>
-    public async Task PinCheckoutAsync(CancellationToken cancellationToken)
+    private JsonObject Describe(UsedFile file)
     {
-        if (await git.HeadAsync(".", cancellationToken) is { } commit)
-            checkouts.Add((".", commit));
-    }
-
-    /// <returns>A sentence about the first file or commit that has changed; null if none has.</returns>
-    public async Task<string?> FindChangeAsync(CancellationToken cancellationToken)
-    {
-        foreach (var (directory, commit) in checkouts)
-        {
-            if (await git.HeadAsync(directory, cancellationToken) is var current && current != commit)
-                return $"The request is for commit {commit}, but the checkout is at {current ?? "an unknown commit"}.";
-        }
-
-        var added = CommandScan.Of(scanned.Command, environment).Find(file => (file.Role != FileRole.Data || file.IsImplied)
-            && !choices.IsUnpinned(file.Path) && !scanned.Files.Exists(known => known.Path == file.Path));
-        if (added is not null)
-            return $"'{added.Path}' did not exist when the request was created.";
-        return await pins.FindChangeAsync(cancellationToken);
-    }
-
-    private async Task<JsonObject> DescribeAsync(UsedFile file, CancellationToken cancellationToken)
-    {
-        if (file.UnpinnedReason is { } unpinned)
-        {
-            Tell($"Warning: {file.Path} is not pinned, because {unpinned}.");
-            return Unshown(file.Path, unpinned, runs: true);
-        }
-
-        // A file that may change is not shown, because approvers would take its content for what runs.
-        var isLeftOut = file.Role == FileRole.Code && (!choices.ShowsCode || choices.IsUnpinned(file.Path));
-        var (bytes, reason) = isLeftOut ? (null, "the requester left it out") : CodeFile.Read(file, Math.Min(LargestShown, room));
+        var (bytes, reason) = Read(file);
         if (bytes is not null)
-        {
-            room -= bytes.Length;
-            pins.Add(file.Path, bytes);
             return Shown(file.Path, bytes);
+        var runs = file.Role != FileRole.Data;
+        if (file.UnpinnedReason is not null)
+        {
+            Tell($"Warning: {file.Path} is not pinned, because {reason}.");
+            return Unshown(file.Path, reason, runs);
         }
 
-        var isPinned = await TryPinAsync(file.Path, cancellationToken);
-        var runs = file.Role != FileRole.Data;
         if (runs)
             Tell($"Approvers will not see {file.Path}, because {reason}. To show it, add --attach {file.Path}");
+        // The command may be able to read the file, for example through sudo.
+        var isReadable = RegularFile.ReadStart(file.Path, 1) is not null;
+        if (!isReadable)
+            Tell($"Warning: {file.Path} cannot be read, so a change to it during the wait goes unnoticed.");
+        var isPinned = isReadable && !choices.IsUnpinned(file.Path);
         return Unshown(file.Path, isPinned ? reason : $"{reason}. It can change after the approval", runs);
+    }
+
+    private (byte[]? Bytes, string Reason) Read(UsedFile file)
+    {
+        // A file that may change is not shown, because approvers would take its content for what runs.
+        if (file.Role == FileRole.Code && (!choices.ShowsCode || choices.IsUnpinned(file.Path)))
+            return (null, "the requester left it out");
+        var (bytes, reason) = CodeFile.Read(file, Math.Min(LargestShown, room));
+        room -= bytes?.Length ?? 0;
+        if (bytes is not null)
+            pins.Add(file.Path, bytes);
+        return (bytes, reason);
     }
 
     private async Task<JsonObject> AttachAsync(string path, CommandInput? input, CancellationToken cancellationToken)
     {
         if (path != "-" && File.Exists(path) && !RegularFile.Exists(path))
             throw new UsageException($"--attach requires a regular file, but '{path}' is not one. Use - for standard input.");
-        var bytes = await terminal.ReadBytesAsync(path, TextInput.MaxBytes, pins, cancellationToken);
+        var bytes = await terminal!.ReadBytesAsync(path, TextInput.MaxBytes, pins, cancellationToken);
         if (path == "-")
             Input = bytes;
         if (path == "-" && input?.Path is { } source && RegularFile.ReadStart(source, TextInput.MaxBytes) is { } whole)
@@ -111,27 +100,30 @@ internal sealed class CommandFiles(Terminal terminal, FileChoices choices, Pinne
     {
         var name = input.Path ?? "-";
         var isPinned = input.IsFile && !choices.IsUnpinned("-") && !choices.IsUnpinned(name) && !FileKinds.IsLog(name);
-        // The open file can be rewritten, and its name can be given to another file.
-        if (isPinned)
-            isPinned = await TryPinInputAsync(input, cancellationToken);
-        if (input.Path is { } path && isPinned && choices.IsAttached(path))
+        var digest = isPinned ? await PinInputAsync(input, cancellationToken) : null;
+        if (isPinned && choices.IsAttached(name))
             return;
-        var source = input.Path is { } file ? $"the file {file}" : input.IsFile ? "a file" : "a pipe";
+        if (isPinned && FileKinds.IsSql(name) && Read(new UsedFile(name, FileRole.Code)).Bytes is { } bytes)
+        {
+            Entries.Add(Shown($"{InputName}: {Path.GetRelativePath(".", name)}", bytes));
+            return;
+        }
+
+        InputDigest = digest;
+        var file = input.Path is null ? "a file" : $"the file {input.Path}";
+        var source = input.IsFile ? file : "a pipe";
         Tell($"The command reads input from {source}, which approvers will not see. To show it, add --attach -");
         Entries.Add(Unshown("-", $"the command reads it from {source}", runs: true));
     }
 
-    private async Task<bool> TryPinInputAsync(CommandInput input, CancellationToken cancellationToken)
+    /// <summary>The open file can be rewritten, and its name can be given to another file, so both are pinned.</summary>
+    private async Task<string> PinInputAsync(CommandInput input, CancellationToken cancellationToken)
     {
         try
         {
-            var isSent = input.Path is { } sent && pins.Contains(sent) && !UnsentDigests.ContainsKey(sent);
             if (input.Path is { } path)
                 await pins.AddAsync(path, () => RegularFile.Open(path), cancellationToken);
-            var digest = await pins.AddAsync(input.Path ?? "standard input", CommandInput.Open, cancellationToken);
-            if (!isSent)
-                UnsentDigests["standard input"] = digest;
-            return true;
+            return await pins.AddAsync(input.Path ?? InputName, CommandInput.Open, cancellationToken);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or NotSupportedException)
         {
@@ -139,49 +131,10 @@ internal sealed class CommandFiles(Terminal terminal, FileChoices choices, Pinne
         }
     }
 
-    /// <returns>False if the file can change unnoticed.</returns>
-    private async Task<bool> TryPinAsync(string path, CancellationToken cancellationToken)
-    {
-        if (pins.Contains(path))
-            return true;
-        if (choices.IsUnpinned(path))
-            return false;
-        try
-        {
-            UnsentDigests[path] = await pins.AddAsync(path, () => RegularFile.Open(path), cancellationToken);
-            return true;
-        }
-        catch (NotSupportedException)
-        {
-            throw new UsageException($"'{path}' is being written, so it cannot be pinned. To allow that, add --no-pin {path}");
-        }
-        catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException)
-        {
-            // The command may be able to read the file, for example through sudo.
-            Tell($"Warning: {path} cannot be read, so a change to it during the wait goes unnoticed.");
-            return false;
-        }
-    }
-
-    private async Task<JsonObject> WithCommitAsync(JsonObject entry, UsedFile? file, CancellationToken cancellationToken)
-    {
-        if (file is not { Role: not FileRole.Data, UnpinnedReason: null } || FileKinds.IsSql(file.Path) || choices.IsUnpinned(file.Path))
-            return entry;
-        var directory = Path.GetDirectoryName(Path.GetFullPath(file.Path))!;
-        if (await git.TracksAsync(directory, Path.GetFileName(file.Path), cancellationToken)
-            && await git.HeadAsync(directory, cancellationToken) is { } commit)
-        {
-            checkouts.Add((directory, commit));
-            entry["commit"] = commit;
-        }
-
-        return entry;
-    }
-
     private JsonObject Shown(string path, byte[] bytes)
     {
         var content = TextInput.Decode(bytes, TextInput.NameOf(path));
-        Tell($"Sending {(path == "-" ? "standard input" : path)} to the approvers.");
+        Tell($"Sending {(path == "-" ? InputName : path)} to the approvers.");
         return new JsonObject { ["name"] = path, ["content"] = content };
     }
 
@@ -193,5 +146,5 @@ internal sealed class CommandFiles(Terminal terminal, FileChoices choices, Pinne
         return entry;
     }
 
-    private void Tell(string line) => terminal.Tell(HiddenCharacters.MarkLine(line));
+    private void Tell(string line) => terminal?.Tell(HiddenCharacters.MarkLine(line));
 }

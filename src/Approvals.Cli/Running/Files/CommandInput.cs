@@ -6,7 +6,7 @@ namespace Approvals.Cli.Running.Files;
 
 /// <summary>Standard input that a command would read. Finding it reads nothing.</summary>
 /// <param name="IsFile">False for a pipe.</param>
-/// <param name="Path">The name of the file; null for a pipe, and if the file has no name or the system does not report it.</param>
+/// <param name="Path">The name of the file; null for a pipe, and if the name is unknown or a part of the file has been read.</param>
 internal sealed partial record CommandInput(bool IsFile, string? Path)
 {
     private const short Readable = 0x01;
@@ -25,8 +25,10 @@ internal sealed partial record CommandInput(bool IsFile, string? Path)
         try
         {
             using var stream = new FileStream(Open(), FileAccess.Read, bufferSize: 0);
+            if (stream.CanSeek && stream.Position >= stream.Length)
+                return null;
             if (stream.CanSeek)
-                return stream.Position < stream.Length ? new CommandInput(IsFile: true, PathOfFile()) : null;
+                return new CommandInput(IsFile: true, stream.Position == 0 ? PathOfFile() : null);
         }
         catch (Exception closed) when (closed is IOException or ArgumentException or UnauthorizedAccessException)
         {

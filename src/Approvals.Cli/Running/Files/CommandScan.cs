@@ -5,7 +5,7 @@ using Approvals.Domain.Shell;
 namespace Approvals.Cli.Running.Files;
 
 /// <summary>Finds the files that decide what a command does, also behind wrappers such as <c>sudo</c> and in <c>sh -c</c>.</summary>
-internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts)
+internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScripts pathScripts)
 {
     private const int MaxDepth = 16;
 
@@ -14,22 +14,22 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
     private readonly List<UsedFile> files = [];
 
     /// <summary>The directories that a relative path may start from.</summary>
-    private readonly List<string> directories = [""];
+    private readonly List<string> directories = [start];
 
-    /// <summary>After a change of directory, a relative path may name another file than the one that was found, so none is shown.</summary>
-    private bool hasChangedDirectory;
+    /// <summary>True if the command changes to a directory that is computed or does not exist yet.</summary>
+    private bool hasUnknownDirectory;
 
     /// <summary>The number of shells around the current word. Only a shell expands wildcards.</summary>
     private int shells;
 
-    public static List<UsedFile> Of(IReadOnlyList<string> command, Func<string, string?> environment)
+    /// <param name="directory">Where the command starts; empty for the working directory.</param>
+    public static List<UsedFile> Of(IReadOnlyList<string> command, Func<string, string?> environment, string directory = "")
     {
-        var scan = new CommandScan(new ShellPaths(string.Join(' ', command), environment), new PathScripts(environment("PATH")));
+        var scan = new CommandScan(directory, new ShellPaths(string.Join(' ', command), environment), new PathScripts(environment("PATH")));
         scan.ReadCall(command.ToArray(), depth: 0);
-        scan.files.AddRange(ScriptImports.Of([.. scan.files.Where(NamesOtherCode).Select(file => file.Path)], command));
         return [.. scan.files
             .GroupBy(file => Path.GetFullPath(file.Path), StringComparer.Ordinal)
-            .Select(uses => uses.MaxBy(file => file.Role)!)];
+            .Select(uses => uses.MaxBy(file => file.Role)! with { IsScript = uses.Any(file => file.IsScript) })];
     }
 
     private void ReadCall(ArraySegment<string> words, int depth)
@@ -48,8 +48,8 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
             AddFromPath(InShell(script));
         if (name is "cd" or "pushd")
             ChangeDirectory(words[^1]);
-        foreach (var (file, role) in ImplicitFiles.Of(words[0] == "." ? "." : name, words[1..]))
-            Add(file, _ => role, isImplied: true);
+        if (words is ["source" or ".", var sourced, ..])
+            AddScript(sourced, path => FileKinds.IsEnvironment(path) ? FileRole.Data : FileRole.UnshownCode);
         var subcommand = words.Count > 1 ? KnownPrograms.Find($"{name} {words[1]}") : null;
         var arguments = words[(subcommand is null ? 1 : 2)..];
         var syntax = subcommand ?? KnownPrograms.Find(name);
@@ -62,7 +62,7 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
         AddIfComputed(word);
         var program = InShell(word);
         if (KnownPrograms.FileNameOf(program) != program)
-            Add(program, path => FileKinds.IsScript(path) ? RoleOfScript(path) : FileRole.Data);
+            AddScript(program, path => FileKinds.IsScript(path) ? RoleOfScript(path) : FileRole.Data);
         else
             AddFromPath(program);
     }
@@ -70,7 +70,7 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
     private void AddFromPath(string program)
     {
         foreach (var file in pathScripts.CandidatesFor(program))
-            Add(file, path => !FileKinds.IsScript(path) ? null : PathScripts.IsInstalled(path) ? FileRole.Data : RoleOfScript(path));
+            AddScript(file, path => !FileKinds.IsScript(path) ? null : PathScripts.IsInstalled(path) ? FileRole.Data : RoleOfScript(path));
         if (pathScripts.HasComputedDirectory && program is not ("export" or "cd" or "set" or "echo"))
             files.Add(UsedFile.Computed(program));
     }
@@ -114,9 +114,9 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
             return false;
         var script = name == "deno" && rest[0] == "run" ? rest.Skip(1).FirstOrDefault(word => !word.StartsWith('-')) : rest[0];
         if (name == "node" && !RegularFile.Exists(InShell(rest[0])))
-            Add(rest[0] + ".js", path => RoleOfScript(path));
+            AddScript(rest[0] + ".js", path => RoleOfScript(path));
         AddIfComputed(script ?? "");
-        Add(script ?? "", path => options.Count == 0 || FileKinds.IsScript(path) ? RoleOfScript(path) : FileRole.UnshownCode);
+        AddScript(script ?? "", path => options.Count == 0 || FileKinds.IsScript(path) ? RoleOfScript(path) : FileRole.UnshownCode);
         return false;
     }
 
@@ -130,7 +130,7 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
             foreach (var word in command.Words.Where(word => depth < MaxDepth && word.Contains("$(", StringComparison.Ordinal)))
                 ReadShellText(SubstitutionIn(word), depth + 1);
             if (command.InputFile is { } input)
-                Add(input, path => FileKinds.IsLog(path) ? null : FileRole.UnshownCode);
+                Add(input, RoleOfInput);
         }
 
         shells--;
@@ -153,6 +153,8 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
         // A dump program writes its SQL file, which holds the data of an earlier run.
         if (FileKinds.IsSql(path))
             return program.Contains("dump", StringComparison.Ordinal) ? null : FileRole.Code;
+        if (FileKinds.IsPlan(path))
+            return FileRole.Data;
         if (FileKinds.IsData(path))
             return FileKinds.IsCredential(path, option) ? null : FileRole.Data;
         return FileKinds.IsScript(path) ? FileRole.UnshownCode : null;
@@ -164,12 +166,12 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
         return rest.LastIndexOf(')') is >= 0 and var end ? rest[..end] : rest;
     }
 
-    private static bool NamesOtherCode(UsedFile file) => file.Role switch
+    private static FileRole? RoleOfInput(string path)
     {
-        FileRole.Code => true,
-        FileRole.Data => PackageScripts.IsManifest(file.Path),
-        _ => file.UnpinnedReason is null && FileKinds.IsCode(file.Path),
-    };
+        if (FileKinds.IsSql(path))
+            return FileRole.Code;
+        return FileKinds.IsLog(path) ? null : FileRole.UnshownCode;
+    }
 
     private static FileRole RoleOfScript(string path) => FileKinds.IsEnvironment(path) ? FileRole.UnshownCode : FileRole.Code;
 
@@ -179,7 +181,7 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
         .Append(value);
 
     /// <summary>The files that a shell would find for wildcards in the last part of a path.</summary>
-    private static IEnumerable<string> Expand(string path)
+    public static IEnumerable<string> Expand(string path)
     {
         var (folder, pattern) = (Path.GetDirectoryName(path) ?? "", Path.GetFileName(path));
         var listed = folder.Length == 0 ? "." : folder;
@@ -195,9 +197,9 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
 
     private void ChangeDirectory(string target)
     {
-        hasChangedDirectory = true;
         target = InShell(target);
         var reachable = directories.Select(directory => Path.Combine(directory, target)).Where(Directory.Exists).ToList();
+        hasUnknownDirectory |= reachable.Count == 0;
         var known = directories.Select(FullPathOf).ToHashSet(StringComparer.Ordinal);
         directories.AddRange(reachable.Where(directory => known.Add(FullPathOf(directory))));
     }
@@ -205,16 +207,22 @@ internal sealed class CommandScan(ShellPaths shellPaths, PathScripts pathScripts
     private static string FullPathOf(string directory) =>
         Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory.Length == 0 ? "." : directory));
 
-    private void Add(string name, Func<string, FileRole?> roleOf, bool isImplied = false)
+    private void AddScript(string name, Func<string, FileRole?> roleOf) => Add(name, roleOf, isScript: true);
+
+    private void Add(string name, Func<string, FileRole?> roleOf, bool isScript = false)
     {
         name = InShell(name);
         var paths = directories.Select(directory => Path.Combine(directory, name));
-        foreach (var path in (isImplied || shells > 0 ? paths.SelectMany(Expand) : paths).Where(RegularFile.Exists))
+        var found = paths.Select(path => (shells > 0 ? Expand(path) : [path]).Where(RegularFile.Exists).ToList()).ToList();
+        // Code is shown only if the name cannot mean a file in another directory.
+        var isAmbiguous = !Path.IsPathRooted(name) && (hasUnknownDirectory || found.Count(matches => matches.Count > 0) > 1);
+        foreach (var path in found.SelectMany(matches => matches))
         {
             if (roleOf(path) is not { } role)
                 continue;
-            var isDoubtful = role == FileRole.Code && hasChangedDirectory && !Path.IsPathRooted(name);
-            files.Add(new UsedFile(path, isDoubtful ? FileRole.UnshownCode : role, isDoubtful) { IsImplied = isImplied });
+            var isDoubtful = role == FileRole.Code && isAmbiguous;
+            var used = new UsedFile(path, isDoubtful ? FileRole.UnshownCode : role, isDoubtful);
+            files.Add(used with { IsScript = isScript && role != FileRole.Data });
         }
     }
 }

@@ -24,7 +24,13 @@ internal static partial class FileKinds
 
     public static bool IsScript(string path) => HasScriptName(path) || HeadOf(path, 2) == "#!";
 
-    public static bool IsCode(string path) => IsSql(path) || IsScript(path);
+    /// <summary>A saved Terraform plan is a ZIP archive with an entry named <c>tfplan</c>.</summary>
+    public static bool IsPlan(string path) => ExtensionOf(path) is ".tfplan" or ".plan"
+        || Path.GetFileName(path) == "tfplan"
+        || HeadOf(path, HeadLength) is ['P', 'K', ..] archive && archive.Contains("tfplan", StringComparison.Ordinal);
+
+    /// <summary>True for logs, and for the swap files and backups of editors.</summary>
+    public static bool IsTemporary(string path) => IsLog(path) || TemporaryName().IsMatch(Path.GetFileName(path));
 
     /// <summary>True for a file such as <c>.env.production</c> or <c>secrets.sh</c>, which a shell runs only to set secrets.</summary>
     public static bool IsEnvironment(string path) => EnvironmentName().IsMatch(Path.GetFileName(path));
@@ -46,8 +52,11 @@ internal static partial class FileKinds
     private static string HeadOf(string path, int length) => Encoding.UTF8.GetString(RegularFile.ReadStart(path, length) ?? []);
 
     [GeneratedRegex(
-        @"^\.env|\.env$|^([\w-]+[._-])?(env|setenv|openrc)\.\w*sh$|^\.?(secrets?|credentials?)\.\w*sh$", Options, Timeout.Infinite)]
+        @"^\.env|\.env$|^activate$|^([\w-]+[._-])?(env|setenv|openrc)\.\w*sh$|^\.?(secrets?|credentials?)\.\w*sh$", Options, Timeout.Infinite)]
     private static partial Regex EnvironmentName();
+
+    [GeneratedRegex(@"^nohup\.out$|^\.(.+\.)?(sw[a-p]|kate-swp)$|~$|^#.+#$|^\.#", Options, Timeout.Infinite)]
+    private static partial Regex TemporaryName();
 
     [GeneratedRegex(
         @"(^|[._-])(kubeconfig|credentials?|creds?|tokens?|auth|key|keyfile|service[_-]?account)([._-]?(file|path|key))?$",

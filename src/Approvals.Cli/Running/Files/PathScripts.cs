@@ -9,18 +9,9 @@ internal sealed class PathScripts(string? inherited)
     /// <summary>True if the command adds a directory whose name is not known before it runs.</summary>
     public bool HasComputedDirectory => added.Exists(directory => directory.Contains('$', StringComparison.Ordinal));
 
-    /// <summary>Records the directories that an assignment, a virtual environment or a package runner adds to the PATH.</summary>
+    /// <summary>Records the directories that an assignment adds to the PATH.</summary>
     public void ReadCall(ArraySegment<string> words, Func<string, string> expand)
     {
-        var directory = words switch
-        {
-            ["source" or ".", var script, ..] when Path.GetFileName(script) == "activate" => Path.GetDirectoryName(expand(script)),
-            ["uv" or "poetry" or "pipenv", "run", ..] => ".venv/bin",
-            ["npx", ..] => "node_modules/.bin",
-            _ => null,
-        };
-        if (directory is not null)
-            added.Add(directory);
         var settings = words is ["export" or "declare" or "env" or "sudo", ..] ? words[1..] : words;
         foreach (var word in settings.TakeWhile(word => word.StartsWith('-') || word.Contains('=', StringComparison.Ordinal)))
             ReadAssignment(word, expand);
@@ -45,6 +36,6 @@ internal sealed class PathScripts(string? inherited)
     }
 
     /// <summary>Version managers such as pyenv and asdf keep their launchers in a directory named <c>shims</c>.</summary>
-    public static bool HasOnlyPrograms(string? directory) =>
+    private static bool HasOnlyPrograms(string? directory) =>
         directory is "/bin" or "/sbin" or "/usr/bin" or "/usr/sbin" || Path.GetFileName(directory) == "shims";
 }

@@ -10,8 +10,15 @@ internal sealed class PinRecord(Func<string, string?> environment, Guid approval
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 
-    private readonly string? path =
-        FolderIn(environment) is { } folder ? Path.Combine(folder, "approvals", "pins", $"{approval}.json") : null;
+    private readonly string? path = FolderIn(environment) is { } folder ? Path.Combine(folder, $"{approval}.json") : null;
+
+    public static string? FolderIn(Func<string, string?> environment)
+    {
+        var state = environment("XDG_STATE_HOME")
+            ?? environment("LOCALAPPDATA")
+            ?? (environment("HOME") is { } home ? Path.Combine(home, ".local", "state") : null);
+        return state is null ? null : Path.Combine(state, "approvals", "pins");
+    }
 
     /// <summary>A failure is ignored, because it only prevents resuming.</summary>
     public void Write(Dictionary<string, string> digests) => Try(file =>
@@ -24,23 +31,18 @@ internal sealed class PinRecord(Func<string, string?> environment, Guid approval
         File.WriteAllText(file, new JsonObject(members).ToJsonString());
     });
 
-    /// <returns>A sentence about the first file that differs or cannot be compared; null if there is none.</returns>
+    /// <returns>A sentence about the files that differ or cannot be compared; null if there are none.</returns>
     public string? FindChange(Dictionary<string, string> digests)
     {
         JsonObject? recorded = null;
         Try(file => recorded = JsonNode.Parse(File.ReadAllText(file)) as JsonObject);
-        if (digests.Keys.FirstOrDefault(name => recorded?[name]?.ToString() != digests[name]) is not { } changed)
-            return null;
-        return recorded is null
-            ? $"This machine has no record of '{changed}' from when the request was created. Use a new idempotency key."
-            : $"'{changed}' has changed since the request was created. To ask again, use a new idempotency key.";
+        if (recorded is null && digests.Count > 0)
+            return $"This machine has no record of '{digests.Keys.First()}' from when the request was created. Use a new idempotency key.";
+        var before = (recorded ?? []).ToDictionary(pin => pin.Key, pin => $"{pin.Value}", StringComparer.Ordinal);
+        return AutomaticPins.Compare(before, digests) is { } change ? $"{change} Undo the change, or use a new idempotency key." : null;
     }
 
     public void Delete() => Try(File.Delete);
-
-    private static string? FolderIn(Func<string, string?> environment) => environment("XDG_STATE_HOME")
-        ?? environment("LOCALAPPDATA")
-        ?? (environment("HOME") is { } home ? Path.Combine(home, ".local", "state") : null);
 
     private void Try(Action<string> use)
     {

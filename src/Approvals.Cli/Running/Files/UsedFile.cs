@@ -4,15 +4,16 @@ namespace Approvals.Cli.Running.Files;
 /// <param name="IsDoubtful">True for code whose path is relative to a directory that the command changes.</param>
 internal sealed record UsedFile(string Path, FileRole Role, bool IsDoubtful = false)
 {
-    /// <summary>True if a script or program loads the file without the command naming it, so that a new file changes what runs.</summary>
-    public bool IsImplied { get; init; }
+    /// <summary>True for a script that the command starts. A script in another program's arguments may be only data.</summary>
+    public bool IsScript { get; init; }
 
     /// <summary>Why the code cannot be pinned; null if <see cref="Path"/> is a file that exists.</summary>
     public string? UnpinnedReason { get; private init; }
 
     /// <summary>Code whose path has a variable or substitution whose value is not known yet.</summary>
-    public static UsedFile Computed(string path) => Unpinned(path, "its path is computed when the command runs");
-
-    public static UsedFile Unpinned(string name, string reason) =>
-        new(name, FileRole.UnshownCode) { UnpinnedReason = $"{reason}. It can change after the approval" };
+    public static UsedFile Computed(string path) => new(path, FileRole.UnshownCode)
+    {
+        IsScript = true,
+        UnpinnedReason = "its path is computed when the command runs. It can change after the approval",
+    };
 }
