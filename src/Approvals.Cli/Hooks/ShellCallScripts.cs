@@ -2,6 +2,7 @@ using System.Text.Json;
 using Approvals.Agents.Hooks;
 using Approvals.Application.Facts;
 using Approvals.Cli.Arguments;
+using Approvals.Cli.Pins;
 using Approvals.Cli.Running.Files;
 
 namespace Approvals.Cli.Hooks;

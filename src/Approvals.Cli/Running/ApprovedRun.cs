@@ -6,7 +6,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Agents.ToolCalls;
 using Approvals.Cli.Output;
-using Approvals.Cli.Running.Files;
+using Approvals.Cli.Pins;
 using Approvals.Client;
 using Approvals.Client.Contracts;
 using Approvals.Domain.Text;
@@ -48,7 +48,7 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
         {
             session.Terminal.Tell(HiddenCharacters.MarkLine(change));
             var remedy = $"The approval has not been used. To use it, undo the change and repeat the command with --idempotency-key {Key}. "
-                + "To let a file or directory change during the wait, add --no-pin PATH to a new request.";
+                + "To allow changes during the wait, make a new request with --no-pin PATH, or --no-pin . for the whole checkout.";
             return Refuse(remedy, ExitCodes.Expired);
         }
 

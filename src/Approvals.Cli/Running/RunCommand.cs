@@ -6,6 +6,7 @@ using Approvals.Cli.Arguments;
 using Approvals.Cli.Commands;
 using Approvals.Cli.Help;
 using Approvals.Cli.Output;
+using Approvals.Cli.Pins;
 using Approvals.Cli.Running.Ci;
 using Approvals.Cli.Running.Files;
 

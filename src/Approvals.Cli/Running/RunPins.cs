@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Approvals.Application.Facts;
 using Approvals.Application.Facts.Commands;
 using Approvals.Cli.Arguments;
+using Approvals.Cli.Pins;
 using Approvals.Cli.Running.Ci;
 using Approvals.Cli.Running.Files;
 using Approvals.Domain.Text;
@@ -46,10 +47,7 @@ internal sealed class RunPins
         Files.Add(automatic.Files);
         Files.AddPatterns(Checkout is { TrackedOnly: false } ? [] : automatic.Patterns);
         await Files.AddAttachedAsync(input, cancellationToken);
-        List<string> names = [.. automatic.Names.Union(Sent.Names.Concat(given).Select(AutomaticPins.KeyOf), StringComparer.Ordinal)];
-        if (names.Count > 0)
-            lines.Add($"Pinned files: {CheckoutReport.List(names, names.Count)}.");
-        foreach (var line in lines)
+        foreach (var line in lines.Concat(automatic.ListFiles([.. Sent.Names, .. given])))
             session.Terminal.Tell(HiddenCharacters.MarkLine(line));
         return new JsonObject
         {

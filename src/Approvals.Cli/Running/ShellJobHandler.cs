@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Approvals.Application.Facts.Commands;
+using Approvals.Cli.Pins;
 using Approvals.Cli.Running.Files;
 using Approvals.Client.Workflows;
 using Approvals.Domain.Text;
@@ -42,13 +42,11 @@ internal sealed class ShellJobHandler(
 
     public JobPins? Pin(IEnumerable<Job> jobs, CancellationToken cancellationToken)
     {
-        var texts = jobs.Where(job => !IsEmpty(job)).Select(job => CommandOf(job)!).Distinct(StringComparer.Ordinal).ToList();
+        var texts = jobs.Where(job => !IsEmpty(job)).Select(job => CommandOf(job)!).Order(StringComparer.Ordinal).ToList();
         if (texts.Count == 0)
             return null;
-        var pins = new AutomaticPins(() => [.. texts.SelectMany(JobFiles.Of)], choices, git);
-        var lines = pins.Pin(withUntracked: false, ciCommit, cancellationToken);
-        if (pins.Names.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToList() is { Count: > 0 } names)
-            lines.Add($"Pinned files: {CheckoutReport.List(names, names.Count)}.");
+        var pins = new AutomaticPins(() => [.. texts.Distinct(StringComparer.Ordinal).SelectMany(JobFiles.Of)], choices, git);
+        var lines = pins.Pin(withUntracked: false, ciCommit, cancellationToken).Concat(pins.ListFiles([]));
         return new JobPins(HiddenCharacters.MarkLine(string.Join(' ', lines)), string.Join('\0', pins.Digests));
     }
 

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
+using Approvals.Cli.Pins;
 using Approvals.Cli.Running.Ci;
 using Approvals.Cli.Running.Files;
 using Approvals.Cli.Service;

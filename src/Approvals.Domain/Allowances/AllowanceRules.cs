@@ -31,7 +31,8 @@ internal static class AllowanceRules
     {
         if (context.Approval is not Approval.Decided { Allowance: { Ended: null } allowance } approval)
             return GuardResult.Refused(RefusalCode.Expired, "The allowance does not exist or is no longer active.");
-        if (allowance.Call != command.Call || CallTarget.Of(approval.Request) != command.Target || !CallTarget.IsComparable(approval.Request))
+        var hasSameTarget = CallTarget.Of(approval.Request) == command.Target && CallTarget.IsComparable(approval.Request);
+        if (allowance.Call != command.Call || !hasSameTarget)
             return GuardResult.Refused(RefusalCode.Forbidden, "The allowance does not cover this request.");
         if (approval.Request.Routing?.SkippedStages.Except(command.SkippedStages ?? []).Any() == true)
             return GuardResult.Refused(RefusalCode.Forbidden, "The request needs a stage that did not apply to the request that granted the allowance.");

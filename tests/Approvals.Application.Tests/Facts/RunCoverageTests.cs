@@ -9,14 +9,16 @@ public sealed class RunCoverageTests
     private const string Named = """{"name":"values.yaml","notShown":"it can contain secrets."}""";
 
     [Theory]
-    [InlineData("""{"commit":"1701c0c9","uncommitted":[],"uncommittedCount":0,"exempt":[]}""", $"Runs at commit 1701c0c, NAME. {Unchecked}")]
+    [InlineData(
+        """{"commit":"1701c0c9","uncommitted":[],"uncommittedCount":0,"exempt":[]}""",
+        $"Runs at commit 1701c0c, NAME. {Unchecked}")]
     [InlineData(
         """{"commit":"1701c0c9","uncommitted":["a.sql","b\nc"],"uncommittedCount":120,"exempt":["out"]}""",
         $@"Runs at commit 1701c0c with 120 uncommitted files, NAME. {Unchecked} Uncommitted: a.sql, $'b\nc' and 118 more. "
             + "Also not checked: out.")]
     [InlineData(
         """{"commit":null,"uncommitted":[],"uncommittedCount":0,"exempt":[],"trackedOnly":true}""",
-        "Runs in a repository without commits, NAME. Untracked files, ignored files and installed programs are not checked.")]
+        "Runs before the first commit, NAME. Untracked files, ignored files and installed programs are not checked.")]
     [InlineData("null", "Only the listed files are checked. The request lists none.")]
     public void Note_replaces_the_member(string checkout, string expected)
     {

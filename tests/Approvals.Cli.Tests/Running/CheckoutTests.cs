@@ -1,4 +1,4 @@
-using Approvals.Cli.Running;
+using Approvals.Cli.Pins;
 using Approvals.Cli.Running.Files;
 using Approvals.Cli.Tests.Support;
 
@@ -34,6 +34,12 @@ public sealed class CheckoutTests : IDisposable
 
         """;
 
+    private const string FilteredFile = """
+        git config filter.rot.clean 'tr a-z n-za-m'; echo 'secret filter=rot' > .gitattributes; echo text > secret
+        git add .; git commit -qm secret; touch -d yesterday secret
+
+        """;
+
     private readonly ScratchFolder folder = new();
 
     public void Dispose() => folder.Dispose();
@@ -55,6 +61,7 @@ public sealed class CheckoutTests : IDisposable
     [InlineData(Submodule + "git config submodule.lib.ignore all", "echo 2 > lib/lib.sh", "lib/lib.sh")]
     [InlineData(Submodule, "touch lib/new.sh", "lib/new.sh")]
     [InlineData(Submodule, "git -C lib commit -q --allow-empty -m next", "lib")]
+    [InlineData(FilteredFile, "echo other > secret; git status", "secret")]
     [InlineData(LargeFile, "echo changed > model.bin", "model.bin")]
     [InlineData("rm -rf .git; git init -q; git add deploy.mk; rm link", "echo >> deploy.mk", "deploy.mk")]
     public async Task Change_is_noticed(string setup, string change, string file)
@@ -62,7 +69,7 @@ public sealed class CheckoutTests : IDisposable
         await RunAsync(Repository + setup);
         var before = Read();
         await RunAsync($"cd shop; {change}");
-        var after = Read();
+        var after = before.ReadAgain(CancellationToken.None);
 
         var changed = before.Files.Except(after.Files).Concat(after.Files.Except(before.Files)).Select(pin => pin.Key).Distinct();
         changed.ShouldBe([folder.PathOf($"shop/{file}")]);
@@ -72,6 +79,7 @@ public sealed class CheckoutTests : IDisposable
     [InlineData("", "touch deploy.mk; git status")]
     [InlineData("", "touch build/app deploy.log nohup.out .deploy.mk.swp deploy.mk~ '#deploy.mk#'")]
     [InlineData("echo 1 >> deploy.mk; touch new.py", "git add .")]
+    [InlineData(FilteredFile, "git status")]
     [InlineData(Submodule, "git -C lib status")]
     [InlineData(LargeFile, "touch model.bin")]
     public async Task Activity_without_an_edit_is_not_a_change(string setup, string activity)
@@ -79,7 +87,7 @@ public sealed class CheckoutTests : IDisposable
         await RunAsync(Repository + setup);
         var before = Read();
         await RunAsync($"cd shop; {activity}");
-        var after = Read();
+        var after = before.ReadAgain(CancellationToken.None);
 
         after.Files.ShouldBe(before.Files);
         after.Commit.ShouldBe(before.Commit);

@@ -122,7 +122,7 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
         var (run, id) = await scripts.ApproveAfterAsync($"{Setup}; {Ask} -- ../shop/deploy.sh", "echo >> shop/app.yaml");
 
         run.Exit.ShouldBe(14, run.Error);
-        (await scripts.Ann.GetAsync($"{id}/content")).ToJsonString().ShouldMatch("without commits.* Runs code from .*/shop at commit");
+        (await scripts.Ann.GetAsync($"{id}/content")).ToJsonString().ShouldMatch("first commit.* Runs code from .*/shop at commit");
     }
 
     [Fact]

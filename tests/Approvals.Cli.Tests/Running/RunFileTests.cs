@@ -232,7 +232,7 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
 
         var commit = (string?)(await scripts.Ann.GetAsync(id))["context"]!["checkout"]!["commit"];
         (run.Exit, run.Output).ShouldBe((14, commit + "\n"), run.Error);
-        run.Error.ShouldContain($"The request is for commit {commit}");
+        run.Error.ShouldContain($"The request is for commit {commit![..7]}");
     }
 
     [Theory]

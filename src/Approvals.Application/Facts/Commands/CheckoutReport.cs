@@ -52,6 +52,8 @@ internal sealed record CheckoutReport(string? Commit, IReadOnlyList<string> Unco
         }
     }
 
+    public static string Short(string commit) => commit[..Math.Min(commit.Length, ShortCommit)];
+
     /// <summary>The first names, followed by the number of the others.</summary>
     public static string List(IReadOnlyList<string> names, int count)
     {
@@ -83,14 +85,12 @@ internal sealed record CheckoutReport(string? Commit, IReadOnlyList<string> Unco
         return (start > 0 ? "…" : "") + ShellQuoting.QuoteOnOneLine(path[start..]);
     }
 
-    private static string Short(string commit) => commit[..Math.Min(commit.Length, ShortCommit)];
-
     private static bool IsCommit(string? text) => text is null || text.Length >= ShortCommit && text.All(char.IsAsciiHexDigit);
 
     private string State()
     {
         var place = Directory is null ? "" : $"code from {NameOf(Directory)} ";
-        var commit = Commit is null ? "in a repository without commits" : $"at commit {Short(Commit)}";
+        var commit = Commit is null ? "before the first commit" : $"at commit {Short(Commit)}";
         var changes = UncommittedCount == 0 ? "" : $" with {Quantity.Of(UncommittedCount, "uncommitted file")}";
         return place + commit + changes;
     }

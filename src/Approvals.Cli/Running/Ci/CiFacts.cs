@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Approvals.Cli.Pins;
 
 namespace Approvals.Cli.Running.Ci;
 

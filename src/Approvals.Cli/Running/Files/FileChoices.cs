@@ -1,4 +1,5 @@
 using System.IO.Enumeration;
+using Approvals.Cli.Pins;
 
 namespace Approvals.Cli.Running.Files;
 

@@ -52,7 +52,8 @@ internal static partial class FileKinds
     private static string HeadOf(string path, int length) => Encoding.UTF8.GetString(RegularFile.ReadStart(path, length) ?? []);
 
     [GeneratedRegex(
-        @"^\.env|\.env$|^activate$|^([\w-]+[._-])?(env|setenv|openrc)\.\w*sh$|^\.?(secrets?|credentials?)\.\w*sh$", Options, Timeout.Infinite)]
+        @"^\.env|\.env$|^activate$|^([\w-]+[._-])?(env|setenv|openrc)\.\w*sh$|^\.?(secrets?|credentials?)\.\w*sh$",
+        Options, Timeout.Infinite)]
     private static partial Regex EnvironmentName();
 
     [GeneratedRegex(@"^nohup\.out$|^\.(.+\.)?(sw[a-p]|kate-swp)$|~$|^#.+#$|^\.#", Options, Timeout.Infinite)]

@@ -1,8 +1,9 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Text;
+using Approvals.Cli.Running;
 
-namespace Approvals.Cli.Running;
+namespace Approvals.Cli.Pins;
 
 /// <summary>Reads a Git checkout without writing to it, using the network or starting a hook.</summary>
 /// <param name="searchPath">The value of <c>PATH</c>.</param>
@@ -30,7 +31,11 @@ internal sealed class Git(string? searchPath, bool trustsOwner)
     {
         using var git = Start(directory, arguments);
         string? error = null;
-        git.ErrorDataReceived += (_, line) => error = line.Data?.StartsWith("fatal: ", StringComparison.Ordinal) == true ? line.Data : error;
+        git.ErrorDataReceived += (_, line) =>
+        {
+            if (line.Data?.StartsWith("fatal: ", StringComparison.Ordinal) == true)
+                error = line.Data;
+        };
         git.BeginErrorReadLine();
         using var stopping = cancellationToken.Register(git.Kill);
         var output = git.StandardOutput.ReadToEnd();

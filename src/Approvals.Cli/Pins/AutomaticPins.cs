@@ -2,14 +2,16 @@ using System.Security.Cryptography;
 using System.Text;
 using Approvals.Application.Facts.Commands;
 using Approvals.Cli.Arguments;
+using Approvals.Cli.Running.Files;
 
-namespace Approvals.Cli.Running.Files;
+namespace Approvals.Cli.Pins;
 
 /// <summary>Pins the files that commands name, the files beside them, and their Git checkouts. The digests stay on this machine.</summary>
 /// <param name="scan">Finds the files that the commands name.</param>
 internal sealed class AutomaticPins(Func<List<UsedFile>> scan, FileChoices choices, Git git)
 {
     private const int MostListed = 100;
+    private const int MostNamed = 10;
 
     private static readonly TimeSpan LongestRead = TimeSpan.FromSeconds(20);
 
@@ -27,18 +29,15 @@ internal sealed class AutomaticPins(Func<List<UsedFile>> scan, FileChoices choic
     /// <summary>Null if no checkout is pinned.</summary>
     public CheckoutReport? Report { get; private set; }
 
-    /// <summary>The names and patterns of the files that are pinned with or without a checkout.</summary>
-    public IEnumerable<string> Names => Named(Files).Select(KeyOf).Concat(Patterns);
-
-    public static string KeyOf(string path) => Path.GetRelativePath(".", path).Replace(Path.DirectorySeparatorChar, '/');
-
     /// <returns>A sentence about the differences; null if there are none.</returns>
     public static string? Compare(IDictionary<string, string> before, IDictionary<string, string> now)
     {
         var changed = before.Except(now).Concat(now.Except(before)).Select(pin => pin.Key).Distinct(StringComparer.Ordinal).ToList();
         if (changed.Find(key => key.EndsWith('/') && before.ContainsKey(key) && now.ContainsKey(key)) is { } root)
-            return $"The request is for commit {before[root]}, but the checkout is at {now[root]}.";
-        return changed.Count == 0 ? null : $"Changed since the request was created: {CheckoutReport.List(changed, changed.Count)}.";
+            return $"The request is for commit {CheckoutReport.Short(before[root])}, but {CheckoutReport.Short(now[root])} is checked out.";
+        var names = string.Join(", ", changed.Take(MostNamed).Select(ShellQuoting.QuoteOnOneLine));
+        var others = changed.Count > MostNamed ? $" and {changed.Count - MostNamed} more" : "";
+        return changed.Count == 0 ? null : $"Changed since the request was created: {names}{others}.";
     }
 
     /// <param name="withUntracked">False where other steps write files during the wait.</param>
@@ -72,7 +71,7 @@ internal sealed class AutomaticPins(Func<List<UsedFile>> scan, FileChoices choic
     {
         try
         {
-            var current = checkouts.ConvertAll(pinned => new Checkout(git, pinned.Root, choices, pinned.WithUntracked, cancellationToken));
+            var current = checkouts.ConvertAll(checkout => checkout.ReadAgain(cancellationToken));
             return Compare(Digests, Read(scan(), current, cancellationToken));
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
@@ -81,11 +80,23 @@ internal sealed class AutomaticPins(Func<List<UsedFile>> scan, FileChoices choic
         }
     }
 
+    /// <summary>Names the files that are pinned with or without a checkout.</summary>
+    /// <param name="others">The files that the caller has pinned.</param>
+    /// <returns>Nothing if there are none.</returns>
+    public IEnumerable<string> ListFiles(IEnumerable<string> others)
+    {
+        var names = Named(Files).Concat(others).Select(KeyOf).Concat(Patterns).Distinct(StringComparer.Ordinal).ToList();
+        var label = Report is null ? "Pinned" : "Also pinned";
+        return names.Count == 0 ? [] : [$"{label}: {CheckoutReport.List(names, names.Count)}."];
+    }
+
     public string DigestOfDirectory(string directory)
     {
         var lines = choices.FilesIn(directory).Select(path => $"{KeyOf(path)}\0{Digests.GetValueOrDefault(KeyOf(path))}\0");
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(lines))));
     }
+
+    private static string KeyOf(string path) => Path.GetRelativePath(".", path).Replace(Path.DirectorySeparatorChar, '/');
 
     private IEnumerable<string> Named(List<UsedFile> files) =>
         files.Where(file => file.UnpinnedReason is null && !choices.IsUnpinned(file.Path)).Select(file => file.Path);
@@ -104,7 +115,7 @@ internal sealed class AutomaticPins(Func<List<UsedFile>> scan, FileChoices choic
         var digests = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var checkout in states)
         {
-            digests[KeyOf(checkout.Root) + "/"] = checkout.Commit ?? "no commit";
+            digests[KeyOf(checkout.Root) + "/"] = checkout.Commit ?? "none";
             foreach (var (path, digest) in checkout.Files)
                 digests[KeyOf(path)] = digest;
         }

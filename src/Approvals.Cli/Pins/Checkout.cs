@@ -1,4 +1,6 @@
-namespace Approvals.Cli.Running.Files;
+using Approvals.Cli.Running.Files;
+
+namespace Approvals.Cli.Pins;
 
 /// <summary>The state of a Git checkout: its commit, and a digest of each file that differs from the commit.</summary>
 internal sealed class Checkout
@@ -30,6 +32,16 @@ internal sealed class Checkout
 
     /// <summary>The digests by full path, including those of submodules and nested repositories.</summary>
     public SortedDictionary<string, string> Files { get; } = new(StringComparer.Ordinal);
+
+    /// <exception cref="IOException">Git has failed, or there are too many untracked files.</exception>
+    public Checkout ReadAgain(CancellationToken stop)
+    {
+        var current = new Checkout(git, Root, choices, WithUntracked, stop);
+        // Git lists a file with a filter as modified only until its index is refreshed, so the content decides.
+        foreach (var path in Files.Keys.Where(path => !current.Files.ContainsKey(path)))
+            current.Files[path] = FileDigest.Of(path, stop);
+        return current;
+    }
 
     /// <returns>The commit.</returns>
     private string? Read(string root)
@@ -96,7 +108,8 @@ internal sealed class Checkout
     /// <summary>The options that turn off every configured filter, which Git would start to compare a file.</summary>
     private List<string> WithoutFilters(string root)
     {
-        var keys = Entries(root, ["config", "--list", "--name-only", "-z"]).FindAll(key => key.StartsWith("filter.", StringComparison.Ordinal));
+        var keys = Entries(root, ["config", "--list", "--name-only", "-z"])
+            .FindAll(key => key.StartsWith("filter.", StringComparison.Ordinal));
         if (keys.Exists(key => key.AsSpan().ContainsAny('=', '\uFFFD')))
             throw new IOException("the repository has a filter that cannot be turned off");
         return [.. keys.SelectMany(key => new[] { "-c", $"{key}=" })];

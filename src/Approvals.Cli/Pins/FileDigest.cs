@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Approvals.Cli.Arguments;
 
-namespace Approvals.Cli.Running.Files;
+namespace Approvals.Cli.Pins;
 
 /// <summary>Hashes files for comparisons on this machine.</summary>
 internal static class FileDigest

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
-namespace Approvals.Cli.Running.Files;
+namespace Approvals.Cli.Pins;
 
 /// <summary>
 /// Keeps the digests that a request does not contain on this machine, so that a run that resumes the request can compare its files.
