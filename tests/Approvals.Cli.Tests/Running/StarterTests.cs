@@ -121,6 +121,26 @@ public sealed class StarterTests(RealService service) : IClassFixture<RealServic
     }
 
     [Fact]
+    public async Task Key_of_version_0_4_resumes_a_request_but_not_a_run()
+    {
+        var released = Path.Combine(Path.GetDirectoryName(ReleasedServer.Of("0.4.0"))!, "cli");
+        (string, string)[] job = [.. VariablesOf("GitLab"), await KeyAsync(scripts)];
+        var request = $"approvals request --title Deploy --idempotency-key {Guid.NewGuid()} -o json";
+        var run = $"{Ask} --idempotency-key {Guid.NewGuid()} --wait-for 0s -- touch ran";
+        var first = await scripts.RunAsync($"PATH='{released}':$PATH; {request}; {run}", job);
+        first.Exit.ShouldBe(13, first.Error);
+        await scripts.Ann.ApproveAsync(Approver.IdIn(first.Error)!);
+
+        var again = await scripts.RunAsync($"{request}; {run}", job);
+
+        ((string?)JsonNode.Parse(again.Output)!["id"]).ShouldBe((string?)JsonNode.Parse(first.Output)!["id"]);
+        again.Error.ShouldContain($"so these names are not excluded from voting: user:{AnnLee}, user:alee.");
+        again.Error.ShouldContain("The command did not run. To ask again, use a new key");
+        again.Exit.ShouldBe(1);
+        File.Exists(scripts.Folder.PathOf("ran")).ShouldBeFalse();
+    }
+
+    [Fact]
     public async Task Every_client_works_with_version_0_4_and_says_who_is_not_excluded()
     {
         var older = new RealService { Assembly = ReleasedServer.Of("0.4.0") };
