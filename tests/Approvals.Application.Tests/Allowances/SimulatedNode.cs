@@ -50,7 +50,7 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
         var clock = new DatabaseClock(TimeProvider.System);
         approvals = new ApprovalCommandService(
             this, this, null!, collected!, people, minimum, clock, waiting, this, null!, NullLogger<ApprovalCommandService>.Instance);
-        var admissions = new AdmissionService(this, people, null!, new RequestDefaults(), new AdmissionOptions());
+        var admissions = new AdmissionService(this, people, new NoKnownPeople(), new RequestDefaults(), new AdmissionOptions());
         Previews = new CreatePreviewService(this, admissions, allowances, minimum, TimeProvider.System);
         creates = new CreateApprovalHandler(
             this, this, admissions, limit!, new InFlightRequests(),
