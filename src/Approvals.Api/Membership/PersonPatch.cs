@@ -19,13 +19,17 @@ public sealed record PersonPatch : IRequestBody
         errors.Add("logins", $"A person can have at most {MaxLogins} logins.", when: Logins?.Count > MaxLogins);
         foreach (var (index, login) in (Logins ?? []).Take(MaxLogins).Index())
         {
-            if (UserNames.Parse(login) is null)
-                errors.Add($"logins[{index}]", Principal.DescribeError("user:" + login, "Enter a login, such as annlee-acme."));
+            if (Parse(login) is null)
+                errors.Add($"logins[{index}]", Principal.DescribeError("user:" + login, "Enter one login, such as annlee-acme."));
         }
     }
 
     /// <summary>Call this only after <see cref="Check"/> has found no errors.</summary>
     /// <returns>Null if the logins stay as they are.</returns>
     public ProtectedCall.SetLogins? ToLoginChange(Principal person) =>
-        Logins is null ? null : new(person, [.. Logins.Select(login => UserNames.Parse(login)!).Distinct()]);
+        Logins is null ? null : new(person, [.. Logins.Select(login => Parse(login)!).Distinct()]);
+
+    /// <summary>Platforms show a login as <c>@name</c>, but report it without the sign. A comma would join two logins.</summary>
+    private static Principal? Parse(string? login) =>
+        login is null || login.Contains(',', StringComparison.Ordinal) ? null : UserNames.Parse(login.TrimStart('@'));
 }

@@ -24,6 +24,7 @@ internal static class ShellCallScripts
         var files = CommandMembers.SelectMany(name => CommandsIn(name, call.Arguments.Member(name)))
             .SelectMany(command => CommandScan.Of(command, environment, directory))
             .Where(file => file.IsScript || FileKinds.IsSql(file.Path))
+            .Select(Shown)
             .ToList();
         if (files.Count == 0)
             return null;
@@ -31,6 +32,13 @@ internal static class ShellCallScripts
         described.Add(files);
         var digests = files.Select(file => FileDigest.Of(file.Path, cancellationToken));
         return new HookScripts(described.Entries, described.Entries.ToJsonString() + string.Join('\0', digests));
+    }
+
+    /// <summary>An agent cannot attach a file, so a file that is named like a script is shown whichever program gets it.</summary>
+    private static UsedFile Shown(UsedFile file)
+    {
+        var isShown = file.UnpinnedReason is null && FileKinds.HasScriptName(file.Path) && !FileKinds.IsEnvironment(file.Path);
+        return file with { Path = file.Path.Replace("/./", "/", StringComparison.Ordinal), Role = isShown ? FileRole.Code : file.Role };
     }
 
     private static IEnumerable<string[]> CommandsIn(string name, JsonElement value)

@@ -120,7 +120,7 @@ internal sealed class AutomaticPins(Func<List<UsedFile>> scan, FileChoices choic
                 digests[KeyOf(path)] = digest;
         }
 
-        var unnamed = PatternsOf(files).SelectMany(Matches).Concat(choices.Directories.SelectMany(choices.FilesIn));
+        var unnamed = PatternsOf(files).SelectMany(Matches).Concat(choices.Pinned.SelectMany(choices.FilesIn));
         foreach (var path in unnamed.Concat(Named(files)))
             digests[KeyOf(path)] = FileDigest.Of(path, cancellationToken);
         return digests;

@@ -31,6 +31,10 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
     /// <summary>The idempotency key that resumes the request.</summary>
     public required string Key { get; init; }
 
+    private string Remedy =>
+        $"The approval has not been used. To use it, undo the change and repeat the command with --idempotency-key {Key}. "
+        + "To allow changes during the wait, make a new request with --no-pin PATH, or --no-pin . for the whole checkout.";
+
     /// <summary>Says that the command did not run. The request is not printed, because its arguments may contain secrets.</summary>
     public int Refuse(string? reason, int code)
     {
@@ -47,9 +51,7 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
         if (await FindLastingChangeAsync(pins, cancellationToken) is { } change)
         {
             session.Terminal.Tell(HiddenCharacters.MarkLine(change));
-            var remedy = $"The approval has not been used. To use it, undo the change and repeat the command with --idempotency-key {Key}. "
-                + "To allow changes during the wait, make a new request with --no-pin PATH, or --no-pin . for the whole checkout.";
-            return Refuse(remedy, ExitCodes.Expired);
+            return Refuse(Remedy, ExitCodes.Expired);
         }
 
         try
@@ -92,6 +94,7 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
         while (await pins.FindChangeAsync(cancellationToken) is { } change)
         {
             var question = $"{HiddenCharacters.MarkLine(change)}\nUndo the change and press Enter to run the command, or type q to quit:";
+            await using var interruption = cancellationToken.Register(() => session.Terminal.Tell($"\n{Remedy}"));
             if (await session.Terminal.AskAsync(question, cancellationToken) is not "")
                 return change;
         }

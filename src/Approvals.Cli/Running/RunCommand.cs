@@ -76,7 +76,15 @@ internal sealed class RunCommand(Session session)
     {
         Description = "Let a file or directory change during the wait. Use . to pin only the files that a command names. Can be repeated.",
         HelpName = "PATH",
+        Validators = { RefusePatterns },
     };
+
+    private static void RefusePatterns(OptionResult option)
+    {
+        var paths = option.Tokens.Select(token => token.Value);
+        if (paths.FirstOrDefault(path => path.AsSpan().ContainsAny('*', '?') && !Path.Exists(path)) is { } pattern)
+            option.AddError($"--no-pin takes a file or a directory, not a pattern such as '{pattern}'.");
+    }
 
     private Command CreateCommand()
     {
@@ -153,7 +161,7 @@ internal sealed class RunCommand(Session session)
         var given = parsed.GetValue(pins) ?? [];
         var choices = new FileChoices(parsed.GetValue(attached) ?? [], parsed.GetValue(unpinned) ?? [], !parsed.GetValue(hidesCode))
         {
-            Directories = [.. given.Where(Directory.Exists)],
+            Pinned = [.. given.Where(Directory.Exists)],
             Written = FileChoices.WrittenWith(PinRecord.FolderIn(session.Environment)),
         };
         var read = options.FilesOf(parsed).ToList();

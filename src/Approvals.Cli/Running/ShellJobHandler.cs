@@ -46,7 +46,8 @@ internal sealed class ShellJobHandler(
         if (texts.Count == 0)
             return null;
         var pins = new AutomaticPins(() => [.. texts.Distinct(StringComparer.Ordinal).SelectMany(JobFiles.Of)], choices, git);
-        var lines = pins.Pin(withUntracked: false, ciCommit, cancellationToken).Concat(pins.ListFiles([]));
+        var lines = pins.Pin(withUntracked: false, ciCommit, cancellationToken).Concat(pins.ListFiles(choices.Pinned))
+            .Append("The files are checked before the first job starts and when the run resumes, but not between jobs.");
         return new JobPins(HiddenCharacters.MarkLine(string.Join(' ', lines)), string.Join('\0', pins.Digests));
     }
 

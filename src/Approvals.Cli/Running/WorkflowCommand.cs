@@ -36,10 +36,15 @@ internal static class WorkflowCommand
             Description = "The run ID. Running the command again with the same ID resumes pending and unused approvals.",
             HelpName = "NAME",
         };
+        var pinned = new Option<string[]>("--pin")
+        {
+            Description = "Pin a file or directory, even if it is untracked or ignored, such as new migrations. Can be repeated.",
+            HelpName = "PATH",
+        };
         var unpinned = RunCommand.NoPinOption();
         var command = new Command("run", "Run a workflow. Jobs that depend on a rejected request are skipped.")
         {
-            file, commands, journal, runId, unpinned,
+            file, commands, journal, runId, pinned, unpinned,
         };
         command.SetAction(async (parsed, cancellationToken) =>
         {
@@ -59,7 +64,11 @@ internal static class WorkflowCommand
             var git = new Git(session.Environment("PATH"), trustsOwner: CiFacts.IsInCi(session.Environment));
             var facts = CiFacts.Read(session.Environment, git);
             var written = FileChoices.WrittenWith(options.JournalFile);
-            var choices = new FileChoices([], parsed.GetValue(unpinned) ?? [], ShowsCode: true) { Written = written };
+            var choices = new FileChoices([], parsed.GetValue(unpinned) ?? [], ShowsCode: true)
+            {
+                Pinned = parsed.GetValue(pinned) ?? [],
+                Written = written,
+            };
             var shell = new ShellJobHandler(parsed.GetValue(commands), signals, choices, git, facts?.Commit);
             foreach (var type in types)
                 orchestrator.RegisterHandler(type, shell);

@@ -150,7 +150,8 @@ public sealed record FactsModel
     private static string? MoreOf(int count) => count > 0 ? $"{Quantity.Of(count, "more value")} not shown here." : null;
 
     private static bool DescribesAction(Artifact artifact) =>
-        artifact.Kind is ArtifactKind.ToolCall or ArtifactKind.Sql or ArtifactKind.Diff or ArtifactKind.TerraformPlan or ArtifactKind.Message;
+        artifact.Kind is ArtifactKind.ToolCall or ArtifactKind.Sql or ArtifactKind.Diff or ArtifactKind.TerraformPlan
+            or ArtifactKind.Message or ArtifactKind.CommandFiles;
 
     private static BriefValue? FormerOf(BriefItem now, BriefItem before) => IsShort(now.Value) && IsShort(before.Value) && now.Value != before.Value ? before.Value : null;
 

@@ -61,6 +61,17 @@ public sealed class RunCoverageTests
         ArtifactText.Of(files).ShouldBe("▸ other.yaml\nNot shown: it can contain secrets. It can change after the approval.");
     }
 
+    [Theory]
+    [InlineData(""" "toolCall":{"name":"Bash","arguments":{"command":"git pull && ./deploy.sh"}} """, true)]
+    [InlineData(""" "command":["sh","-c","git pull && ./deploy.sh"] """, true)]
+    [InlineData(""" "command":["./deploy.sh"] """, false)]
+    public void Shell_line_can_change_the_script_that_is_shown(string command, bool isSaid)
+    {
+        var facts = Read.Facts($$"""{{{command}},"commandFiles":[{"name":"./deploy.sh","content":"echo deployed"}]}""");
+        var files = facts.Artifacts.Single(fact => fact.Artifact.Kind == ArtifactKind.CommandFiles).Artifact;
+        files.Notes.Any(note => note.Contains("An earlier part of the command", StringComparison.Ordinal)).ShouldBe(isSaid);
+    }
+
     private static RequestFacts FactsOf(string checkout) =>
         Read.Facts($$"""{"command":["make","deploy"],"workingDirectory":"/srv/shop","host":"build-7","checkout":{{checkout}}}""");
 }

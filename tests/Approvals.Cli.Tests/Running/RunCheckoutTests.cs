@@ -162,17 +162,18 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
 
     [Theory]
     [Trait("Gate", "CI")]
-    [InlineData($"echo fixed > migrations/0001.py; git add migrations; {Commit}", true)]
-    [InlineData("echo fixed > migrations/untracked", false)]
-    public async Task Resumed_workflow_asks_again_if_the_checkout_has_changed(string fix, bool asksAgain)
+    [InlineData("", $"echo fixed > migrations/0001.py; git add migrations; {Commit}", true)]
+    [InlineData("", "echo fixed > migrations/untracked", false)]
+    [InlineData("--pin migrations", "echo fixed > migrations/untracked", true)]
+    public async Task Resumed_workflow_asks_again_if_the_checkout_has_changed(string option, string fix, bool asksAgain)
     {
-        const string Command = "approvals workflow run release.yaml --journal run.jsonl";
+        var command = $"approvals workflow run release.yaml --journal run.jsonl {option}";
         scripts.Folder.Write("release.yaml", Workflow);
-        var (failed, first) = await scripts.ApproveAfterAsync(Shop + Command, "true");
+        var (failed, first) = await scripts.ApproveAfterAsync(Shop + command, "true");
         failed.Exit.ShouldBe(1, failed.Error);
         ((string)(await scripts.Ann.GetAsync(first))["description"]!).ShouldMatch("Runs at commit [0-9a-f]{7}. Untracked files");
 
-        using var resumed = scripts.Start($"{fix}; {Command}");
+        using var resumed = scripts.Start($"{fix}; {command}");
         if (asksAgain)
         {
             var second = await Approver.IdInAsync(resumed);

@@ -96,7 +96,7 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
 
         run.Exit.ShouldBe(exitCode, run.Error);
         var approval = await scripts.Ann.GetAsync(id);
-        Describe(approval, except: [".env", "*.tf", "*.sh", "*.py", "sub/*.sh"]).ShouldBe(files);
+        Describe(approval, except: [".env", "*.tf", "*.sh", "*.py", "*.js", "sub/*.sh"]).ShouldBe(files);
         approval["context"]!.ToJsonString().ShouldNotMatch($"{Secret}|[0-9a-f]{{64}}");
         foreach (var shown in files.Split(", ").Where(file => file.StartsWith("shown ", StringComparison.Ordinal)))
             run.Error.ShouldContain($"Sending {shown["shown ".Length..]} to the approvers.");

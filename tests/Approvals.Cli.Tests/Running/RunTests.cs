@@ -89,6 +89,7 @@ public sealed class RunTests : IDisposable
     [InlineData("run -- no-such-program", "was not found on the PATH")]
     [InlineData("run -- true a\uFFFD", "not valid UTF-8")]
     [InlineData("run --pin - -- true", "requires a regular file")]
+    [InlineData("run --no-pin *.md -- true", "not a pattern")]
     [InlineData("run --pin /usr -- true", "A directory cannot be pinned")]
     [InlineData("run --pin /dev/zero -- true", "requires a regular file")]
     [InlineData("run --pin no-such-file -- true", "cannot read 'no-such-file'")]

@@ -372,6 +372,15 @@ public sealed class StarterTests
             alsoStartedBy = others.Select(name => "user:" + name),
         });
 
+    [Fact]
+    public async Task Login_is_stored_as_its_platform_reports_it()
+    {
+        await using var site = await StartWithPeopleAsync("sqlite");
+        (await SetLoginsAsync(site, AnnName, "alee, annlee")).Status.ShouldBe(400);
+        (await SetLoginsAsync(site, AnnName, "@annlee")).Status.ShouldBe(200);
+        (await LoginsAsync(site, AnnName)).ShouldBe(["annlee"]);
+    }
+
     private static Task<BrowserResponse> SetLoginsAsync(LocalSite site, string name, params string?[] logins) =>
         site.CallAsync(Operator, HttpMethod.Patch, "/api/people/" + name, new { logins });
 

@@ -4,14 +4,32 @@ using Approvals.Application.Facts.Commands;
 
 namespace Approvals.Application.Facts.Readers;
 
-/// <summary>Tells approvers what <c>approvals run</c> has pinned, in a note on its command.</summary>
+/// <summary>Tells approvers what <c>approvals run</c> or a hook has pinned, in notes on the command and its files.</summary>
 internal static class RunCoverage
 {
     private const string Pointer = "/" + CheckoutReport.Member;
 
+    public static IReadOnlyList<ArtifactFact> AddTo(
+        IReadOnlyList<ArtifactFact> found, JsonElement context, string requester, CancellationToken cancellationToken)
+    {
+        var described = AddNote(found, context, requester, cancellationToken);
+        var isShellLine = context.Member("toolCall").HasValue() || context.Member("command").Items().Any(word => word.AsString() == "-c");
+        return isShellLine ? [.. described.Select(WithLimit)] : described;
+    }
+
+    /// <summary>A shell line can replace a script before it starts it, as in <c>git pull &amp;&amp; ./deploy.sh</c>.</summary>
+    private static ArtifactFact WithLimit(ArtifactFact fact)
+    {
+        const string Limit = "The content before the command starts. An earlier part of the command can change it.";
+        var artifact = fact.Artifact;
+        if (artifact.Kind != ArtifactKind.CommandFiles)
+            return fact;
+        return fact with { Artifact = artifact with { Notes = [Limit, .. artifact.Notes] } };
+    }
+
     /// <summary>The note replaces the <c>checkout</c> member, and the rows of the files that are only named.</summary>
     /// <returns>The same artifacts if the context has no report from the CLI.</returns>
-    public static IReadOnlyList<ArtifactFact> AddTo(
+    private static IReadOnlyList<ArtifactFact> AddNote(
         IReadOnlyList<ArtifactFact> found, JsonElement context, string requester, CancellationToken cancellationToken)
     {
         var member = context.Member(CheckoutReport.Member);

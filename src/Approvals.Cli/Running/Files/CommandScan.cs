@@ -11,6 +11,10 @@ internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScrip
 
     private static readonly string[] ValuePrefixes = ["@", "file://", "fileb://"];
 
+    /// <summary>These programs never run their arguments. Any other program is assumed to run a script that it is given.</summary>
+    private static readonly string[] Readers =
+        "cat head tail less grep rg ls wc stat file diff echo cp mv rm touch chmod git scp shellcheck".Split(' ');
+
     private readonly List<UsedFile> files = [];
 
     /// <summary>The directories that a relative path may start from.</summary>
@@ -71,6 +75,9 @@ internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScrip
     {
         foreach (var file in pathScripts.CandidatesFor(program))
             AddScript(file, path => !FileKinds.IsScript(path) ? null : PathScripts.IsInstalled(path) ? FileRole.Data : RoleOfScript(path));
+        // A wrapper such as "uv run" also starts a script of the current directory.
+        if (FileKinds.HasScriptName(program) && !pathScripts.CandidatesFor(program).Any(RegularFile.Exists))
+            AddScript(program, path => RoleOfScript(path));
         if (pathScripts.HasComputedDirectory && program is not ("export" or "cd" or "set" or "echo"))
             files.Add(UsedFile.Computed(program));
     }
@@ -144,9 +151,12 @@ internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScrip
             var option = parts.Length > 1 ? parts[0] : index > 0 && words[index - 1].StartsWith('-') ? words[index - 1] : "";
             var joined = word is ['-', not '-', _, ..] ? word[2..] : word;
             foreach (var value in new[] { word, parts[^1], joined }.SelectMany(WithoutPrefix).Distinct(StringComparer.Ordinal))
-                Add(value, path => RoleOfArgument(program, option, path));
+                Add(value, path => RoleOfArgument(program, option, path), isScript: MayRun(program, value));
         }
     }
+
+    private static bool MayRun(string program, string argument) =>
+        !FileKinds.IsSql(argument) && !Readers.Contains(program, StringComparer.Ordinal);
 
     private static FileRole? RoleOfArgument(string program, string option, string path)
     {
@@ -220,7 +230,7 @@ internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScrip
         {
             if (roleOf(path) is not { } role)
                 continue;
-            var isDoubtful = role == FileRole.Code && isAmbiguous;
+            var isDoubtful = role != FileRole.Data && isAmbiguous;
             var used = new UsedFile(path, isDoubtful ? FileRole.UnshownCode : role, isDoubtful);
             files.Add(used with { IsScript = isScript && role != FileRole.Data });
         }

@@ -9,8 +9,8 @@ namespace Approvals.Cli.Running.Files;
 /// <param name="ShowsCode">False if only attached files are sent.</param>
 internal sealed record FileChoices(IReadOnlyList<string> Attached, IReadOnlyList<string> Unpinned, bool ShowsCode)
 {
-    /// <summary>The directories that <c>--pin</c> names.</summary>
-    public IReadOnlyList<string> Directories { get; init; } = [];
+    /// <summary>The files and directories that <c>--pin</c> names, unless the request has their own digest.</summary>
+    public IReadOnlyList<string> Pinned { get; init; } = [];
 
     /// <summary>The files and directories that the CLI itself writes during the wait.</summary>
     public IReadOnlyList<string> Written { get; init; } = [];
@@ -34,13 +34,13 @@ internal sealed record FileChoices(IReadOnlyList<string> Attached, IReadOnlyList
     /// <summary>True if a file that the command does not name may change.</summary>
     public bool IsExempt(string path) => Unpinned.Concat(Written).Any(name => name is not ("" or "-") && Contains(name, path));
 
-    /// <summary>All files in a directory and below it, except Git's own. Links to directories are not followed.</summary>
+    /// <summary>The file itself, or all files below a directory except Git's own. Links to directories are not followed.</summary>
     /// <exception cref="IOException">The directory is too large.</exception>
     /// <exception cref="UnauthorizedAccessException">A part of it cannot be read.</exception>
     public IEnumerable<string> FilesIn(string directory)
     {
         if (!Directory.Exists(directory))
-            return [];
+            return [directory];
         var options = new EnumerationOptions { RecurseSubdirectories = true, AttributesToSkip = 0, IgnoreInaccessible = false };
         var files = new FileSystemEnumerable<string>(directory, (ref entry) => entry.ToSpecifiedFullPath(), options)
         {

@@ -12,7 +12,7 @@ internal static partial class FileKinds
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
 
     private static readonly string[] ScriptExtensions =
-        ".sh .bash .zsh .ksh .fish .ps1 .bat .cmd .py .rb .pl .js .mjs .cjs .ts .mts .php .lua .groovy".Split(' ');
+        ".sh .bash .zsh .ksh .fish .ps1 .bat .cmd .py .rb .pl .js .mjs .cjs .ts .mts .php .lua .groovy .go".Split(' ');
 
     public static bool IsSql(string path) => ExtensionOf(path) == ".sql";
 
@@ -56,7 +56,7 @@ internal static partial class FileKinds
         Options, Timeout.Infinite)]
     private static partial Regex EnvironmentName();
 
-    [GeneratedRegex(@"^nohup\.out$|^\.(.+\.)?(sw[a-p]|kate-swp)$|~$|^#.+#$|^\.#", Options, Timeout.Infinite)]
+    [GeneratedRegex(@"^(nohup\.out|\.DS_Store)$|^\.(.+\.)?(sw[a-p]|kate-swp)$|~$|^#.+#$|^\.#", Options, Timeout.Infinite)]
     private static partial Regex TemporaryName();
 
     [GeneratedRegex(

@@ -4,7 +4,7 @@ namespace Approvals.Cli.Running.Files;
 /// <param name="IsDoubtful">True for code whose path is relative to a directory that the command changes.</param>
 internal sealed record UsedFile(string Path, FileRole Role, bool IsDoubtful = false)
 {
-    /// <summary>True for a script that the command starts. A script in another program's arguments may be only data.</summary>
+    /// <summary>True for a script that the command may start, and false for one that it only reads, as <c>cat</c> does.</summary>
     public bool IsScript { get; init; }
 
     /// <summary>Why the code cannot be pinned; null if <see cref="Path"/> is a file that exists.</summary>
