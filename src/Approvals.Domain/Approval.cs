@@ -7,6 +7,7 @@ using Approvals.Domain.Redeeming;
 using Approvals.Domain.Reporting;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Revoking;
+using Approvals.Domain.Silence;
 
 namespace Approvals.Domain;
 
@@ -73,6 +74,9 @@ public abstract record Approval
     /// </summary>
     public IReadOnlyList<int> ClosedStageLevels { get; init; } = [];
 
+    /// <summary>Null unless a stage has passed by silence and opened another.</summary>
+    public SilentStages? SilentStages { get; init; }
+
     /// <summary>How many of the request's reminders count as sent for the present deadline, the earliest reminder first.</summary>
     public int RemindersSent { get; init; }
 
@@ -94,11 +98,11 @@ public abstract record Approval
     public DateTimeOffset? WaitEnd => Request.WaitsForMs is { } time ? CreatedAt.AddMilliseconds(time) : null;
 
     /// <summary>
-    /// What happens at the deadline. A timeout rejects if the requester has stopped waiting, or if it would skip a mandatory stage
-    /// or a stage that has not had its own time yet.
+    /// What happens at the deadline. A timeout rejects if the requester has stopped waiting, or if a mandatory stage is incomplete.
+    /// For <see cref="TimeoutAction.Approve"/>, <see cref="SilenceRule"/> gives the outcome.
     /// </summary>
     public TimeoutAction TimeoutAction =>
-        WaitEnd <= Deadline || (Request.TimeoutAction == TimeoutAction.Approve && HasStageThatSilenceCannotSkip)
+        WaitEnd <= Deadline || (Request.TimeoutAction == TimeoutAction.Approve && RemainingStages.Any(stage => stage.IsMandatory))
             ? TimeoutAction.Reject
             : Request.TimeoutAction;
 
@@ -126,9 +130,6 @@ public abstract record Approval
     public IEnumerable<Principal> JoinedIn(Stage stage) => stage.IsMandatory ? []
         : stage.AnyOf is null ? Joined
         : Joined.Where(target => !stage.IgnoresEscalationOf([target]));
-
-    private bool HasStageThatSilenceCannotSkip =>
-        RemainingStages.Any(stage => stage.IsMandatory) || RemainingStages.Skip(1).Any(stage => stage.TimeoutMs is not null);
 
     /// <summary>The standing vote of the person whom the approval calls so; null if there is none.</summary>
     public Vote? VoteOf(Principal person) => Votes.FirstOrDefault(vote => vote.By == person)

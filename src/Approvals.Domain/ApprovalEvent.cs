@@ -7,6 +7,7 @@ using Approvals.Domain.Principals;
 using Approvals.Domain.Redeeming;
 using Approvals.Domain.Reporting;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Silence;
 using Approvals.Domain.Stages;
 
 namespace Approvals.Domain;
@@ -117,9 +118,17 @@ public abstract record ApprovalEvent
     /// <param name="Stage">Zero-based index of the new stage.</param>
     public sealed record StageOpened(int Stage) : ApprovalEvent
     {
-        /// <summary>The new deadline if the stage has a timeout; otherwise null.</summary>
+        /// <summary>The new deadline if the stage has its own time; otherwise null.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public DateTimeOffset? Deadline { get; init; }
+
+        /// <summary>True if the previous stage passed by silence.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool AfterSilence { get; init; }
+
+        /// <summary>The approvals that silence gave in the previous stage; null if they cannot affect a later stage.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public IReadOnlyList<SilentPlaces>? SilentPlaces { get; init; }
     }
 
     /// <summary>An escalation level was taken: its principals joined the open and later stages that are not mandatory.</summary>

@@ -7,6 +7,7 @@ using Approvals.Domain.Redeeming;
 using Approvals.Domain.Reporting;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Revoking;
+using Approvals.Domain.Silence;
 
 namespace Approvals.Domain;
 
@@ -54,6 +55,9 @@ public sealed record ApprovalSnapshot
     /// <summary>Null if no level was taken after a stage had closed, and in the state of an earlier version. Then all closed stages have the present level.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<int>? ClosedStageLevels { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SilentStages? SilentStages { get; init; }
 
     public int RemindersSent { get; init; }
 
@@ -108,6 +112,7 @@ public sealed record ApprovalSnapshot
         EscalationLevel = approval.EscalationLevel,
         LastJoinedLevel = approval.LastJoinedLevel,
         ClosedStageLevels = approval.ClosedStageLevels is [var lowest, ..] && lowest < approval.EscalationLevel ? approval.ClosedStageLevels : null,
+        SilentStages = approval.SilentStages,
         RemindersSent = approval.RemindersSent,
         NudgedAt = approval.NudgedAt,
         Keys = approval.Keys,
@@ -181,6 +186,7 @@ public sealed record ApprovalSnapshot
             Deadline = Deadline,
             EscalationLevel = EscalationLevel,
             LastJoinedLevel = LastJoinedLevel,
+            SilentStages = SilentStages,
             RemindersSent = RemindersSent,
             NudgedAt = NudgedAt,
             Keys = Keys,

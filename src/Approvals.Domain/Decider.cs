@@ -5,6 +5,7 @@ using Approvals.Domain.Delegations;
 using Approvals.Domain.Redeeming;
 using Approvals.Domain.Reporting;
 using Approvals.Domain.Revoking;
+using Approvals.Domain.Silence;
 using Approvals.Domain.Stages;
 using Approvals.Domain.Voting;
 
@@ -20,11 +21,11 @@ public static class Decider
     /// <param name="approval">The newest known state; null if there is none. The database confirms it when the result is committed.</param>
     /// <param name="now">The database's time.</param>
     /// <param name="commandId">The same for every repeat of this command by the transport; empty if the command is sent only once.</param>
-    /// <param name="silenceObstacle">See <see cref="DecisionContext.SilenceObstacle"/>.</param>
+    /// <param name="evidence">See <see cref="DecisionContext.Evidence"/>.</param>
     public static DecisionResult Decide(
-        Guid id, Approval? approval, ApprovalCommand command, DateTimeOffset now, Guid commandId = default, string? silenceObstacle = null)
+        Guid id, Approval? approval, ApprovalCommand command, DateTimeOffset now, Guid commandId = default, SilenceEvidence? evidence = null)
     {
-        var context = new DecisionContext(id, approval, now, commandId) { SilenceObstacle = silenceObstacle };
+        var context = new DecisionContext(id, approval, now, commandId) { Evidence = evidence };
         TimerRules.ApplyDue(context);
         context.NotAfter = LatestCommitOf(context, approval);
         var result = command switch

@@ -1,5 +1,6 @@
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Silence;
 
 namespace Approvals.Domain;
 
@@ -15,8 +16,8 @@ public sealed class DecisionContext(Guid id, Approval? approval, DateTimeOffset 
 
     public Approval? Approval { get; private set; } = approval;
 
-    /// <summary>Why a timeout must not approve the request; null if someone could have objected.</summary>
-    public string? SilenceObstacle { get; init; }
+    /// <summary>The input of <see cref="SilenceRule"/>. Without it, a timeout never approves.</summary>
+    public SilenceEvidence? Evidence { get; init; }
 
     /// <summary>The latest due time of the timers that were applied; null if there were none.</summary>
     public DateTimeOffset? NotBefore { get; private set; }

@@ -5,6 +5,7 @@ using Approvals.Domain.PersonalData;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Reporting;
 using Approvals.Domain.Revoking;
+using Approvals.Domain.Silence;
 
 namespace Approvals.Domain;
 
@@ -52,6 +53,7 @@ public static class Evolver
                 Stage = opened.Stage,
                 Revision = recorded.Version,
                 ClosedStageLevels = [.. approval!.ClosedStageLevels, approval.EscalationLevel],
+                SilentStages = opened.AfterSilence ? AfterSilence(approval, opened, recorded.At) : approval.SilentStages,
                 Deadline = opened.Deadline ?? approval.Deadline,
                 RemindersSent = opened.Deadline is null || opened.Deadline == approval.Deadline ? approval.RemindersSent : 0,
             },
@@ -124,6 +126,9 @@ public static class Evolver
         ResetBy = vote.ResetBy,
     };
 
+    private static SilentStages AfterSilence(Approval approval, ApprovalEvent.StageOpened opened, DateTimeOffset at) => new(
+        [.. approval.SilentStages?.Stages ?? [], approval.Stage], at, [.. approval.SilentStages?.Places ?? [], .. opened.SilentPlaces ?? []]);
+
     private static Approval Escalate(Approval approval, ApprovalEvent.Escalated escalated) => approval switch
     {
         Approval.Pending pending => pending with
@@ -164,6 +169,7 @@ public static class Evolver
         Deadline = approval.Deadline,
         EscalationLevel = approval.EscalationLevel,
         LastJoinedLevel = approval.LastJoinedLevel,
+        SilentStages = approval.SilentStages is { } silent ? silent with { Places = [] } : null,
         RemindersSent = approval.RemindersSent,
         NudgedAt = approval.NudgedAt,
         Keys = approval.Keys,

@@ -25,6 +25,7 @@ using Approvals.Application.Scim;
 using Approvals.Application.Sessions;
 using Approvals.Application.Setup;
 using Approvals.Application.Signing;
+using Approvals.Application.Silence;
 using Approvals.Application.Statistics;
 using Approvals.Application.Timers;
 using Approvals.Application.TwoPerson;
@@ -50,6 +51,7 @@ using Approvals.Storage.Preferences;
 using Approvals.Storage.Reading;
 using Approvals.Storage.Scim;
 using Approvals.Storage.Setup;
+using Approvals.Storage.Silence;
 using Approvals.Storage.Sqlite;
 using Approvals.Storage.Statistics;
 using Approvals.Storage.Timers;
@@ -110,6 +112,7 @@ public static class StorageServices
             .AddSingleton<IAccessStore, AccessStore>()
             .AddSingleton<IPersonStore, PersonStore>()
             .AddSingleton<IDepartures, Departures>()
+            .AddSingleton<ISilenceStore, SilenceStore>()
             .AddSingleton<IHeldErasures, HeldErasures>()
             .AddSingleton<IPeopleList, PeopleList>()
             .AddSingleton<IMembershipStore, MembershipStore>()

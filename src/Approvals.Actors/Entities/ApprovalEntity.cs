@@ -4,7 +4,7 @@ using Akka.Persistence;
 using Approvals.Actors.Messages;
 using Approvals.Application.Journal;
 using Approvals.Domain;
-using Approvals.Domain.Participants;
+using Approvals.Domain.Silence;
 using Approvals.Domain.Timers;
 using Microsoft.Extensions.Logging;
 
@@ -51,7 +51,7 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
     private DateTimeOffset? timerSetFor;
     private bool isStopping;
 
-    /// <summary>The read of the voters that is in progress; null if there is none. Commands wait for it as for a write.</summary>
+    /// <summary>The read of the evidence that is in progress; null if there is none. Commands wait for it as for a write.</summary>
     private object? silenceRead;
 
     public ApprovalEntity(Guid id, EntityServices services)
@@ -221,16 +221,16 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
     private void Decide(List<PendingCommand> requests)
     {
         var now = services.Clock.Now;
-        if (services.Silence is not { } silence || !Objections.IsSilenceDue(state, now))
+        if (services.Silence is not { } silence || !SilenceRule.IsDue(state, now))
         {
-            Decide(requests, now, silenceObstacle: null);
+            Decide(requests, now, evidence: null);
             return;
         }
 
         var read = silenceRead = new object();
         waiting = requests;
-        _ = silence.FindObstacleAsync(state!, CancellationToken.None).WaitAsync(services.Options.AppendTimeout).PipeTo(
-            Self, success: obstacle => new SilenceChecked(read, obstacle, null), failure: fault => new SilenceChecked(read, null, fault));
+        _ = silence.ReadAsync(state!, CancellationToken.None).WaitAsync(services.Options.AppendTimeout).PipeTo(
+            Self, success: evidence => new SilenceChecked(read, evidence, null), failure: fault => new SilenceChecked(read, null, fault));
     }
 
     private void OnSilenceChecked(SilenceChecked answer)
@@ -246,18 +246,18 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
         }
         else
         {
-            Decide(requests, services.Clock.Now, answer.Obstacle);
+            Decide(requests, services.Clock.Now, answer.Evidence);
         }
 
         StopWhenDone();
     }
 
-    private void Decide(List<PendingCommand> requests, DateTimeOffset now, string? silenceObstacle)
+    private void Decide(List<PendingCommand> requests, DateTimeOffset now, SilenceEvidence? evidence)
     {
         EntityCommit commit;
         try
         {
-            commit = new EntityCommit(id, state, requests, services, now, silenceObstacle);
+            commit = new EntityCommit(id, state, requests, services, now, evidence);
             if (commit.HasEvents)
             {
                 Write(commit);
@@ -437,7 +437,7 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
 
     private sealed record CheckAnswered(EntityCommit Commit, AppendResult Result);
 
-    private sealed record SilenceChecked(object Read, string? Obstacle, Exception? Failure);
+    private sealed record SilenceChecked(object Read, SilenceEvidence? Evidence, Exception? Failure);
 
     private sealed record CheckFailed(EntityCommit Commit, Exception Failure);
 }

@@ -2,6 +2,7 @@ using Approvals.Actors.Messages;
 using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Domain.OutOfOffice;
+using Approvals.Domain.Silence;
 using Decider = Approvals.Domain.Decider;
 
 namespace Approvals.Actors.Entities;
@@ -23,9 +24,9 @@ internal sealed class EntityCommit
     /// <summary>Decides the commands one after the other, each on the state that the one before leaves.</summary>
     /// <param name="before">The state of the entity; null when there is no such approval.</param>
     /// <param name="now">The database's time.</param>
-    /// <param name="silenceObstacle">See <see cref="DecisionContext.SilenceObstacle"/>.</param>
+    /// <param name="evidence">See <see cref="DecisionContext.Evidence"/>.</param>
     public EntityCommit(
-        Guid id, Approval? before, List<PendingCommand> requests, EntityServices services, DateTimeOffset now, string? silenceObstacle)
+        Guid id, Approval? before, List<PendingCommand> requests, EntityServices services, DateTimeOffset now, SilenceEvidence? evidence)
     {
         (this.id, this.before, this.requests, this.services) = (id, before, requests, services);
         (BeganAt, LastArrival) = (services.Time.GetTimestamp(), ArrivalCounter.Last);
@@ -34,7 +35,7 @@ internal sealed class EntityCommit
         for (var i = 0; i < requests.Count; i++)
         {
             var request = requests[i] = requests[i].WithLateness(now, working);
-            var result = Decider.Decide(id, working, request.Command, now, request.CommandId, silenceObstacle);
+            var result = Decider.Decide(id, working, request.Command, now, request.CommandId, evidence);
             if (services.OutOfOffice() is { IsEmpty: false } away)
                 result = OutOfOfficeDelegation.Delegate(id, result, now, person => away.DelegateOf(person, now), away.PersonOf);
             working = result.After;

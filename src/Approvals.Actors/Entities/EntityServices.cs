@@ -2,6 +2,7 @@ using Approvals.Actors.Changes;
 using Approvals.Actors.Notifications;
 using Approvals.Application.Access;
 using Approvals.Application.Journal;
+using Approvals.Application.Silence;
 using Approvals.Application.Timers;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -35,8 +36,8 @@ internal sealed record EntityServices
 
     public required ILogger<ApprovalEntity> Log { get; init; }
 
-    /// <summary>Null in a process that does not know the voters, where a timeout always does what the request says.</summary>
-    public ISilenceCheck? Silence { get; init; }
+    /// <summary>Null in a process that does not know the voters, where a timeout never approves.</summary>
+    public ISilenceEvidenceReader? Silence { get; init; }
 
     /// <summary>True for stand-ins, which stop when another writer has committed.</summary>
     public bool IsStandIn { get; init; }
@@ -50,7 +51,7 @@ internal sealed record EntityServices
         Feed = provider.GetRequiredService<ChangeFeed>(),
         DeliveryTrigger = provider.GetRequiredService<DeliveryTrigger>(),
         OutOfOffice = provider.GetRequiredService<AccessCache>().GetOutOfOffice,
-        Silence = provider.GetService<ISilenceCheck>(),
+        Silence = provider.GetService<ISilenceEvidenceReader>(),
         Active = provider.GetRequiredService<ActiveEntities>(),
         Meters = provider.GetRequiredService<EntityMeters>(),
         Options = provider.GetRequiredService<ActorOptions>(),

@@ -56,4 +56,7 @@ public enum NewFeature
 
     /// <summary>The logins of people, whose owners older versions would let vote on their own runs.</summary>
     Logins,
+
+    /// <summary>Stages that pass by silence, after which older versions would report an approval by votes.</summary>
+    SilentStages,
 }

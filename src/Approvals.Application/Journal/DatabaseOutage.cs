@@ -14,9 +14,8 @@ public sealed class DatabaseOutage
 
     public bool IsOngoing => Volatile.Read(ref isOngoing) == 1;
 
-    /// <summary>True if the database was unavailable or refused a write within this time.</summary>
-    public bool HasFailedWithin(TimeSpan time) =>
-        Volatile.Read(ref lastFailure) is not 0 and var at && Stopwatch.GetElapsedTime(at) <= time;
+    /// <summary>The time since the database was last unavailable or refused a write; null if it has not since the previous call.</summary>
+    public TimeSpan? TakeFailure() => Interlocked.Exchange(ref lastFailure, 0) is not 0 and var at ? Stopwatch.GetElapsedTime(at) : null;
 
     /// <summary>Records a failure that is not necessarily an outage, such as a write to a full disk.</summary>
     public void RecordFailure() => Volatile.Write(ref lastFailure, Stopwatch.GetTimestamp());

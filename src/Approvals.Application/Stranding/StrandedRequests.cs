@@ -1,4 +1,3 @@
-using Approvals.Application.Keys;
 using Approvals.Application.People;
 using Approvals.Domain;
 using Approvals.Domain.Participants;
@@ -11,7 +10,7 @@ namespace Approvals.Application.Stranding;
 /// there are. All methods throw <see cref="Journal.JournalUnavailableException"/> if the database is unavailable.
 /// </summary>
 public sealed class StrandedRequests(
-    IMembershipReader members, IMembershipStore store, IApiKeyStore keys, VoterSources sources, TimeProvider time)
+    IMembershipReader members, IMembershipStore store, ApproverKeys keys, VoterSources sources, TimeProvider time)
 {
     private bool CanKnowGroups => sources.HasDirectory || !sources.HasIdentityProvider;
 
@@ -45,14 +44,6 @@ public sealed class StrandedRequests(
         await AllowForOtherVotersAsync(roster, [after], cancellationToken);
         var known = roster.VotersOf(after, without: null);
         return Reachability.StrandsLaterStage(approval, after, known) ? actions.WithStrandingWarning() : actions;
-    }
-
-    /// <summary>Everyone who is known to be able to vote on a request, and the names under which someone else could.</summary>
-    public async Task<KnownVoters> FindVotersAsync(Approval approval, CancellationToken cancellationToken)
-    {
-        var roster = await ReadAsync([approval], CanKnowGroups, cancellationToken);
-        await AllowForOtherVotersAsync(roster, [approval], cancellationToken);
-        return roster.VotersOf(approval, without: null);
     }
 
     /// <summary>The shortages that would exist without a user, if nobody joined whom the server does not know yet.</summary>
@@ -133,14 +124,6 @@ public sealed class StrandedRequests(
     private bool AreLocal(IReadOnlyList<Member> known) =>
         !sources.HasIdentityProvider && known.All(member => member.Source == PersonSource.Local);
 
-    private async Task AddServicesAsync(Roster roster, CancellationToken cancellationToken)
-    {
-        var now = time.GetUtcNow();
-        var stored = (await keys.AllAsync(cancellationToken))
-            .Where(key => !(key.ExpiresAt <= now) && key.Roles.Contains("approver", StringComparer.Ordinal))
-            .Select(key => new Caller(Principal.Service(key.Name), [.. key.Groups.Select(Principal.Group)], Roles.Approver));
-        // A service has one vote, even if it has several keys.
-        var services = stored.Concat(sources.ConfiguredKeys.Where(key => key.Is(Roles.Approver))).GroupBy(key => key.Self);
-        roster.Services.AddRange(services.Select(same => new Caller(same.Key, [.. same.SelectMany(key => key.Groups)], Roles.Approver)));
-    }
+    private async Task AddServicesAsync(Roster roster, CancellationToken cancellationToken) =>
+        roster.Services.AddRange(await keys.ReadAsync(time.GetUtcNow(), cancellationToken));
 }

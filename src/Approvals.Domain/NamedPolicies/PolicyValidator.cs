@@ -98,13 +98,6 @@ public static class PolicyValidator
             }
         }
 
-        var afterTimedStage = request.Stages.Index().SkipWhile(stage => stage.Item.TimeoutMs is null);
-        foreach (var (index, _) in afterTimedStage.Where(stage => stage.Item.TimeoutMs is null))
-        {
-            const string Inherited = "Give this stage its own timeout. Otherwise the deadline of an earlier stage approves the request.";
-            errors.Add($"stages[{index}].timeoutMs", Inherited, when: request.TimeoutAction == TimeoutAction.Approve);
-        }
-
         // Two fallbacks can name the same person, because few requests need both.
         var certain = request.Stages.Select(stage => stage.WithEachRule(rule => rule.Fallback is null ? rule : new Rule([], rule.Min)))
             .Select(StageTrials.CertainPartOf).OfType<Stage>().ToList();

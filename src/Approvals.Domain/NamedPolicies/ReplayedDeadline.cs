@@ -1,5 +1,6 @@
 using Approvals.Domain.Participants;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Silence;
 
 namespace Approvals.Domain.NamedPolicies;
 
@@ -45,7 +46,7 @@ internal static class ReplayedDeadline
         DateTimeOffset? deadline = request.TimeoutIn(0) is { } first ? past.CreatedAt.AddMilliseconds(first) : null;
         for (var stage = 1; isSameRoute && stage <= past.Stage; stage++)
         {
-            var opened = Objections.OpenSince(past with { Stage = stage });
+            var opened = FinalPeriod.OpeningOf(past with { Stage = stage });
             if (!(deadline <= opened) && request.Stages[stage].TimeoutMs is { } timeout)
                 deadline = opened.AddMilliseconds(timeout);
         }

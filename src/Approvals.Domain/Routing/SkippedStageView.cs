@@ -22,7 +22,10 @@ public sealed record SkippedStageView(int Index, string? Name, SkipCause Cause, 
     public static SkipCause? CauseOf(Approval approval, int stage)
     {
         var decision = (approval as Approval.Decided)?.Decision;
-        if (stage < approval.Stage || decision is { Outcome: Outcome.Approved, Cause: Domain.Cause.Votes })
+        if (approval.SilentStages?.Stages.Contains(stage) == true)
+            return SkipCause.Timeout;
+        var endsWithVote = approval.SilentStages is not null && decision is { Cause: Domain.Cause.Timeout, By.Count: > 0 };
+        if (stage < approval.Stage || endsWithVote || decision is { Outcome: Outcome.Approved, Cause: Domain.Cause.Votes })
             return NeededEscalationTarget(approval, stage) ? SkipCause.Escalation : null;
         return decision switch
         {
@@ -69,7 +72,7 @@ public sealed record SkippedStageView(int Index, string? Name, SkipCause Cause, 
         SkipCause.AutoApprove => "an auto-approval rule approved the request",
         SkipCause.AutoReject => "an auto-rejection rule rejected the request",
         SkipCause.Allowance => "an allowance covered the request",
-        SkipCause.Timeout => "the request was approved at its deadline",
+        SkipCause.Timeout => "nobody objected before the deadline",
         SkipCause.Override => "an operator overrode the vote",
         _ => "an escalation target voted in place of the stage's approvers",
     };

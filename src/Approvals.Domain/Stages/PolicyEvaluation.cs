@@ -1,6 +1,7 @@
 using Approvals.Domain.Agreement;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Participants;
+using Approvals.Domain.Requests;
 
 namespace Approvals.Domain.Stages;
 
@@ -37,24 +38,34 @@ internal static class PolicyEvaluation
         }
     }
 
+    /// <summary>If silence can pass a stage, every stage gets its full time.</summary>
+    public static ApprovalEvent.StageOpened NextStage(DecisionContext context)
+    {
+        var approval = context.Approval!;
+        var request = approval.Request;
+        var next = approval.Stage + 1;
+        var timeout = request.TimeoutAction == TimeoutAction.Approve ? request.TimeoutIn(next) : request.Stages[next].TimeoutMs;
+        return new ApprovalEvent.StageOpened(next) { Deadline = timeout is null ? null : approval.DeadlineAfter(context.Now, timeout.Value) };
+    }
+
     private static void CompleteStage(DecisionContext context)
     {
         var approval = context.Approval!;
         if (approval.Stage + 1 < approval.Request.Stages.Count)
         {
-            var timeout = approval.Request.Stages[approval.Stage + 1].TimeoutMs;
-            DateTimeOffset? deadline = timeout is null ? null : approval.DeadlineAfter(context.Now, timeout.Value);
-            context.Raise(new ApprovalEvent.StageOpened(approval.Stage + 1) { Deadline = deadline });
+            context.Raise(NextStage(context));
             return;
         }
 
         var approvals = approval.Votes.Where(vote => vote.Verdict == Verdict.Approve).ToList();
-        context.Raise(new ApprovalEvent.Decided(Outcome.Approved, Cause.Votes, [.. approvals.Select(vote => vote.By)])
+        var cause = approval.SilentStages is null ? Cause.Votes : Cause.Timeout;
+        // An allowance that could cover no request is not granted, so that no page announces it.
+        var canGrant = cause == Cause.Votes && CoveredCall.CanGrant(approval.Request);
+        context.Raise(new ApprovalEvent.Decided(Outcome.Approved, cause, [.. approvals.Select(vote => vote.By)])
         {
             Reason = approvals[^1].Reason,
             Inputs = AgreedInputs.ForDecision(approval) ?? approvals[^1].Inputs,
-            // Nothing is allowed where no later request could be like this one, so that nobody is told that something is.
-            Grants = AllowanceGrant.SmallestOf(approvals) is { } granted && CoveredCall.CanGrant(approval.Request) ? granted : null,
+            Grants = canGrant ? AllowanceGrant.SmallestOf(approvals) : null,
         });
     }
 }

@@ -2,6 +2,7 @@ using Approvals.Domain.Agreement;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Silence;
 using Approvals.Domain.Timers;
 
 namespace Approvals.Domain.Stages;
@@ -9,9 +10,6 @@ namespace Approvals.Domain.Stages;
 /// <summary>Applies the timers that are due.</summary>
 internal static class TimerRules
 {
-    /// <summary>After a longer delay, the server may have been unable to accept an objection.</summary>
-    private static readonly TimeSpan MaxDelayOfApproval = TimeSpan.FromMinutes(5);
-
     /// <summary>Applies them in the order of their due times.</summary>
     public static void ApplyDue(DecisionContext context)
     {
@@ -70,16 +68,23 @@ internal static class TimerRules
             return;
         }
 
-        var obstacle = pending.TimeoutAction == TimeoutAction.Approve ? ObstacleOf(context, due) : null;
-        var outcome = pending.TimeoutAction == TimeoutAction.Approve && obstacle is null ? Outcome.Approved : Outcome.Rejected;
-        var inputs = outcome == Outcome.Approved ? AgreedInputs.ForDecision(pending) : null;
-        context.Raise(new ApprovalEvent.Decided(outcome, Cause.Timeout, []) { Inputs = inputs, Reason = obstacle }, due);
+        var outcome = SilenceRule.AppliesTo(pending) ? SilenceRule.Evaluate(pending, context.Evidence, context.Now) : null;
+        if (outcome is not { Passes: true })
+            context.Raise(new ApprovalEvent.Decided(Outcome.Rejected, Cause.Timeout, []) { Reason = outcome?.Reason }, due);
+        else if (outcome.OpensNextStage)
+            OpenAfterSilence(context, due);
+        else
+            context.Raise(new ApprovalEvent.Decided(Outcome.Approved, Cause.Timeout, []) { Inputs = AgreedInputs.ForDecision(pending) }, due);
     }
 
-    /// <summary>Silence approves only if someone could have objected.</summary>
-    private static string? ObstacleOf(DecisionContext context, DateTimeOffset due) => context.Now - due > MaxDelayOfApproval
-        ? Objections.ServerWasUnavailable
-        : context.SilenceObstacle;
+    private static void OpenAfterSilence(DecisionContext context, DateTimeOffset due)
+    {
+        var pending = context.Pending;
+        var places = SilentQuorum.NearestOf(pending, context.Evidence!, FinalPeriod.Of(pending, context.Now)).PlacesTaken();
+        var opened = PolicyEvaluation.NextStage(context) with { AfterSilence = true, SilentPlaces = places.Count == 0 ? null : places };
+        context.Raise(opened, due);
+        PolicyEvaluation.Advance(context);
+    }
 
     /// <summary>After an outage several reminders may be due at once. People get one for all of them.</summary>
     private static void Remind(DecisionContext context, DateTimeOffset due)

@@ -3,6 +3,7 @@ using Approvals.Domain.Allowances;
 using Approvals.Domain.Delegations;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Silence;
 using Approvals.Domain.Stages;
 using Approvals.Domain.Text;
 
@@ -16,23 +17,19 @@ internal static class VoteRules
     public static GuardResult Cast(DecisionContext context, ApprovalCommand.CastVote command)
     {
         var right = context.Approval is { } approval ? VotingRight.Of(approval, command.Caller) : VotingRight.None;
-        return Guard.MustBeVisible(context, command.Caller)
-            ?? Guard.Replay(context, command)
-            ?? AllowanceRules.MustBeOffered(context, command)
-            ?? Guard.MustBeApprover(context, command.Caller)
-            ?? Guard.MustNotBeOwnRequest(context, command.Caller)
-            ?? Entitled(context, command.Caller, right)
-            ?? Guard.MustNotBeExcludedByReset(context, command.Caller)
-            ?? VotedTheSameBefore(context, command)
-            ?? Guard.MustMatchVersion(context, command)
-            ?? Guard.MustBePending(context)
-            ?? NotVotedYet(context, command.Caller)
-            ?? InOpenStage(context, right)
+        return MayVote(context, command, right)
             ?? Commented(context, command)
             ?? InputRules.MustAgree(context.Approval!, command)
             ?? InputRules.MustBeValid(context.Approval!, command)
             ?? InputRules.MustKeepDefaultsToAllow(context.Approval!, command)
             ?? RecordVote(context, command, right);
+    }
+
+    /// <summary>True if the caller could approve the open stage now, given a valid comment and inputs.</summary>
+    public static bool MayApprove(Approval approval, Caller caller, VotingRight right)
+    {
+        var context = new DecisionContext(approval.Id, approval, approval.UpdatedAt, Guid.Empty);
+        return MayVote(context, new ApprovalCommand.CastVote(caller, Verdict.Approve), right) is null;
     }
 
     public static GuardResult Retract(DecisionContext context, ApprovalCommand.RetractVote command) =>
@@ -47,6 +44,30 @@ internal static class VoteRules
         ?? StageStillOpen(context, command.Caller)
         ?? Limits.Reached(context.Approval!.Retractions, Limits.Retractions, "retractions")
         ?? context.Accept(command, command.Caller, new ApprovalEvent.VoteRetracted(context.Approval!.OwnVoteOf(command.Caller)!.By, context.Approval!.Stage));
+
+    private static GuardResult? MayVote(DecisionContext context, ApprovalCommand.CastVote command, VotingRight right) =>
+        Guard.MustBeVisible(context, command.Caller)
+        ?? Guard.Replay(context, command)
+        ?? AllowanceRules.MustBeOffered(context, command)
+        ?? Guard.MustBeApprover(context, command.Caller)
+        ?? Guard.MustNotBeOwnRequest(context, command.Caller)
+        ?? Entitled(context, command.Caller, right)
+        ?? Guard.MustNotBeExcludedByReset(context, command.Caller)
+        ?? VotedTheSameBefore(context, command)
+        ?? Guard.MustMatchVersion(context, command)
+        ?? Guard.MustBePending(context)
+        ?? NotVotedYet(context, command.Caller)
+        ?? InOpenStage(context, right)
+        ?? NotCountedYet(context, command);
+
+    /// <summary>A rejection is always accepted, because the caller has never agreed.</summary>
+    private static GuardResult? NotCountedYet(DecisionContext context, ApprovalCommand.CastVote command)
+    {
+        const string Detail = "You cannot approve this stage, because your silence has already counted as approval of an earlier one.";
+        return command.Verdict == Verdict.Approve && SilentPlaces.Need(context.Approval!, command.Caller)
+            ? GuardResult.Refused(RefusalCode.AlreadyVoted, Detail)
+            : null;
+    }
 
     private static GuardResult? Entitled(DecisionContext context, Caller caller, VotingRight right)
     {

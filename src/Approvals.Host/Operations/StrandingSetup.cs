@@ -1,9 +1,8 @@
 using Approvals.Application.Changes;
-using Approvals.Application.Journal;
 using Approvals.Application.OutOfOffice;
 using Approvals.Application.Scim;
+using Approvals.Application.Silence;
 using Approvals.Application.Stranding;
-using Approvals.Application.Timers;
 using Approvals.Domain.Principals;
 using Approvals.Host.Configuration;
 
@@ -13,9 +12,10 @@ public static class StrandingSetup
 {
     /// <summary>Registers the services that find requests with too few voters, and those that react to absences and departures.</summary>
     public static IServiceCollection AddStranding(this IServiceCollection services, ServiceSettings settings) => services
-        .AddSingleton(provider => new PauseDetector(provider.GetRequiredService<DatabaseOutage>(), TimeProvider.System))
         .AddSingleton<ServerAvailability>()
-        .AddSingleton<ISilenceCheck, SilenceCheck>()
+        .AddHostedService<AvailabilityWatcher>()
+        .AddSingleton<SilenceEvidenceReader>()
+        .AddSingleton<ISilenceEvidenceReader>(provider => provider.GetRequiredService<SilenceEvidenceReader>())
         .AddSingleton<AffectedRequests>()
         .AddSingleton<IReconciler, AbsenceReconciler>()
         .AddSingleton<IReconciler, DepartureReconciler>()
@@ -27,6 +27,7 @@ public static class StrandingSetup
         var auth = settings.Auth;
         var channels = settings.Channels;
         var hasProvider = auth.Oidc is not null || auth.Jwt.Authority is not null || auth.Scim is not null || auth.DevSignIn;
+        services.AddSingleton<ApproverKeys>().AddSingleton<AskedApprovers>();
         return services.AddSingleton<StrandedRequests>().AddSingleton<UnmetPolicies>().AddSingleton(provider => new VoterSources
         {
             HasIdentityProvider = hasProvider,

@@ -30,6 +30,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time, ILo
         [NewFeature.Governance] = new(database, time, log, since: 46),
         [NewFeature.Alternatives] = new(database, time, log, since: 47),
         [NewFeature.Logins] = new(database, time, log, since: 48),
+        [NewFeature.SilentStages] = new(database, time, log, since: 49),
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)

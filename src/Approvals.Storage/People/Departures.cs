@@ -8,14 +8,6 @@ namespace Approvals.Storage.People;
 
 internal sealed class Departures(SqlDatabase database) : IDepartures
 {
-    public Task<IReadOnlyList<Principal>> DeactivatedSinceAsync(DateTimeOffset since, CancellationToken cancellationToken) =>
-        database.Requests.QueryAsync(
-            $"""
-            SELECT DISTINCT subject FROM admin_log
-            WHERE type IN ('account.deactivated', 'user.deactivated') AND {AdminLogSql.Since("@since")} AND subject IS NOT NULL
-            """,
-            new { since }, row => Principal.Parse(row.GetString(0)), cancellationToken);
-
     public Task<IReadOnlyList<Guid>> FindAbandonedAsync(CancellationToken cancellationToken) =>
         database.Lists.QueryAsync(
             """
@@ -25,21 +17,6 @@ internal sealed class Departures(SqlDatabase database) : IDepartures
               AND NOT EXISTS (SELECT 1 FROM person_names h WHERE h.name = n.name AND h.until IS NULL AND h.since <= r.created_at)
             """,
             null, row => row.GetGuid(0), cancellationToken);
-
-    public async Task<bool> MayHaveLostObjectionsAsync(DateTimeOffset since, CancellationToken cancellationToken) =>
-        RestoreEntries.HasIncomplete(await database.Requests.QueryAsync(
-            RestoreEntries.Sql + " AND at >= @since", new { since }, row => row.GetString(0), cancellationToken));
-
-    public Task<IReadOnlyList<Principal>> DeactivatorsOfAsync(IReadOnlyList<Principal>? names, CancellationToken cancellationToken) =>
-        database.Requests.QueryAsync(
-            $"""
-            SELECT DISTINCT l.actor FROM local_accounts a JOIN admin_log l ON l.subject = a.name
-            WHERE l.type = 'account.deactivated' AND l.actor IS NOT NULL AND (@isAny OR EXISTS (
-              SELECT 1 FROM {database.Dialect.Items("@names")}
-              WHERE item.value = a.name OR {database.Dialect.Contains("a.groups", "item.value")}))
-            """,
-            new { isAny = names is null, names = (names ?? []).Select(name => name.Text).ToArray() },
-            row => Principal.Parse(row.GetString(0)), cancellationToken);
 
     public async Task<IReadOnlySet<Principal>> FindSignedOutAsync(CancellationToken cancellationToken)
     {
@@ -57,18 +34,4 @@ internal sealed class Departures(SqlDatabase database) : IDepartures
         static IEnumerable<string> GroupsIn(string payload) =>
             AdminPayload.Parse(payload).Before?[SignOuts.GroupsField]?.AsArray().Select(group => (string)group!) ?? [];
     }
-
-    public async Task<bool> HasFormerMemberAsync(Principal? group, CancellationToken cancellationToken) =>
-        await HasDeactivatedMemberAsync(group, cancellationToken)
-        || (await FindSignedOutAsync(cancellationToken)).Any(name => group is null || name == group);
-
-    private Task<bool> HasDeactivatedMemberAsync(Principal? group, CancellationToken cancellationToken) =>
-        database.Requests.QuerySingleOrDefaultAsync(
-            $"""
-            SELECT EXISTS (
-              SELECT 1 FROM local_accounts a JOIN people p ON p.id = a.person_id
-              WHERE p.left_at IS NOT NULL AND a.roles & {(int)Roles.Approver} <> 0
-                AND {(group is null ? "true" : database.Dialect.Contains("a.groups", "CAST(@name AS text)"))})
-            """,
-            new { name = group?.Text }, row => row.GetBoolean(0), cancellationToken);
 }

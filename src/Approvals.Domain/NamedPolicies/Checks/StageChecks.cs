@@ -80,8 +80,6 @@ public static class StageChecks
             yield return "autoApprove can approve the request first";
         if (!alwaysNeedsVotes && document.Allowance is not null)
             yield return "an allowance can approve the request";
-        if (terms.TimeoutAction == TimeoutAction.Approve && terms.HasTimeout())
-            yield return "a timeout approves the request";
         var outsiders = terms.Escalation.SelectMany(level => level.To).Distinct().ToList();
         outsiders.RemoveAll(target => CountsForAllRules(target, stage));
         if (outsiders.Count > 0)

@@ -1,0 +1,79 @@
+using Approvals.Application.People;
+using Approvals.Application.Stranding;
+using Approvals.Domain;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Silence;
+
+namespace Approvals.Application.Silence;
+
+/// <summary>Reads the people and services that the open stage of a request asks, including delegates and escalation targets.</summary>
+public sealed class AskedApprovers(
+    IMembershipReader members, IMembershipStore people, ISilenceStore store, ApproverKeys keys, VoterSources sources)
+{
+    /// <summary>A request can exclude its requester, its initiator, ten more starters and the owner of its key.</summary>
+    private const int MostExcluded = 13;
+
+    /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
+    public async Task<SilenceEvidence> AddToAsync(
+        SilenceEvidence evidence, Approval approval, FinalPeriod period, CancellationToken cancellationToken)
+    {
+        var rules = approval.OpenStage.Rules;
+        var asked = rules.SelectMany(rule => rule.From)
+            .Concat(approval.Request.Escalation.SelectMany(level => level.To))
+            .Union(approval.Delegations.Where(delegation => delegation.IsActive).Select(delegation => delegation.To))
+            .ToList();
+        var users = await members.FindAsync(asked, cancellationToken);
+        var found = users.Values.ToList();
+        List<Principal?> groups = [.. asked.Where(name => name.Kind == PrincipalKind.Group)];
+        if (rules.Any(rule => rule.IsAnyone))
+            groups.Add(null);
+        var enough = SilenceRule.MostApprovals(approval.Request) + approval.Votes.Count + approval.Delegations.Count + MostExcluded;
+        foreach (var group in groups)
+            found.AddRange(await ListAsync(group, enough, member => evidence.WasPresent(member.ToCaller(), period), cancellationToken));
+
+        var hasOpenSignIn = sources is { AcceptsTokens: true, HasDirectory: false };
+        var absent = asked.Where(name => !users.ContainsKey(name) && !found.Exists(member => member.Groups.Contains(name)));
+        return evidence with
+        {
+            People = [.. found.Where(CanVote).Select(CallerOf), .. await keys.ReadAsync(period.End, cancellationToken)],
+            HasOpenSignIn = hasOpenSignIn,
+            NeverKnown = hasOpenSignIn && approval.Request.Policy is null ? await FindNeverKnownAsync(absent, cancellationToken) : [],
+        };
+    }
+
+    private static bool CanVote(Member member) => member.CanApprove || member is { IsTrustedApprover: true, IsInvited: false };
+
+    private static Caller CallerOf(Member member) => member.ToCaller() with { Roles = member.Roles | Roles.Approver };
+
+    /// <summary>Reads a group only until it has enough members whose silence counts.</summary>
+    private async Task<List<Member>> ListAsync(Principal? group, int enough, Func<Member, bool> isPresent, CancellationToken cancellationToken)
+    {
+        List<Member> present = [];
+        Principal? after = null;
+        for (var size = enough; present.Count < enough; size *= 2)
+        {
+            var page = await members.ListMembersAsync(group, after, size, cancellationToken);
+            present.AddRange(page.Where(member => CanVote(member) && isPresent(member)));
+            if (page.Count < size)
+                break;
+            after = page[^1].Name;
+        }
+
+        return present;
+    }
+
+    private async Task<List<Principal>> FindNeverKnownAsync(IEnumerable<Principal> names, CancellationToken cancellationToken)
+    {
+        List<Principal> unknown = [];
+        foreach (var name in names.Where(name => name.Kind != PrincipalKind.Service))
+        {
+            if (await members.IsKnownAsync(name, cancellationToken) || await store.IsLoggedAsync(name, cancellationToken))
+                continue;
+            // An erasure leaves nothing but the sign-out.
+            if (!name.IsUser || (await people.LoadAsync([name], cancellationToken))[0].Access.Permissions is null)
+                unknown.Add(name);
+        }
+
+        return unknown;
+    }
+}

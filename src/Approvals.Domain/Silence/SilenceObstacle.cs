@@ -1,0 +1,18 @@
+namespace Approvals.Domain.Silence;
+
+/// <summary>Why silence does not pass a stage.</summary>
+public enum SilenceObstacle
+{
+    Rejection,
+
+    /// <summary>A version before 0.5.0 opened the stage shortly before the deadline of the previous one.</summary>
+    TooLittleTime,
+
+    TooFewApprovers,
+    Outage,
+    Restore,
+    OlderNode,
+
+    /// <summary>The decision was made without the evidence.</summary>
+    NoEvidence,
+}

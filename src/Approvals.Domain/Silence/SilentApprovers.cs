@@ -1,0 +1,69 @@
+using Approvals.Domain.Participants;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Voting;
+
+namespace Approvals.Domain.Silence;
+
+/// <summary>Finds who has not voted in the open stage, but could have voted throughout the final period.</summary>
+internal sealed class SilentApprovers
+{
+    private readonly SilenceEvidence evidence;
+    private readonly FinalPeriod period;
+    private readonly Approval atStart;
+    private readonly Approval atEnd;
+
+    public SilentApprovers(Approval approval, SilenceEvidence evidence, FinalPeriod period)
+    {
+        this.evidence = evidence;
+        this.period = period;
+        var level = EscalationLevelAt(approval, period.Start);
+        atEnd = approval with { EscalationLevel = Math.Max(level, approval.EscalationLevel) };
+        // A delegation that was in force for a part of the period gives its vote to neither side.
+        var delegations = approval.Delegations.Where(delegation => delegation.At <= period.Start || !delegation.IsActive)
+            .Select(delegation => delegation.RevokedAt > period.Start ? delegation with { RevokedAt = null } : delegation);
+        atStart = approval with { EscalationLevel = level, Delegations = [.. delegations] };
+    }
+
+    /// <summary>The escalation targets that had joined when the period began.</summary>
+    public IEnumerable<Principal> Joined => atStart.Joined;
+
+    /// <summary>The voters that stand for any number of people whom the server cannot list.</summary>
+    public IEnumerable<Voter> Unlisted => evidence.ReachedGroups
+        .Concat(NeverKnown.Where(name => name.Kind == PrincipalKind.Group))
+        .Select(group => new Voter([group], ApprovedIn: null))
+        .Concat(TrustsUnknownNames ? [new Voter([], ApprovedIn: null)] : []);
+
+    private bool TrustsUnknownNames => evidence.HasOpenSignIn && atEnd.Request.Policy is null;
+
+    private IEnumerable<Principal> NeverKnown => TrustsUnknownNames ? evidence.NeverKnown : [];
+
+    /// <summary>Each silent person or service, with the principals that they held throughout the period.</summary>
+    public IEnumerable<(Caller Caller, Voter Voter)> Listed()
+    {
+        var unknown = NeverKnown.Where(name => name.IsUser).Select(name => new Caller(name, [], Roles.Approver));
+        foreach (var caller in evidence.People.Concat(unknown).DistinctBy(caller => caller.Person?.Id ?? (object)caller.Self))
+        {
+            if (!evidence.WasPresent(caller, period) || atStart.DelegationFrom(caller) is not null)
+                continue;
+            var right = VotingRight.Of(atEnd, caller);
+            if (!VoteRules.MayApprove(atEnd, caller, right))
+                continue;
+            var earlier = caller with { Groups = [.. caller.Groups.Where(group => !evidence.HasChanged(group, period))] };
+            var principals = right.Principals.Intersect(VotingRight.Of(atStart, earlier).Principals);
+            yield return (caller, new Voter([.. principals], ApprovedIn: null, right.CountsForOpenRules));
+        }
+    }
+
+    /// <summary>The state does not say when a level was taken, so this counts the levels that were certainly taken by a time.</summary>
+    private static int EscalationLevelAt(Approval approval, DateTimeOffset time)
+    {
+        var levels = approval.Request.Escalation.ToList();
+        var wasTakenAfterVote = approval.EscalationLevel > ScheduledBy(approval.UpdatedAt);
+        var lastVote = approval.Votes.Select(vote => vote.At).Append(FinalPeriod.OpeningOf(approval)).Max();
+        var takenBy = approval.Retractions == 0 ? lastVote : approval.UpdatedAt;
+        return wasTakenAfterVote && takenBy <= time ? Math.Max(approval.EscalationLevel, ScheduledBy(time)) : ScheduledBy(time);
+
+        int ScheduledBy(DateTimeOffset at) =>
+            levels.FindLastIndex(level => level.AfterMs is { } after && approval.CreatedAt.AddMilliseconds(after) <= at) + 1;
+    }
+}
