@@ -23,7 +23,8 @@ public static class Decider
     /// <param name="commandId">The same for every repeat of this command by the transport; empty if the command is sent only once.</param>
     /// <param name="evidence">See <see cref="DecisionContext.Evidence"/>.</param>
     public static DecisionResult Decide(
-        Guid id, Approval? approval, ApprovalCommand command, DateTimeOffset now, Guid commandId = default, SilenceEvidence? evidence = null)
+        Guid id, Approval? approval, ApprovalCommand command, DateTimeOffset now, Guid commandId = default,
+        SilenceEvidence? evidence = null)
     {
         var context = new DecisionContext(id, approval, now, commandId) { Evidence = evidence };
         TimerRules.ApplyDue(context);

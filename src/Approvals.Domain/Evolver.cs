@@ -126,8 +126,11 @@ public static class Evolver
         ResetBy = vote.ResetBy,
     };
 
-    private static SilentStages AfterSilence(Approval approval, ApprovalEvent.StageOpened opened, DateTimeOffset at) => new(
-        [.. approval.SilentStages?.Stages ?? [], approval.Stage], at, [.. approval.SilentStages?.Places ?? [], .. opened.SilentPlaces ?? []]);
+    private static SilentStages AfterSilence(Approval approval, ApprovalEvent.StageOpened opened, DateTimeOffset at)
+    {
+        var earlier = approval.SilentStages ?? new SilentStages([], at, []);
+        return new SilentStages([.. earlier.Stages, approval.Stage], at, [.. earlier.Places, .. opened.SilentPlaces ?? []]);
+    }
 
     private static Approval Escalate(Approval approval, ApprovalEvent.Escalated escalated) => approval switch
     {

@@ -46,7 +46,8 @@ public sealed class AskedApprovers(
     private static Caller CallerOf(Member member) => member.ToCaller() with { Roles = member.Roles | Roles.Approver };
 
     /// <summary>Reads a group only until it has enough members whose silence counts.</summary>
-    private async Task<List<Member>> ListAsync(Principal? group, int enough, Func<Member, bool> isPresent, CancellationToken cancellationToken)
+    private async Task<List<Member>> ListAsync(
+        Principal? group, int enough, Func<Member, bool> isPresent, CancellationToken cancellationToken)
     {
         List<Member> present = [];
         Principal? after = null;

@@ -8,8 +8,9 @@ namespace Approvals.Storage.Silence;
 
 internal sealed class SilenceStore(SqlDatabase database) : ISilenceStore
 {
-    public Task<DateTimeOffset?> ReadAvailableSinceAsync(CancellationToken cancellationToken) => database.Requests.QuerySingleOrDefaultAsync(
-        "SELECT available_since FROM server_availability", null, row => (DateTimeOffset?)row.Time(0), cancellationToken);
+    public Task<DateTimeOffset?> ReadAvailableSinceAsync(CancellationToken cancellationToken) =>
+        database.Requests.QuerySingleOrDefaultAsync(
+            "SELECT available_since FROM server_availability", null, row => (DateTimeOffset?)row.Time(0), cancellationToken);
 
     public Task RecordGapAsync(DateTimeOffset end, CancellationToken cancellationToken) => database.Requests.ExecuteAsync(
         """
@@ -28,7 +29,9 @@ internal sealed class SilenceStore(SqlDatabase database) : ISilenceStore
             WHERE {AdminLogSql.Since("@since")} AND subject IS NOT NULL AND type NOT IN ('account.unlocked', 'group.member-removed')
             ORDER BY position
             """,
-            new { since }, row => (At: row.Time(0), Name: row.IsDBNull(2) ? row.GetString(1) : MemberIn(row.GetString(2))), cancellationToken);
+            new { since },
+            row => (At: row.Time(0), Name: row.IsDBNull(2) ? row.GetString(1) : MemberIn(row.GetString(2))),
+            cancellationToken);
         var changes = new Dictionary<Principal, DateTimeOffset>();
         foreach (var (at, name) in entries)
         {
@@ -42,13 +45,15 @@ internal sealed class SilenceStore(SqlDatabase database) : ISilenceStore
     }
 
     public Task<bool> IsLoggedAsync(Principal name, CancellationToken cancellationToken) => database.Requests.QuerySingleOrDefaultAsync(
-        "SELECT EXISTS (SELECT 1 FROM admin_log WHERE subject = @name)", new { name = name.Text }, row => row.GetBoolean(0), cancellationToken);
+        "SELECT EXISTS (SELECT 1 FROM admin_log WHERE subject = @name)",
+        new { name = name.Text }, row => row.GetBoolean(0), cancellationToken);
 
     public async Task<bool> MayHaveLostVotesAsync(DateTimeOffset since, CancellationToken cancellationToken) =>
         RestoreEntries.HasIncomplete(await database.Requests.QueryAsync(
             RestoreEntries.Sql + " AND at >= @since", new { since }, row => row.GetString(0), cancellationToken));
 
-    public Task<IReadOnlyList<Principal>> FindReachedGroupsAsync(Approval approval, bool withPending, CancellationToken cancellationToken) =>
+    public Task<IReadOnlyList<Principal>> FindReachedGroupsAsync(
+        Approval approval, bool withPending, CancellationToken cancellationToken) =>
         database.Requests.QueryAsync(
             """
             SELECT DISTINCT recipient FROM approval_notifications

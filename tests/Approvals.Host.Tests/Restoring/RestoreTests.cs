@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Approvals.Application.Reading;
-using Approvals.Application.Timers;
+using Approvals.Application.Silence;
 using Approvals.Host.Tests.Accounts;
 using Approvals.Host.Tests.TwoPerson;
 using Approvals.Testing;
@@ -87,7 +87,7 @@ public sealed class RestoreTests
 
         var services = server.Site.Host.Services;
         var request = await services.GetRequiredService<IApprovalReader>().FindAsync(id, default);
-        (await services.GetRequiredService<ISilenceCheck>().FindObstacleAsync(request!, default) is null).ShouldBe(carriesOver);
+        (await services.GetRequiredService<SilenceEvidenceReader>().ForecastAsync(request!, default))!.Passes.ShouldBe(carriesOver);
     }
 
     [MatrixTheory]

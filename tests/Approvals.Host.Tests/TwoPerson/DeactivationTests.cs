@@ -33,7 +33,7 @@ public sealed class DeactivationTests
         {
             var decision = await DecisionAsync(olga, approvers);
             $"{decision.GetProperty("outcome")} {decision.GetProperty("cause")}".ShouldBe("rejected timeout", approvers);
-            decision.GetProperty("reason").GetString()!.ShouldContain("approvers were deactivated");
+            decision.GetProperty("reason").GetString()!.ShouldContain("too few approvers");
         }
 
         await AdminSite.ShowsAsync(sam, "/notifications", "bob@example.com");
@@ -70,14 +70,14 @@ public sealed class DeactivationTests
         await using var site = await LocalSite.StartAsync("sqlite");
         using var olga = await site.JoinAsync("olga@example.com", ["operator", "requester"]);
         (await site.JoinAsync("ann@example.com")).Dispose();
-        var request = await AskAsync(olga, "user:ann@example.com", timeoutMs: 120_000);
+        var request = await AskAsync(olga, "user:ann@example.com", timeoutMs: 60_000);
         await DeactivateAsync(olga, "ann");
         (await site.JoinAsync("ann@example.com")).Dispose();
 
-        site.Host.AdvanceClock(TimeSpan.FromMinutes(2));
+        site.Host.AdvanceClock(TimeSpan.FromMinutes(1));
 
-        (await DecidedAsync(olga, request)).GetProperty("reason").GetString()!.ShouldContain("approvers were deactivated");
-        (await olga.GetAsync(request["/api".Length..])).VisibleText().ShouldContain("approvers were deactivated");
+        (await DecidedAsync(olga, request)).GetProperty("reason").GetString()!.ShouldContain("too few approvers");
+        (await olga.GetAsync(request["/api".Length..])).VisibleText().ShouldContain("too few approvers");
     }
 
     [Fact]

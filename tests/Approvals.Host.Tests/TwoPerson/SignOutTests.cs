@@ -28,7 +28,7 @@ public sealed class SignOutTests
         var created = await AskAsync();
         ApproverOf(created).ShouldBe("group:owners-core");
         var decided = await site.CallAsync(Rita, HttpMethod.Get, $"/api/approvals/{created.GetProperty("id")}/decision?wait=30");
-        decided.Text.ShouldContain("approvers were deactivated or had no access");
+        decided.Text.ShouldContain("1 missing from group:owners-core");
 
         async Task<JsonElement> AskAsync() => (await site.CallAsync(
             Rita, HttpMethod.Post, "/api/approvals", new { title = "Deploy", policy = "core", context = new { project = "core" } })).Json;
