@@ -48,6 +48,18 @@ public sealed class CheckerTests
             (() => Asked().With(scenario => scenario.SettledPeriods.Add(new SettledPeriod(Micro(60), Micro(150), IsMoving: false))).Decided("rejected", "timeout", at: RecordedExample.Start.AddSeconds(123)), "2.0 s late"),
         ["a timeout fires four seconds late although its shard only moved"] =
             (() => Asked().With(scenario => scenario.SettledPeriods.Add(new SettledPeriod(Micro(60), Micro(150), IsMoving: true))).Decided("rejected", "timeout", at: RecordedExample.Start.AddSeconds(125)), "4.0 s late"),
+        ["silence approves although only one approver is left"] = (
+            () => Veto().Delegates(RecordedExample.Ann, RecordedExample.Cleo).Delegates(RecordedExample.Bob, RecordedExample.Cleo)
+                .Decided("approved", "timeout", at: RecordedExample.Start.AddSeconds(121)),
+            "a timeout was to make it rejected"),
+        ["silence rejects although nothing was disturbed"] =
+            (() => Veto().Decided("rejected", "timeout", at: RecordedExample.Start.AddSeconds(121)), "a timeout was to make it approved"),
+        ["silence skips a stage"] = (
+            () => Veto(hasSecondStage: true).Decided("approved", "timeout", at: RecordedExample.Start.AddSeconds(121)),
+            "a timeout was to make it open the next stage"),
+        ["a timeout blames an outage that ended before the final period"] = (
+            () => BlamesAnOutage().With(scenario => scenario.Faults.Add(new Fault("database down", Micro(1), Micro(2), Halts: true))),
+            "there was no fault"),
         ["a timeout blames an outage that did not occur"] = (BlamesAnOutage, "there was no fault"),
         ["a timeout never fires"] = (() => Asked(), "still pending"),
         ["a timeout takes the other action"] = (() => Asked().Decided("approved", "timeout", at: RecordedExample.Start.AddSeconds(121)), "a timeout was to make it rejected"),
@@ -113,6 +125,7 @@ public sealed class CheckerTests
             () => Asked().With(scenario => scenario.SettledPeriods.Add(new SettledPeriod(Micro(60), Micro(150), IsMoving: true))).Decided("rejected", "timeout", at: RecordedExample.Start.AddSeconds(123)),
         ["timed out late while the database was down"] =
             () => Asked().With(scenario => scenario.Faults.Add(new Fault("database down", Micro(60), Micro(150), Halts: true))).Decided("rejected", "timeout", at: RecordedExample.Start.AddSeconds(170)),
+        ["silence approves"] = () => Veto().Decided("approved", "timeout", at: RecordedExample.Start.AddSeconds(121)),
         ["a timeout blames an outage in its last minute"] =
             () => BlamesAnOutage().With(scenario => scenario.Faults.Add(new Fault("database down", Micro(70), Micro(80), Halts: true))),
         ["cancelled"] = () => Asked().Decided("cancelled", "cancel", RecordedExample.Requester).AddOperation(Verb.Cancel, RecordedExample.Requester),
@@ -153,11 +166,14 @@ public sealed class CheckerTests
 
     private static RecordedExample Approved() => Asked().Approves(RecordedExample.Ann).Approves(RecordedExample.Bob).Decided("approved", "votes");
 
+    private static RecordedExample Veto(bool hasSecondStage = false) =>
+        new RecordedExample { TimeoutAction = "approve", HasSecondStage = hasSecondStage }.Created();
+
     private static RecordedExample TimedOut() => Asked().Decided("rejected", "timeout", at: RecordedExample.Start.AddSeconds(122));
 
     private static long Micro(int seconds) => (RecordedExample.Start.AddSeconds(seconds) - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
 
     private static RecordedExample BlamesAnOutage() => Asked().AddEvent(
-        "decided", actor: null, new { outcome = "rejected", cause = "timeout", reason = JustificationCheck.OutageReason },
+        "decided", actor: null, new { outcome = "rejected", cause = "timeout", reason = TimeoutCheck.OutageReason },
         RecordedExample.Start.AddSeconds(121));
 }

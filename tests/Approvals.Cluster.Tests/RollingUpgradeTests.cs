@@ -43,7 +43,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         var (history, content) = (RecordedHistory.Read(cluster.HistoryFile), await cluster.ReadContentAsync());
         output.WriteLine($"{history.Operations.Count} operations ({recorder.Count(End.Ok)} acknowledged, {recorder.Count(End.Fail)} refused, {recorder.Count(End.Unknown)} without "
             + $"an answer), {content.Approvals.Count} approvals, {clients.Waiters.NotifiedCount} waiters notified");
-        Checker.Check(history, content).ShouldBeEmpty();
+        Checker.Check(new CheckedRun(history, content, DeadlineBounds.Generous) { HasOlderNodes = true }).ShouldBeEmpty();
         cluster.Nodes.ShouldAllBe(node => node.Host.Starts == 2, "no node had to restart a second time");
     }
 

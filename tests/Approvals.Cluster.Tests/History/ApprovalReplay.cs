@@ -93,10 +93,6 @@ internal sealed class ApprovalReplay
     /// <summary>True if the open stage or a later one is mandatory.</summary>
     public bool AwaitsMandatoryStage(ReplayedState state) => IsMandatory.Skip(state.Stage).Contains(true);
 
-    /// <summary>True if a stage after the open one has its own timeout.</summary>
-    public bool AwaitsStageWithOwnTime(ReplayedState state) =>
-        Request.Entries("stages").Skip(state.Stage + 1).Any(stage => stage.Member("timeoutMs") is not null);
-
     /// <summary>The state at a version; null if the version was never reached.</summary>
     public ReplayedState? At(int version) => version >= 1 && version <= States.Count ? States[version - 1] : null;
 
@@ -143,7 +139,10 @@ internal sealed class ApprovalReplay
             "delegated" => next with { Delegations = [.. DelegationsOfOthers(next, replayedEvent), (replayedEvent.Text("from")!, replayedEvent.Text("to")!)] },
             "delegation-revoked" => next with { Delegations = [.. DelegationsOfOthers(next, replayedEvent)] },
             "commented" => next with { Comments = [.. next.Comments, (replayedEvent.Text("by")!, replayedEvent.Text("text")!)] },
-            "stage-opened" => Open(next, replayedEvent.Event.GetProperty("stage").GetInt32()),
+            "stage-opened" => Open(next, replayedEvent.Event.GetProperty("stage").GetInt32()) with
+            {
+                HasSilentStage = next.HasSilentStage || replayedEvent.IsTimeout,
+            },
             "escalated" => next with
             {
                 Joined = [.. next.Joined, .. replayedEvent.Event.GetProperty("to").EnumerateArray().Select(name => name.GetString()!)],
@@ -180,14 +179,13 @@ internal sealed class ApprovalReplay
         state.Delegations.Where(delegation => delegation.From != replayedEvent.Text("from"));
 
     /// <summary>The deadline is computed from the stage, and not read from the event.</summary>
-    private ReplayedState Open(ReplayedState state, int stage) => state with
+    private ReplayedState Open(ReplayedState state, int stage)
     {
-        Stage = stage,
-        Deadline = Request.Entries("stages").ElementAtOrDefault(stage) is { ValueKind: JsonValueKind.Object } opened
-            && opened.Member("timeoutMs") is { } timeout
-                ? state.At.AddMilliseconds(timeout.GetInt64())
-                : state.Deadline,
-    };
+        var timeouts = Request.Entries("stages").Take(stage + 1).Select(opened => opened.Member("timeoutMs")?.GetInt64()).ToList();
+        var inherited = timeouts.FindLast(timeout => timeout is not null) ?? TimeoutMs;
+        var time = TimeoutAction == "approve" ? inherited : timeouts.ElementAtOrDefault(stage);
+        return state with { Stage = stage, Deadline = time is null ? state.Deadline : state.At.AddMilliseconds(time.Value) };
+    }
 
     private StandingVote VoteOf(ReplayedEvent replayedEvent, ReplayedState state) => new(
         replayedEvent.Text("by")!, replayedEvent.Text("verdict")!, replayedEvent.Event.GetProperty("stage").GetInt32(), VotingRightsOf(replayedEvent.Text("by")!, state));

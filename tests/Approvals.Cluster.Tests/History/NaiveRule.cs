@@ -9,8 +9,9 @@ internal static class NaiveRule
         state = InOpenStage(replay, state);
         if (state.Votes.Count(vote => vote.Verdict == "reject") >= replay.MinRejections)
             return "decided rejected votes";
+        var cause = state.HasSilentStage ? "timeout" : "votes";
         if (IsComplete(replay, state))
-            return state.Stage + 1 < replay.Stages.Count ? "stage-opened" : "decided approved votes";
+            return state.Stage + 1 < replay.Stages.Count ? "stage-opened" : $"decided approved {cause}";
         if (IsReachable(replay, state))
             return null;
         var canEscalate = replay.Escalation.Count > Levels(replay, state) && !replay.IsMandatory[state.Stage];
@@ -27,7 +28,7 @@ internal static class NaiveRule
     private static int Levels(ApprovalReplay replay, ReplayedState state) =>
         replay.Events.Count(replayedEvent => replayedEvent.Type == "escalated" && replayedEvent.Version <= state.Version);
 
-    private static bool IsComplete(ApprovalReplay replay, ReplayedState state) => replay.Sets[state.Stage].Exists(rules =>
+    public static bool IsComplete(ApprovalReplay replay, ReplayedState state) => replay.Sets[state.Stage].Exists(rules =>
         replay.SharesVotes[state.Stage] ? IsMetBySharedVotes(rules, state) : IsMet(rules, state));
 
     private static bool IsMetBySharedVotes(List<PolicyRule> rules, ReplayedState state) =>

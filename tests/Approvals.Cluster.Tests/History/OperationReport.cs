@@ -12,6 +12,7 @@ internal sealed class OperationReport(CheckedRun run)
         ("requests that skipped a conditional stage", Requests(replay => replay.Policy is not null && replay.Stages.Count == 1)),
         ("requests with a mandatory stage", Requests(replay => replay.HasMandatoryStage)),
         ("timeouts that a mandatory stage kept from approving", Requests(IsKeptFromApproving)),
+        ("stages that passed by silence and opened another", Requests(replay => replay.States[^1].HasSilentStage)),
         ("requests with alternatives", Requests(replay => replay.Sets.Any(sets => sets.Count > 1))),
         ("requests with shared votes", Requests(replay => replay.SharesVotes.Contains(true))),
         ("requests rejected by a rule", Requests(replay => replay.IsRejectedAutomatically)),

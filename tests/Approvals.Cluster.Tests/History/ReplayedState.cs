@@ -9,6 +9,9 @@ internal sealed record ReplayedState
 
     public int Stage { get; init; }
 
+    /// <summary>True if an earlier stage has passed by silence.</summary>
+    public bool HasSilentStage { get; init; }
+
     public string Status { get; init; } = "pending";
 
     public DateTimeOffset? Deadline { get; init; }

@@ -20,19 +20,20 @@ internal sealed class LoadClients
     {
         Waiters = new Waiters(recorder, chooseEndpoint);
         var users = new LoadUsers(recorder, company);
+        var signedIn = Task.Run(() => users.SignInAsync(chooseEndpoint));
         var sharedApprovals = new SharedApprovals(approvals);
         this.clients = [.. Enumerable.Range(0, clients + deadlineClients).Select(number =>
         {
             var random = new Random(seed + number);
             var recording = new RecordingClient(recorder, chooseEndpoint, Random.Shared);
             var client = new Client(number, users, sharedApprovals, Waiters, recording, random, areHasty) { SendsAmounts = !hasOlderNodes };
-            return Task.Run(() => number < clients ? client.RunAsync(stop.Token) : client.CreateUnattendedAsync(stop.Token));
+            return AfterAsync(signedIn, () => number < clients ? client.RunAsync(stop.Token) : client.CreateUnattendedAsync(stop.Token));
         })];
         foreach (var number in Enumerable.Range(clients + deadlineClients, policyClients))
         {
             var recording = new RecordingClient(recorder, chooseEndpoint, Random.Shared);
             var client = new PolicyClient(number, users, sharedApprovals, recording, new Random(seed + number));
-            this.clients.Add(Task.Run(() => client.RunAsync(stop.Token)));
+            this.clients.Add(AfterAsync(signedIn, () => client.RunAsync(stop.Token)));
         }
     }
 
@@ -46,4 +47,10 @@ internal sealed class LoadClients
         await Task.WhenAll(clients);
         await Waiters.FinishAsync(waiterLimit ?? DeadlineBounds.Generous.Recovery);
     }
+
+    private static Task AfterAsync(Task first, Func<Task> work) => Task.Run(async () =>
+    {
+        await first;
+        await work();
+    });
 }

@@ -1,5 +1,6 @@
 using Approvals.Cluster.Tests.History;
 using Approvals.Cluster.Tests.Support;
+using Approvals.Testing;
 
 namespace Approvals.Cluster.Tests.Load;
 
@@ -35,10 +36,17 @@ internal sealed class LoadUsers
     /// <summary>The members of a team, always in the same order.</summary>
     public IReadOnlyList<Person> Team(int team) => [.. Approvers.Skip(team * PerTeam).Take(PerTeam)];
 
+    /// <summary>Makes the approvers known to the server, because only the silence of a known member counts.</summary>
+    public async Task SignInAsync(Func<Endpoint> chooseEndpoint)
+    {
+        foreach (var approver in Approvers)
+            await Eventually.Async(async () => (await approver.GetAsync(chooseEndpoint().Client, "/api/preferences")).Status == 200);
+    }
+
     private Person Add(Recorder recorder, string name, string[] groups, string role)
     {
         recorder.AddActor(new Actor("user:" + name, groups));
-        var person = new Person(name, Testing.Tokens.Create(name, [role], [.. groups.Select(group => group["group:".Length..])]));
+        var person = new Person(name, Tokens.Create(name, [role], [.. groups.Select(group => group["group:".Length..])]));
         byName["user:" + name] = person;
         return person;
     }

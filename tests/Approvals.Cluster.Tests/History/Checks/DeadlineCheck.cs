@@ -51,7 +51,7 @@ internal static class DeadlineCheck
     /// <summary>Checks timeouts against the clocks of the clients, because the journal cannot prove its own times.</summary>
     private static IEnumerable<string> Seen(Guid id, ApprovalReplay replay, CheckedRun run)
     {
-        if (replay.Decided?.Text("cause") != "timeout" || replay.At(replay.Decided.Version - 1)!.Deadline is not { } deadline)
+        if (replay.Decided is not { IsTimeout: true } || replay.At(replay.Decided.Version - 1)!.Deadline is not { } deadline)
             yield break;
         foreach (var operation in run.On(id))
         {
@@ -62,7 +62,7 @@ internal static class DeadlineCheck
 
     private static DateTimeOffset? Due(ApprovalReplay replay, ReplayedState before, ReplayedEvent replayedEvent) => replayedEvent.Type switch
     {
-        "decided" when replayedEvent.Text("cause") == "timeout" => before.Deadline,
+        _ when replayedEvent.IsTimeout => before.Deadline,
         "escalated" when replayedEvent.Text("trigger") == "timeout" => before.Deadline,
         "escalated" when replayedEvent.Text("trigger") == "schedule" =>
             replay.States[0].At.AddMilliseconds(replay.Escalation[replayedEvent.Event.GetProperty("level").GetInt32() - 1].GetProperty("afterMs").GetInt64()),

@@ -5,9 +5,6 @@ namespace Approvals.Cluster.Tests.History.Checks;
 /// </summary>
 internal static class JustificationCheck
 {
-    public const string OutageReason =
-        "The timeout did not approve this request, because the server was unavailable near the deadline.";
-
     public static IEnumerable<string> Breaches(CheckedRun run) =>
         run.Replays.SelectMany(entry => OfVotes(entry.Key, entry.Value).Concat(OfDecision(entry.Key, entry.Value, run)));
 
@@ -35,7 +32,7 @@ internal static class JustificationCheck
                 : null;
             if (expected is not null && Words(replayedEvent) != expected)
                 yield return $"{id}: version {before.Version} calls for '{expected}', and '{Words(replayedEvent)}' followed";
-            if (expected is null && replayedEvent.Type == "stage-opened")
+            if (expected is null && replayedEvent is { Type: "stage-opened", IsTimeout: false })
                 yield return $"{id}: a stage opens at version {replayedEvent.Version} before the one before is complete";
         }
 
@@ -51,8 +48,9 @@ internal static class JustificationCheck
         var before = replay.At(decided.Version - 1)!;
         var why = decided.Text("cause") switch
         {
-            "votes" or "unreachable" => NaiveRule.Next(replay, before) == Words(decided) ? null : "the votes do not say so",
-            "timeout" => OfTimeout(replay, before, decided, run),
+            // TimeoutCheck judges this cause, unless votes completed the last stage.
+            "timeout" when decided.IsTimeout => null,
+            "votes" or "unreachable" or "timeout" => NaiveRule.Next(replay, before) == Words(decided) ? null : "the votes do not say so",
             "auto" or "allowance" when decided.Text("outcome") == "approved" && replay.HasMandatoryStage => "a mandatory stage applies",
             // RoutingCheck and AllowanceCheck judge these two causes.
             "auto" when replay.IsRejectedAutomatically => null,
@@ -67,23 +65,6 @@ internal static class JustificationCheck
 
         bool Asked(Verb verb, string? argument) =>
             run.On(id, verb).Any(operation => operation.Person == decided.Actor && (argument is null || operation.Argument == argument));
-    }
-
-    private static string? OfTimeout(ApprovalReplay replay, ReplayedState before, ReplayedEvent decided, CheckedRun run)
-    {
-        if (before.Deadline is null || decided.At < before.Deadline)
-            return $"the deadline is {before.Deadline:O}";
-        var needsVotes = replay.AwaitsMandatoryStage(before) || replay.AwaitsStageWithOwnTime(before);
-        var outcome = replay.TimeoutAction == "approve" && !needsVotes ? "approved" : "rejected";
-        if (decided.Text("reason") == OutageReason)
-        {
-            var lastChance = new[] { before.Deadline.Value.AddMinutes(-1), replay.Events[0].At }.Max();
-            if (!run.Lateness.HadFault(lastChance, decided.At))
-                return "it blames an outage, and there was no fault";
-            outcome = "rejected";
-        }
-
-        return decided.Text("outcome") == outcome ? null : $"a timeout was to make it {outcome}";
     }
 
     private static string Words(ReplayedEvent replayedEvent) =>
