@@ -13,6 +13,9 @@ public sealed class AskedApprovers(
     /// <summary>A request can exclude its requester, its initiator, ten more starters and the owner of its key.</summary>
     private const int MostExcluded = 13;
 
+    /// <summary>True if tokens can name groups, and no directory lists their members.</summary>
+    public bool HasUnlistedMembers => sources is { AcceptsTokens: true, HasDirectory: false };
+
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
     public async Task<SilenceEvidence> AddToAsync(
         SilenceEvidence evidence, Approval approval, FinalPeriod period, CancellationToken cancellationToken)
@@ -31,7 +34,7 @@ public sealed class AskedApprovers(
         foreach (var group in groups)
             found.AddRange(await ListAsync(group, enough, member => evidence.WasPresent(member.ToCaller(), period), cancellationToken));
 
-        var hasOpenSignIn = sources is { AcceptsTokens: true, HasDirectory: false };
+        var hasOpenSignIn = sources.AcceptsTokens;
         var absent = asked.Where(name => !users.ContainsKey(name) && !found.Exists(member => member.Groups.Contains(name)));
         return evidence with
         {

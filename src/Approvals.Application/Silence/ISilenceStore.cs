@@ -26,6 +26,6 @@ public interface ISilenceStore
 
     /// <summary>The groups whose shared destination has accepted a message that asks for a vote in the open stage.</summary>
     /// <param name="withPending">True to include the messages that are still being sent.</param>
-    /// <returns>Nothing if the server has local groups.</returns>
+    /// <returns>Nothing if local accounts have groups.</returns>
     Task<IReadOnlyList<Principal>> FindReachedGroupsAsync(Approval approval, bool withPending, CancellationToken cancellationToken);
 }

@@ -41,7 +41,7 @@ public sealed class SilenceEvidenceReader(
             HasOlderNode = hasNextStage && await older.IsOneRunningAsync(NewFeature.SilentStages, cancellationToken),
         };
         evidence = await approvers.AddToAsync(evidence, approval, period, cancellationToken);
-        return evidence.HasOpenSignIn
+        return approvers.HasUnlistedMembers
             ? evidence with { ReachedGroups = await store.FindReachedGroupsAsync(approval, withPending: isForecast, cancellationToken) }
             : evidence;
     }

@@ -55,11 +55,12 @@ internal sealed class SilenceStore(SqlDatabase database) : ISilenceStore
     public Task<IReadOnlyList<Principal>> FindReachedGroupsAsync(
         Approval approval, bool withPending, CancellationToken cancellationToken) =>
         database.Requests.QueryAsync(
-            """
+            $"""
             SELECT DISTINCT recipient FROM approval_notifications
             WHERE approval_id = @Id AND version >= @Revision AND asks AND recipient LIKE 'group:%' AND channel NOT IN ('in-app', 'webhook')
               AND (status IN ('sent', 'read') OR @withPending AND status = 'pending')
               AND NOT EXISTS (SELECT 1 FROM local_groups)
+              AND NOT EXISTS (SELECT 1 FROM local_accounts a, {database.Dialect.Items("a.groups")})
             """,
             new { approval.Id, approval.Revision, withPending }, row => Principal.Parse(row.GetString(0)), cancellationToken);
 }

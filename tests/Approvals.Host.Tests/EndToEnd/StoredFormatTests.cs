@@ -71,7 +71,8 @@ public sealed class StoredFormatTests : IDisposable
         {
             var path = line.GetProperty("path").GetString()!;
             var now = (await service.GetAsync(UserOf(line.GetProperty("as")), path)).Expect(line.GetProperty("status").GetInt32());
-            differences.AddRange(Compare(path, line.GetProperty("answer"), now.Json, waiting.ContainsKey));
+            var expected = format == 6 ? WithTimePerStage(line.GetProperty("answer"), lines[0]) : line.GetProperty("answer");
+            differences.AddRange(Compare(path, expected, now.Json, waiting.ContainsKey));
         }
 
         differences.Where(difference => !IsReadByVote(difference) && (format > 1 || !IsNewInFormat2(difference))).ShouldBeEmpty();
@@ -245,6 +246,25 @@ public sealed class StoredFormatTests : IDisposable
             var answer = await service.PostAsync(UserOf(voter, ["approver"], []), PathTo(request, "approve"));
             answer.Expect(200).String("status").ShouldBe(status, request);
         }
+
+        var opened = (await service.GetAsync(Auditor, PathTo("timeoutInFirstStage", "").TrimEnd('/'))).Expect(200).Json;
+        var time = opened.GetProperty("deadline").GetDateTimeOffset() - opened.GetProperty("updatedAt").GetDateTimeOffset();
+        time.ShouldBe(TimeSpan.FromDays(1), "the second stage has its full time");
+    }
+
+    /// <summary>Version 0.4.0 rejected at the deadline if a later stage had its own time. By ADR 0012, that stage opens instead.</summary>
+    private static JsonElement WithTimePerStage(JsonElement answer, JsonElement recorded)
+    {
+        var id = recorded.GetProperty("continued").GetProperty("stageTimeoutInFirstStage").GetString();
+        if (JsonNode.Parse(answer.GetRawText()) is not JsonObject root)
+            return answer;
+        foreach (var item in (root["items"] as JsonArray ?? []).OfType<JsonObject>().Append(root))
+        {
+            if (item["id"]?.ToString() == id && item.ContainsKey("timeoutAction"))
+                item["timeoutAction"] = "approve";
+        }
+
+        return JsonSerializer.SerializeToElement(root);
     }
 
     /// <summary>The settings that a format was recorded with. Format 6 adds a legal hold.</summary>

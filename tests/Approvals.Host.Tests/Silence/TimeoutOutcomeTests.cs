@@ -116,7 +116,7 @@ public sealed class TimeoutOutcomeTests
         var mailbox = new Mailbox();
         await using var site = await LocalSite.StartAsync("sqlite", mailbox, ("Channels:Groups:security:Emails:0", "security@example.com"));
         if (hasLocalGroup)
-            await site.InviteAsync("ann@example.com", groups: ["release"]);
+            (await site.JoinAsync("ann@example.com", groups: ["release"])).Dispose();
         await PutPolicyAsync(site, $$""" "approvers":["group:security"],"notifyChannels":["email"],{{WithinTheMinute}} """);
         var id = await AskAsync(site, """ "policy":"veto" """);
         await Eventually.Async(async () =>
