@@ -62,8 +62,8 @@ public sealed class AvailableActions
     /// <summary>Ending what the approval allows for later requests.</summary>
     public AvailableAction EndAllowance => field ??= Try(new ApprovalCommand.EndAllowance(caller));
 
-    /// <summary>True if the caller can approve or reject. Whoever can do one can do the other, because the same rules hold for both.</summary>
-    public bool CanVote => Approve.IsOpen;
+    /// <summary>True if the caller can approve or reject. A person whose silence an earlier stage needs can only reject.</summary>
+    public bool CanVote => Approve.IsOpen || (approval.SilentStages is not null && Reject.IsOpen);
 
     /// <summary>The actions of a caller.</summary>
     /// <param name="now">The database's time.</param>

@@ -20,6 +20,9 @@ public sealed record VotingRight(IReadOnlyList<Principal> Own, IReadOnlyList<Del
     public static VotingRight Of(Approval approval, Caller caller) =>
         new(Eligibility.PrincipalsOf(approval, caller), [.. DelegationChain.Of(approval).ReceivedBy(caller)]) { CountsForOpenRules = Eligibility.CountsForOpenRules(approval, caller) };
 
+    /// <summary>The same right with other delegations.</summary>
+    internal VotingRight WithReceived(IReadOnlyList<Delegation> received) => new(Own, received) { CountsForOpenRules = CountsForOpenRules };
+
     /// <summary>True if the vote counts in a stage.</summary>
     /// <param name="stage">Zero-based index of the stage.</param>
     public bool CountsIn(Approval approval, int stage) => Eligibility.CountsInStage(approval, stage, Principals, CountsForOpenRules);

@@ -1,7 +1,7 @@
 namespace Approvals.Domain.Silence;
 
 /// <summary>The time in which an approver must have been able to vote for their silence to count.</summary>
-public readonly record struct FinalPeriod(DateTimeOffset Start, DateTimeOffset End)
+public sealed record FinalPeriod(DateTimeOffset Start, DateTimeOffset End)
 {
     /// <summary>An approver whose rejection has failed needs time to send it again.</summary>
     public static TimeSpan Length { get; } = TimeSpan.FromMinutes(1);

@@ -10,7 +10,7 @@ public sealed record SilenceEvidence
     /// <summary>Since when the server has been able to store votes without a gap.</summary>
     public required DateTimeOffset AvailableSince { get; init; }
 
-    /// <summary>The active people and services that the request asks, with their groups and roles. A large group can be incomplete.</summary>
+    /// <summary>The active people and services that the request asks, with groups and roles. A large group can be incomplete.</summary>
     public IReadOnlyList<Caller> People { get; init; } = [];
 
     /// <summary>When the access of a person, service or group last changed. Changes before the final period can be left out.</summary>
@@ -34,8 +34,11 @@ public sealed record SilenceEvidence
     public bool HasOlderNode { get; init; }
 
     /// <summary>True if a person or service was neither away nor had its access changed during a period.</summary>
-    public bool WasPresent(Caller caller, FinalPeriod period) => (caller.Person?.NamesNow ?? []).Append(caller.Self).All(name =>
-        !HasChanged(name, period) && !(Absences.GetValueOrDefault(name) is { } away && away.From <= period.End && away.To > period.Start));
+    public bool WasPresent(Caller caller, FinalPeriod period) =>
+        (caller.Person?.NamesNow ?? []).Append(caller.Self).All(name => !HasChanged(name, period) && !WasAway(name, period));
 
     internal bool HasChanged(Principal name, FinalPeriod period) => Changes.TryGetValue(name, out var at) && at > period.Start;
+
+    private bool WasAway(Principal name, FinalPeriod period) =>
+        Absences.TryGetValue(name, out var away) && away.From <= period.End && away.To > period.Start;
 }

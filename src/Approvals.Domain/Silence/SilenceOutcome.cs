@@ -19,7 +19,7 @@ public sealed record SilenceOutcome(SilenceObstacle? Obstacle)
 
     public bool Passes => Obstacle is null;
 
-    /// <summary>The reason of the rejection; null if the stage passes. It names no person, because a reason is never pseudonymized.</summary>
+    /// <summary>The rejection reason; null if the stage passes. It names no person, because reasons are never pseudonymized.</summary>
     public string? Reason => Passes ? null : $"The timeout did not approve this request, because {Cause("were")}.";
 
     /// <summary>The words that follow "because" before the deadline; null if the stage would pass.</summary>

@@ -38,7 +38,8 @@ internal sealed class SilentApprovers
     private IEnumerable<Principal> NeverKnown => TrustsUnknownNames ? evidence.NeverKnown : [];
 
     /// <summary>Each silent person or service, with the principals that they held throughout the period.</summary>
-    public IEnumerable<(Caller Caller, Voter Voter)> Listed()
+    /// <returns>The keys are those of the approver, followed by those of the approver's delegators.</returns>
+    public IEnumerable<(List<string> Keys, Voter Voter)> Listed()
     {
         var unknown = NeverKnown.Where(name => name.IsUser).Select(name => new Caller(name, [], Roles.Approver));
         foreach (var caller in evidence.People.Concat(unknown).DistinctBy(caller => caller.Person?.Id ?? (object)caller.Self))
@@ -46,24 +47,28 @@ internal sealed class SilentApprovers
             if (!evidence.WasPresent(caller, period) || atStart.DelegationFrom(caller) is not null)
                 continue;
             var right = VotingRight.Of(atEnd, caller);
-            if (!VoteRules.MayApprove(atEnd, caller, right))
+            if (!right.CountsIn(atEnd, atEnd.Stage) || !VoteRules.MayApprove(atEnd, caller, right))
                 continue;
+            var unused = SilentPlaces.UnusedPartOf(right, atEnd, caller)!;
             var earlier = caller with { Groups = [.. caller.Groups.Where(group => !evidence.HasChanged(group, period))] };
-            var principals = right.Principals.Intersect(VotingRight.Of(atStart, earlier).Principals);
-            yield return (caller, new Voter([.. principals], ApprovedIn: null, right.CountsForOpenRules));
+            var principals = unused.Principals.Intersect(VotingRight.Of(atStart, earlier).Principals);
+            var delegations = unused.Received.Where(delegation => Eligibility.CountsInStage(atEnd, atEnd.Stage, delegation.Principals));
+            List<string> keys = [.. SilentPlaces.KeysOf(caller), .. delegations.SelectMany(SilentPlaces.KeysOf)];
+            yield return (keys, new Voter([.. principals], ApprovedIn: null, right.CountsForOpenRules));
         }
     }
 
     /// <summary>The state does not say when a level was taken, so this counts the levels that were certainly taken by a time.</summary>
     private static int EscalationLevelAt(Approval approval, DateTimeOffset time)
     {
-        var levels = approval.Request.Escalation.ToList();
         var wasTakenAfterVote = approval.EscalationLevel > ScheduledBy(approval.UpdatedAt);
         var lastVote = approval.Votes.Select(vote => vote.At).Append(FinalPeriod.OpeningOf(approval)).Max();
         var takenBy = approval.Retractions == 0 ? lastVote : approval.UpdatedAt;
         return wasTakenAfterVote && takenBy <= time ? Math.Max(approval.EscalationLevel, ScheduledBy(time)) : ScheduledBy(time);
 
-        int ScheduledBy(DateTimeOffset at) =>
-            levels.FindLastIndex(level => level.AfterMs is { } after && approval.CreatedAt.AddMilliseconds(after) <= at) + 1;
+        int ScheduledBy(DateTimeOffset at) => approval.Request.Escalation
+            .TakeWhile(level => approval.CreatedAt.AddMilliseconds(level.AfterMs ?? 0) <= at)
+            .ToList()
+            .FindLastIndex(level => level.AfterMs is not null) + 1;
     }
 }

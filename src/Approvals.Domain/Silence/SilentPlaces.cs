@@ -14,14 +14,29 @@ public sealed record SilentPlaces(int Count, IReadOnlyList<string> People)
 {
     private const int KeyLength = 16;
 
-    /// <summary>True if the silence of this caller is needed for an earlier stage, so that the caller cannot count again.</summary>
-    internal static bool Need(Approval approval, Caller caller)
+    /// <summary>The right without the delegations of people whose silence an earlier stage needs.</summary>
+    /// <returns>Null if an earlier stage needs the silence of the caller.</returns>
+    internal static VotingRight? UnusedPartOf(VotingRight right, Approval approval, Caller caller)
     {
         var places = InForce(approval);
         if (places.Count == 0)
-            return false;
-        var voted = KeysOfVoters(approval);
-        return Missing(places, [.. voted, .. KeysOf(caller)]) > Missing(places, voted);
+            return right;
+        var used = KeysOfVoters(approval);
+        var missing = Missing(places, used);
+        used.UnionWith(KeysOf(caller));
+        if (Missing(places, used) > missing)
+            return null;
+
+        List<Delegation> unused = [];
+        foreach (var delegation in right.Received)
+        {
+            if (Missing(places, [.. used, .. KeysOf(delegation)]) > missing)
+                continue;
+            used.UnionWith(KeysOf(delegation));
+            unused.Add(delegation);
+        }
+
+        return right.WithReceived(unused);
     }
 
     /// <summary>The places that limit the open stage. A stage that shares votes can count a person again.</summary>
@@ -31,8 +46,16 @@ public sealed record SilentPlaces(int Count, IReadOnlyList<string> People)
     /// <summary>The first key is the one to store. The others match a person who was known only by name.</summary>
     internal static List<string> KeysOf(Caller caller) => KeysOf(caller.Person?.Id, (caller.Person?.NamesNow ?? []).Prepend(caller.Self));
 
-    internal static HashSet<string> KeysOfVoters(Approval approval) =>
-        [.. approval.Votes.SelectMany(vote => KeysOf(vote.Person, OwnNamesOf(vote)))];
+    internal static List<string> KeysOf(Delegation delegation) =>
+        KeysOf(delegation.FromPerson, delegation.Principals.Where(name => name.IsUser).Prepend(delegation.From));
+
+    /// <summary>The people who have voted, in person or through a delegate.</summary>
+    internal static HashSet<string> KeysOfVoters(Approval approval)
+    {
+        var delegators = approval.Votes.SelectMany(vote => vote.Delegators).ToHashSet();
+        var used = approval.Delegations.Where(delegation => delegation.IsActive && delegators.Contains(delegation.From));
+        return [.. approval.Votes.SelectMany(vote => KeysOf(vote.Person, OwnNamesOf(vote))), .. used.SelectMany(KeysOf)];
+    }
 
     /// <summary>For each person, the indexes of the places that the person can fill.</summary>
     /// <param name="first">The index of the first of the places.</param>
@@ -50,6 +73,9 @@ public sealed record SilentPlaces(int Count, IReadOnlyList<string> People)
     private static IEnumerable<Principal> OwnNamesOf(Vote vote) =>
         vote.Delegators.Count == 0 ? vote.Principals.Where(name => name.IsUser).Prepend(vote.By) : [vote.By];
 
-    private static List<string> KeysOf(Guid? person, IEnumerable<Principal> names) =>
-        [.. names.Select(name => name.Text).Prepend(person?.ToString()).OfType<string>().Select(text => HashChain.Sha256(text)[..KeyLength])];
+    private static List<string> KeysOf(Guid? person, IEnumerable<Principal> names)
+    {
+        var texts = names.Select(name => name.Text).Prepend(person?.ToString()).OfType<string>();
+        return [.. texts.Select(text => HashChain.Sha256(text)[..KeyLength])];
+    }
 }

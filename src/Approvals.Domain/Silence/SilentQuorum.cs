@@ -4,7 +4,7 @@ using Approvals.Domain.Principals;
 
 namespace Approvals.Domain.Silence;
 
-/// <summary>Fills one set of rules of the open stage with its votes and its silent approvers. Each person counts once per request.</summary>
+/// <summary>Fills one set of rules of the open stage with votes and silent approvers. Each person counts once per request.</summary>
 internal sealed class SilentQuorum
 {
     private readonly Approval approval;
@@ -29,12 +29,12 @@ internal sealed class SilentQuorum
         given = quorum.VotesOf(QuorumProgress.ApproversIn(approval, stage.ShareVotes));
         given.AddRange(throughout.VotesOf(approvers.Unlisted.SelectMany(voter => Enumerable.Repeat(voter, quorum.Places.Sum()))));
         var counts = new int[rules.Count];
-        foreach (var (caller, voter) in approvers.Listed().TakeWhile(_ => counts.Min() < enough))
+        foreach (var (keys, voter) in approvers.Listed().TakeWhile(_ => counts.Min() < enough))
         {
             var fits = throughout.RulesOf(voter);
             if (fits.All(rule => counts[rule] >= enough))
                 continue;
-            silent.Add(new SilentApprover(SilentPlaces.KeysOf(caller), throughout.VotesOf([voter])));
+            silent.Add(new SilentApprover(keys, throughout.VotesOf([voter])));
             foreach (var rule in fits)
                 counts[rule]++;
         }
@@ -61,7 +61,7 @@ internal sealed class SilentQuorum
             .Distinct(),
     ];
 
-    /// <summary>The places that silence fills in a complete stage, unless so many people can fill them that no later stage is affected.</summary>
+    /// <summary>The places that silence fills in a complete stage, except those with too many people to affect a later stage.</summary>
     public List<SilentPlaces> PlacesTaken()
     {
         // Those who fit the fewest rules are kept, because the most people can replace them.
@@ -78,10 +78,10 @@ internal sealed class SilentQuorum
         {
             var substitutes = silent.Where(other => other.CanReplace(alike.First())).Select(other => other.Keys[0]);
             var places = new SilentPlaces(alike.Count(), [.. substitutes]);
-            // In a stage that shares votes, these can be the people who already fill earlier places.
-            var fits = SilentPlaces.Missing([.. earlier, .. taken, places], voted) == SilentPlaces.Missing(earlier, voted);
-            if (fits && places.People.Count < enough)
-                taken.Add(places);
+            // In a stage that shares votes, some of these people can already fill earlier places. Only the others take new places.
+            var shared = SilentPlaces.Missing([.. earlier, .. taken, places], voted) - SilentPlaces.Missing(earlier, voted);
+            if (shared < places.Count && places.People.Count < enough)
+                taken.Add(places with { Count = places.Count - shared });
         }
 
         return taken;

@@ -45,7 +45,8 @@ internal static class PolicyEvaluation
         var request = approval.Request;
         var next = approval.Stage + 1;
         var timeout = request.TimeoutAction == TimeoutAction.Approve ? request.TimeoutIn(next) : request.Stages[next].TimeoutMs;
-        return new ApprovalEvent.StageOpened(next) { Deadline = timeout is null ? null : approval.DeadlineAfter(context.Now, timeout.Value) };
+        DateTimeOffset? deadline = timeout is null ? null : approval.DeadlineAfter(context.Now, timeout.Value);
+        return new ApprovalEvent.StageOpened(next) { Deadline = deadline };
     }
 
     private static void CompleteStage(DecisionContext context)

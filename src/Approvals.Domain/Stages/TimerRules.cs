@@ -74,8 +74,11 @@ internal static class TimerRules
         else if (outcome.OpensNextStage)
             OpenAfterSilence(context, due);
         else
-            context.Raise(new ApprovalEvent.Decided(Outcome.Approved, Cause.Timeout, []) { Inputs = AgreedInputs.ForDecision(pending) }, due);
+            context.Raise(ApprovedBySilence(pending), due);
     }
+
+    private static ApprovalEvent.Decided ApprovedBySilence(Approval approval) =>
+        new(Outcome.Approved, Cause.Timeout, []) { Inputs = AgreedInputs.ForDecision(approval) };
 
     private static void OpenAfterSilence(DecisionContext context, DateTimeOffset due)
     {

@@ -22,7 +22,7 @@ internal static class VoteRules
             ?? InputRules.MustAgree(context.Approval!, command)
             ?? InputRules.MustBeValid(context.Approval!, command)
             ?? InputRules.MustKeepDefaultsToAllow(context.Approval!, command)
-            ?? RecordVote(context, command, right);
+            ?? RecordVote(context, command, UsablePartOf(right, context.Approval!, command)!);
     }
 
     /// <summary>True if the caller could approve the open stage now, given a valid comment and inputs.</summary>
@@ -58,16 +58,20 @@ internal static class VoteRules
         ?? Guard.MustBePending(context)
         ?? NotVotedYet(context, command.Caller)
         ?? InOpenStage(context, right)
-        ?? NotCountedYet(context, command);
+        ?? NotCountedYet(context.Approval!, command, right);
 
-    /// <summary>A rejection is always accepted, because the caller has never agreed.</summary>
-    private static GuardResult? NotCountedYet(DecisionContext context, ApprovalCommand.CastVote command)
+    private static GuardResult? NotCountedYet(Approval approval, ApprovalCommand.CastVote command, VotingRight right)
     {
-        const string Detail = "You cannot approve this stage, because your silence has already counted as approval of an earlier one.";
-        return command.Verdict == Verdict.Approve && SilentPlaces.Need(context.Approval!, command.Caller)
-            ? GuardResult.Refused(RefusalCode.AlreadyVoted, Detail)
-            : null;
+        const string Own = "You cannot approve this stage, because your silence has already counted as approval of an earlier one.";
+        const string Delegated = "You cannot approve this stage, because your delegator has already counted for an earlier one.";
+        if (UsablePartOf(right, approval, command) is not { } usable)
+            return GuardResult.Refused(RefusalCode.AlreadyVoted, Own);
+        return usable.CountsIn(approval, approval.Stage) ? null : GuardResult.Refused(RefusalCode.AlreadyVoted, Delegated);
     }
+
+    /// <summary>Earlier silence never prevents a rejection, because the silent person has never agreed.</summary>
+    private static VotingRight? UsablePartOf(VotingRight right, Approval approval, ApprovalCommand.CastVote command) =>
+        command.Verdict == Verdict.Approve ? SilentPlaces.UnusedPartOf(right, approval, command.Caller) : right;
 
     private static GuardResult? Entitled(DecisionContext context, Caller caller, VotingRight right)
     {
