@@ -33,7 +33,7 @@ public static class CommandSteps
         var state = before;
         foreach (var command in commands)
         {
-            var result = Decider.Decide(id, state, command, now);
+            var result = Decider.Decide(id, state, command, now, evidence: Presence.IfDue(state, now));
             if (result.Refusal is { } refusal)
                 throw new InvalidOperationException($"{command.GetType().Name} was refused: {refusal}");
             results.Add(result);

@@ -39,6 +39,7 @@ public abstract class EntityTestKit : TestKit
             Feed = new ChangeFeed(),
             DeliveryTrigger = new DeliveryTrigger(),
             OutOfOffice = () => OutOfOfficeRules.None,
+            Silence = new EveryonePresent(),
             Active = services.Active,
             Meters = meters,
             Options = services.Options,

@@ -45,6 +45,7 @@ internal sealed class Node : IAsyncDisposable
             Feed = Feed,
             DeliveryTrigger = new DeliveryTrigger(),
             OutOfOffice = () => OutOfOfficeRules.None,
+            Silence = new EveryonePresent(),
             Active = Active,
             Meters = meters,
             Options = Options,

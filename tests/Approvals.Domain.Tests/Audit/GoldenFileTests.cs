@@ -158,6 +158,27 @@ public sealed class GoldenFileTests
     }
 
     [Fact]
+    public void Stage_that_opens_after_silence_is_stored_and_read_as_in_its_golden_file()
+    {
+        var opened = SilentScenario().Journal[^1];
+        var payload = EventCodec.WritePayload(opened, GoldenEvents.Salt);
+        payload.ShouldMatchGoldenFile("stage-opened-after-silence");
+        var read = EventCodec.Read(Id, opened.Version, opened.At, payload).Event.ShouldBeOfType<ApprovalEvent.StageOpened>();
+        (read.AfterSilence, read.Deadline).ShouldBe((true, Start.AddHours(2)));
+        read.SilentPlaces.ShouldHaveSingleItem().People.ShouldHaveSingleItem();
+    }
+
+    [Fact]
+    public void Snapshot_after_silence_is_stored_and_read_as_in_its_golden_file()
+    {
+        var approval = SilentScenario().Approval!;
+        var text = JsonSerializer.Serialize(ApprovalSnapshot.Of(approval), DomainJson.Compact.ApprovalSnapshot);
+        text.ShouldMatchGoldenFile("snapshot-after-silence");
+        var restored = JsonSerializer.Deserialize(text, DomainJson.Compact.ApprovalSnapshot)!.Restore(Id, approval.Request);
+        Decider.Decide(Id, restored, Approve(Ann), restored.UpdatedAt).Refusal.ShouldNotBeNull().Code.ShouldBe(RefusalCode.AlreadyVoted);
+    }
+
+    [Fact]
     public void Approval_request_with_an_allowance_is_stored_and_read_as_in_its_golden_file()
     {
         var request = GoldenEvents.FullRequest with { Policy = new PolicyReference("tools", 1), Allowance = new AllowanceOffer(["/tool"], 20, 7_200_000) };
@@ -256,6 +277,10 @@ public sealed class GoldenFileTests
             Approve(Dora, "Seen too", """{"ticket":"CHG-2"}"""),
             Retract(Dora)),
         Minutes(14), Done(RunDueTimers()));
+
+    private static Scenario SilentScenario() => Given(
+        Requested(Request(stages: [StageOf(OneOf(Ann.Self)), StageOf(OneOf(Ann.Self, Bob.Self))], timeoutAction: TimeoutAction.Approve)),
+        Minutes(60), Done(RunDueTimers()));
 
     private static Scenario DecidedScenario() => PendingScenario().When(Override(Operator)).When(Minutes(1));
 }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Participants;
+using Approvals.Domain.Silence;
 using Approvals.Testing;
 using FsCheck;
 using FsCheck.Fluent;
@@ -40,8 +41,9 @@ public sealed class ModelTests
             var command = scenario.CommandOf(move, approval);
             model.SetCurrentVersion(approval.Version, approval.Revision);
             var commandId = new Guid(journal.Count, 0, 0, new byte[8]);
-            var result = DecideAndRecord(journal, approval, command, now, commandId);
-            var expected = model.Apply(move, (long)(now - Start).TotalMilliseconds, DelegationProperties.ReturnedBy(result));
+            var result = DecideAndRecord(journal, approval, command, now, commandId, scenario.EvidenceAt(now, move));
+            var elapsed = (long)(now - Start).TotalMilliseconds;
+            var expected = model.Apply(move, elapsed, DelegationProperties.ReturnedBy(result), SilenceChoices.Of(result));
             DelegationProperties.ShouldHold(approval, command, result, now);
             approval = result.After!;
             if (result.Changed)
@@ -56,9 +58,11 @@ public sealed class ModelTests
         ShouldHaveConsistentJournal(journal, approval);
     }
 
-    private static DecisionResult DecideAndRecord(List<RecordedEvent> journal, Approval? approval, Approvals.Domain.ApprovalCommand command, DateTimeOffset now, Guid commandId = default)
+    private static DecisionResult DecideAndRecord(
+        List<RecordedEvent> journal, Approval? approval, ApprovalCommand command, DateTimeOffset now, Guid commandId = default,
+        SilenceEvidence? evidence = null)
     {
-        var result = Decider.Decide(Id, approval, command, now, commandId);
+        var result = Decider.Decide(Id, approval, command, now, commandId, evidence);
         (result.NotBefore > now).ShouldBeFalse();
         (result.NotAfter <= now).ShouldBeFalse();
         journal.AddRange(result.Events);
@@ -92,7 +96,7 @@ public sealed class ModelTests
 
     private static void ShouldNameOnlyApproversWhoAgreed(Approval approval, ReferenceModel model)
     {
-        if (approval is not Approval.Decided { Erased: false, Decision: { Outcome: Outcome.Approved, Cause: Cause.Votes } decision })
+        if (approval is not Approval.Decided { Erased: false, Decision: { Outcome: Outcome.Approved, Cause: not Cause.Override } decision })
             return;
         var amount = decision.Inputs?.Parse().GetProperty("amount").GetRawText() ?? "null";
         foreach (var approver in decision.By)

@@ -2,6 +2,7 @@ using Approvals.Domain.Inputs;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Silence;
 
 namespace Approvals.Domain.Tests.Model;
 
@@ -58,9 +59,23 @@ internal sealed record RandomScenario(ReferencePolicy Plan, IReadOnlyList<ModelA
         });
     }
 
-    public IReadOnlyList<string> GroupsOf(ModelAction move) => move.LeftGroups
-        ? []
-        : Plan.Memberships[move.Who] switch { 0 => [], 1 => ["group:security"], 2 => ["group:legal"], _ => ["group:security", "group:legal"] };
+    public IReadOnlyList<string> GroupsOf(ModelAction move) => move.LeftGroups ? [] : GroupsOf(move.Who);
+
+    public IReadOnlyList<string> GroupsOf(int who) =>
+        Plan.Memberships[who] switch { 0 => [], 1 => ["group:security"], 2 => ["group:legal"], _ => ["group:security", "group:legal"] };
+
+    /// <summary>The server is unavailable during the longest pause between two commands.</summary>
+    public static bool FollowsOutage(ModelAction move) => move.Minutes > 30;
+
+    /// <summary>Everyone is present.</summary>
+    public SilenceEvidence EvidenceAt(DateTimeOffset now, ModelAction move) => new()
+    {
+        AvailableSince = FollowsOutage(move) ? now : Start,
+        People = [.. People.Select((name, who) => CallerOf(name, GroupsOf(who)))],
+    };
+
+    private static Caller CallerOf(string name, IReadOnlyList<string> groups) =>
+        new(Principal.Parse(name), [.. groups.Select(Principal.Parse)], RolesOf(name));
 
     public static Roles RolesOf(string person) => person switch
     {
@@ -72,7 +87,7 @@ internal sealed record RandomScenario(ReferencePolicy Plan, IReadOnlyList<ModelA
 
     public ApprovalCommand CommandOf(ModelAction move, Approval approval)
     {
-        var caller = new Caller(Principal.Parse(People[move.Who]), [.. GroupsOf(move).Select(Principal.Parse)], RolesOf(People[move.Who]));
+        var caller = CallerOf(People[move.Who], GroupsOf(move));
         ApprovalCommand command = move.Kind switch
         {
             ModelActionKind.Approve => Commands.Approve(caller, inputs: move.Amount is null ? null : $"{{\"amount\":{move.Amount}}}"),

@@ -42,11 +42,13 @@ internal sealed partial class ReferenceModel
             return RefusalCode.AlreadyVoted;
         if (!CountsIn(Stage, principals))
             return RefusalCode.StageNotOpen;
+        if (approve && HasCountedBySilence(me))
+            return RefusalCode.AlreadyVoted;
         if (conflict is not null)
             return conflict;
-        var cast = new Cast(
-            approve, Stage, names,
-            DelegatorsOf(me).Where(from => CountsIn(Stage, activeDelegations[from].Principals)).ToDictionary(from => from, from => activeDelegations[from].Principals));
+        var delegators = DelegatorsOf(me).Where(from => CountsIn(Stage, activeDelegations[from].Principals));
+        var usable = delegators.Where(from => !approve || !IsDelegatorUsedUp(from));
+        var cast = new Cast(approve, Stage, names, usable.ToDictionary(from => from, from => activeDelegations[from].Principals));
         votes[me] = cast with { Amount = move.Amount ?? FixedAmount ?? "null" };
         everVoted.Add(me);
         Version++;
@@ -210,13 +212,11 @@ internal sealed partial class ReferenceModel
             {
                 if (Stage == plan.Stages.Count - 1)
                 {
-                    Decide("approved", "votes");
+                    Decide("approved", silentEarlier is null ? "votes" : "timeout");
                     return;
                 }
 
-                Stage++;
-                Version++;
-                Revision = Version;
+                OpenNextStage();
             }
             else if (Reachable())
             {
@@ -225,6 +225,8 @@ internal sealed partial class ReferenceModel
             else if (Level < plan.Escalation.Count)
             {
                 stagesOfLevels.Add(Stage);
+                timesOfLevels.Add(now);
+                hasEarlyLevel = true;
                 Version++;
             }
             else
@@ -234,7 +236,17 @@ internal sealed partial class ReferenceModel
         }
     }
 
-    private void ApplyDueTimers()
+    private void OpenNextStage()
+    {
+        Stage++;
+        Version++;
+        Revision = Version;
+        openedAt = now;
+        if (plan.Action == TimeoutAction.Approve && Deadline != now + plan.TimeoutMs)
+            (Deadline, remindersSent) = (now + plan.TimeoutMs, 0);
+    }
+
+    private void ApplyDueTimers(bool followsOutage)
     {
         while (!Decided)
         {
@@ -261,12 +273,12 @@ internal sealed partial class ReferenceModel
 
             if (rank == 0 && (plan.Action != TimeoutAction.Escalate || Level == plan.Escalation.Count))
             {
-                var isPunctual = now - at <= 5 * 60_000;
-                Decide(plan.Action == TimeoutAction.Approve && isPunctual ? "approved" : "rejected", "timeout");
-                return;
+                TimeOut(canPass: plan.Action == TimeoutAction.Approve && !followsOutage);
+                continue;
             }
 
             stagesOfLevels.Add(Stage);
+            timesOfLevels.Add(at);
             Version++;
             if (rank == 0)
                 (Deadline, remindersSent) = (now + plan.TimeoutMs, 0);

@@ -60,10 +60,12 @@ internal sealed partial class ReferenceModel(RandomScenario scenario)
     /// <param name="returned">
     /// The delegators who got their right back with the vote. The model does not choose them. <see cref="DelegationProperties"/> says what must hold for the choice.
     /// </param>
-    public RefusalCode? Apply(ModelAction move, long at, IReadOnlyList<string> returned)
+    public RefusalCode? Apply(ModelAction move, long at, IReadOnlyList<string> returned, SilenceChoices choices)
     {
+        RecordRights();
         now = at;
-        ApplyDueTimers();
+        chosen = choices;
+        ApplyDueTimers(RandomScenario.FollowsOutage(move));
         if (move.Kind == ModelActionKind.RunDueTimers)
             return null;
         var me = RandomScenario.People[move.Who];
@@ -134,8 +136,9 @@ internal sealed partial class ReferenceModel(RandomScenario scenario)
     {
         if (votes.Values.FirstOrDefault(vote => vote.Delegated.ContainsKey(delegator)) is not { } cast)
             return false;
+        var wasComplete = IsComplete(cast.Stage);
         cast.Delegated.Remove(delegator, out var names);
-        var isNeeded = !CountsIn(cast.Stage, cast.Principals) || cast.Stage < Stage && !IsComplete(cast.Stage);
+        var isNeeded = !CountsIn(cast.Stage, cast.Principals) || cast.Stage < Stage && wasComplete && !IsComplete(cast.Stage);
         cast.Delegated.Add(delegator, names!);
         return isNeeded;
     }

@@ -101,10 +101,12 @@ public sealed class BoundRequesterProperties
         {
             var verdict = random.Next(6) == 0 ? Verdict.Reject : Verdict.Approve;
             var vote = new ApprovalCommand.CastVote(voter, verdict) { Reason = verdict == Verdict.Reject ? "No" : null, Comment = random.Next(3) == 0 ? null : "Seen" };
-            approval = Decider.Decide(Id, approval, vote, Start.AddSeconds(30 * random.Next(1, 4))).After!;
+            var at = new[] { Start.AddSeconds(30 * random.Next(1, 4)), approval.UpdatedAt }.Max();
+            approval = Decider.Decide(Id, approval, vote, at, evidence: Presence.IfDue(approval, at)).After!;
         }
 
-        return Decider.Decide(Id, approval, RunDueTimers(), Start.AddHours(random.Next(2))).After!;
+        var end = Start.AddHours(random.Next(2));
+        return Decider.Decide(Id, approval, RunDueTimers(), end, evidence: Presence.IfDue(approval, end)).After!;
     }
 
     private static NamedPolicy? Some(Random random, int number)

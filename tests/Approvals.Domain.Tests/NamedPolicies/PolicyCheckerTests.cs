@@ -21,7 +21,6 @@ public sealed class PolicyCheckerTests
     {
         { $"'autoApprove':{Small}", "autoApprove can approve" },
         { "'allowance':{'sameAs':['/amount'],'uses':5,'forMs':60000}", "an allowance can approve" },
-        { "'timeoutAction':'approve'", "a timeout approves" },
         { "'escalation':[{'afterMs':1000,'to':['user:boss','group:compliance']}]", "after an escalation, user:boss can approve" },
     };
 
@@ -41,6 +40,7 @@ public sealed class PolicyCheckerTests
     public void Stage_that_nothing_can_bypass_has_no_warning()
     {
         Check(Stages(Embargo)).ShouldBeEmpty();
+        Check($"'timeoutAction':'approve',{Stages(Embargo)}").ShouldBeEmpty();
         Check($"'timeoutAction':'approve','autoApprove':{Small}").ShouldBeEmpty();
         Check($"'escalation':[{{'afterMs':1000,'to':['group:compliance']}}],{Stages(Embargo)}").ShouldBeEmpty();
         Check($"'autoApprove':{Small},'stages':[{{'mandatory':true,'rules':[{{'from':['user:a']}}]}},{{'when':{Embargo},'rules':[{{}}]}}]")

@@ -30,7 +30,8 @@ public sealed class RepresentedPeopleTests
     [Fact]
     public void Approvers_of_a_stage_that_a_timeout_or_an_override_skipped_can_revoke()
     {
-        PastStep[][] shortcuts = [[Overridden(Outcome.Approved)], [Minutes(61), Done(RunDueTimers())]];
+        PastStep[] timeout = [Minutes(61), Done(RunDueTimers())];
+        PastStep[][] shortcuts = [[Overridden(Outcome.Approved)], [.. timeout, .. timeout]];
         foreach (var shortcut in shortcuts)
         {
             ShouldRevoke(Given([Requested(TwoStages), .. shortcut]), Bob);

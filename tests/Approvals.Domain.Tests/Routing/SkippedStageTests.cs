@@ -29,7 +29,7 @@ public sealed class SkippedStageTests
     [InlineData(SkipCause.AutoApprove, 2, "an auto-approval rule approved the request")]
     [InlineData(SkipCause.AutoReject, 2, "an auto-rejection rule rejected the request")]
     [InlineData(SkipCause.Allowance, 2, "an allowance covered the request")]
-    [InlineData(SkipCause.Timeout, 1, "the request was approved at its deadline")]
+    [InlineData(SkipCause.Timeout, 1, "nobody objected before the deadline")]
     [InlineData(SkipCause.Override, 1, "an operator overrode the vote")]
     [InlineData(SkipCause.Escalation, 1, "an escalation target voted in place of the stage's approvers")]
     public void Request_says_that_a_stage_was_skipped_and_why(SkipCause cause, int count, string reason)

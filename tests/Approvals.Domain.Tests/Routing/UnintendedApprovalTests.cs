@@ -59,21 +59,22 @@ public sealed class UnintendedApprovalTests
     }
 
     [Theory]
-    [InlineData(false, Outcome.Rejected)]
-    [InlineData(true, Outcome.Approved)]
-    public void Timeout_approves_only_after_every_stage_has_had_its_own_time(bool opensSecondStage, Outcome expected)
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Timeout_approves_only_after_every_stage_has_had_its_own_time(bool opensWithVote)
     {
         var policy = PolicyJson.Parse("""
             {'timeoutAction':'approve','stages':[
               {'timeoutMs':1000,'rules':[{'from':['user:ann']}]},{'timeoutMs':2000,'rules':[{'from':['user:bob']}]}]}
             """);
         var scenario = Given().When(Create(PolicyJson.Admit(policy).Request!));
-        if (opensSecondStage)
+        if (opensWithVote)
             scenario.When(Approve(Person("ann")));
+        else
+            scenario.When(Milliseconds(3_000)).When(RunDueTimers()).Then(StageOpened(1));
 
-        scenario.After(TimeSpan.FromSeconds(3)).When(RunDueTimers());
-
-        scenario.Approval.ShouldBeOfType<Approval.Decided>().Decision.Outcome.ShouldBe(expected);
+        scenario.When(Milliseconds(1_999)).When(RunDueTimers()).ThenUnchanged();
+        scenario.When(Milliseconds(1)).When(RunDueTimers()).Then(Decided(Outcome.Approved, Cause.Timeout));
     }
 
     [Theory]
@@ -105,9 +106,15 @@ public sealed class UnintendedApprovalTests
     }
 
     [Fact]
-    public void Stage_cannot_inherit_a_deadline_that_approves() => PolicyJson.Validate("""
-        {'timeoutAction':'approve','stages':[{'timeoutMs':1000,'rules':[{'from':['user:ann']}]},{'rules':[{'from':['user:bob']}]}]}
-        """).Errors.Keys.ShouldBe(["stages[1].timeoutMs"]);
+    public void Stage_inherits_the_length_of_a_timeout_that_approves_but_not_its_deadline()
+    {
+        const string Policy = """
+            {'timeoutAction':'approve','stages':[{'timeoutMs':1000,'rules':[{'from':['user:ann']}]},{'rules':[{'from':['user:bob']}]}]}
+            """;
+        PolicyJson.Validate(Policy).Errors.Keys.ShouldBeEmpty();
+        var request = PolicyJson.Admit(PolicyJson.Parse(Policy)).Request!;
+        Given(Requested(request), Milliseconds(999), Approved(Ann)).Open().Deadline.ShouldBe(Start.AddMilliseconds(1_999));
+    }
 
     [Fact]
     public void Granter_who_now_counts_only_for_a_larger_alternative_has_no_say()

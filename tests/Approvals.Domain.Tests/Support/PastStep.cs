@@ -1,5 +1,6 @@
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Silence;
 
 namespace Approvals.Domain.Tests.Support;
 
@@ -32,6 +33,8 @@ internal sealed record PastStep(Action<Scenario> Apply)
             scenario.Last!.Refusal.ShouldBeNull();
         }
     });
+
+    public static PastStep Knowing(SilenceEvidence evidence) => new(scenario => scenario.Evidence = evidence);
 
     public static PastStep Minutes(double minutes) => new(scenario => scenario.After(TimeSpan.FromMinutes(minutes)));
 

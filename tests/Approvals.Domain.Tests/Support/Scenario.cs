@@ -1,3 +1,6 @@
+using Approvals.Domain.Silence;
+using Approvals.Testing;
+
 namespace Approvals.Domain.Tests.Support;
 
 /// <summary>One approval with its journal, and assertions about the result of the last command. Time is virtual.</summary>
@@ -13,6 +16,9 @@ internal sealed class Scenario
 
     public IReadOnlyList<RecordedEvent> Journal => journal;
 
+    /// <summary>The evidence for timeouts. By default, everyone whom the request asks is present.</summary>
+    public SilenceEvidence? Evidence { get; set; }
+
     public static Scenario Given(params PastStep[] before)
     {
         var scenario = new Scenario();
@@ -24,7 +30,7 @@ internal sealed class Scenario
     public Scenario When(ApprovalCommand command, Guid commandId = default)
     {
         var before = Approval;
-        Last = Decider.Decide(Some.Id, before, command, Now, commandId);
+        Last = Decider.Decide(Some.Id, before, command, Now, commandId, Evidence ?? Presence.IfDue(before, Now));
         ApprovalText.Of(Last.After).ShouldBe(ApprovalText.Of(Last.Events.Aggregate(before, Evolver.Evolve)), "the state after is the state before and the events");
         Approval = Last.After;
         journal.AddRange(Last.Events);

@@ -22,7 +22,7 @@ internal sealed class ApprovalSteps(Guid id)
     /// <summary>Adds an entry if the command has an effect. The entry has no time bounds, because its time is in the past, and notifies nobody.</summary>
     public ApprovalSteps Then(ApprovalCommand command, DateTimeOffset at)
     {
-        var result = Decider.Decide(id, Now, command, at);
+        var result = Decider.Decide(id, Now, command, at, evidence: Presence.IfDue(Now, at));
         if (result.Events.Count == 0)
             return this;
         var entry = CommandSteps.WithFixedSalt(id, Now, result, null) with { NotBefore = null, NotAfter = null, Notifications = [] };

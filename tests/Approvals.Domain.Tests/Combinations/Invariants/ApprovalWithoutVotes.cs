@@ -27,6 +27,10 @@ internal static class ApprovalWithoutVotes
             [
                 (terms.TimeoutAction is "approve", "the timeout action is not approve"),
                 (!terms.TimeoutMs.IsNever && waited >= terms.TimeoutMs.Milliseconds, "the deadline has not passed"),
+                (request.Ledger.LevelsByStage.Count == request.Stages.Count, "a stage was never opened"),
+                (request.Ledger.SilentStages.Values.All(time => time.TotalMilliseconds >= terms.TimeoutMs.Milliseconds),
+                    "a stage passed by silence without its full time"),
+                (Quorum.IsMetOutsideSilentStages(request), "a stage was completed neither by votes nor by a timeout"),
             ],
             Cause.Allowance => AllowanceRequirementsOf(world, request, world.Requests.Single(other => other.Id == decision.Allowance)),
             _ => [(false, "that cause cannot approve")],

@@ -32,6 +32,14 @@ internal static class Quorum
         return CanFill(request, [.. PlacesOf(request, _ => 0).Where(place => isChosen(request.Stages[place.Stage]))], excluded, excluded);
     }
 
+    /// <summary>True if votes fill every stage that no timeout has passed.</summary>
+    public static bool IsMetOutsideSilentStages(TrackedRequest request)
+    {
+        var excluded = ExcludedFrom(request);
+        var places = PlacesOf(request, request.Ledger.LevelsByStage.ElementAtOrDefault);
+        return CanFill(request, [.. places.Where(place => !request.Ledger.SilentStages.ContainsKey(place.Stage))], excluded, excluded);
+    }
+
     private static List<Principal> ExcludedFrom(TrackedRequest request) =>
         request.Terms.AllowSelfApproval == true ? [] : [.. request.Starters];
 

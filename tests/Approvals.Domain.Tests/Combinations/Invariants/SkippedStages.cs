@@ -7,7 +7,7 @@ namespace Approvals.Domain.Tests.Combinations.Invariants;
 
 /// <summary>
 /// Only an override approves a request without votes in a stage that applies, if the stage is mandatory, or if it is conditional
-/// and the policy has no warning that it can be skipped.
+/// and the policy has no warning that it can be skipped. A conditional stage that was open until its own timeout is not skipped.
 /// </summary>
 internal static class SkippedStages
 {
@@ -32,5 +32,6 @@ internal static class SkippedStages
     }
 
     private static bool IsSkipped(TrackedRequest request, StageSpec stage) =>
-        !Quorum.IsMetByOwnVoters(request, other => ReferenceEquals(other, stage));
+        !request.Ledger.SilentStages.Keys.Any(index => ReferenceEquals(request.Stages[index], stage))
+        && !Quorum.IsMetByOwnVoters(request, other => ReferenceEquals(other, stage));
 }

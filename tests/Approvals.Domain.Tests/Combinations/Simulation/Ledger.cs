@@ -11,10 +11,15 @@ internal sealed class Ledger
 {
     private readonly List<Right> delegations = [];
 
+    private DateTimeOffset stageOpenedAt;
+
     public List<Ballot> Ballots { get; } = [];
 
     /// <summary>For each stage that has opened, the number of escalation levels that were taken before the stage closed.</summary>
     public List<int> LevelsByStage { get; } = [0];
+
+    /// <summary>For each stage that a timeout passed, how long the stage was open.</summary>
+    public Dictionary<int, TimeSpan> SilentStages { get; } = [];
 
     public List<RecordedEvent> Events { get; } = [];
 
@@ -28,6 +33,10 @@ internal sealed class Ledger
     /// <summary>The number of the first commit that revoked or erased the approval, or ended its allowance.</summary>
     public int? WithdrawnIn { get; private set; }
 
+    public static bool PassesBySilence(ApprovalEvent happened) => happened
+        is ApprovalEvent.StageOpened { AfterSilence: true }
+        or ApprovalEvent.Decided { Outcome: Outcome.Approved, Cause: Cause.Timeout, By.Count: 0 };
+
     public bool Has<TEvent>(Func<TEvent, bool>? matches = null) =>
         Events.Exists(recorded => recorded.Event is TEvent happened && (matches is null || matches(happened)));
 
@@ -35,6 +44,10 @@ internal sealed class Ledger
     public void Record(RecordedEvent recorded, int commit, Func<Principal, Caller> callerOf)
     {
         Events.Add(recorded);
+        if (PassesBySilence(recorded.Event))
+            SilentStages[LevelsByStage.Count - 1] = recorded.At - stageOpenedAt;
+        if (recorded.Event is ApprovalEvent.Requested or ApprovalEvent.StageOpened)
+            stageOpenedAt = recorded.At;
         switch (recorded.Event)
         {
             case ApprovalEvent.VoteCast { Verdict: Verdict.Approve } vote:

@@ -1,6 +1,7 @@
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.OutOfOffice;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Silence;
 
 namespace Approvals.Domain.Tests.Combinations.Simulation;
 
@@ -55,7 +56,8 @@ internal sealed class World(int seed, PolicyDocument policy)
     }
 
     /// <summary>Decides a command without committing the result.</summary>
-    public DecisionResult Try(TrackedRequest request, ApprovalCommand command) => Decider.Decide(request.Id, request.State, command, Now);
+    public DecisionResult Try(TrackedRequest request, ApprovalCommand command) =>
+        Decider.Decide(request.Id, request.State, command, Now, evidence: SilenceRule.IsDue(request.State, Now) ? Evidence() : null);
 
     /// <summary>Decides and commits a command, as an entity does.</summary>
     public DecisionResult Send(TrackedRequest request, ApprovalCommand command)
@@ -76,6 +78,9 @@ internal sealed class World(int seed, PolicyDocument policy)
         foreach (var recorded in result.Events)
             request.Ledger.Record(recorded, Commits.Count, CallerOf);
     }
+
+    private SilenceEvidence Evidence() =>
+        new() { AvailableSince = Beginning, People = [.. callers.Values.Where(caller => !OutOfOffice.ContainsKey(caller.Self))] };
 
     private static NamedPolicy VersionOf(int version, PolicyDocument document) =>
         new("deploy", version, document) { UpdatedAt = Beginning, UpdatedBy = Cast.Operator.Self };
