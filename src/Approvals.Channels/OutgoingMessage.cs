@@ -3,6 +3,7 @@ using Approvals.Domain;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Silence;
 
 namespace Approvals.Channels;
 
@@ -79,6 +80,9 @@ public sealed record OutgoingMessage
 
     /// <summary>What has happened around the request. It is read only for a message that can offer Approve.</summary>
     public IReadOnlyList<RequestNotice> Notices { get; init; } = [];
+
+    /// <summary>What the deadline would do if nothing changed. Null if the timeout action differs, or the read failed.</summary>
+    public SilenceOutcome? Forecast { get; init; }
 
     /// <summary>The time zone that the recipient has saved; UTC for others, and for places that several people read.</summary>
     public TimeZoneInfo TimeZone { get; init; } = TimeZoneInfo.Utc;

@@ -65,6 +65,10 @@ public sealed class AvailableActions
     /// <summary>True if the caller can approve or reject. A person whose silence an earlier stage needs can only reject.</summary>
     public bool CanVote => Approve.IsOpen || (approval.SilentStages is not null && Reject.IsOpen);
 
+    /// <summary>Why the caller can reject but not approve, because their silence counted in an earlier stage; otherwise null.</summary>
+    public string? WhyOnlyReject =>
+        approval.SilentStages is not null && Approve.Refusal is { } refusal && Reject.IsOpen ? refusal.Detail : null;
+
     /// <summary>The actions of a caller.</summary>
     /// <param name="now">The database's time.</param>
     /// <param name="revision">The revision that the caller has seen; null if it is that of the approval.</param>

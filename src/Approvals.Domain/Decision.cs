@@ -5,7 +5,7 @@ using Approvals.Domain.Principals;
 namespace Approvals.Domain;
 
 /// <summary>How an approval ended.</summary>
-/// <param name="By">The people who decided; empty if nobody did, as at a timeout.</param>
+/// <param name="By">The people who decided; empty if nobody did, as when a timeout ends the request.</param>
 public sealed record Decision(Outcome Outcome, Cause Cause, IReadOnlyList<Principal> By)
 {
     /// <summary>The reason that was given with the last vote, the cancellation or the override; null if there was none.</summary>
@@ -23,4 +23,10 @@ public sealed record Decision(Outcome Outcome, Cause Cause, IReadOnlyList<Princi
     /// <summary>The approval whose allowance covers this one; null if none does.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Guid? Allowance { get; init; }
+
+    /// <summary>True if votes completed the last stage after an earlier stage had passed by silence.</summary>
+    public bool FollowsSilence() => Cause == Cause.Timeout && By.Count > 0;
+
+    /// <summary>True if votes ended the request, even if an earlier stage had passed by silence.</summary>
+    public bool EndsWithVotes() => Cause == Cause.Votes || FollowsSilence();
 }

@@ -9,6 +9,9 @@ namespace Approvals.Api.Voting;
 /// <param name="Artifacts">Each command, plan, diff or list, with a heading as its first line.</param>
 public sealed record ContentView(IReadOnlyList<string> Warnings, IReadOnlyList<string> Values, IReadOnlyList<string> Artifacts)
 {
+    /// <summary>What the deadline would do if nothing changed. Null unless the request is pending and approves on timeout.</summary>
+    public string? AtDeadline { get; init; }
+
     public static ContentView Of(RequestContent content) => new(
         [.. content.Warnings],
         [.. content.KeyValues.Where(value => value.IsHighlight).Concat(content.OtherValues).Select(value => $"{value.Name}: {value.Text}")],

@@ -5,10 +5,12 @@ using Approvals.Application.Facts.Notices;
 using Approvals.Application.Facts.Offers;
 using Approvals.Application.Keys;
 using Approvals.Application.Reading;
+using Approvals.Application.Silence;
 using Approvals.Application.Stranding;
 using Approvals.Channels.Formatting;
 using Approvals.Domain;
 using Approvals.Domain.Preferences;
+using Approvals.Domain.Silence;
 using Approvals.Http.Answers;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
@@ -57,13 +59,15 @@ internal static class VotingEndpoints
     }
 
     private static async Task<Results<JsonAnswer<ContentView>, Problem>> ContentAsync(
-        ReadRequest request, IApprovalReader reader, [FromServices] RequestNoticeReader reading)
+        ReadRequest request, IApprovalReader reader, [FromServices] RequestNoticeReader reading, [FromServices] DeadlineForecasts forecasts)
     {
         if (await request.FindAsync(reader) is not { } approval)
             return Problems.NotFound;
         var aborted = request.Context.RequestAborted;
         var notices = await reading.ReadAsync(approval, request.Caller, aborted);
-        return JsonAnswer.Of(ContentView.Of(new RequestContent(approval.Request, notices, Markdown.Split, TimeZoneInfo.Utc, aborted)));
+        var content = ContentView.Of(new RequestContent(approval.Request, notices, Markdown.Split, TimeZoneInfo.Utc, aborted));
+        var atDeadline = SilenceRule.AppliesTo(approval) ? ForecastText.Of(await forecasts.FindAsync(approval, aborted)) : null;
+        return JsonAnswer.Of(content with { AtDeadline = atDeadline });
     }
 
     private static Task<Results<ApprovalAnswer, Problem>> Approve(CommandRequest<ApproveBody> request, HttpCommands commands) =>

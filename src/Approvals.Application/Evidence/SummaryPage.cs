@@ -78,7 +78,7 @@ internal sealed class SummaryPage
     private static string TextOf(Cause cause) => cause switch
     {
         Cause.Votes => "By votes",
-        Cause.Timeout => "At the deadline",
+        Cause.Timeout => "By timeout",
         Cause.Auto => "By a rule of the policy",
         Cause.Override => "By an operator's override",
         Cause.Allowance => "By an allowance that approvers had granted",

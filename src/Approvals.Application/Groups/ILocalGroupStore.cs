@@ -14,4 +14,7 @@ public interface ILocalGroupStore
 
     /// <returns>False if the name was not stored.</returns>
     Task<bool> RemoveAsync(Principal group, AdminCall call, CancellationToken cancellationToken);
+
+    /// <summary>True if the server has a local group.</summary>
+    Task<bool> AnyAsync(CancellationToken cancellationToken);
 }

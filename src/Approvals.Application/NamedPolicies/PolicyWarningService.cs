@@ -1,5 +1,6 @@
 using Approvals.Application.People;
 using Approvals.Application.Scim;
+using Approvals.Application.Silence;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.NamedPolicies.Checks;
@@ -12,7 +13,8 @@ namespace Approvals.Application.NamedPolicies;
 /// The only source of policy warnings for the API, pages and <c>doctor</c>. It adds the warnings that depend on the directory and on
 /// known members to those of <see cref="PolicyChecker"/>.
 /// </summary>
-public sealed class PolicyWarningService(IMembershipReader members, IDirectoryGroupStore groups, DirectoryOptions directory)
+public sealed class PolicyWarningService(
+    IMembershipReader members, IDirectoryGroupStore groups, DirectoryOptions directory, PolicyTimeoutCheck timeouts)
 {
     private const int PageSize = 1_000;
 
@@ -34,6 +36,9 @@ public sealed class PolicyWarningService(IMembershipReader members, IDirectoryGr
                         warnings.Add(TooFewApprovers(policy, stage, index, shortage));
                 }
             }
+
+            if (await timeouts.FindAsync(policy, cancellationToken) is { } timeout)
+                warnings.Add(timeout);
         }
 
         return warnings;

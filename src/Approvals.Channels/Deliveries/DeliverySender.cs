@@ -139,7 +139,11 @@ internal sealed class DeliverySender : ReceiveActor
         var result = await TryAsync(async cancellationToken =>
         {
             if (channel.IsForPeople && !message.IsMinimal)
+            {
                 message = await message.WithNoticesAsync(services.RequestNotices, cancellationToken);
+                message = await message.WithForecastAsync(services.Forecasts, cancellationToken);
+            }
+
             try
             {
                 return await channel.SendAsync(message, cancellationToken);

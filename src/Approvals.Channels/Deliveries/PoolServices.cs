@@ -6,6 +6,7 @@ using Approvals.Application.Facts.Notices;
 using Approvals.Application.Notices;
 using Approvals.Application.People;
 using Approvals.Application.Preferences;
+using Approvals.Application.Silence;
 using Approvals.Application.Timers;
 using Approvals.Channels.Notices;
 using Microsoft.Extensions.DependencyInjection;
@@ -50,6 +51,8 @@ internal sealed record PoolServices
 
     public required RequestNoticeReader RequestNotices { get; init; }
 
+    public DeadlineForecasts? Forecasts { get; init; }
+
     /// <summary>The outcome of a delivery that is obsolete, cannot be sent, or has crashed a node too often; null when it must be sent.</summary>
     public DeliveryOutcome? OutcomeWithoutSending(LeasedDelivery delivery, IChannel? channel, ILoggingAdapter log)
     {
@@ -78,6 +81,7 @@ internal sealed record PoolServices
         Members = provider.GetRequiredService<MemberRecipients>(),
         Notices = new NoticeSender(provider.GetRequiredService<INoticeStore>(), provider.GetService<PublicLinks>() ?? new(null)),
         RequestNotices = provider.GetRequiredService<RequestNoticeReader>(),
+        Forecasts = provider.GetService<DeadlineForecasts>(),
         TimeLimits = TimeLimits.From(provider),
     };
 }

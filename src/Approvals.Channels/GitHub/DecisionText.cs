@@ -31,8 +31,11 @@ internal static partial class DecisionText
         if (decision.Outcome == Outcome.Approved && !counts)
             return $"The approval expired at {approval.ValidUntil:yyyy-MM-dd HH:mm} UTC. Re-run the workflow to request a new one";
         var names = decision.By.Take(MostNames).Select(person => quote(NameOf(person))).ToList();
-        return names.Count == 0 ? $"{decision.Outcome} ({decision.Cause.ToString().ToLowerInvariant()})"
-            : $"{decision.Outcome} by {string.Join(", ", names)}{(decision.By.Count > MostNames ? $" and {decision.By.Count - MostNames} more" : "")}";
+        if (names.Count == 0)
+            return $"{decision.Outcome} ({decision.Cause.ToString().ToLowerInvariant()})";
+        var more = decision.By.Count > MostNames ? $" and {decision.By.Count - MostNames} more" : "";
+        var silence = decision.FollowsSilence() ? " after an earlier stage passed by timeout" : "";
+        return $"{decision.Outcome} by {string.Join(", ", names)}{more}{silence}";
     }
 
     /// <summary>Without the domain of a mail address, because everybody can read the comments of a public repository.</summary>

@@ -2,6 +2,7 @@ using Approvals.Application.Deliveries;
 using Approvals.Application.Facts.Notices;
 using Approvals.Application.People;
 using Approvals.Application.Reading;
+using Approvals.Application.Silence;
 using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
@@ -13,7 +14,7 @@ namespace Approvals.Channels.Slack;
 /// <summary>Updates a message in Slack to the current state of its approval.</summary>
 public sealed class SlackMessageUpdater(
     SlackMessenger messenger, DeliveryPlanner planner, MemberRecipients members, IApprovalReader reader, IDisplayNames displayNames,
-    DatabaseClock clock, RequestNoticeReader notices)
+    DatabaseClock clock, RequestNoticeReader notices, DeadlineForecasts? forecasts = null)
 {
     private const int MaxRounds = 3;
 
@@ -34,6 +35,7 @@ public sealed class SlackMessageUpdater(
                 return;
             var isAsked = access?.CanVote ?? planner.IsAsked(approval, person.Text);
             var card = await CardOf(approval, person, IsPrivate(message), isAsked).WithDisplayNamesAsync(displayNames, cancellationToken);
+            card = await card.WithForecastAsync(forecasts, cancellationToken);
             await UpdateAsync(interaction, await card.WithNoticesAsync(notices, cancellationToken), cancellationToken);
             shown = approval.Version;
         }

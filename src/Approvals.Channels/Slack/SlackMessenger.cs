@@ -38,7 +38,14 @@ public sealed class SlackMessenger(SlackOptions options, ChannelsOptions channel
         var hasVoted = Principal.TryParse(recipient, out var person) && approval.VoteOf(person) is not null;
         return IsShared(message) || message.IsVoteRequest || !hasVoted && NotificationRelevance.IsOnlyInformed(approval, recipient)
             ? message with { Event = NotificationKind.Requested, Template = MessageTemplates.Requested }
-            : NewsOf(message) with { Event = approval.Votes.Count > 0 ? NotificationKind.VoteCast : NotificationKind.Requested };
+            : NewsOf(message) with { Event = LatestEventOf(approval) };
+    }
+
+    private static NotificationKind LatestEventOf(Approval approval)
+    {
+        if (approval.SilentStages is { } silent && approval.Votes.All(vote => vote.At < silent.LastAt))
+            return NotificationKind.StageOpened;
+        return approval.Votes.Count > 0 ? NotificationKind.VoteCast : NotificationKind.Requested;
     }
 
     /// <summary>The message without the question, for a place that has a newer message with the buttons.</summary>

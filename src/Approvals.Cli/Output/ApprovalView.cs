@@ -39,7 +39,7 @@ internal static class ApprovalView
         ("Routing", Lines(RoutingOf(approval.Routing, approval.SkippedStages))),
         ("Progress", Format.Text(ProgressOf(approval))),
         ("Waiting on", Format.Text(WaitingOn(approval))),
-        ("Deadline", approval.Deadline is null || approval.Decision is not null ? null : Format.Text($"{Format.Time(approval.Deadline)} ({Format.Distance(approval.Deadline)}), then {ActionOf(approval.TimeoutAction)}")),
+        ("Deadline", Format.Text(DeadlineOf(approval, content))),
         ("Valid for", approval.ValidForMs is { } time && approval.ValidUntil is null ? Format.Text(Format.Exactly(time)) : null),
         ("Valid until", approval.ValidUntil is null ? null : Format.Text($"{Format.Time(approval.ValidUntil)} ({Format.Distance(approval.ValidUntil)})")),
         ("Can pre-approve", Format.Text(approval.Status == ApprovalStatus.Pending ? OfferOf(approval.Allowance) : null)),
@@ -239,9 +239,17 @@ internal static class ApprovalView
     private static Text? Lines(IEnumerable<string> entries) =>
         Format.Text(string.Join('\n', entries.Select(entry => entry.Replace("\n", "\n| ", StringComparison.Ordinal))));
 
+    private static string? DeadlineOf(Approval approval, RequestContent? content)
+    {
+        if (approval.Deadline is null || approval.Decision is not null)
+            return null;
+        var outcome = content?.AtDeadline ?? ActionOf(approval.TimeoutAction);
+        return $"{Format.Time(approval.Deadline)} ({Format.Distance(approval.Deadline)}), then {outcome}";
+    }
+
     private static string ActionOf(TimeoutAction action) => action switch
     {
-        TimeoutAction.Approve => "approved",
+        TimeoutAction.Approve => "approved only if its approvers could have objected",
         TimeoutAction.Escalate => "escalated",
         _ => "rejected",
     };

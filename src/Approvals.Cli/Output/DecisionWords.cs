@@ -8,7 +8,12 @@ internal static class DecisionWords
     public static string Of(Decision decision)
     {
         var by = decision.By.Count == 0 ? "" : $" by {NamesOf(decision)}";
-        var how = decision.Cause == "allowance" ? $" under an allowance granted{by}" : by + Because(decision.Cause);
+        var how = decision switch
+        {
+            { Cause: "allowance" } => $" under an allowance granted{by}",
+            _ when FollowsSilence(decision) => $"{by} after an earlier stage passed by timeout",
+            _ => by + Because(decision.Cause),
+        };
         return decision.Outcome + how + (string.IsNullOrEmpty(decision.Reason) ? "" : $": {decision.Reason}");
     }
 
@@ -17,6 +22,7 @@ internal static class DecisionWords
     {
         null => null,
         { Cause: "override" or "allowance" } => $"{NamesOf(decision)} ({decision.Cause})",
+        _ when FollowsSilence(decision) => $"{NamesOf(decision)} (after a timeout)",
         { By.Count: > 0 } => NamesOf(decision),
         { Cause: "auto" } => "a rule",
         { Cause: "timeout" } => "the deadline",
@@ -37,6 +43,9 @@ internal static class DecisionWords
         "unreachable" => " because too few approvers were left",
         _ => $" ({cause})",
     };
+
+    private static bool FollowsSilence(Decision decision) =>
+        decision is { Outcome: ApprovalStatus.Approved, Cause: "timeout", By.Count: > 0 };
 
     /// <summary>A service keeps its prefix, and so does a user whose name could be taken for another kind of principal.</summary>
     private static string NamesOf(Decision decision) => string.Join(", ", decision.By.Select(name =>

@@ -7,6 +7,9 @@ namespace Approvals.Cli.Service;
 /// <summary>What approvers see of a request, as text.</summary>
 internal sealed record RequestContent(IReadOnlyList<string> Warnings, IReadOnlyList<string> Values, IReadOnlyList<string> Artifacts)
 {
+    /// <summary>What the deadline would do to a request that approves on timeout. Null if the server is older than version 0.5.0.</summary>
+    public string? AtDeadline { get; init; }
+
     /// <returns>Null if the server is older than version 0.4.0.</returns>
     public static async Task<RequestContent?> ReadAsync(ServiceApi api, Approval approval, CancellationToken cancellationToken)
     {

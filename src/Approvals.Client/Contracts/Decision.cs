@@ -5,7 +5,10 @@ namespace Approvals.Client.Contracts;
 /// <summary>How an approval ended.</summary>
 /// <param name="Outcome">Approved, rejected or cancelled; never pending.</param>
 /// <param name="Cause">One of <see cref="DecisionCauses"/>.</param>
-/// <param name="By">The principals that voted for the outcome, cancelled, overrode, or allowed it before; empty for the other causes.</param>
+/// <param name="By">
+/// The principals that voted for the outcome, cancelled, overrode, or allowed it before. For a timeout, it is empty unless votes
+/// completed the last stage.
+/// </param>
 /// <param name="Reason">The reason of the deciding vote, of the cancellation or of the override; null when there is none.</param>
 /// <param name="Inputs">The input values that were approved, or those of the rejecting vote; null if there are none.</param>
 /// <param name="At">When the decision was made, in UTC.</param>

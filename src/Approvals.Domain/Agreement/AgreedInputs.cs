@@ -26,7 +26,7 @@ public static class AgreedInputs
         if (decision.Outcome != Outcome.Approved || !approval.Request.FixesInputs)
             return null;
         // A node of version 0.3.0 accepts votes that disagree.
-        var isDisputed = decision.Cause == Cause.Votes && ConflictsOf(approval, decision.Inputs).Count > 0;
+        var isDisputed = decision.EndsWithVotes() && ConflictsOf(approval, decision.Inputs).Count > 0;
         return isDisputed ? null : InputValues.WritePresent(FixableIn(approval.Request), InputValues.Read(decision.Inputs).ValueOf);
     }
 

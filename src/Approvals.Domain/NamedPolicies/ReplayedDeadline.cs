@@ -1,6 +1,5 @@
 using Approvals.Domain.Participants;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Silence;
 
 namespace Approvals.Domain.NamedPolicies;
 
@@ -13,25 +12,19 @@ internal static class ReplayedDeadline
     /// <returns>Null if the deadline would not change the outcome.</returns>
     public static (ReplayChange Change, string After)? Compare(Approval.Decided past, ApprovalRequest request, bool isSameRoute)
     {
-        if (DeadlineOf(past, request, isSameRoute) is not { } deadline)
+        var atDeadline = LastStageOf(past, request with { WaitsForMs = past.Request.WaitsForMs }, isSameRoute);
+        if (atDeadline.Deadline is not { } deadline)
             return null;
         var decision = past.Decision;
         var wasLate = decision.At >= deadline;
-        var atDeadline = past with
-        {
-            Request = request with { WaitsForMs = past.Request.WaitsForMs },
-            Deadline = deadline,
-            Stage = isSameRoute ? StageAt(past, deadline) : 0,
-        };
-        var approves = atDeadline.TimeoutAction == TimeoutAction.Approve;
+        var approves = PassesBySilence(atDeadline);
         return (decision.Outcome, decision.Cause) switch
         {
-            (Outcome.Rejected, Cause.Timeout) when approves =>
+            // A past timeout that could approve lacked people or an available server, which no draft changes.
+            (Outcome.Rejected, Cause.Timeout) when approves && past.TimeoutAction != TimeoutAction.Approve =>
                 (ReplayChange.ApprovesOnTimeout, "approved at the deadline"),
             (Outcome.Rejected, Cause.Votes or Cause.Override or Cause.Unreachable) when approves && wasLate =>
                 (ReplayChange.ApprovesRejected, "approved at the deadline, before people rejected it"),
-            (Outcome.Rejected, Cause.Votes) when approves && RejectionsOf(past) < request.RequireMinRejections =>
-                (ReplayChange.ApprovesRejected, "approved at the deadline, unless more people reject it"),
             (Outcome.Approved, Cause.Timeout) when !approves =>
                 (ReplayChange.RejectsOnTimeout, "rejected at the last deadline"),
             (Outcome.Approved, Cause.Votes or Cause.Override) when atDeadline.TimeoutAction == TimeoutAction.Reject && wasLate =>
@@ -40,22 +33,40 @@ internal static class ReplayedDeadline
         };
     }
 
-    /// <summary>Each stage with a timeout restarts the deadline, if the past votes opened it in time.</summary>
-    private static DateTimeOffset? DeadlineOf(Approval past, ApprovalRequest request, bool isSameRoute)
+    /// <summary>The request in the last stage that the past votes or the draft's timeouts open, with the deadline of that stage.</summary>
+    private static Approval.Decided LastStageOf(Approval.Decided past, ApprovalRequest request, bool isSameRoute)
     {
-        DateTimeOffset? deadline = request.TimeoutIn(0) is { } first ? past.CreatedAt.AddMilliseconds(first) : null;
-        for (var stage = 1; isSameRoute && stage <= past.Stage; stage++)
+        var opened = past.CreatedAt;
+        var state = past with { Request = request, Stage = 0, Deadline = After(opened, request.TimeoutIn(0)) };
+        for (var next = 1; next < request.Stages.Count; next++)
         {
-            var opened = FinalPeriod.OpeningOf(past with { Stage = stage });
-            if (!(deadline <= opened) && request.Stages[stage].TimeoutMs is { } timeout)
-                deadline = opened.AddMilliseconds(timeout);
+            var completed = isSameRoute ? CompletionByVotes(past, state.Stage) : null;
+            if (completed is not null && !(state.Deadline <= completed))
+                opened = completed > opened ? completed.Value : opened;
+            else if (PassesBySilence(state))
+                opened = state.Deadline!.Value;
+            else
+                break;
+            var timeout = request.TimeoutAction == TimeoutAction.Approve ? request.TimeoutIn(next) : request.Stages[next].TimeoutMs;
+            state = state with { Stage = next, Deadline = After(opened, timeout) ?? state.Deadline };
         }
 
-        return deadline;
+        return state;
     }
 
-    private static int StageAt(Approval past, DateTimeOffset time) =>
-        past.Votes.Where(vote => vote.At >= time).Select(vote => vote.Stage).Append(past.Stage).Min();
+    /// <summary>A replay has no evidence about the past, so it assumes that the approvers could have voted.</summary>
+    private static bool PassesBySilence(Approval state) =>
+        state is { TimeoutAction: TimeoutAction.Approve, Deadline: { } deadline }
+        && !state.Votes.Any(vote => vote.Verdict == Verdict.Reject && vote.At < deadline);
 
-    private static int RejectionsOf(Approval past) => past.Votes.Count(vote => vote.Verdict == Verdict.Reject);
+    /// <summary>Null if votes did not complete the stage.</summary>
+    private static DateTimeOffset? CompletionByVotes(Approval past, int stage)
+    {
+        if (stage >= past.Stage || past.SilentStages?.Stages.Contains(stage) == true)
+            return null;
+        return past.Votes.Where(vote => vote.Stage <= stage).Select(vote => vote.At).Append(past.CreatedAt).Max();
+    }
+
+    private static DateTimeOffset? After(DateTimeOffset start, long? timeout) =>
+        timeout is null ? null : start.AddMilliseconds(timeout.Value);
 }

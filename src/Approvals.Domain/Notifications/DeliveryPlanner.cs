@@ -87,8 +87,9 @@ public sealed partial class DeliveryPlanner(IRecipientDirectory directory)
             && !Reachability.IsNeededLater(message.Approval, member);
 
     private static bool HasDecided(OutboxMessage message, string member) =>
-        message is { Event: NotificationKind.Decided, Approval: Approval.Decided { Decision.Cause: Cause.Votes, Votes: [.., var last] } }
-        && last.By.Text == member;
+        message is { Event: NotificationKind.Decided, Approval: Approval.Decided { Votes: [.., var last] } decided }
+        && last.By.Text == member
+        && (decided.Decision.Cause == Cause.Votes || (decided.Decision.FollowsSilence() && last.Stage == decided.Stage));
 
     /// <summary>An unknown initiator is notified only of the outcome, unless the request also names them for another reason.</summary>
     private static bool IsUnknownInitiator(OutboxMessage message, string recipient) =>

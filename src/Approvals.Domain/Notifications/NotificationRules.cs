@@ -32,7 +32,8 @@ public static class NotificationRules
         foreach (var recorded in events)
         {
             state = recorded.Version == after?.Version ? after : Evolver.Evolve(state, recorded);
-            if (recorded.Event is ApprovalEvent.Decided { Cause: Cause.Votes } && voter is { IsUser: true })
+            var endsWithVotes = recorded.Event is ApprovalEvent.Decided && ((Approval.Decided)state).Decision.EndsWithVotes();
+            if (endsWithVotes && voter is { IsUser: true })
                 notifications.AddRange(For(state, recorded with { Actor = voter }));
             else if (!decides || recorded.Event is not ApprovalEvent.VoteCast)
                 notifications.AddRange(For(state, recorded, asksNobody: decides));

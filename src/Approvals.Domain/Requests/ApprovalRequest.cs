@@ -198,9 +198,6 @@ public sealed record ApprovalRequest
     public bool HasStricterAutoApproval() =>
         AutoApprove is { } condition && (EvaluatedAutoApproval?.DependsOnMask == true || condition.UsesPosixPatterns());
 
-    /// <summary>True if a stage after the first has its own timeout, before which no timeout approves the request.</summary>
-    public bool HasLaterStageTimeout() => Stages.Skip(1).Any(stage => stage.TimeoutMs is not null);
-
     /// <summary>True if a mandatory stage applies, so that no rule or allowance can approve the request.</summary>
     [JsonIgnore]
     public bool HasMandatoryStage => Stages.Any(stage => stage.IsMandatory);

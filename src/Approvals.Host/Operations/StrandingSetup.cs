@@ -1,8 +1,10 @@
 using Approvals.Application.Changes;
 using Approvals.Application.OutOfOffice;
 using Approvals.Application.Scim;
+using Approvals.Application.Setup;
 using Approvals.Application.Silence;
 using Approvals.Application.Stranding;
+using Approvals.Channels;
 using Approvals.Domain.Principals;
 using Approvals.Host.Configuration;
 
@@ -16,6 +18,7 @@ public static class StrandingSetup
         .AddHostedService<AvailabilityWatcher>()
         .AddSingleton<SilenceEvidenceReader>()
         .AddSingleton<ISilenceEvidenceReader>(provider => provider.GetRequiredService<SilenceEvidenceReader>())
+        .AddSingleton<DeadlineForecasts>()
         .AddSingleton<AffectedRequests>()
         .AddSingleton<IReconciler, AbsenceReconciler>()
         .AddSingleton<IReconciler, DepartureReconciler>()
@@ -27,7 +30,9 @@ public static class StrandingSetup
         var auth = settings.Auth;
         var channels = settings.Channels;
         var hasProvider = auth.Oidc is not null || auth.Jwt.Authority is not null || auth.Scim is not null || auth.DevSignIn;
-        services.AddSingleton<ApproverKeys>().AddSingleton<AskedApprovers>();
+        services.AddSingleton<ApproverKeys>().AddSingleton<AskedApprovers>().AddSingleton<PolicyTimeoutCheck>();
+        services.AddSingleton<ISharedDestinations>(provider =>
+            new SharedDestinations(channels, provider.GetRequiredService<IInstallation>()));
         return services.AddSingleton<StrandedRequests>().AddSingleton<UnmetPolicies>().AddSingleton(provider => new VoterSources
         {
             HasIdentityProvider = hasProvider,

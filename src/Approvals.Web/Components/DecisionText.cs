@@ -13,6 +13,7 @@ internal static class DecisionText
         return decision.Cause switch
         {
             Cause.Votes or Cause.Cancel => Sentence.Of($"{outcome} by {by}"),
+            Cause.Timeout when decision.FollowsSilence() => Sentence.Of($"{outcome} by {by} after an earlier stage passed by timeout"),
             Cause.Override => Sentence.Of($"{outcome} in an override by {by}"),
             Cause.Allowance => Sentence.Of($"{outcome} under an allowance granted by {by}"),
             _ => Sentence.Plain(WithoutNames(decision.Outcome, decision.Cause)),

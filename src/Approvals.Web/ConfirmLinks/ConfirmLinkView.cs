@@ -1,6 +1,7 @@
 using Approvals.Channels.Formatting;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Silence;
 using Approvals.Domain.Text;
 using Approvals.Http.Errors;
 using Approvals.Web.Components;
@@ -24,7 +25,10 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
     /// <summary>The content of <see cref="Approval"/>.</summary>
     public ShownRequest? Shown { get; init; }
 
-    public bool OffersApprove => Shown is { Offer.IsOffered: true };
+    public bool OffersApprove => Shown is { Offer.IsOffered: true } && WhyOnlyReject is null;
+
+    /// <inheritdoc cref="AvailableActions.WhyOnlyReject"/>
+    public string? WhyOnlyReject { get; init; }
 
     /// <summary>Whether the page shows the form to decide.</summary>
     public bool ShowsForm { get; init; }
@@ -63,11 +67,13 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
     public static ConfirmLinkView NotAsked { get; } = new(403, "You can't vote on this request", "No vote was recorded because you aren't currently an approver for this request. If your groups changed recently, sign out and sign in again.");
 
     public static ConfirmLinkView Ask(
-        Approval approval, Caller caller, AvailableAction approve, ShownNames names, DateTimeOffset now, bool leansToReject)
+        Approval approval, Caller caller, AvailableActions actions, SilenceOutcome? forecast, ShownNames names, DateTimeOffset now)
     {
+        var approve = actions.Approve;
         var view = ApprovalView.Of(approval, now);
+        var outcome = OutcomePreview.AtDeadline(view, forecast);
         var deadline = approval.Deadline is { } end
-            ? Sentence.Of($" If nobody decides within {DisplayText.Left(end, now)}, the request is {OutcomePreview.AtDeadline(view)}.")
+            ? Sentence.Of($" If nobody decides within {DisplayText.Left(end, now)}, the request is {outcome}.")
             : null;
         return new(200, Credentials.Mask(approval.Request.Title), $"You're voting as {names.Text(caller.Name)}. Your vote isn't recorded until you click a button on this page.")
         {
@@ -77,7 +83,7 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
             Names = names,
             Warning = approve.Warning,
             Consequence = approve.IsOpen ? Sentence.Of($"{OutcomePreview.Of(approve, view)}{deadline}") : null,
-            HighlightsReject = leansToReject,
+            WhyOnlyReject = actions.WhyOnlyReject,
         };
     }
 

@@ -9,6 +9,7 @@ using Approvals.Application.Facts.Offers;
 using Approvals.Application.Keys;
 using Approvals.Application.People;
 using Approvals.Application.Reading;
+using Approvals.Application.Silence;
 using Approvals.Application.Stranding;
 using Approvals.Channels.Email;
 using Approvals.Domain;
@@ -32,7 +33,7 @@ namespace Approvals.Web.ConfirmLinks;
 /// even whether it exists. All other rules are checked as for every vote.
 /// </summary>
 public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, ApprovalCommandService approvals, CallerResolver callers, EmailOptions options,
-    IDisplayNames displayNames, StrandedRequests stranded, TimeProvider time)
+    IDisplayNames displayNames, StrandedRequests stranded, DeadlineForecasts forecasts, TimeProvider time)
 {
     private const int MaxToken = 100;
 
@@ -99,9 +100,10 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
         var people = ShownNames.In(approval).Append(caller.Name).ToList();
         var names = ShownNames.WholeOf(people, await displayNames.TryFindAsync(people, approval.CreatedAt, context.RequestAborted));
         var actions = await stranded.WithWarningAsync(approval, AvailableActions.Of(approval, caller, now), context.RequestAborted);
-        var view = ConfirmLinkView.Ask(approval, caller, actions.Approve, names, now, leansToReject);
+        var forecast = await forecasts.FindAsync(approval, context.RequestAborted);
+        var view = ConfirmLinkView.Ask(approval, caller, actions, forecast, names, now);
         var note = await context.RequestServices.GetRequiredService<KeyCreatorNotes>().FindAsync(approval, caller, context.RequestAborted);
-        return view with { Shown = await RenderAsync(context, approval, caller), KeyNote = note };
+        return view with { Shown = await RenderAsync(context, approval, caller), KeyNote = note, HighlightsReject = leansToReject };
     }
 
     /// <summary>Compares nothing, because the recipient of the link may not be allowed to see earlier requests.</summary>

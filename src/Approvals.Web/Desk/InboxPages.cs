@@ -2,8 +2,10 @@ using System.Globalization;
 using Approvals.Application.Keys;
 using Approvals.Application.Notifications;
 using Approvals.Application.Reading;
+using Approvals.Application.Silence;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Silence;
 using Approvals.Http.Errors;
 using Approvals.Http.Queries;
 using Approvals.Web.Guards;
@@ -54,6 +56,7 @@ internal static class InboxPages
             Waiting = query.IsWholeInbox ? await WaitingAsync(context, found) : null,
             Unread = await UnreadAsync(context, found),
             Stranded = await StrandedRows.FindAsync(context, person, found.Items),
+            Forecasts = await ForecastsAsync(context, found.Items),
         };
     }
 
@@ -80,8 +83,12 @@ internal static class InboxPages
         {
             Unread = await UnreadAsync(context, rows.Matching),
             Stranded = await StrandedRows.FindAsync(context, person, rows.Matching.Items),
+            Forecasts = await ForecastsAsync(context, rows.Matching.Items.Concat(rows.Others.Items)),
         };
     }
+
+    private static Task<IReadOnlyDictionary<Guid, SilenceOutcome>> ForecastsAsync(HttpContext context, IEnumerable<Approval> approvals) =>
+        context.RequestServices.GetRequiredService<DeadlineForecasts>().FindAllAsync(approvals, context.RequestAborted);
 
     private static async Task<IReadOnlyList<Guid>> UnreadAsync(HttpContext context, ApprovalList list) => list.Items.Count == 0
         ? []

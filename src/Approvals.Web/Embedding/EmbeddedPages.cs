@@ -1,6 +1,7 @@
 using System.Text;
 using Approvals.Api.Changes;
 using Approvals.Application.Reading;
+using Approvals.Application.Silence;
 using Approvals.Application.Stranding;
 using Approvals.Domain;
 using Approvals.Http.Authentication.Embedding;
@@ -34,7 +35,8 @@ public static class EmbeddedPages
     private static Task<IResult> Changes(StreamRequest request, StreamPoll poll) => poll.AnswerAsync(request);
 
     private static async Task<IResult> Card(
-        ReadRequest request, IApprovalReader reader, IEarlierApprovals earlier, StrandedRequests stranded, TimeProvider time)
+        ReadRequest request, IApprovalReader reader, IEarlierApprovals earlier, StrandedRequests stranded, DeadlineForecasts forecasts,
+        TimeProvider time)
     {
         if (await request.FindAsync(reader) is not { } approval)
             return Problems.NotFound;
@@ -47,8 +49,9 @@ public static class EmbeddedPages
         var facts = FactsModel.Of(approval, before, time.GetUtcNow(), request.Context.RequestAborted) with { HasPages = false };
         var shown = await ShownRequest.InFullAsync(request.Context, facts, isScoped ? null : request.Caller);
         var actions = AvailableActions.Of(approval, request.Caller, time.GetUtcNow());
-        return Page.Of<EmbeddedCard>(
-            new EmbeddedCardModel(approval, shown, await stranded.WithWarningAsync(approval, actions, request.Context.RequestAborted)));
+        var warned = await stranded.WithWarningAsync(approval, actions, request.Context.RequestAborted);
+        var forecast = await forecasts.FindAsync(approval, request.Context.RequestAborted);
+        return Page.Of<EmbeddedCard>(new EmbeddedCardModel(approval, shown, warned, forecast));
     }
 
     private static async Task<IResult> Inbox(HttpContext context, IApprovalReader reader)

@@ -191,7 +191,8 @@ function ask(verdict) {
   form.dataset.asks = verdict;
   comment.placeholder = verdict === "approve" && !comment.required ? "Comment (optional)" : comment.labels[0].textContent;
   if (verdict === "reject" && !comment.value.trim()) comment.focus({ preventScroll: true });
-  else form.querySelector(verdict === "nothing" ? "[data-ask=approve]" : `[data-step=${verdict}] [data-confirm]`).focus({ preventScroll: true });
+  else if (verdict === "nothing") form.querySelector("[data-ask=approve], [data-ask=reject]").focus({ preventScroll: true });
+  else form.querySelector(`[data-step=${verdict}] [data-confirm]`).focus({ preventScroll: true });
   return true;
 }
 

@@ -1,5 +1,7 @@
+using System.Collections.Frozen;
 using Approvals.Application.Reading;
 using Approvals.Domain;
+using Approvals.Domain.Silence;
 
 namespace Approvals.Web.Inbox;
 
@@ -14,6 +16,9 @@ public sealed record InboxModel(InboxQuery Query, ApprovalList Found, string? Ne
 
     /// <summary>The requests that too few people can vote on.</summary>
     public IReadOnlyList<Guid> Stranded { get; init; } = [];
+
+    /// <summary>What the deadline would do to the requests that approve on timeout, as far as that could be read.</summary>
+    public IReadOnlyDictionary<Guid, SilenceOutcome> Forecasts { get; init; } = FrozenDictionary<Guid, SilenceOutcome>.Empty;
 
     /// <summary>The result of <see cref="IWaitingCount"/> if the list is the whole inbox; otherwise null.</summary>
     public int? Waiting { get; init; }

@@ -1,3 +1,5 @@
+using System.Collections.Frozen;
+using Approvals.Domain.Silence;
 using Approvals.Web.Rendering;
 
 namespace Approvals.Web.Inbox;
@@ -9,4 +11,7 @@ public sealed record NamedCardsModel(NamedRows Rows, InboxQuery Query)
 
     /// <inheritdoc cref="InboxModel.Stranded"/>
     public IReadOnlyList<Guid> Stranded { get; init; } = [];
+
+    /// <inheritdoc cref="InboxModel.Forecasts"/>
+    public IReadOnlyDictionary<Guid, SilenceOutcome> Forecasts { get; init; } = FrozenDictionary<Guid, SilenceOutcome>.Empty;
 }

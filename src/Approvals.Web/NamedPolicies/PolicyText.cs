@@ -225,21 +225,28 @@ internal static class PolicyText
     {
         if (!terms.HasTimeout())
             return "There is no deadline.";
-        var outcome = terms.TimeoutAction switch
-        {
-            TimeoutAction.Approve when terms.HasLaterStageTimeout() => "approved, or rejected if a later stage has its own time"
-                + (terms.HasMandatoryStage ? " or a mandatory stage is incomplete" : ""),
-            TimeoutAction.Approve when terms.HasMandatoryStage => "approved, or rejected if a mandatory stage is incomplete",
-            TimeoutAction.Approve => "approved",
-            TimeoutAction.Escalate => "escalated, and rejected after the last level",
-            _ => "rejected",
-        };
+        if (terms.TimeoutAction == TimeoutAction.Approve)
+            return ApprovalByTimeout(terms);
+        var outcome = terms.TimeoutAction == TimeoutAction.Escalate ? "escalated, and rejected after the last level" : "rejected";
         if (terms.Stages.All(stage => stage.TimeoutMs is null))
             return $"If there's no decision within {Duration(terms.TimeoutMs!.Value)}, the request is {outcome}.";
         var first = terms.Stages[0] is { TimeoutMs: not null } stage && stage.AlwaysApplies() ? ""
             : terms.TimeoutMs is { } timeout ? $"The deadline is {Duration(timeout)} at first. "
             : "There is no deadline at first. ";
         return $"{first}A stage with its own time restarts the deadline. At the deadline, the request is {outcome}.";
+    }
+
+    private static string ApprovalByTimeout(ApprovalRequest terms)
+    {
+        var mandatory = terms.HasMandatoryStage ? " and no mandatory stage is incomplete" : "";
+        var condition = $"if enough approvers could have objected{mandatory}. Otherwise, the request is rejected.";
+        if (terms.Stages is [{ TimeoutMs: null }])
+            return $"If there's no decision within {Duration(terms.TimeoutMs!.Value)}, the request is approved {condition}";
+        var first = terms.TimeoutMs is { } timeout ? Duration(timeout) : "no deadline";
+        var time = terms.Stages.All(stage => stage.TimeoutMs is null)
+            ? $"Each stage has {first}."
+            : $"A stage without its own time has as much as the previous stage, or {first} if it is the first.";
+        return $"{time} At its deadline, a stage passes {condition}";
     }
 
     /// <summary>Every item, because whom a policy names must not be hidden behind a number.</summary>

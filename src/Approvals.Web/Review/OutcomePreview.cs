@@ -1,7 +1,9 @@
+using Approvals.Application.Silence;
 using Approvals.Channels.Formatting;
 using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Silence;
 using Approvals.Web.Components;
 
 namespace Approvals.Web.Review;
@@ -55,9 +57,12 @@ internal static class OutcomePreview
     }
 
     /// <summary>What happens to the request at its deadline, such as <c>rejected</c>.</summary>
-    public static Sentence AtDeadline(ApprovalView view) => view.TimeoutAction switch
+    /// <param name="forecast">Null if the request does not approve on timeout, or if the forecast could not be read.</param>
+    /// <param name="withReason">False for a heading.</param>
+    public static Sentence AtDeadline(ApprovalView view, SilenceOutcome? forecast, bool withReason = true) => view.TimeoutAction switch
     {
-        Domain.Requests.TimeoutAction.Approve => Sentence.Plain("approved"),
+        Domain.Requests.TimeoutAction.Approve =>
+            Sentence.Plain(withReason ? ForecastText.Of(forecast) : ForecastText.WithoutReason(forecast)),
         Domain.Requests.TimeoutAction.Escalate when view.EscalationLevel < view.Escalation.Count =>
             view.Stages[view.Stage].IsMandatory
                 ? Sentence.Plain("extended")

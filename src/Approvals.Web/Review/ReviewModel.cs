@@ -4,6 +4,7 @@ using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Silence;
 using Approvals.Web.Allowances;
 using Approvals.Web.ArtifactReview;
 using Approvals.Web.Components;
@@ -34,6 +35,9 @@ public sealed record ReviewModel
 
     /// <summary>What has happened around the request.</summary>
     public Part<IReadOnlyList<RequestNotice>> Notices { get; init; } = new([], IsThere: true);
+
+    /// <summary>What the deadline would do if nothing changed. Null if the timeout action differs, or the read failed.</summary>
+    public SilenceOutcome? Forecast { get; init; }
 
     /// <summary>The approvers who are out of office, with the time of their return.</summary>
     public IReadOnlyList<(Principal Name, DateTimeOffset Until)> Absences { get; init; } = [];

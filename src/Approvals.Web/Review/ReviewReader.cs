@@ -5,6 +5,7 @@ using Approvals.Application.Facts.Notices;
 using Approvals.Application.Keys;
 using Approvals.Application.People;
 using Approvals.Application.Reading;
+using Approvals.Application.Silence;
 using Approvals.Application.Stranding;
 using Approvals.Application.Timers;
 using Approvals.Application.TwoPerson;
@@ -22,7 +23,7 @@ namespace Approvals.Web.Review;
 internal sealed class ReviewReader(
     IApprovalReader approvals, IEarlierApprovals earlier, IDeliveryLog deliveries, NameCheck check, PersonDirectory directory, AllowanceService allowances,
     StrandedRequests stranded, MinimumPolicy minimum, IProposalStore proposals, DatabaseClock clock, TimeProvider time,
-    RequestNoticeReader notices, AccessCache access)
+    RequestNoticeReader notices, AccessCache access, DeadlineForecasts forecasts)
 {
     private const int MostReplaceable = 50;
 
@@ -56,6 +57,7 @@ internal sealed class ReviewReader(
             Journal = await journal,
             Before = await before,
             Notices = await around,
+            Forecast = await forecasts.FindAsync(approval, context.RequestAborted),
             Absences = access.GetOutOfOffice().AbsencesIn(approval, Now),
             Deliveries = await deliveryRecords,
             IsAllowanceOver = await Part.TryAsync(allowances.IsInForceAsync(approval, context.RequestAborted)) is { IsThere: true, Value: false },

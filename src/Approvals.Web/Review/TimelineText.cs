@@ -114,6 +114,8 @@ public sealed record TimelineText
             ApprovalEvent.DelegationRevoked revoked => ("undo", "plain", Sentence.Of($"got their vote back from {revoked.To}"), null),
             ApprovalEvent.Commented comment => ("comment", "plain", Sentence.Plain("commented"), comment.Text),
             ApprovalEvent.Reminded reminded => ("bell", "plain", Reminded(reminded), null),
+            ApprovalEvent.StageOpened { AfterSilence: true } opened =>
+                ("stage", "plain", Sentence.Of($"{Opened(opened.Stage, request)}, because nobody objected before the deadline"), null),
             ApprovalEvent.StageOpened { Deadline: not null } opened =>
                 ("stage", "plain", Sentence.Of($"{Opened(opened.Stage, request)}, which restarted the deadline"), null),
             ApprovalEvent.StageOpened opened => ("stage", "plain", Opened(opened.Stage, request), null),
@@ -180,11 +182,13 @@ public sealed record TimelineText
         Cause.Cancel => Sentence.Plain("cancelled the request"),
         Cause.Override => Sentence.Of($"overrode the approvers and {DisplayText.Lower(decided.Outcome)} the request"),
         Cause.Votes => Sentence.Of($"The request was {DisplayText.Lower(decided.Outcome)}"),
+        Cause.Timeout when decided.By.Count > 0 => Sentence.Plain("The request was approved after an earlier stage passed by timeout"),
         _ => Sentence.Plain(DecisionText.WithoutNames(decided.Outcome, decided.Cause)),
     };
 
     /// <summary>The reason of a decision by votes is already shown with the last vote.</summary>
-    private static string? ReasonOf(ApprovalEvent.Decided decided) => decided.Cause == Cause.Votes ? null : decided.Reason;
+    private static string? ReasonOf(ApprovalEvent.Decided decided) =>
+        decided is { Cause: Cause.Votes } or { Cause: Cause.Timeout, By.Count: > 0 } ? null : decided.Reason;
 
     private static Sentence For(ApprovalEvent.VoteCast vote, ApprovalRequest request)
     {

@@ -34,7 +34,7 @@ public sealed class ReplayTests
 
     [Theory]
     [InlineData(false, $"'timeoutMs':60000,{Approves}", ReplayChange.ApprovesRejected)]
-    [InlineData(false, $"{Hour},{Approves},'requireMinRejections':2", ReplayChange.ApprovesRejected)]
+    [InlineData(false, $"{Hour},{Approves},'requireMinRejections':2", ReplayChange.ChangesTerms)]
     [InlineData(false, $"{Hour},{Approves}", ReplayChange.ChangesTerms)]
     [InlineData(true, "'timeoutMs':60000", ReplayChange.RejectsOnTimeout)]
     [InlineData(true, "'timeoutMs':1800000", ReplayChange.ChangesTerms)]

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Approvals.Application.Facts.Offers;
+using Approvals.Application.Silence;
 using Approvals.Channels.Formatting;
 using Approvals.Domain;
 using Approvals.Domain.Agreement;
@@ -10,6 +11,7 @@ using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Routing;
+using Approvals.Domain.Silence;
 using Approvals.Domain.Text;
 
 namespace Approvals.Channels.Templates.Model;
@@ -40,7 +42,7 @@ public static class MessageModel
         var names = MessageNames.Of(message);
         var content = new RequestContent(message.Approval.Request, message.Notices, Markdown.Split, message.TimeZone, cancellationToken);
         limit ??= ArtifactLimit.For("slack");
-        var approval = ApprovalModel.Of(message.Approval, content, limit, names);
+        var approval = ApprovalModel.Of(message.Approval, message.Forecast, content, limit, names);
         var model = new Dictionary<string, object?>(StringComparer.Ordinal)
         {
             ["event"] = Word(message.Event),
@@ -134,7 +136,7 @@ internal static class EventSentence
         return message.Event switch
         {
             NotificationKind.Requested => $"{names.Text(approval.Request.Requester)} requested approval",
-            NotificationKind.StageOpened => approval.OpenStage.Name is { } stage ? $"The {stage} stage is now open" : $"Stage {approval.Stage + 1} is now open",
+            NotificationKind.StageOpened => StageOpened(approval),
             NotificationKind.VoteCast => approval.Votes.LastOrDefault(vote => vote.At <= until) is { } cast
                 ? $"{names.Text(cast.By)} voted to {cast.Verdict.ToString().ToLowerInvariant()}{ProgressText.InStage(approval.Request.Stages, cast.Stage)}"
                     + InputWording.ChangeBy(approval, cast)
@@ -162,6 +164,13 @@ internal static class EventSentence
         };
     }
 
+    private static string StageOpened(Approval approval)
+    {
+        var opened = approval.OpenStage.Name is { } stage ? $"The {stage} stage is now open" : $"Stage {approval.Stage + 1} is now open";
+        var followsSilence = approval.SilentStages?.Stages.Contains(approval.Stage - 1) == true;
+        return followsSilence ? $"{opened}, because nobody objected in the previous stage before its deadline" : opened;
+    }
+
     /// <summary>Quotes a text without its last full stop, because the full stop of the sentence follows.</summary>
     private static string Quoted(string text)
     {
@@ -178,6 +187,7 @@ internal static class EventSentence
 internal static class ApprovalModel
 {
     private const int MaxWaiting = 5;
+    private const int MaxGroupName = 100;
 
     /// <summary>The characters of the text about missing votes.</summary>
     private const int MaxNeeds = 900;
@@ -185,7 +195,8 @@ internal static class ApprovalModel
     /// <summary>The characters of a description that doesn't fit.</summary>
     private const int StartOfDescription = 1_200;
 
-    public static Dictionary<string, object?> Of(Approval approval, RequestContent content, ArtifactLimit limit, ShownNames names)
+    public static Dictionary<string, object?> Of(
+        Approval approval, SilenceOutcome? forecast, RequestContent content, ArtifactLimit limit, ShownNames names)
     {
         var request = approval.Request;
         var progress = QuorumProgress.Of(approval);
@@ -216,7 +227,7 @@ internal static class ApprovalModel
             ["required"] = progress.Required,
             ["progress"] = ProgressText.Of(request.Stages, approval.Stage, progress.Approved, progress.Required),
             ["waitingOn"] = progress.Needs is { } needs ? Needs(needs, names) : WaitingOn(progress.WaitingOn.Select(names.Text).ToList()),
-            ["timeout"] = TimeoutOf(approval),
+            ["timeout"] = TimeoutOf(approval, forecast),
             ["needsInputs"] = new VoteForm(approval).IsNeeded,
             ["facts"] = facts,
             ["moreFacts"] = moreFacts,
@@ -246,14 +257,21 @@ internal static class ApprovalModel
         _ => $"{string.Join(", ", names.Take(MaxWaiting))} and {names.Count - MaxWaiting} more",
     };
 
-    /// <summary>The word that completes the sentence "after that it is …". An approval that has no escalation level left is rejected.</summary>
-    private static string TimeoutOf(Approval approval) => approval.TimeoutAction switch
+    /// <summary>The words that complete "after that it is …". An approval that has no escalation level left is rejected.</summary>
+    private static string TimeoutOf(Approval approval, SilenceOutcome? forecast) => approval.TimeoutAction switch
     {
-        TimeoutAction.Approve => "approved",
+        TimeoutAction.Approve => ForecastText.Of(WithPlainGroups(forecast)),
         TimeoutAction.Escalate when approval.EscalationLevel < approval.Request.Escalation.Count =>
             approval.OpenStage.IsMandatory ? "extended" : "escalated",
         _ => "rejected",
     };
+
+    /// <summary>Templates put the forecast into chat markup, where a group name could be a link or a mention.</summary>
+    private static SilenceOutcome? WithPlainGroups(SilenceOutcome? forecast) =>
+        forecast is null || forecast.Groups.All(IsPlain) ? forecast : forecast with { Groups = [] };
+
+    private static bool IsPlain(Principal group) =>
+        group.Name.Length <= MaxGroupName && group.Name.All(letter => char.IsLetterOrDigit(letter) || letter is ' ' or '-' or '_' or '.');
 }
 
 /// <summary>The variables about a decision, as docs/operate/delivery.md describes them.</summary>
@@ -300,6 +318,7 @@ internal static class DecisionModel
     /// <summary>The words that complete the sentence "Approved …", such as "by ann and bob".</summary>
     public static string How(Decision decision, ShownNames names) => decision.Cause switch
     {
+        Cause.Timeout when decision.FollowsSilence() => $"by {Names(decision, names)} after an earlier stage passed by timeout",
         Cause.Timeout => "because the deadline passed",
         Cause.Auto => $"automatically by an auto-{(decision.Outcome == Outcome.Approved ? "approval" : "rejection")} rule",
         Cause.Unreachable => "because too few eligible approvers remain",

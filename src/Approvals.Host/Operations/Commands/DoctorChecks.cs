@@ -154,7 +154,7 @@ internal static class DoctorChecks
             return [Finding.Notice("database", $"there is no database at {options.SqliteFile}; the server would create one", Remedy)];
         }
 
-        await using var services = new ServiceCollection().AddStorage(options).BuildServiceProvider();
+        await using var services = new ServiceCollection().AddStorage(options).AddPolicyChecks(settings).BuildServiceProvider();
         var schema = await services.GetRequiredService<ISchema>().CompareAsync(cancellationToken);
         var outdated = await services.GetRequiredService<ISchema>().OutdatedIndexesAsync(cancellationToken);
         if (outdated.Count > 0)
@@ -184,7 +184,7 @@ internal static class DoctorChecks
                     "synchronize both machines with NTP; deadlines use the database clock, and tokens use this machine's clock"))
                 with { Code = "clock" },
             await RollbackCheck.RunAsync(services, cancellationToken),
-            .. (await PolicyWarningCheck.RunAsync(services, settings.Auth, cancellationToken))
+            .. (await PolicyWarningCheck.RunAsync(services, cancellationToken))
                 .Select(warning => Finding.Notice("policies", $"{warning.Policy}: {warning.Problem}", warning.Remedy))
                 .Select(finding => finding with { Code = "policy-warning" }),
             .. await InitiatorCheck.RunAsync(services, cancellationToken),

@@ -1,7 +1,6 @@
 using Approvals.Api.Redeeming;
 using Approvals.Application.Health;
 using Approvals.Application.Journal;
-using Approvals.Application.People;
 using Approvals.Application.Signing;
 using Approvals.Channels;
 using Approvals.Host.Auth.Sessions;
@@ -38,8 +37,7 @@ internal static class DoctorHealthChecks
         // With a wrong key file, the framework would otherwise store a new key that the servers cannot read.
         services.AddDataProtection().DisableAutomaticKeyGeneration();
         services.AddSingleton<SigningKeys, ReceiptKeys>();
-        services.AddSingleton<IMembershipReader>(storage => PolicyWarningCheck.MembersOf(storage, settings.Auth));
-        services.AddSingleton(PolicyWarningCheck.DirectoryOf(settings.Auth)).AddVoterChecks(settings);
+        services.AddPolicyChecks(settings);
         if (settings.RedeemingObstacle is null)
             services.AddSingleton<SigningKeys, TokenKeys>();
         return services.BuildServiceProvider();

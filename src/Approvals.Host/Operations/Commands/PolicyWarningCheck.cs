@@ -4,6 +4,7 @@ using Approvals.Application.NamedPolicies;
 using Approvals.Application.People;
 using Approvals.Application.Scim;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Host.Configuration;
 using Approvals.Http.Authentication;
 
 namespace Approvals.Host.Operations.Commands;
@@ -11,14 +12,19 @@ namespace Approvals.Host.Operations.Commands;
 /// <summary>Reads the warnings of all policies in force for <c>doctor</c>.</summary>
 internal static class PolicyWarningCheck
 {
-    /// <param name="storage">The storage services of a database whose schema is up to date.</param>
-    public static async Task<IReadOnlyList<PolicyWarning>> RunAsync(IServiceProvider storage, AuthOptions auth, CancellationToken cancellationToken)
+    /// <summary>Adds what <c>doctor</c> needs, beside the storage, to find out who can vote.</summary>
+    public static IServiceCollection AddPolicyChecks(this IServiceCollection services, ServiceSettings settings) => services
+        .AddSingleton<IMembershipReader>(storage => MembersOf(storage, settings.Auth))
+        .AddSingleton(DirectoryOf(settings.Auth))
+        .AddSingleton<PolicyWarningService>()
+        .AddVoterChecks(settings);
+
+    /// <param name="storage">The storage services of a database whose schema is up to date, with <see cref="AddPolicyChecks"/>.</param>
+    public static async Task<IReadOnlyList<PolicyWarning>> RunAsync(IServiceProvider storage, CancellationToken cancellationToken)
     {
         var changes = await storage.GetRequiredService<INamedPolicyStore>().NewestAsync(cancellationToken);
         List<NamedPolicy> policies = [.. new PolicySet(changes.Select(change => change.ToPolicy())).InForce];
-        var groups = storage.GetRequiredService<IDirectoryGroupStore>();
-        var warnings = new PolicyWarningService(MembersOf(storage, auth), groups, DirectoryOf(auth));
-        return await warnings.FindAsync(policies, cancellationToken);
+        return await storage.GetRequiredService<PolicyWarningService>().FindAsync(policies, cancellationToken);
     }
 
     public static MembershipReader MembersOf(IServiceProvider storage, AuthOptions auth)

@@ -1,0 +1,24 @@
+using Approvals.Domain.Silence;
+
+namespace Approvals.Application.Silence;
+
+/// <summary>The words that complete "at the deadline, the request is …" for a request that approves on timeout.</summary>
+public static class ForecastText
+{
+    /// <param name="forecast">Null if it could not be read. The text then promises neither outcome.</param>
+    public static string Of(SilenceOutcome? forecast) => forecast switch
+    {
+        null => "approved only if its approvers could have objected",
+        { Passes: false } => $"rejected, because {forecast.Explanation}",
+        { OpensNextStage: true } => "moved to the next stage",
+        _ => "approved",
+    };
+
+    /// <summary>For a heading, which has no room for the reason of a rejection.</summary>
+    public static string WithoutReason(SilenceOutcome? forecast) => forecast switch
+    {
+        null => "possibly approved",
+        { Passes: false } => "rejected",
+        _ => Of(forecast),
+    };
+}
