@@ -15,6 +15,6 @@ public interface ILocalGroupStore
     /// <returns>False if the name was not stored.</returns>
     Task<bool> RemoveAsync(Principal group, AdminCall call, CancellationToken cancellationToken);
 
-    /// <summary>True if the server has a local group.</summary>
+    /// <summary>True if the server has a local group, or a local account that belongs to a group.</summary>
     Task<bool> AnyAsync(CancellationToken cancellationToken);
 }

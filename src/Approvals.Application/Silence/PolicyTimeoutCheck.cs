@@ -49,7 +49,7 @@ public sealed class PolicyTimeoutCheck(
         var approval = trial.Approval;
         var undisturbed = new SilenceEvidence { AvailableSince = DateTimeOffset.MinValue };
         var evidence = await approvers.AddToAsync(undisturbed, approval, FinalPeriod.Of(approval, approval.UpdatedAt), cancellationToken);
-        if (!evidence.HasOpenSignIn || await localGroups.AnyAsync(cancellationToken))
+        if (!approvers.HasUnlistedMembers || await localGroups.AnyAsync(cancellationToken))
             return evidence;
         var groups = approval.OpenStage.Rules.SelectMany(rule => rule.From)
             .Union(approval.Request.Escalation.Where(level => level.AfterMs is not null).SelectMany(level => level.To))

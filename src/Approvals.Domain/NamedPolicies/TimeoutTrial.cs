@@ -40,8 +40,10 @@ public sealed record TimeoutTrial(Approval.Pending Approval, IReadOnlyList<int> 
         TimeoutTrial Start(List<(int Position, Stage Stage)> stages)
         {
             var request = terms with { Stages = [.. stages.Select(one => one.Stage)] };
-            var deadline = now.AddMilliseconds(request.TimeoutIn(0)!.Value);
-            var approval = StageTrials.Pending(newId(), request, now) with { Deadline = deadline };
+            // Decisions use whole milliseconds, so a more precise deadline would not be due at its own time.
+            var created = DateTimeOffset.FromUnixTimeMilliseconds(now.ToUnixTimeMilliseconds());
+            var deadline = created.AddMilliseconds(request.TimeoutIn(0)!.Value);
+            var approval = StageTrials.Pending(newId(), request, created) with { Deadline = deadline };
             return new TimeoutTrial(approval, [.. stages.Select(one => one.Position)]);
         }
     }

@@ -11,10 +11,14 @@ internal sealed class LocalGroupStore(SqlDatabase database) : ILocalGroupStore
 {
     private readonly AdminLogWriter log = new(database.Dialect);
 
-    /// <summary>Stores the name in the caller's transaction, unless it is already stored.</summary>
-    public Task<bool> AnyAsync(CancellationToken cancellationToken) => database.Requests.QuerySingleOrDefaultAsync(
-        "SELECT EXISTS (SELECT 1 FROM local_groups)", null, row => row.GetBoolean(0), cancellationToken);
+    /// <summary>A local account can belong to a group that has no row of its own.</summary>
+    public static string AnySql(SqlDatabase database) =>
+        $"(EXISTS (SELECT 1 FROM local_groups) OR EXISTS (SELECT 1 FROM local_accounts a, {database.Dialect.Items("a.groups")}))";
 
+    public Task<bool> AnyAsync(CancellationToken cancellationToken) =>
+        database.Requests.QuerySingleOrDefaultAsync("SELECT " + AnySql(database), null, row => row.GetBoolean(0), cancellationToken);
+
+    /// <summary>Stores the name in the caller's transaction, unless it is already stored.</summary>
     public static Task<int> InsertAsync(DbConnection connection, Principal group, CancellationToken cancellationToken) =>
         connection.ExecuteAsync(
             "INSERT INTO local_groups (name) VALUES (@Text) ON CONFLICT DO NOTHING", new { group.Text }, cancellationToken);

@@ -3,6 +3,7 @@ using Approvals.Domain;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Principals;
 using Approvals.Storage.AdminLog;
+using Approvals.Storage.Groups;
 
 namespace Approvals.Storage.Silence;
 
@@ -59,8 +60,7 @@ internal sealed class SilenceStore(SqlDatabase database) : ISilenceStore
             SELECT DISTINCT recipient FROM approval_notifications
             WHERE approval_id = @Id AND version >= @Revision AND asks AND recipient LIKE 'group:%' AND channel NOT IN ('in-app', 'webhook')
               AND (status IN ('sent', 'read') OR @withPending AND status = 'pending')
-              AND NOT EXISTS (SELECT 1 FROM local_groups)
-              AND NOT EXISTS (SELECT 1 FROM local_accounts a, {database.Dialect.Items("a.groups")})
+              AND NOT {LocalGroupStore.AnySql(database)}
             """,
             new { approval.Id, approval.Revision, withPending }, row => Principal.Parse(row.GetString(0)), cancellationToken);
 }
