@@ -24,12 +24,15 @@ public sealed class TimeoutUpgradeTests(ITestOutputHelper output)
         await using var cluster = await TestCluster.StartReleasedAsync(2, ReleasedServer.Of("0.4.0"));
         var first = cluster.Nodes[0].Host;
         var second = cluster.Nodes[1].Host;
-        var waiting = await CreateAsync(first, stages: 2, timeoutMs: 100_000);
+        var waiting = await CreateAsync(first, stages: 2, timeoutMs: 130_000);
 
         await UpgradeAsync(cluster, first, other: second);
-        // An older node applies its own rule to the requests that it hosts.
-        (await OutcomesAsync(first, stages: 2)).Concat(await OutcomesAsync(second, stages: 2)).Distinct()
-            .ShouldBe([OlderNode, Approved], ignoreOrder: true);
+        // The restart moves the shards to the upgraded node. An older node applies its own rule to the requests that it hosts.
+        (await second.StopAsync()).ShouldBe(0, second.Output);
+        await second.StartAsync();
+        await cluster.MendAsync();
+        var mixed = await OutcomesAsync(first, stages: 2);
+        mixed.Except([Approved]).ShouldBe([OlderNode]);
         await UpgradeAsync(cluster, second, other: first);
 
         (await OutcomesAsync(second, stages: 2)).ShouldAllBe(outcome => outcome == ApprovedInSecondStage);
