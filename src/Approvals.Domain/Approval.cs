@@ -102,9 +102,10 @@ public abstract record Approval
     /// For <see cref="TimeoutAction.Approve"/>, <see cref="SilenceRule"/> gives the outcome.
     /// </summary>
     public TimeoutAction TimeoutAction =>
-        WaitEnd <= Deadline || (Request.TimeoutAction == TimeoutAction.Approve && RemainingStages.Any(stage => stage.IsMandatory))
-            ? TimeoutAction.Reject
-            : Request.TimeoutAction;
+        WaitEnd <= Deadline || IsSilenceBlockedByMandatoryStage ? TimeoutAction.Reject : Request.TimeoutAction;
+
+    internal bool IsSilenceBlockedByMandatoryStage =>
+        Request.TimeoutAction == TimeoutAction.Approve && RemainingStages.Any(stage => stage.IsMandatory);
 
     /// <summary>By the database's clock, in whole milliseconds.</summary>
     public required DateTimeOffset CreatedAt { get; init; }

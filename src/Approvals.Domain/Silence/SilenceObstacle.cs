@@ -3,6 +3,9 @@ namespace Approvals.Domain.Silence;
 /// <summary>Why silence does not pass a stage.</summary>
 public enum SilenceObstacle
 {
+    /// <summary>The open stage or a later one is mandatory.</summary>
+    MandatoryStage,
+
     Rejection,
 
     /// <summary>A version before 0.5.0 opened the stage shortly before the deadline of the previous one.</summary>

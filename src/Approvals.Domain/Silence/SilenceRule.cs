@@ -16,6 +16,14 @@ public static class SilenceRule
     /// <summary>True if a decision at this time needs the evidence.</summary>
     public static bool IsDue(Approval? approval, DateTimeOffset now) => AppliesTo(approval) && approval!.Deadline <= now;
 
+    /// <summary>What the timeout that is due does; null if silence plays no part in it.</summary>
+    public static SilenceOutcome? AtTimeout(Approval approval, SilenceEvidence? evidence, DateTimeOffset now)
+    {
+        if (AppliesTo(approval))
+            return Evaluate(approval, evidence, now);
+        return approval.IsSilenceBlockedByMandatoryStage ? new SilenceOutcome(SilenceObstacle.MandatoryStage) : null;
+    }
+
     /// <summary>Before the deadline, the result is what would happen if nothing changed.</summary>
     /// <param name="approval">A request to which the rule applies.</param>
     public static SilenceOutcome Evaluate(Approval approval, SilenceEvidence? evidence, DateTimeOffset now)

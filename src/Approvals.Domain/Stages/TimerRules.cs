@@ -68,7 +68,7 @@ internal static class TimerRules
             return;
         }
 
-        var outcome = SilenceRule.AppliesTo(pending) ? SilenceRule.Evaluate(pending, context.Evidence, context.Now) : null;
+        var outcome = SilenceRule.AtTimeout(pending, context.Evidence, context.Now);
         if (outcome is not { Passes: true })
             context.Raise(new ApprovalEvent.Decided(Outcome.Rejected, Cause.Timeout, []) { Reason = outcome?.Reason }, due);
         else if (outcome.OpensNextStage)

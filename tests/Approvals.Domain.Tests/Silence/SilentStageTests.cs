@@ -71,7 +71,8 @@ public sealed class SilentStageTests
     public void No_stage_passes_by_silence_while_a_mandatory_stage_is_incomplete()
     {
         var mandatory = Cfo with { IsMandatory = true };
-        TimeOut(Given(Requested(Consent(Lead, mandatory)))).Then(RejectedByTimeout);
+        TimeOut(Given(Requested(Consent(Lead, mandatory)))).Then(RejectedByTimeout).Decision().Decision.Reason
+            .ShouldBe("The timeout did not approve this request, because a mandatory stage is incomplete.");
         TimeOut(Given(Requested(Consent(mandatory, Lead)))).Then(RejectedByTimeout);
         TimeOut(Given(Requested(Consent(mandatory, Lead)), Approved(Bob))).Then(ApprovedByTimeout);
     }
