@@ -51,6 +51,7 @@ internal sealed class Git(string? searchPath, bool trustsOwner)
         {
             var start = new ProcessStartInfo(Executable.Find("git", searchPath), ["-C", directory, .. settings, .. arguments])
             {
+                UseShellExecute = false,
                 RedirectStandardInput = true,
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,

@@ -12,7 +12,8 @@ public sealed record FinalPeriod(DateTimeOffset Start, DateTimeOffset End)
     {
         var deadline = approval.Deadline!.Value;
         var opening = OpeningOf(approval);
-        return new FinalPeriod(deadline - Length > opening ? deadline - Length : opening, now > deadline ? now : deadline);
+        var start = deadline - Length > opening ? deadline - Length : opening;
+        return new FinalPeriod(start, now > deadline ? now : deadline);
     }
 
     /// <summary>When the last vote or the timeout of the previous stage opened the open stage.</summary>

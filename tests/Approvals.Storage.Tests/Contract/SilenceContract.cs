@@ -137,7 +137,7 @@ public abstract class SilenceContract : JournalContract
     private Task LogAsync(string type, string subject, JsonObject? after = null) => Services.GetRequiredService<IAdminLog>()
         .AppendAsync(LoggedWrites.Call, [new AdminChange(type, subject, null, after)], approvalId: null, default);
 
-    private Task AddDeliveryAsync(Approval approval, string recipient, string channel, string status, bool asks = true) =>
+    private Task<int> AddDeliveryAsync(Approval approval, string recipient, string channel, string status, bool asks = true) =>
         Services.GetRequiredService<SqlDatabase>().Requests.ExecuteAsync(
             """
             INSERT INTO approval_notifications (

@@ -74,13 +74,15 @@ internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScrip
     private void AddFromPath(string program)
     {
         foreach (var file in pathScripts.CandidatesFor(program))
-            AddScript(file, path => !FileKinds.IsScript(path) ? null : PathScripts.IsInstalled(path) ? FileRole.Data : RoleOfScript(path));
+            AddScript(file, path => FileKinds.IsScript(path) ? RoleOfScriptOnPath(path) : null);
         // A wrapper such as "uv run" also starts a script of the current directory.
         if (FileKinds.HasScriptName(program) && !pathScripts.CandidatesFor(program).Any(RegularFile.Exists))
             AddScript(program, path => RoleOfScript(path));
         if (pathScripts.HasComputedDirectory && program is not ("export" or "cd" or "set" or "echo"))
             files.Add(UsedFile.Computed(program));
     }
+
+    private FileRole? RoleOfScriptOnPath(string path) => PathScripts.IsInstalled(path) ? FileRole.Data : RoleOfScript(path);
 
     /// <summary>Approvers must be told if only the running shell knows which script it starts.</summary>
     private void AddIfComputed(string script)
