@@ -1,6 +1,5 @@
 using Approvals.Application.People;
 using Approvals.Application.Scim;
-using Approvals.Application.Silence;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.NamedPolicies.Checks;
@@ -14,7 +13,7 @@ namespace Approvals.Application.NamedPolicies;
 /// known members to those of <see cref="PolicyChecker"/>.
 /// </summary>
 public sealed class PolicyWarningService(
-    IMembershipReader members, IDirectoryGroupStore groups, DirectoryOptions directory, PolicyTimeoutCheck timeouts)
+    IMembershipReader members, IDirectoryGroupStore groups, DirectoryOptions directory, IPolicyTimeoutCheck timeouts)
 {
     private const int PageSize = 1_000;
 

@@ -1,4 +1,5 @@
 using Approvals.Application.Groups;
+using Approvals.Application.NamedPolicies;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.NamedPolicies.Checks;
 using Approvals.Domain.Principals;
@@ -10,10 +11,8 @@ namespace Approvals.Application.Silence;
 /// Applies <see cref="SilenceRule"/> to the trial requests of a policy. It assumes that the server stays available and that nobody is away.
 /// </summary>
 public sealed class PolicyTimeoutCheck(
-    AskedApprovers approvers, ISharedDestinations destinations, ILocalGroupStore localGroups, TimeProvider time)
+    AskedApprovers approvers, ISharedDestinations destinations, ILocalGroupStore localGroups, TimeProvider time) : IPolicyTimeoutCheck
 {
-    /// <returns>Null if the policy does not approve on timeout, or if its timeouts can approve today.</returns>
-    /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
     public async Task<PolicyWarning?> FindAsync(NamedPolicy policy, CancellationToken cancellationToken)
     {
         foreach (var start in TimeoutTrial.Of(policy, Guid.NewGuid, time.GetUtcNow()))

@@ -1,4 +1,5 @@
 using Approvals.Application.Changes;
+using Approvals.Application.NamedPolicies;
 using Approvals.Application.OutOfOffice;
 using Approvals.Application.Scim;
 using Approvals.Application.Setup;
@@ -30,7 +31,7 @@ public static class StrandingSetup
         var auth = settings.Auth;
         var channels = settings.Channels;
         var hasProvider = auth.Oidc is not null || auth.Jwt.Authority is not null || auth.Scim is not null || auth.DevSignIn;
-        services.AddSingleton<ApproverKeys>().AddSingleton<AskedApprovers>().AddSingleton<PolicyTimeoutCheck>();
+        services.AddSingleton<ApproverKeys>().AddSingleton<AskedApprovers>().AddSingleton<IPolicyTimeoutCheck, PolicyTimeoutCheck>();
         services.AddSingleton<ISharedDestinations>(provider =>
             new SharedDestinations(channels, provider.GetRequiredService<IInstallation>()));
         return services.AddSingleton<StrandedRequests>().AddSingleton<UnmetPolicies>().AddSingleton(provider => new VoterSources
