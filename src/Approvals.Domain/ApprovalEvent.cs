@@ -7,8 +7,8 @@ using Approvals.Domain.Principals;
 using Approvals.Domain.Redeeming;
 using Approvals.Domain.Reporting;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Silence;
 using Approvals.Domain.Stages;
+using Approvals.Domain.Voting;
 
 namespace Approvals.Domain;
 

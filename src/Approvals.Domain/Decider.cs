@@ -7,6 +7,7 @@ using Approvals.Domain.Reporting;
 using Approvals.Domain.Revoking;
 using Approvals.Domain.Silence;
 using Approvals.Domain.Stages;
+using Approvals.Domain.Timers;
 using Approvals.Domain.Voting;
 
 namespace Approvals.Domain;

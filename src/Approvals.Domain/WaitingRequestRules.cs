@@ -3,6 +3,7 @@ using Approvals.Domain.Allowances;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Stages;
+using Approvals.Domain.Timers;
 
 namespace Approvals.Domain;
 

@@ -3,7 +3,7 @@ using Approvals.Agents.Hooks;
 using Approvals.Application.Facts;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Pins;
-using Approvals.Cli.Running.Files;
+using Approvals.Cli.Pins.Files;
 
 namespace Approvals.Cli.Hooks;
 

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Approvals.Application.Facts.Commands;
 using Approvals.Cli.Arguments;
-using Approvals.Cli.Running.Files;
+using Approvals.Cli.Pins.Files;
 
 namespace Approvals.Cli.Pins;
 

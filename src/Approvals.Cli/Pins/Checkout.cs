@@ -1,4 +1,4 @@
-using Approvals.Cli.Running.Files;
+using Approvals.Cli.Pins.Files;
 
 namespace Approvals.Cli.Pins;
 

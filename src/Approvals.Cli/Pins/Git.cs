@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Text;
-using Approvals.Cli.Running;
+using Approvals.Cli.Arguments;
 
 namespace Approvals.Cli.Pins;
 

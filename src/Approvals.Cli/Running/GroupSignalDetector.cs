@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using Approvals.Cli.Arguments;
 
 namespace Approvals.Cli.Running;
 

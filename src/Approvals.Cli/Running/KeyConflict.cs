@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Approvals.Cli.Running.Files;
+using Approvals.Cli.Pins.Files;
 using Approvals.Client.Contracts;
 using Approvals.Domain.Text;
 

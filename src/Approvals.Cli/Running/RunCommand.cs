@@ -7,8 +7,8 @@ using Approvals.Cli.Commands;
 using Approvals.Cli.Help;
 using Approvals.Cli.Output;
 using Approvals.Cli.Pins;
+using Approvals.Cli.Pins.Files;
 using Approvals.Cli.Running.Ci;
-using Approvals.Cli.Running.Files;
 
 namespace Approvals.Cli.Running;
 

@@ -4,8 +4,8 @@ using Approvals.Application.Facts;
 using Approvals.Application.Facts.Commands;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Pins;
+using Approvals.Cli.Pins.Files;
 using Approvals.Cli.Running.Ci;
-using Approvals.Cli.Running.Files;
 using Approvals.Domain.Text;
 
 namespace Approvals.Cli.Running;

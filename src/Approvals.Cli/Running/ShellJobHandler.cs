@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Approvals.Cli.Pins;
-using Approvals.Cli.Running.Files;
+using Approvals.Cli.Pins.Files;
 using Approvals.Client.Workflows;
 using Approvals.Domain.Text;
 

@@ -63,7 +63,7 @@ public sealed record Approval
     /// <summary>The other names of the users who started the run. They cannot vote.</summary>
     public IReadOnlyList<string> AlsoStartedBy { get; set; } = [];
 
-    /// <summary>The starters who are excluded from voting; null unless a service's request names starters, and before server 0.5.0.</summary>
+    /// <summary>The excluded voters; null unless a service's request names starters, and before server 0.5.0.</summary>
     public Starters? Starters { get; set; }
 
     /// <summary>The verified CI job or pod that created the request; null if the requester used another credential.</summary>

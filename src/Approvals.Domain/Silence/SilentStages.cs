@@ -1,3 +1,5 @@
+using Approvals.Domain.Voting;
+
 namespace Approvals.Domain.Silence;
 
 /// <summary>The stages that passed by silence and opened another stage.</summary>

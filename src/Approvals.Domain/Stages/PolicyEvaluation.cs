@@ -32,7 +32,7 @@ internal static class PolicyEvaluation
             else if (Reachability.IsReachable(pending))
                 return;
             else if (pending.EscalationLevel < pending.Request.Escalation.Count && Reachability.AreMandatoryStagesReachable(pending))
-                TimerRules.TakeLevel(context, EscalationTrigger.Unreachable);
+                TakeLevel(context, EscalationTrigger.Unreachable);
             else
                 context.Raise(new ApprovalEvent.Decided(Outcome.Rejected, Cause.Unreachable, []));
         }
@@ -47,6 +47,19 @@ internal static class PolicyEvaluation
         var timeout = request.TimeoutAction == TimeoutAction.Approve ? request.TimeoutIn(next) : request.Stages[next].TimeoutMs;
         DateTimeOffset? deadline = timeout is null ? null : approval.DeadlineAfter(context.Now, timeout.Value);
         return new ApprovalEvent.StageOpened(next) { Deadline = deadline };
+    }
+
+    /// <summary>Takes the next escalation level. Only an escalation by timeout sets a new deadline, for the people who join.</summary>
+    /// <param name="due">When the timer was due; null if no timer caused the escalation.</param>
+    public static void TakeLevel(DecisionContext context, EscalationTrigger trigger, DateTimeOffset? due = null)
+    {
+        var pending = context.Pending;
+        var deadline = trigger == EscalationTrigger.Timeout
+            ? pending.DeadlineAfter(context.Now, pending.Request.TimeoutIn(pending.Stage) ?? 0)
+            : pending.Deadline;
+        var joining = pending.RemainingStages.All(stage => stage.IsMandatory) ? [] : pending.Request.Escalation[pending.EscalationLevel].To;
+        var escalated = new ApprovalEvent.Escalated(pending.EscalationLevel + 1, joining, trigger, deadline);
+        context.Raise(escalated with { RemindsOnly = pending.OpenStage.IsMandatory }, due);
     }
 
     private static void CompleteStage(DecisionContext context)

@@ -3,7 +3,6 @@ using Approvals.Domain.Allowances;
 using Approvals.Domain.Delegations;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Silence;
 using Approvals.Domain.Stages;
 using Approvals.Domain.Text;
 

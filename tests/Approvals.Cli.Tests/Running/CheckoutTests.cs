@@ -1,5 +1,5 @@
 using Approvals.Cli.Pins;
-using Approvals.Cli.Running.Files;
+using Approvals.Cli.Pins.Files;
 using Approvals.Cli.Tests.Support;
 
 namespace Approvals.Cli.Tests.Running;

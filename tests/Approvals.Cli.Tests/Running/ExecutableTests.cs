@@ -1,4 +1,4 @@
-using Approvals.Cli.Running;
+using Approvals.Cli.Arguments;
 using Approvals.Cli.Tests.Support;
 
 namespace Approvals.Cli.Tests.Running;

@@ -190,7 +190,7 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
     public void Command_with_too_many_wrappers_is_refused()
     {
         string[] command = [.. Enumerable.Repeat("env", 17), "./deploy.sh"];
-        var refusal = Should.Throw<Exception>(() => Cli.Running.Files.CommandScan.Of(command, _ => null));
+        var refusal = Should.Throw<Exception>(() => Cli.Pins.Files.CommandScan.Of(command, _ => null));
         refusal.Message.ShouldContain("more than 16 nested wrappers");
     }
 

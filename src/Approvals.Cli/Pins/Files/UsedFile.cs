@@ -1,4 +1,4 @@
-namespace Approvals.Cli.Running.Files;
+namespace Approvals.Cli.Pins.Files;
 
 /// <summary>A file that a command names.</summary>
 /// <param name="IsDoubtful">True for code whose path is relative to a directory that the command changes.</param>

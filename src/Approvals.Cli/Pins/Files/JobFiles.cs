@@ -1,6 +1,6 @@
 using Approvals.Cli.Arguments;
 
-namespace Approvals.Cli.Running.Files;
+namespace Approvals.Cli.Pins.Files;
 
 /// <summary>The files of a workflow job's shell command, by the same rules as for <c>approvals run</c>.</summary>
 internal static class JobFiles

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text;
 
-namespace Approvals.Cli.Running;
+namespace Approvals.Cli.Arguments;
 
 /// <summary>Finds a program as a shell does. The runtime would try the CLI's directory and the current directory first.</summary>
 internal static partial class Executable

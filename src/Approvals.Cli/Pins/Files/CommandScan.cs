@@ -2,7 +2,7 @@ using Approvals.Application.Facts.Commands;
 using Approvals.Cli.Arguments;
 using Approvals.Domain.Shell;
 
-namespace Approvals.Cli.Running.Files;
+namespace Approvals.Cli.Pins.Files;
 
 /// <summary>Finds the files that decide what a command does, also behind wrappers such as <c>sudo</c> and in <c>sh -c</c>.</summary>
 internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScripts pathScripts)
@@ -82,7 +82,7 @@ internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScrip
             files.Add(UsedFile.Computed(program));
     }
 
-    private FileRole? RoleOfScriptOnPath(string path) => PathScripts.IsInstalled(path) ? FileRole.Data : RoleOfScript(path);
+    private static FileRole RoleOfScriptOnPath(string path) => PathScripts.IsInstalled(path) ? FileRole.Data : RoleOfScript(path);
 
     /// <summary>Approvers must be told if only the running shell knows which script it starts.</summary>
     private void AddIfComputed(string script)

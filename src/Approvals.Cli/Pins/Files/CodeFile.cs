@@ -1,6 +1,6 @@
 using Approvals.Cli.Arguments;
 
-namespace Approvals.Cli.Running.Files;
+namespace Approvals.Cli.Pins.Files;
 
 /// <summary>Decides whether a script or SQL file can be sent to approvers without the user asking for that.</summary>
 internal static class CodeFile

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Approvals.Domain.Text;
 
-namespace Approvals.Cli.Running.Files;
+namespace Approvals.Cli.Pins.Files;
 
 /// <summary>Finds passwords and keys that are written into a script. A reference such as <c>$PASSWORD</c> is not one.</summary>
 internal static partial class ScriptSecrets

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Approvals.Cli.Running.Files;
+namespace Approvals.Cli.Pins.Files;
 
 /// <summary>Expands <c>~</c> and the inherited variables in a path, as the shell of a command will.</summary>
 /// <param name="command">The whole command, to find the variables that it sets itself.</param>

@@ -3,9 +3,9 @@ using Approvals.Domain.Allowances;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Silence;
-using Approvals.Domain.Timers;
+using Approvals.Domain.Stages;
 
-namespace Approvals.Domain.Stages;
+namespace Approvals.Domain.Timers;
 
 /// <summary>Applies the timers that are due.</summary>
 internal static class TimerRules
@@ -40,22 +40,9 @@ internal static class TimerRules
         return ApprovalTimers.Upcoming(context.Approval).FirstOrDefault(timer => timer.Kind != TimerKind.Reminder || !tooLate);
     }
 
-    /// <summary>Takes the next escalation level. Only an escalation by timeout sets a new deadline, for the people who join.</summary>
-    /// <param name="due">When the timer was due; null if no timer caused the escalation.</param>
-    public static void TakeLevel(DecisionContext context, EscalationTrigger trigger, DateTimeOffset? due = null)
-    {
-        var pending = context.Pending;
-        var deadline = trigger == EscalationTrigger.Timeout
-            ? pending.DeadlineAfter(context.Now, pending.Request.TimeoutIn(pending.Stage) ?? 0)
-            : pending.Deadline;
-        var joining = pending.RemainingStages.All(stage => stage.IsMandatory) ? [] : pending.Request.Escalation[pending.EscalationLevel].To;
-        var escalated = new ApprovalEvent.Escalated(pending.EscalationLevel + 1, joining, trigger, deadline);
-        context.Raise(escalated with { RemindsOnly = pending.OpenStage.IsMandatory }, due);
-    }
-
     private static void Escalate(DecisionContext context, EscalationTrigger trigger, DateTimeOffset due)
     {
-        TakeLevel(context, trigger, due);
+        PolicyEvaluation.TakeLevel(context, trigger, due);
         PolicyEvaluation.Advance(context);
     }
 

@@ -1,4 +1,6 @@
-namespace Approvals.Cli.Running.Files;
+using Approvals.Cli.Arguments;
+
+namespace Approvals.Cli.Pins.Files;
 
 /// <summary>Finds the scripts that a command name without a directory can start.</summary>
 /// <param name="inherited">The value of <c>PATH</c> when the command starts.</param>

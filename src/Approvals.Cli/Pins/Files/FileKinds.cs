@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Approvals.Cli.Arguments;
 
-namespace Approvals.Cli.Running.Files;
+namespace Approvals.Cli.Pins.Files;
 
 /// <summary>Recognizes scripts, data files and credentials by their names and their first bytes.</summary>
 internal static partial class FileKinds

@@ -1,7 +1,6 @@
 using System.IO.Enumeration;
-using Approvals.Cli.Pins;
 
-namespace Approvals.Cli.Running.Files;
+namespace Approvals.Cli.Pins.Files;
 
 /// <summary>The options with which the user decides what is pinned and shown.</summary>
 /// <param name="Attached">The files to show and pin. Standard input is <c>-</c>.</param>

@@ -3,7 +3,7 @@ using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
 using Approvals.Domain.Text;
 
-namespace Approvals.Cli.Running.Files;
+namespace Approvals.Cli.Pins.Files;
 
 /// <summary>Describes the files and input of a command for the approvers, and pins the content that they see.</summary>
 /// <param name="terminal">Null for a hook, whose output belongs to its agent.</param>

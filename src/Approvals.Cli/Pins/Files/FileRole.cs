@@ -1,4 +1,4 @@
-namespace Approvals.Cli.Running.Files;
+namespace Approvals.Cli.Pins.Files;
 
 /// <summary>What a file is to a command. A later member takes precedence if a command names a file twice.</summary>
 internal enum FileRole

@@ -3,7 +3,7 @@ using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 
-namespace Approvals.Domain.Silence;
+namespace Approvals.Domain.Voting;
 
 /// <summary>
 /// Approvals of a closed stage that silence gave. Any <paramref name="Count"/> of the people can stand for them, so nobody is chosen until
