@@ -8,7 +8,6 @@ using Approvals.Domain.Redeeming;
 using Approvals.Domain.Reporting;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Stages;
-using Approvals.Domain.Voting;
 
 namespace Approvals.Domain;
 

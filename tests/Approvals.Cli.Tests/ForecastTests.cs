@@ -17,7 +17,7 @@ public sealed class ForecastTests
     public async Task Show_announces_the_rejection_of_a_request_for_a_renamed_group()
     {
         const string Forecast =
-            "rejected, because too few approvers are able to vote throughout the last minute (1 missing from group:ops)";
+            "rejected, because too few approvers are able to vote near the deadline (1 missing from group:ops)";
         var service = new FakeService().On(Show, Pending).On(Show + "/content", $$"""{{Content}},"atDeadline":"{{Forecast}}"}""");
 
         (await ShowAsync(service)).ShouldContain("then " + Forecast);

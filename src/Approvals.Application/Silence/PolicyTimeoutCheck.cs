@@ -3,6 +3,7 @@ using Approvals.Application.NamedPolicies;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.NamedPolicies.Checks;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
 using Approvals.Domain.Silence;
 
 namespace Approvals.Application.Silence;
@@ -15,6 +16,14 @@ public sealed class PolicyTimeoutCheck(
 {
     public async Task<PolicyWarning?> FindAsync(NamedPolicy policy, CancellationToken cancellationToken)
     {
+        if (policy.Terms() is { TimeoutAction: TimeoutAction.Approve, Stages: [.., { IsMandatory: true } last] } && last.AlwaysApplies())
+        {
+            return WarningOf(
+                policy,
+                "The timeout can never approve, because the last stage is mandatory. Every stage needs votes before its deadline.",
+                "Move the mandatory stage before the stages that may pass by timeout, or set timeoutAction to reject.");
+        }
+
         foreach (var start in TimeoutTrial.Of(policy, Guid.NewGuid, time.GetUtcNow()))
         {
             var trial = start;
@@ -31,17 +40,16 @@ public sealed class PolicyTimeoutCheck(
         return null;
     }
 
-    /// <summary>The warning depends on people, so it has the code that <c>--strict</c> ignores in all versions of the CLI.</summary>
     private static PolicyWarning WarningOf(NamedPolicy policy, int position, SilenceOutcome outcome) =>
-        new(
-            policy.Name,
+        WarningOf(
+            policy,
             $"The timeout cannot approve today, because {outcome.Explanation}. "
             + $"{StageChecks.NameOf(policy.Terms().Stages[position], position)} needs votes, or the request is rejected at its deadline.",
-            "Check the approvers' names, add or invite approvers, or lower the quorum.")
-        {
-            Code = PolicyWarningCodes.TooFewApprovers,
-            Path = "timeoutAction",
-        };
+            "Check the approvers' names, add or invite approvers, or lower the quorum.");
+
+    /// <summary>A timeout that rejects is safe, so the warning has the code that <c>--strict</c> ignores in every CLI version.</summary>
+    private static PolicyWarning WarningOf(NamedPolicy policy, string problem, string remedy) =>
+        new(policy.Name, problem, remedy) { Code = PolicyWarningCodes.TooFewApprovers, Path = "timeoutAction" };
 
     private async Task<SilenceEvidence> ReadEvidenceAsync(NamedPolicy policy, TimeoutTrial trial, CancellationToken cancellationToken)
     {

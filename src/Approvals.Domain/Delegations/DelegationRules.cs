@@ -105,6 +105,8 @@ internal static class DelegationRules
             _ when LeadsTo(approval with { Votes = [] }, standIn, to, command.Caller) => "This delegation would create a loop back to you. Choose another delegate.",
             // A person may delegate to somebody who could still retract a vote, but an out-of-office setting must not take the vote to where nobody can use it.
             { Automatic: true } when approval.VoteOf(DelegationChain.Of(approval).HolderOf(to)) is not null => "That user has already voted. Choose another delegate.",
+            _ when SilentPlaces.HasCounted(approval, standIn) =>
+                "That user's silence has already counted as approval of an earlier stage. Choose another delegate.",
             _ when !Reachability.IsReachable(approval with { Delegations = [.. approval.Delegations, delegation] }) => "This delegation would leave too few approvers to reach the quorum. Choose another delegate.",
             _ => null,
         };

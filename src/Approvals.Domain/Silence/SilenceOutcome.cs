@@ -30,7 +30,7 @@ public sealed record SilenceOutcome(SilenceObstacle? Obstacle)
         SilenceObstacle.MandatoryStage => "a mandatory stage is incomplete",
         SilenceObstacle.Rejection => "an approver has rejected it",
         SilenceObstacle.TooLittleTime => "its stage opened too close to the deadline",
-        SilenceObstacle.TooFewApprovers => $"too few approvers {verb} able to vote throughout the last minute ({Shortage()})",
+        SilenceObstacle.TooFewApprovers => $"too few approvers {verb} able to vote near the deadline ({Shortage()})",
         SilenceObstacle.Outage => "the server was unavailable near the deadline",
         SilenceObstacle.Restore => "a restore of the database may have lost an objection",
         SilenceObstacle.OlderNode => "the next stage cannot open while a node of an older version is running",

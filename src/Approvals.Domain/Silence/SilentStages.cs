@@ -1,4 +1,4 @@
-using Approvals.Domain.Voting;
+using Approvals.Domain.Participants;
 
 namespace Approvals.Domain.Silence;
 

@@ -62,7 +62,7 @@ internal static class VoteRules
     private static GuardResult? NotCountedYet(Approval approval, ApprovalCommand.CastVote command, VotingRight right)
     {
         const string Own = "You cannot approve this stage, because your silence has already counted as approval of an earlier one.";
-        const string Delegated = "You cannot approve this stage, because your delegator has already counted for an earlier one.";
+        const string Delegated = "You cannot approve this stage for someone whose silence has counted as approval of an earlier one.";
         if (UsablePartOf(right, approval, command) is not { } usable)
             return GuardResult.Refused(RefusalCode.AlreadyVoted, Own);
         return usable.CountsIn(approval, approval.Stage) ? null : GuardResult.Refused(RefusalCode.AlreadyVoted, Delegated);

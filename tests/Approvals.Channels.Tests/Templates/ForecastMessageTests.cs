@@ -36,7 +36,7 @@ public sealed class ForecastMessageTests
         var forecast = new SilenceOutcome(SilenceObstacle.TooFewApprovers) { Missing = 1, Groups = [Principal.Group(group)] };
 
         Render(forecast)
-            .ShouldContain($", then rejected, because too few approvers are able to vote throughout the last minute {shortage}");
+            .ShouldContain($", then rejected, because too few approvers are able to vote near the deadline {shortage}");
     }
 
     [Fact]

@@ -21,9 +21,9 @@ public sealed class SilenceRuleTests
     {
         var scenario = Given(Requested(AskSecurity), Knowing(Present(Ann.In(Principal.Group("renamed")))));
         Forecast(scenario).Explanation
-            .ShouldBe("too few approvers are able to vote throughout the last minute (1 missing from group:security)");
+            .ShouldBe("too few approvers are able to vote near the deadline (1 missing from group:security)");
         TimeOut(scenario).Then(RejectedByTimeout).Decision().Decision.Reason.ShouldBe(
-            "The timeout did not approve this request, because too few approvers were able to vote throughout the last minute "
+            "The timeout did not approve this request, because too few approvers were able to vote near the deadline "
             + "(1 missing from group:security).");
     }
 

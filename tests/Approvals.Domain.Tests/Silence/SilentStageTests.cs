@@ -130,6 +130,13 @@ public sealed class SilentStageTests
         ShouldTimeOutWith(scenario, SilenceObstacle.TooFewApprovers);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Vote_is_not_delegated_to_a_person_whose_silence_has_counted(bool isAway) =>
+        Given(Requested(Consent(Lead, Cfo)), TimedOut)
+            .When(DelegateTo(Bob, Ann) with { Automatic = isAway }).ThenRefused(RefusalCode.DelegationRefused);
+
     [Fact]
     public void Delegate_of_a_counted_person_still_approves_in_their_own_right() =>
         Given(Requested(Consent(Lead, StageOf(OneOf(Ann.Self, Security)))), TimedOut, DelegatedTo(Ann, Bob))

@@ -17,7 +17,8 @@ public sealed partial class ForecastTests
     private const string Ann = "ann@example.com";
     private const string Bob = "bob@example.com";
     private const long Hour = 3_600_000;
-    private const string Rejection = "because too few approvers are able to vote throughout the last minute (1 missing from group:leeds)";
+    private const string Rejection = "rejected, because too few approvers are able to vote near the deadline (1 missing from group:leeds). "
+        + "If that changes, it can still be approved without a vote";
 
     private static readonly (string, string) Scim = ("Auth:Scim:Token", ScimClient.Token);
 
@@ -37,9 +38,9 @@ public sealed partial class ForecastTests
 
         foreach (var path in await PlacesAsync(site, id))
             (await TextAsync(ann, path)).ShouldContain(Rejection, customMessage: path);
-        (await TextAsync(ann, "/approvals/" + id)).ShouldContain("then rejected");
+        (await TextAsync(ann, "/approvals/" + id)).ShouldNotContain("if nobody decides in time");
         await Eventually.Async(() => Task.FromResult(slack.CallsOf("chat.postMessage")
-            .Any(call => call.Body.ToString().Contains("then rejected, " + Rejection, StringComparison.Ordinal))));
+            .Any(call => call.Body.ToString().Contains("then " + Rejection, StringComparison.Ordinal))));
 
         var due = await CreateUnderPolicyAsync(root, "fast", stages, timeoutMs: 1);
         var decision = (await root.GetAsync($"/api/approvals/{due}/decision?wait=60")).Json.GetProperty("decision");

@@ -60,6 +60,23 @@ public sealed class PolicyTimeoutTests : IDisposable
         report.ShouldNotContain("strict: " + Warning);
     }
 
+    [Fact]
+    public async Task Policy_whose_last_stage_is_mandatory_is_told_that_its_timeout_never_approves()
+    {
+        await using var service = new Service("sqlite", Database);
+        var mandatory = new { mandatory = true, rules = new[] { new { from = new[] { "group:finance" } } } };
+        var lead = StageOf("group:leads");
+
+        (await SaveAsync("last", lead, mandatory)).ShouldContain("The timeout can never approve");
+        (await SaveAsync("first", mandatory, lead)).ShouldNotContain("The timeout can never approve");
+
+        async Task<string> SaveAsync(string name, params object[] stages)
+        {
+            var policy = new { stages, timeoutAction = "approve" };
+            return (await service.SendAsync(Root, HttpMethod.Put, "/api/policies/" + name, policy)).Expect(201).Text;
+        }
+    }
+
     private static object StageOf(string group) => new { rules = new[] { new { from = new[] { group } } } };
 
     private async Task<string> DoctorAsync(params (string Key, string Value)[] settings)

@@ -1,9 +1,9 @@
-using Approvals.Domain.Audit;
-using Approvals.Domain.Participants;
+using System.Security.Cryptography;
+using System.Text;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 
-namespace Approvals.Domain.Voting;
+namespace Approvals.Domain.Participants;
 
 /// <summary>
 /// Approvals of a closed stage that silence gave. Any <paramref name="Count"/> of the people can stand for them, so nobody is chosen until
@@ -38,6 +38,9 @@ public sealed record SilentPlaces(int Count, IReadOnlyList<string> People)
 
         return right.WithReceived(unused);
     }
+
+    /// <summary>True if an earlier stage needs the silence of the caller.</summary>
+    internal static bool HasCounted(Approval approval, Caller caller) => UnusedPartOf(VotingRight.None, approval, caller) is null;
 
     /// <summary>The places that limit the open stage. A stage that shares votes can count a person again.</summary>
     internal static IReadOnlyList<SilentPlaces> InForce(Approval approval) =>
@@ -76,6 +79,6 @@ public sealed record SilentPlaces(int Count, IReadOnlyList<string> People)
     private static List<string> KeysOf(Guid? person, IEnumerable<Principal> names)
     {
         var texts = names.Select(name => name.Text).Prepend(person?.ToString()).OfType<string>();
-        return [.. texts.Select(text => HashChain.Sha256(text)[..KeyLength])];
+        return [.. texts.Select(text => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..KeyLength])];
     }
 }
