@@ -121,7 +121,7 @@ public sealed class StarterTests(RealService service) : IClassFixture<RealServic
     }
 
     [Fact]
-    public async Task Key_of_version_0_4_resumes_a_request_but_not_a_run()
+    public async Task Key_of_version_0_4_resumes_a_request_and_makes_a_run_ask_again()
     {
         var released = Path.Combine(Path.GetDirectoryName(ReleasedServer.Of("0.4.0"))!, "cli");
         (string, string)[] job = [.. VariablesOf("GitLab"), await KeyAsync(scripts)];
@@ -135,8 +135,11 @@ public sealed class StarterTests(RealService service) : IClassFixture<RealServic
 
         ((string?)JsonNode.Parse(again.Output)!["id"]).ShouldBe((string?)JsonNode.Parse(first.Output)!["id"]);
         again.Error.ShouldContain($"so these names are not excluded from voting: user:{AnnLee}, user:alee.");
-        again.Error.ShouldContain("The command did not run. To ask again, use a new key");
-        again.Exit.ShouldBe(1);
+        again.Exit.ShouldBe(13, again.Error);
+        ((string?)(await scripts.Ann.GetAsync(Approver.IdIn(first.Error)!))["effectiveStatus"]).ShouldBe("revoked");
+        var replacement = await scripts.Ann.GetAsync(Approver.IdIn(again.Error)!);
+        ((string?)replacement["status"]).ShouldBe("pending");
+        ((string?)replacement["initiator"]).ShouldBe($"user:{AnnLee}");
         File.Exists(scripts.Folder.PathOf("ran")).ShouldBeFalse();
     }
 
