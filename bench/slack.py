@@ -35,6 +35,7 @@ class Workspace(http.server.ThreadingHTTPServer):
         self.lock = threading.Lock()
         self.calls: dict[str, list[float]] = collections.defaultdict(list)
         self.cards: dict[str, dict[str, Any]] = {}
+        self.dialogs: dict[str, dict[str, Any]] = {}
         self.refused = 0
 
     def wait_before(self, method: str) -> int:
@@ -54,6 +55,8 @@ class Workspace(http.server.ThreadingHTTPServer):
             return {"user": {"team_id": "T1", "profile": profile}}
         if method == "conversations.open":
             return {"channel": {"id": "D" + body["users"][1:]}}
+        if method == "views.open":
+            self.dialogs[body["trigger_id"]] = body["view"]
         if method == "chat.postMessage":
             body["ts"] = f"1.{len(self.cards)}"
         if method.startswith("replace-"):
@@ -92,8 +95,20 @@ class Handler(http.server.BaseHTTPRequestHandler):
         pass
 
 
+def interact(server: Server, payload: dict[str, Any]) -> None:
+    body = urllib.parse.urlencode({"payload": json.dumps(payload)})
+    now = str(int(time.time()))
+    signed = f"v0:{now}:{body}".encode()
+    signature = hmac.digest(SECRET.encode(), signed, "sha256").hex()
+    urllib.request.urlopen(urllib.request.Request(
+        f"http://127.0.0.1:{server.port}/api/slack/interactions",
+        body.encode(),
+        {"X-Slack-Request-Timestamp": now,
+         "X-Slack-Signature": "v0=" + signature})).close()
+
+
 def click(server: Server, slack: Workspace, request: str) -> float:
-    """Returns the time until the clicked card shows the decision."""
+    """Returns the time from the vote until the card shows the decision."""
     ts, card = next(
         found for found in slack.with_buttons().items()
         if request in json.dumps(found[1]))
@@ -104,16 +119,17 @@ def click(server: Server, slack: Workspace, request: str) -> float:
         "container": {"message_ts": ts, "channel_id": card["channel"]},
         "channel": {"id": card["channel"]},
         "actions": [{"action_id": "approve", "value": request + ".1"}]}
-    body = urllib.parse.urlencode({"payload": json.dumps(payload)})
-    now = str(int(time.time()))
-    signed = f"v0:{now}:{body}".encode()
-    signature = hmac.digest(SECRET.encode(), signed, "sha256").hex()
     started = time.monotonic()
-    urllib.request.urlopen(urllib.request.Request(
-        f"http://127.0.0.1:{server.port}/api/slack/interactions",
-        body.encode(),
-        {"X-Slack-Request-Timestamp": now,
-         "X-Slack-Signature": "v0=" + signature})).close()
+    interact(server, payload)
+    # Up to version 0.4.0, the click votes without a dialog.
+    until(lambda: ts in slack.dialogs or ts not in slack.with_buttons(),
+          pause=0.02)
+    if ts in slack.dialogs:
+        print(f"Dialog open after {time.monotonic() - started:.2f} s")
+        started = time.monotonic()
+        interact(server, {
+            "type": "view_submission", "user": payload["user"],
+            "view": slack.dialogs[ts] | {"id": "V" + ts}})
     until(lambda: ts not in slack.with_buttons(), pause=0.02)
     return time.monotonic() - started
 

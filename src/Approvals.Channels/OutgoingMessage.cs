@@ -99,6 +99,9 @@ public sealed record OutgoingMessage
     /// </summary>
     public bool IsLinkOnly { get; init; }
 
+    /// <summary>False if the recipient may not read the request page. The message then has no link to it.</summary>
+    public bool CanOpen { get; init; } = true;
+
     /// <summary>
     /// True for the message that an approver has left or was reset. No event causes it, so its version is below those of all events.
     /// </summary>

@@ -18,6 +18,9 @@ public sealed class PublicLinks(Uri? baseUrl)
     /// <returns>The page of an approval; null without a public address.</returns>
     public string? Approval(Guid id) => root is null ? null : $"{root}/approvals/{id}";
 
+    /// <returns>The page of a message's request; null without a public address, or if the recipient cannot open it.</returns>
+    public string? PageOf(OutgoingMessage message) => message.CanOpen ? Approval(message.ApprovalId) : null;
+
     /// <summary>The page on which a person chooses what to be notified of; null without a public address.</summary>
     public string? Preferences => root is null ? null : root + "/settings";
 

@@ -70,13 +70,13 @@ public sealed class SlackSocketTests
         ("Channels__Slack__BotToken", "xoxb-1"), ("Channels__Slack__AppToken", appToken), ("Channels__Slack__BaseUrl", slack.Url),
         ("Testing__TimeLimitFactor", "10"), ("Cluster__NodeTimeout", "5s"));
 
+    /// <summary>A click on Approve in the dialog.</summary>
     private static object Click(string user, string id) => new
     {
-        type = "block_actions",
+        type = "view_submission",
         user = new { id = user },
         trigger_id = "trigger-" + user,
-        container = new { type = "message", message_ts = "1.000001", channel_id = "C1" },
-        actions = new[] { new { action_id = "approve", type = "button", value = $"{id}.1" } },
+        view = new { id = "V1", callback_id = "approve", private_metadata = $"{id}.1/{new SlackReference("C1", "1.000001")}" },
     };
 
     private static object EmptyRejection(string user, string id) => new

@@ -92,6 +92,30 @@ public sealed class MemberRecipients(DeliveryPlanner planner, IMembershipReader 
             : null;
     }
 
+    /// <summary>The requests that only list their recipient in <c>notifyUsers</c>, unless that user is known to have access.</summary>
+    public async Task<IReadOnlyList<Guid>> FindUnreadableAsync(IEnumerable<LeasedDelivery> deliveries, CancellationToken cancellationToken)
+    {
+        var informed = deliveries.Where(IsOnlyListed).ToList();
+        if (informed.Count == 0)
+            return [];
+        var found = await members.FindAsync(informed.Select(delivery => Principal.Parse(delivery.Recipient)), cancellationToken);
+        return [.. informed.Where(delivery => !MayRead(delivery)).Select(delivery => delivery.ApprovalId)];
+
+        bool MayRead(LeasedDelivery delivery) => found.TryGetValue(Principal.Parse(delivery.Recipient), out var member)
+            && Visibility.MayRead(delivery.Approval!, member.ToCaller());
+    }
+
+    private bool IsOnlyListed(LeasedDelivery delivery)
+    {
+        if (delivery is not { IsVoteRequest: false, Approval: { Request.NotifyUsers.Count: > 0 } approval })
+            return false;
+        if (delivery.Channel == ChannelNames.InApp || planner.IsForEverybody(delivery.Channel, delivery.Destination))
+            return false;
+        var unlisted = approval with { Request = approval.Request with { NotifyUsers = [] } };
+        return Visibility.Readers(approval).Except(Visibility.Readers(unlisted).Append(approval.Request.Requester))
+            .Any(user => user.Text == delivery.Recipient);
+    }
+
     /// <summary>Members get only requests for their vote, except that they are also notified of an override that bypassed them.</summary>
     private IReadOnlyList<string> WithBypassedMembers(OutboxMessage message, Dictionary<string, IReadOnlyList<GroupMember>> expanded)
     {

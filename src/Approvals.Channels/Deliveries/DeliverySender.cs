@@ -138,6 +138,8 @@ internal sealed class DeliverySender : ReceiveActor
             log.Warning("Sending delivery {0} for approval {1} via {2} without details because the full message crashed a node", first.Id, first.ApprovalId, channel.Name);
         var result = await TryAsync(async cancellationToken =>
         {
+            if (channel.IsForPeople)
+                message = WithoutLinks(message, await services.Members.FindUnreadableAsync(deliveries, cancellationToken));
             if (channel.IsForPeople && !message.IsMinimal)
             {
                 message = await message.WithNoticesAsync(services.RequestNotices, cancellationToken);
@@ -204,6 +206,12 @@ internal sealed class DeliverySender : ReceiveActor
             return TimeZoneInfo.Utc;
         }
     }
+
+    private static OutgoingMessage WithoutLinks(OutgoingMessage message, IReadOnlyList<Guid> unreadable) => message with
+    {
+        CanOpen = !unreadable.Contains(message.ApprovalId),
+        Digest = [.. message.Digest.Select(item => WithoutLinks(item, unreadable))],
+    };
 
     private OutgoingMessage Compose(
         LeasedDelivery first, IReadOnlyList<LeasedDelivery> others, IReadOnlyDictionary<Guid, MemberAccess> members)

@@ -73,7 +73,9 @@ public sealed class DiscordChannel(ChatWebhooks webhooks, TemplateStore template
 
     private JsonObject WriteFull(OutgoingMessage message, CancellationToken cancellationToken) => ArtifactLimit.For(Name).Fit(
         limit => JsonNode.Parse(templates.Render(
-            TemplatePart.Discord, message.Template, MessageModel.Of(message, links.Approval, mostItems: MaxItems, limit: limit, cancellationToken: cancellationToken)))!.AsObject(),
+            TemplatePart.Discord, message.Template, MessageModel.Of(
+                message, links.Approval, mostItems: limit.ItemsOf(MaxItems), limit: limit, cancellationToken: cancellationToken)))!
+            .AsObject(),
         DiscordMessageSize.Fits);
 
     private JsonObject Write(OutgoingMessage message, CancellationToken cancellationToken)

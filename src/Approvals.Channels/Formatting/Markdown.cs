@@ -149,6 +149,8 @@ public static class Markdown
         var above = 1;
         foreach (var heading in document.Descendants<HeadingBlock>())
             above = heading.Level = Math.Clamp(heading.Level + 1, 2, Math.Min(6, above + 1));
+        foreach (var lineBreak in document.Descendants<LineBreakInline>())
+            lineBreak.IsHard = true;
         foreach (var link in document.Descendants<LinkInline>().ToList())
             MakeHarmless(link, link.Url);
         foreach (var link in document.Descendants<AutolinkInline>().ToList())

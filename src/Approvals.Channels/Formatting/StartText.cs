@@ -7,6 +7,17 @@ public static class StartText
 {
     public const string Started = "Started.";
 
+    private const string NotStarted = "No start has been reported.";
+    private const string NotApplied = "The change has not been applied. It lapses when this approval expires.";
+
+    /// <summary>A text that stays true when the action starts, because not every message is updated then.</summary>
+    public static string? Lasting(Approval.Decided approval) => Of(approval) switch
+    {
+        NotStarted => null,
+        NotApplied => "The change lapses unless it is applied before this approval expires.",
+        var text => text,
+    };
+
     /// <returns>Null if the request has no action, or if its result says more.</returns>
     public static string? Of(Approval.Decided approval) => approval switch
     {
@@ -15,12 +26,12 @@ public static class StartText
         { Request.Administration: null, RestoredAt: not null, CollectedAt: null, Result: null } =>
             "The action may have run, because the restore lost recent changes. Check before you request it again.",
         { Request.Administration: not null, Revocation: not null } => "The change was not applied.",
-        { Request.Administration: not null } => "The change has not been applied. It lapses when this approval expires.",
+        { Request.Administration: not null } => NotApplied,
         { Revocation: not null, CollectedAt: null, Result: null } => "No start was reported before the revocation.",
         { Revocation: not null, CollectedAt: null } => null,
         { Revocation: not null } => "The revocation came too late: the requester had already picked up the approval.",
         { Result: not null } => null,
         { CollectedAt: not null } => Started,
-        _ => "No start has been reported.",
+        _ => NotStarted,
     };
 }

@@ -45,7 +45,7 @@ internal sealed record MinimalMessage(string Headline, IReadOnlyList<MinimalMess
     private static MinimalMessage Of(OutgoingMessage message, PublicLinks links)
     {
         Request RequestOf(OutgoingMessage item) =>
-            new(item.IsLinkOnly ? "Sign in to see this request" : TitleOf(item.Approval), links.Approval(item.ApprovalId));
+            new(item.IsLinkOnly ? "Sign in to see this request" : TitleOf(item.Approval), links.PageOf(item));
         if (message is { Digest.Count: 0, IsLinkOnly: true })
         {
             const string omission = "The details are left out because your access to this request could not be confirmed.";

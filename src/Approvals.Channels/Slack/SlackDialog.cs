@@ -8,7 +8,7 @@ using Approvals.Facts.Notices;
 
 namespace Approvals.Channels.Slack;
 
-/// <summary>The dialog that asks for the reason of a rejection, or for the inputs and the comment of an approval.</summary>
+/// <summary>The dialogs that cast every vote from Slack.</summary>
 internal static class SlackDialog
 {
     public const string Approve = "approve";
@@ -16,37 +16,75 @@ internal static class SlackDialog
     public const string Block = "words";
     public const string Field = "words";
     private const int MaxRemark = 3000;
-    private const int MaxTitle = 2900;
+    private const int MaxSection = 2900;
+    private const int MaxBlocks = 100;
 
-    public static JsonObject Of(Verdict verdict, SlackQuestion question, Approval approval, IReadOnlyList<RequestNotice> notices)
+    private const string NewInformation =
+        "Your vote hasn't been recorded, because there is new information. Read it, check your answers, and click Approve again.";
+
+    public static JsonObject ForRejection(SlackQuestion question, Approval approval) =>
+        Modal(Verdict.Reject, question, [TitleOf(approval), Remark("Reason", isRequired: true, text: null)]);
+
+    /// <param name="interaction">A click, or the submission of an outdated dialog, whose answers are kept.</param>
+    /// <returns>Null if a dialog cannot show everything.</returns>
+    public static JsonObject? ForApproval(
+        SlackInteraction interaction, Approval approval, IReadOnlyList<RequestNotice> notices, string progress)
     {
-        var isRejection = verdict == Verdict.Reject;
-        var isRequired = isRejection || approval.Request.RequireComment;
         var form = new VoteForm(approval);
-        var shown = isRejection
-            ? question
-            : question with { FixedInputs = form.Fixed?.Text, SeenNotices = NoticeKeys.Of(approval, notices) };
-        var remark = new JsonObject { ["type"] = "plain_text_input", ["action_id"] = Field, ["multiline"] = true, ["max_length"] = MaxRemark };
-        if (isRequired)
-            remark["min_length"] = 1;
-        return new JsonObject
-        {
-            ["type"] = "modal",
-            ["callback_id"] = isRejection ? Reject : Approve,
-            ["private_metadata"] = shown.ToMetadata(),
-            ["title"] = Plain(isRejection ? "Reject" : "Approve"),
-            ["submit"] = Plain(isRejection ? "Reject" : "Approve"),
-            ["close"] = Plain("Cancel"),
-            ["blocks"] = new JsonArray(
-            [
-                new JsonObject { ["type"] = "section", ["text"] = Plain(SlackText.Of(Credentials.Mask(approval.Request.Title), MaxTitle)) },
-                .. notices.Select(notice => notice.Text(at => LocalTime.Text(at, TimeZoneInfo.Utc))).Select(notice =>
-                    new JsonObject { ["type"] = "section", ["text"] = Plain("⚠️ " + SlackText.Of(notice, MaxTitle)) }),
-                .. isRejection ? [] : SlackInputs.Blocks(approval.Request.Inputs, form),
-                new JsonObject { ["type"] = "input", ["block_id"] = Block, ["optional"] = !isRequired, ["label"] = Plain(isRejection ? "Reason" : "Comment"), ["element"] = remark },
-            ]),
-        };
+        var outdated = interaction as SlackInteraction.ViewSubmission;
+        List<JsonNode> blocks =
+        [
+            TitleOf(approval),
+            new JsonObject { ["type"] = "context", ["elements"] = new JsonArray(Plain(SlackText.Of(progress, MaxSection))) },
+            .. notices.SelectMany(notice => SlackText.Split(TextOf(notice), MaxSection)).Select(Section),
+            .. SlackInputs.Blocks(approval.Request.Inputs, form, outdated?.Typed),
+            Remark("Comment", approval.Request.RequireComment, outdated?.Text),
+        ];
+        if (outdated is not null)
+            blocks.InsertRange(0, [Section(NewInformation), new JsonObject { ["type"] = "divider" }]);
+        var shown = interaction.Question with { FixedInputs = form.Fixed?.Text, SeenNotices = NoticeKeys.Of(approval, notices) };
+        return blocks.Count <= MaxBlocks && SlackInputs.Fit(form) ? Modal(Verdict.Approve, shown, blocks) : null;
     }
 
+    /// <summary>True if a notice, an earlier answer or a fixed value has changed since the dialog was written.</summary>
+    public static bool IsOutdated(SlackQuestion shown, Approval approval, IReadOnlyList<RequestNotice> notices) =>
+        NoticeKeys.HasUnseen(shown.SeenNotices, NoticeKeys.Of(approval, notices))
+        || shown.FixedInputs != new VoteForm(approval).Fixed?.Text;
+
     public static JsonObject Plain(string text) => new() { ["type"] = "plain_text", ["emoji"] = false, ["text"] = text };
+
+    private static string TextOf(RequestNotice notice) => "⚠️ " + notice.Text(at => LocalTime.Text(at, TimeZoneInfo.Utc));
+
+    private static JsonObject Modal(Verdict verdict, SlackQuestion question, List<JsonNode> blocks) => new()
+    {
+        ["type"] = "modal",
+        ["callback_id"] = verdict == Verdict.Reject ? Reject : Approve,
+        ["private_metadata"] = question.ToMetadata(),
+        ["title"] = Plain(verdict.ToString()),
+        ["submit"] = Plain(verdict.ToString()),
+        ["close"] = Plain("Cancel"),
+        ["blocks"] = new JsonArray([.. blocks]),
+    };
+
+    private static JsonObject TitleOf(Approval approval) => Section(SlackText.Of(Credentials.Mask(approval.Request.Title), MaxSection));
+
+    private static JsonObject Section(string escaped) => new() { ["type"] = "section", ["text"] = Plain(escaped) };
+
+    private static JsonObject Remark(string label, bool isRequired, string? text)
+    {
+        var field = new JsonObject { ["type"] = "plain_text_input", ["action_id"] = Field, ["multiline"] = true };
+        field["max_length"] = MaxRemark;
+        if (isRequired)
+            field["min_length"] = 1;
+        if (!string.IsNullOrEmpty(text))
+            field["initial_value"] = text;
+        return new()
+        {
+            ["type"] = "input",
+            ["block_id"] = Block,
+            ["optional"] = !isRequired,
+            ["label"] = Plain(label),
+            ["element"] = field,
+        };
+    }
 }

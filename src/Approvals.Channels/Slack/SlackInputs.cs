@@ -38,19 +38,22 @@ internal static class SlackInputs
 
     public static string BlockOf(int number) => Prefix + number.ToString(CultureInfo.InvariantCulture);
 
-    public static IEnumerable<JsonNode> Blocks(IReadOnlyList<InputDefinition> inputs, VoteForm form)
+    /// <param name="typed">The answers of a submitted dialog, which replace the defaults; null for a new dialog.</param>
+    public static IEnumerable<JsonNode> Blocks(
+        IReadOnlyList<InputDefinition> inputs, VoteForm form, IReadOnlyDictionary<string, string>? typed)
     {
         if (EarlierValuesOf(form) is { Length: > 0 } earlier)
             yield return new JsonObject { ["type"] = "section", ["text"] = SlackDialog.Plain(earlier) };
         foreach (var field in form.Fields)
         {
+            var block = BlockOf(inputs.TakeWhile(input => input.Name != field.Name).Count());
             yield return new JsonObject
             {
                 ["type"] = "input",
-                ["block_id"] = BlockOf(inputs.TakeWhile(input => input.Name != field.Name).Count()),
+                ["block_id"] = block,
                 ["optional"] = !field.Required,
                 ["label"] = SlackDialog.Plain(SlackText.Of(field.Label ?? field.Name, MaxLabel)),
-                ["element"] = ElementOf(field),
+                ["element"] = typed is null ? ElementOf(field) : Answered(field, typed.GetValueOrDefault(block)),
             };
         }
     }
@@ -101,6 +104,16 @@ internal static class SlackInputs
         Unticked => null,
         _ => typed,
     };
+
+    private static JsonObject Answered(InputDefinition input, string? typed)
+    {
+        var answer = typed is null ? null : TextOf(input, typed);
+        var element = ElementOf(input with { Default = answer });
+        // A default never selects Yes or No, but the approver's own answer does.
+        if (TypedInputs.NeedsYesOrNo(input) && answer is not null)
+            element["initial_option"] = Option(answer == "true" ? "Yes" : "No", answer);
+        return element;
+    }
 
     private static JsonObject ElementOf(InputDefinition input)
     {

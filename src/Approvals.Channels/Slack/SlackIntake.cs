@@ -3,14 +3,15 @@ using Approvals.Application;
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Domain.Participants;
-using Approvals.Domain.Requests;
 
 namespace Approvals.Channels.Slack;
 
 /// <summary>Checks and queues the interactions that arrive at the request URL or through Socket Mode.</summary>
-public sealed class SlackIntake(SlackOptions options, SlackInteractionQueue queue, IApprovalReader approvals, TimeProvider time, TimeLimits? timeLimits = null)
+public sealed class SlackIntake(
+    SlackOptions options, SlackInteractionQueue queue, IApprovalReader approvals, TimeProvider time, TimeLimits? timeLimits = null,
+    SlackInteractionHandler? handler = null)
 {
-    private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(2);
 
     /// <returns>Null if the queue is full.</returns>
     /// <exception cref="System.Text.Json.JsonException">The text is not a payload.</exception>
@@ -19,24 +20,32 @@ public sealed class SlackIntake(SlackOptions options, SlackInteractionQueue queu
     {
         if (SlackInteraction.Parse(payload) is not { } interaction || !options.TakesDecisions)
             return new Receipt(null, Task.CompletedTask);
-        if (interaction is SlackInteraction.ViewSubmission submission && submission.ErrorAnswer(await RequestOfAsync(submission)) is { } errors)
-            return new Receipt(errors, Task.CompletedTask);
+        if (interaction is SlackInteraction.ViewSubmission submission && await AnswerAsync(submission) is { } answer)
+            return new Receipt(answer, Task.CompletedTask);
         return queue.TryEnqueue(interaction, out var handled) ? new Receipt(null, handled) : null;
     }
 
-    /// <summary>Null for a rejection, which has no inputs, and when the request is not there in time, because Slack waits for 3 seconds only.</summary>
-    private async Task<ApprovalRequest?> RequestOfAsync(SlackInteraction.ViewSubmission submission)
+    /// <summary>Only the response to a submission can keep its dialog open, and Slack waits 3 seconds for it.</summary>
+    /// <returns>Errors or a newer dialog; null to close the dialog.</returns>
+    private async Task<JsonObject?> AnswerAsync(SlackInteraction.ViewSubmission submission)
     {
         if (submission.Verdict == Verdict.Reject)
-            return null;
+            return submission.ErrorAnswer(request: null);
         using var timeout = new CancellationTokenSource((timeLimits ?? TimeLimits.Standard).Scale(ReadTimeout), time);
         try
         {
-            return (await approvals.FindAsync(submission.Question.Approval, timeout.Token))?.Request;
+            var approval = await approvals.FindAsync(submission.Question.Approval, timeout.Token);
+            if (submission.ErrorAnswer(approval?.Request) is { } errors)
+                return errors;
+            if (approval is null || handler is null)
+                return null;
+            var view = await handler.FindNewerDialogAsync(submission, approval, timeout.Token);
+            return view is null ? null : new JsonObject { ["response_action"] = "update", ["view"] = view };
         }
-        catch (Exception late) when (late is OperationCanceledException or JournalException)
+        catch (Exception failure) when (failure is OperationCanceledException or JournalException or SlackException or HttpRequestException)
         {
-            return null;
+            // The queued vote repeats every check.
+            return submission.ErrorAnswer(request: null);
         }
     }
 

@@ -14,8 +14,8 @@ namespace Approvals.Channels.Slack;
 /// <param name="Question">The question that the person answers.</param>
 public abstract record SlackInteraction(string PayloadId, string User, Verdict Verdict, SlackQuestion Question)
 {
-    /// <summary>The address at which Slack takes replies to this interaction without a token; null where there is none, as for dialogs.</summary>
-    public Uri? ResponseUrl { get; private init; }
+    /// <inheritdoc cref="SlackQuestion.ResponseUrl"/>
+    public Uri? ResponseUrl => Question.ResponseUrl;
 
     /// <summary>A person pressed a button in a message of this app.</summary>
     public sealed record BlockAction(string PayloadId, string User, Verdict Verdict, SlackQuestion Question) : SlackInteraction(PayloadId, User, Verdict, Question)
@@ -85,13 +85,14 @@ public abstract record SlackInteraction(string PayloadId, string User, Verdict V
         var ts = TextAt(root["container"], "message_ts") ?? TextAt(root["message"], "ts");
         if (channel is null || ts is null || TextAt(root["user"], "id") is not { } user || TextAt(root, "trigger_id") is not { } trigger)
             return null;
-        return Guid.TryParseExact(id, "D", out var approval) && int.TryParse(revision, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-            ? new BlockAction(trigger, user, verdict, new SlackQuestion(approval, number, new SlackReference(channel, ts)))
-            {
-                Trigger = trigger,
-                ResponseUrl = Uri.TryCreate(TextAt(root, "response_url"), UriKind.Absolute, out var url) && url.Scheme is "https" or "http" ? url : null,
-            }
-            : null;
+        if (!Guid.TryParseExact(id, "D", out var approval)
+            || !int.TryParse(revision, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
+            return null;
+        var question = new SlackQuestion(approval, number, new SlackReference(channel, ts))
+        {
+            ResponseUrl = SlackQuestion.ParseUrl(TextAt(root, "response_url")),
+        };
+        return new BlockAction(trigger, user, verdict, question) { Trigger = trigger };
     }
 
     private static ViewSubmission? ViewSubmissionOf(JsonObject root)

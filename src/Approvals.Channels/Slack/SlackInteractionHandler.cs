@@ -47,20 +47,40 @@ public sealed class SlackInteractionHandler(
 
     /// <summary>Tells the person that the answer is not processed yet. This also holds if this process fails before it is.</summary>
     /// <exception cref="SlackException">Slack refused the reply.</exception>
-    public Task ReplyNotYetAsync(SlackInteraction interaction, CancellationToken cancellationToken) => ReplyAsync(
-        interaction, "Your vote hasn't been recorded yet because Slack or Approvals is busy. We'll keep retrying for a few minutes and update the message once it's recorded.", cancellationToken);
+    public Task ReplyNotYetAsync(SlackInteraction interaction, CancellationToken cancellationToken)
+    {
+        var next = interaction is SlackInteraction.BlockAction
+            ? "Click the button again in a moment."
+            : "We'll keep retrying for a few minutes and update the message once it's recorded.";
+        return ReplyAsync(interaction, $"Your vote hasn't been recorded yet because Slack or Approvals is busy. {next}", cancellationToken);
+    }
 
     /// <summary>Tells the person that the answer is not processed.</summary>
     /// <exception cref="SlackException">Slack refused the reply.</exception>
     public Task ReplyInVainAsync(SlackInteraction interaction, CancellationToken cancellationToken) => ReplyAsync(
         interaction, $"Your vote couldn't be processed. If the message doesn't show your vote, click the button again or vote on the request page{PageOf(interaction)}.", cancellationToken);
 
+    /// <returns>The dialog that must replace a submitted one; null if nothing is new, or if the user cannot approve in Slack.</returns>
+    /// <exception cref="SlackException">Slack refused to identify the user.</exception>
+    /// <exception cref="JournalUnavailableException">The database did not answer.</exception>
+    public async Task<JsonObject?> FindNewerDialogAsync(
+        SlackInteraction.ViewSubmission dialog, Approval approval, CancellationToken cancellationToken)
+    {
+        if (await directory.PersonAsync(dialog.User, cancellationToken) is not { } person)
+            return null;
+        var caller = CallerOf(approval, person, await callers.FindRightsAsync(person, cancellationToken));
+        if (!AvailableActions.Of(approval, caller, approval.UpdatedAt, dialog.Question.Revision).Approve.IsOpen)
+            return null;
+        var notices = await updater.ReadNoticesAsync(approval, caller, cancellationToken);
+        if (!SlackDialog.IsOutdated(dialog.Question, approval, notices))
+            return null;
+        return SlackDialog.ForApproval(dialog, approval, notices, await updater.ReadProgressAsync(approval, person, cancellationToken));
+    }
+
     private async Task ActAsync(SlackInteraction interaction, Principal person, Approval approval, CancellationToken cancellationToken)
     {
         var known = await callers.FindRightsAsync(person, cancellationToken);
-        var caller = NamedCaller.For(
-            approval, person, known.Groups, known.HasLostRole, Channel.Slack,
-            everybodyApproves: options.MembersAreApprovers || known.IsApprover, identity: known.Person, isSignedOut: known.IsSignedOut);
+        var caller = CallerOf(approval, person, known);
         // The reader has run the timers that were due, so nothing else was due at the newest event.
         var actions = AvailableActions.Of(approval, caller, approval.UpdatedAt, interaction.Question.Revision);
         var vote = interaction.Verdict == Verdict.Approve
@@ -75,38 +95,64 @@ public sealed class SlackInteractionHandler(
         {
             // Before anything else is asked, because the answer would be in vain.
             case SlackInteraction.BlockAction when !vote.IsOpen:
-                var reply = vote.Refusal is { } refusal ? Explain(refusal, interaction, approval, known) : approval is Approval.Decided ? "This request has already been decided." : null;
+                var closed = approval is Approval.Decided ? "This request has already been decided." : "Your vote is already recorded.";
+                var reply = vote.Refusal is { } refusal ? Explain(refusal, interaction, approval, known) : closed;
                 await ReplyAndRefreshAsync(interaction, reply, person, cancellationToken);
                 break;
             case SlackInteraction.BlockAction { Verdict: Verdict.Approve } when !SlackInputs.Fit(form):
                 await ReplyAsync(interaction, $"This request needs information that can't be entered here. Vote on the request page{PageOf(interaction)}.", cancellationToken);
                 break;
             case { Verdict: Verdict.Approve } when vote.IsOpen && !updater.OffersApprove(approval, person, cancellationToken):
-                var review =
-                    $"This request can't be shown in full here. Your vote wasn't recorded. Vote on the request page{PageOf(interaction)}.";
-                await ReplyAndRefreshAsync(interaction, review, person, cancellationToken);
+                await ReplyAndRefreshAsync(interaction, NeedsReview(interaction), person, cancellationToken);
                 break;
             case { Verdict: Verdict.Approve } when vote.Warning is { } warning:
                 await ReplyAsync(interaction, $"{warning} Your vote wasn't recorded. You can still vote on the request page{PageOf(interaction)}.", cancellationToken);
                 break;
-            case SlackInteraction.BlockAction action
-                when action.Verdict == Verdict.Reject || approval.Request.RequireComment || form.IsNeeded || notices.Count > 0:
-                await OpenDialogAsync(action, SlackDialog.Of(action.Verdict, action.Question, approval, notices), cancellationToken);
+            case SlackInteraction.BlockAction { Verdict: Verdict.Reject } click:
+                await OpenDialogAsync(click, SlackDialog.ForRejection(click.Question, approval), cancellationToken);
                 break;
-            default:
-                var isOpenDialog = interaction is SlackInteraction.ViewSubmission && vote.IsOpen;
-                var shown = isOpenDialog ? new ShownNotices(approval, interaction.Question.SeenNotices) : null;
-                var result = await approvals.SendAsync(approval.Id, VoteOf(interaction, caller, approval), shown, cancellationToken);
-                await ReplyAndRefreshAsync(interaction, result.Refusal is { } why ? Explain(why, interaction, approval, known) : null, person, cancellationToken);
+            case SlackInteraction.BlockAction click:
+                var progress = await updater.ReadProgressAsync(approval, person, cancellationToken);
+                if (SlackDialog.ForApproval(click, approval, notices, progress) is { } view)
+                    await OpenDialogAsync(click, view, cancellationToken);
+                else
+                    await ReplyAsync(click, NeedsReview(click), cancellationToken);
+                break;
+            case SlackInteraction.ViewSubmission dialog:
+                var shown = vote.IsOpen ? new ShownNotices(approval, dialog.Question.SeenNotices) : null;
+                var result = await approvals.SendAsync(approval.Id, VoteOf(dialog, caller, approval), shown, cancellationToken);
+                if (result.Refusal is { } why)
+                    await ReplyAndRefreshAsync(dialog, Explain(why, dialog, approval, known), person, cancellationToken);
+                else
+                    await ConfirmAsync(dialog, result.Approval, person, cancellationToken);
                 break;
         }
     }
 
-    private static ApprovalCommand.CastVote VoteOf(SlackInteraction interaction, Caller caller, Approval approval)
+    private Caller CallerOf(Approval approval, Principal person, TrustedRights known) => NamedCaller.For(
+        approval, person, known.Groups, known.HasLostRole, Channel.Slack,
+        everybodyApproves: options.MembersAreApprovers || known.IsApprover, identity: known.Person, isSignedOut: known.IsSignedOut);
+
+    /// <summary>Updates the message. A card in a channel keeps its buttons for other approvers, so the voter also gets a reply.</summary>
+    private async Task ConfirmAsync(
+        SlackInteraction.ViewSubmission dialog, Approval? after, Principal person, CancellationToken cancellationToken)
     {
-        var (dialog, isRejection) = (interaction as SlackInteraction.ViewSubmission, interaction.Verdict == Verdict.Reject);
-        var text = string.IsNullOrWhiteSpace(dialog?.Text) ? null : dialog.Text;
-        var inputs = dialog is null ? VoteForm.Unseen(approval.Request) : SlackInputs.Read(approval.Request, dialog);
+        if (!await TryRefreshAsync(dialog, person, cancellationToken))
+        {
+            await ReplyAsync(dialog, "Your vote was recorded. The message will be updated shortly.", cancellationToken);
+        }
+        else if (!dialog.Question.Message.IsPrivate && after is Approval.Pending && after.VoteOf(person) is not null)
+        {
+            var progress = await updater.ReadProgressAsync(after, person, cancellationToken);
+            await ReplyAsync(dialog, $"Your vote was recorded. {progress}", cancellationToken);
+        }
+    }
+
+    private static ApprovalCommand.CastVote VoteOf(SlackInteraction.ViewSubmission interaction, Caller caller, Approval approval)
+    {
+        var isRejection = interaction.Verdict == Verdict.Reject;
+        var text = string.IsNullOrWhiteSpace(interaction.Text) ? null : interaction.Text;
+        var inputs = SlackInputs.Read(approval.Request, interaction);
         return new ApprovalCommand.CastVote(caller, interaction.Verdict)
         {
             Reason = isRejection ? text : null,
@@ -132,22 +178,17 @@ public sealed class SlackInteractionHandler(
         }
     }
 
-    /// <param name="text">Null for no reply.</param>
-    private async Task ReplyAndRefreshAsync(SlackInteraction interaction, string? text, Principal person, CancellationToken cancellationToken)
+    private async Task ReplyAndRefreshAsync(
+        SlackInteraction interaction, string text, Principal person, CancellationToken cancellationToken)
     {
-        var isRefreshed = false;
         try
         {
-            if (text is not null)
-                await ReplyAsync(interaction, text, cancellationToken);
+            await ReplyAsync(interaction, text, cancellationToken);
         }
         finally
         {
-            isRefreshed = await TryRefreshAsync(interaction, person, cancellationToken);
+            await TryRefreshAsync(interaction, person, cancellationToken);
         }
-
-        if (!isRefreshed && text is null)
-            await ReplyAsync(interaction, "Your vote was recorded. The message will be updated shortly.", cancellationToken);
     }
 
     /// <summary>Updates the message. If that fails, the vote is still valid, and the dispatcher updates the message later.</summary>
@@ -205,6 +246,9 @@ public sealed class SlackInteractionHandler(
             await api.PostToUrlAsync(interaction.ResponseUrl, reply.ToJsonString(), cancellationToken);
         }
     }
+
+    private string NeedsReview(SlackInteraction interaction) =>
+        $"This request can't be shown in full here. Your vote wasn't recorded. Vote on the request page{PageOf(interaction)}.";
 
     private string PageOf(SlackInteraction interaction) => links.Approval(interaction.Question.Approval) is { } page ? ": " + page : "";
 

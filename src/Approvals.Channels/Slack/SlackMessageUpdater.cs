@@ -4,6 +4,7 @@ using Approvals.Application.Reading;
 using Approvals.Application.Review;
 using Approvals.Application.Silence;
 using Approvals.Application.Timers;
+using Approvals.Channels.Templates.Model;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
@@ -30,12 +31,12 @@ public sealed class SlackMessageUpdater(
         var shown = 0;
         for (var round = 0; round < MaxRounds && await reader.FindAsync(id, cancellationToken) is { } approval && approval.Version != shown; round++)
         {
-            var access = IsPrivate(message) ? await members.CheckUpdateAsync(approval, person, cancellationToken) : null;
+            var access = message.IsPrivate ? await members.CheckUpdateAsync(approval, person, cancellationToken) : null;
             // A user who has left the group must not get the current state by clicking an old button.
             if (access is { SeesContent: false })
                 return;
             var isAsked = access?.CanVote ?? planner.IsAsked(approval, person.Text);
-            var card = await CardOf(approval, person, IsPrivate(message), isAsked).WithDisplayNamesAsync(displayNames, cancellationToken);
+            var card = await CardOf(approval, person, message.IsPrivate, isAsked).WithDisplayNamesAsync(displayNames, cancellationToken);
             card = await card.WithForecastAsync(forecasts, cancellationToken);
             await UpdateAsync(interaction, await card.WithNoticesAsync(notices, cancellationToken), cancellationToken);
             shown = approval.Version;
@@ -45,6 +46,13 @@ public sealed class SlackMessageUpdater(
     /// <summary>What has happened around a request, for the dialog of a person who has clicked Approve.</summary>
     public Task<IReadOnlyList<RequestNotice>> ReadNoticesAsync(Approval approval, Caller caller, CancellationToken cancellationToken) =>
         notices.ReadAsync(approval, caller, cancellationToken);
+
+    /// <summary>The line of progress that the message of a pending request shows.</summary>
+    public async Task<string> ReadProgressAsync(Approval approval, Principal person, CancellationToken cancellationToken)
+    {
+        var card = await CardOf(approval, person, isPrivate: true, isAsked: true).WithDisplayNamesAsync(displayNames, cancellationToken);
+        return ProgressLine.Of(approval, MessageNames.Of(card))!;
+    }
 
     /// <inheritdoc cref="SlackMessenger.OffersApprove"/>
     public bool OffersApprove(Approval approval, Principal person, CancellationToken cancellationToken) =>
@@ -82,6 +90,4 @@ public sealed class SlackMessageUpdater(
         };
         return SlackMessenger.PresentStateOf(message with { IsVoteRequest = isAsked });
     }
-
-    private static bool IsPrivate(SlackReference message) => message.Channel.StartsWith('D');
 }

@@ -73,7 +73,7 @@ public sealed class SlackMessenger(SlackOptions options, ChannelsOptions channel
             limit =>
             {
                 var model = MessageModel.Of(
-                    message, links.Approval, buttons: buttons, mostItems: MaxItems, limit: limit,
+                    message, links.Approval, buttons: buttons, mostItems: limit.ItemsOf(MaxItems), limit: limit,
                     render: draft => [SlackContent.TextOf(Render(draft))], cancellationToken: cancellationToken);
                 if (omission is not null && model["buttons"] is true)
                     model = MessageModel.WithReview(model, omission);

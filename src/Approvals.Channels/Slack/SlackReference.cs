@@ -5,6 +5,9 @@ namespace Approvals.Channels.Slack;
 /// <param name="Ts">Slack's id of the message within the conversation.</param>
 public sealed record SlackReference(string Channel, string Ts)
 {
+    /// <summary>True for a direct message.</summary>
+    public bool IsPrivate => Channel.StartsWith('D');
+
     public static SlackReference? Parse(string? text) =>
         text?.Split('/') is [{ Length: > 0 } channel, { Length: > 0 } ts] ? new(channel, ts) : null;
 

@@ -1,3 +1,4 @@
+using System.Text;
 using Approvals.Channels.Formatting;
 
 namespace Approvals.Channels.Slack;
@@ -10,6 +11,24 @@ internal static class SlackText
     /// counts them.
     /// </summary>
     public static string Of(string value, int max) => Escape(TextLimit.Cut(SafeText.Lines(value), max, piece => Escape(piece).Length));
+
+    /// <summary>The whole escaped text, in parts of at most <paramref name="max"/> characters.</summary>
+    public static IEnumerable<string> Split(string value, int max)
+    {
+        var part = new StringBuilder();
+        foreach (var character in SafeText.Lines(value).EnumerateRunes().Select(rune => Escape(rune.ToString())))
+        {
+            if (part.Length + character.Length > max)
+            {
+                yield return part.ToString();
+                part.Clear();
+            }
+
+            part.Append(character);
+        }
+
+        yield return part.ToString();
+    }
 
     private static string Escape(string value) => value
         .Replace("&", "&amp;", StringComparison.Ordinal)

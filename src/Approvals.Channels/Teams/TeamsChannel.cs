@@ -45,7 +45,7 @@ public sealed class TeamsChannel(ChatWebhooks webhooks, TemplateStore templates,
             if (TeamsCardSize.Fits(card))
                 return card;
             if (message.Digest.Count == 0 || items == 1)
-                return TeamsCardSize.Shorten(card, links.Approval(message.ApprovalId));
+                return TeamsCardSize.Shorten(card, links.PageOf(message));
         }
     }
 }

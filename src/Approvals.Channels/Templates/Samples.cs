@@ -91,6 +91,7 @@ public static class Samples
     private static ApprovalRequest Hostile => Typical with
     {
         Title = """<b>"Deploy"</b> \ {{title}} {"a":1} <!channel> & co's ``` ]]>""",
+        Link = "https://ci.example.com/runs/4711?job=(deploy)&attempt=2",
         Workload = new Workload(
             "https://token.actions.githubusercontent.com",
             new RawJson("""{"repository":"example/shop","ref":"refs/heads/\"a\" <b>","workflow":"Deploy \\ <!channel>","n":"2"}"""),

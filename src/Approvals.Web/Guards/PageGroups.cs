@@ -20,6 +20,7 @@ internal static class PageGroups
         var forms = pages.MapGroup("");
         forms.AddEndpointFilter(FormLimits.EnforceAsync);
         forms.AddEndpointFilter(FormGuard.RequireTokenAsync).AddEndpointFilter(FormGuard.RefuseRepeatedFieldsAsync);
+        forms.AddEndpointFilter(ReaderTimeZone.SaveFirstAsync);
         return forms;
     }
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Approvals.Application.Journal;
+using Approvals.Application.People;
 using Approvals.Application.Preferences;
 using Approvals.Domain.Preferences;
 using Approvals.Http.Authentication;
@@ -43,6 +44,31 @@ public static class ReaderTimeZone
         }
 
         return Known(context);
+    }
+
+    /// <summary>
+    /// Saves the device's time zone for a user who has none, because an email cannot ask the device. Only forms do this, because a GET
+    /// never changes anything. The settings forms are left out, because they refuse to replace preferences that have just changed.
+    /// </summary>
+    public static async ValueTask<object?> SaveFirstAsync(EndpointFilterInvocationContext invocation, EndpointFilterDelegate next)
+    {
+        var context = invocation.HttpContext;
+        var isSettings = context.Request.Path.StartsWithSegments("/settings", StringComparison.OrdinalIgnoreCase);
+        if (isSettings || context.GetCaller() is not { Self.IsUser: true } caller || OfDevice(context) is not { Id: not "UTC" } zone)
+            return await next(invocation);
+        try
+        {
+            var store = context.RequestServices.GetRequiredService<IPreferenceStore>();
+            // Quiet hours without a time zone are in UTC, and must not move.
+            if (await store.FindAsync(caller, context.RequestAborted) is { TimeZone: null, QuietHours: null } saved)
+                await store.TryReplaceAsync(UserKey.Of(caller), saved, saved with { TimeZone = zone.Id }, context.RequestAborted);
+        }
+        catch (JournalException)
+        {
+            // The next form tries again.
+        }
+
+        return await next(invocation);
     }
 
     /// <summary>Null when the person has saved none. Then scripts use that of the device.</summary>

@@ -100,14 +100,14 @@ public sealed class SlackTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData(false, true)]
-    [InlineData(true, false)]
-    public async Task Approve_button_asks_once_more_unless_a_form_follows(bool hasForm, bool asks)
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Approve_button_leaves_the_confirmation_to_the_dialog(bool hasForm)
     {
         var request = Messages.Request with { Inputs = [new InputDefinition { Name = "ticket", Required = hasForm }] };
         var sent = (await SendAsync(Messages.About(Messages.Pending(request), destination: "dm:ann@example.com"))).ShouldBeOfType<SendResult.Delivered>();
         ButtonsIn(slack.Messages[sent.Reference!]).Select(button => button.Action).ShouldBe(["approve", "reject", "open"]);
-        slack.Messages[sent.Reference!].ToString().Contains("Approve this request?", StringComparison.Ordinal).ShouldBe(asks);
+        slack.Messages[sent.Reference!].ToString().ShouldNotContain("\"confirm\"");
     }
 
     [Fact]
@@ -292,7 +292,7 @@ public sealed class SlackTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("ann", "dm:ann@example.com", false, false, "1 of 2 approvals so far. Waiting on bob")]
+    [InlineData("ann", "dm:ann@example.com", false, false, "1 of 2: ann@example.com approved. Waiting on bob")]
     [InlineData("bob", "dm:bob@example.com", true, true, "Your approval is needed")]
     [InlineData("eve", "dm:eve@example.com", false, false, "Approval requested")]
     [InlineData("ann", "channel:#releases", false, true, "Your approval is needed")]
@@ -322,7 +322,8 @@ public sealed class SlackTests : IAsyncLifetime
             await node.AskAsync(id, Some.Approve(SomeRequests.Ann));
             await Eventually.Async(() => VoteButtonsOf("ANN") == 0, because: "the message of who has voted still asks");
             await Eventually.Async(
-                () => !MessagesTo("BOB").Single().ToString().Contains("ann@example.com", StringComparison.Ordinal), because: "his message still waits on her");
+                () => MessagesTo("BOB").Single().ToString().Contains("approved. Waiting on bob@example.com.", StringComparison.Ordinal),
+                because: "his message still waits on her");
             VoteButtonsOf("BOB").ShouldBe(1);
             await node.AskAsync(id, Some.Retract(SomeRequests.Ann));
             await Eventually.Async(() => VoteButtonsOf("ANN") == 1, because: "she can vote again");

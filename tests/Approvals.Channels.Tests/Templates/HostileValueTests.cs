@@ -70,7 +70,8 @@ public sealed partial class HostileValueTests
             Shape(message).ShouldBe(plain, value);
             SlackRules.FaultIn(message).ShouldBeNull(value);
             // Not ShouldAllBe and ShouldContain, because these compile their condition for each value.
-            TextsWithMarkup(message).Where(text => text.Contains('<', StringComparison.Ordinal) && !text.StartsWith("Due <!date^", StringComparison.Ordinal)).ShouldBeEmpty(value);
+            TextsWithMarkup(message).Where(text => text.Contains('<', StringComparison.Ordinal) && !text.StartsWith("Due <!date^", StringComparison.Ordinal))
+                .Where(text => text != "As of <!date^1769851800^{date_short_pretty} {time}|31 Jan 2026, 09:30 UTC>").ShouldBeEmpty(value);
             Texts(message).Select(WebUtility.HtmlDecode).Where(text => text!.Contains(SafeText.Lines(value).TrimEnd(), StringComparison.Ordinal)).ShouldNotBeEmpty(value);
         }
     }

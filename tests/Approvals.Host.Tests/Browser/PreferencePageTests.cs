@@ -196,6 +196,22 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    public async Task First_form_saves_the_time_zone_of_the_device_for_emails()
+    {
+        using var kim = await site.SignedInAsync("kim-zone@company.com");
+        var fields = FormFields.Of((await kim.GetAsync("/settings")).Text, "/settings");
+        foreach (var device in (string[])["Asia/Tokyo", "Europe/Paris"])
+        {
+            kim.Cookies.Add(site.Url, new Cookie("approvals-zone", device));
+
+            await kim.PostFormAsync(
+                "/notifications/read-all", [.. fields.DistinctBy(field => field.Name)], ("Sec-Fetch-Site", "same-origin"));
+
+            (await kim.GetAsync("/api/preferences")).Json.GetProperty("timeZone").GetString().ShouldBe("Asia/Tokyo");
+        }
+    }
+
+    [Fact]
     public async Task Settings_that_were_changed_in_another_tab_are_replaced_only_after_the_page_has_said_so()
     {
         using var ivy = await site.SignedInAsync("ivy-tabs@company.com");

@@ -44,10 +44,33 @@ public sealed partial class GroupMemberTests(GroupMemberTests.Site site) : IClas
         confirmed.StatusCode.ShouldBe(HttpStatusCode.OK);
         await Eventually.Async(() => site.Slack.CallsOf("chat.update").Any(call => IsCardOf(call.Body, inSlack, approval)));
         await PressApproveAsync(inSlack, approval);
+        await Eventually.Async(() => site.Slack.CallsOf("views.open").Any(call => call.Body.ToString().Contains(approval.Id)));
+        await Scim.SlackPress.ApproveAsync(site.Service.Services, approval.Id, inSlack.Id);
 
         var votes = (await approval.Decided(Rita)).Json.GetProperty("votes").EnumerateArray();
         votes.Select(vote => $"{vote.GetProperty("by")} {vote.GetProperty("channel")}")
             .ShouldBe([$"user:{byEmail.Email} email", $"user:{inSlack.Email} slack"]);
+    }
+
+    [Theory]
+    [InlineData("approver", true)]
+    [InlineData("auditor", true)]
+    [InlineData("requester", false)]
+    [InlineData(null, false)]
+    public async Task Notified_user_gets_a_link_only_if_it_works(string? role, bool canOpen)
+    {
+        var reader = User.Of($"informed-{role ?? "stranger"}@example.com", [role ?? "requester"]);
+        site.Slack.Add(reader.Name, "U0INFORMED" + role?.ToUpperInvariant());
+        if (role is not null)
+            (await site.Service.GetAsync(reader, "/api/me")).Expect(200);
+        var title = "Inform " + reader.Name;
+        var approval = await site.Service.CreateAsync(
+            Rita, new { title, approvers = (string[])["user:nobody"], notifyUsers = (string[])[reader.Name] });
+        await DeliveredAsync(approval);
+
+        var mail = site.Mails.Single(mail => mail.To == reader.Name);
+        mail.Text.Contains(approval.Id).ShouldBe(canOpen);
+        (await approval.Get(reader)).Expect(canOpen ? 200 : 404);
     }
 
     [Fact]

@@ -48,13 +48,57 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         var approval = await AskAsync();
         var message = await PostAsync(approval);
 
-        (await PressAsync("approve", approval, message, ann)).ShouldBe(200);
+        (await ApproveAsync(approval, message, ann)).ShouldBe(200);
 
         var decided = await approval.Decided(Ci);
         decided.Decision.GetProperty("by")[0].GetString().ShouldBe("user:" + ann.Email);
         decided.Json.GetProperty("votes")[0].GetProperty("channel").GetString().ShouldBe("slack");
         await Eventually.Async(() => slack.Messages[message.ToString()].ToString().Contains("Approved by " + ann.Email, StringComparison.Ordinal));
         slack.Messages[message.ToString()].ToString().ShouldNotContain("\"reject\"");
+    }
+
+    [Fact]
+    public async Task Card_in_a_channel_shows_the_first_of_two_approvals_and_the_voter_gets_a_reply()
+    {
+        (await service.GetAsync(User.Approver(ann.Email, "ops"), "/api/me")).Expect(200);
+        var approval = await AskAsync("""{"title":"Restart","approvers":["group:ops"],"requireMinApprovers":2}""");
+        var message = await PostAsync(approval, "C0OPS");
+
+        await ApproveAsync(approval, message, ann);
+
+        var line = $"1 of 2: {ann.Email} approved. Waiting on ops";
+        await Eventually.Async(() => AnswersTo(ann).Any());
+        AnswersTo(ann).Single().ShouldStartWith("Your vote was recorded. " + line);
+        slack.Messages[message.ToString()].ToString().ShouldContain(line);
+        slack.Messages[message.ToString()].ToString().ShouldContain("\"approve\"");
+    }
+
+    [Fact]
+    public async Task Dialog_shows_a_new_comment_and_keeps_the_answers()
+    {
+        var approval = await AskAsync($$"""
+            {"title":"Migrate","approvers":["user:{{ann.Email}}","user:{{bob.Email}}"],"inputs":[
+              {"name":"ticket","type":"string"},{"name":"region","type":"choice","choices":["eu","us"],"default":"us"},
+              {"name":"backup","type":"boolean","required":true},{"name":"quiet","type":"boolean","default":"true"}]}
+            """);
+        await PressAsync("approve", approval, await PostAsync(approval), ann);
+        await Eventually.Async(() => ViewsOf(approval).Any());
+        var text = $"Wait {new string('&', 3000)} for the backup";
+        await approval.Post(User.Approver(bob.Email), "/comments", new { text });
+
+        var updated = UpdatedView(await SubmitAsync(
+            ViewsOf(approval).Single(), ann, "Looks fine",
+            ("input.0", new { value = "INC-7" }), ("input.1", new { selected_option = new { value = "0" } }),
+            ("input.2", new { selected_option = new { value = "false" } }), ("input.3", new { selected_options = Array.Empty<int>() })));
+
+        SlackContent.TextOf(updated.ToString()).ReplaceLineEndings("").ShouldContain(text);
+        await ShouldBeUndecidedAsync(approval);
+        var comment = updated.GetProperty("blocks").EnumerateArray().Last().GetProperty("element").GetProperty("initial_value");
+        (await SubmitAsync(updated, ann, comment.GetString()!, FilledIn(updated))).Text.ShouldBeEmpty();
+        var vote = (await approval.Decided(Ci)).Json.GetProperty("votes")[0];
+        vote.GetProperty("comment").GetString().ShouldBe("Looks fine");
+        var expected = JsonElement.Parse("""{"ticket":"INC-7","region":"eu","backup":false,"quiet":false}""");
+        JsonElement.DeepEquals(vote.GetProperty("inputs"), expected).ShouldBeTrue(vote.ToString());
     }
 
     [Fact]
@@ -86,7 +130,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         {
             var approval = await node.CreateAsync(Ci, new { title, approvers = new[] { "user:" + user.Email } });
 
-            await PressAsync("approve", approval, await PostAsync(approval, shared: "C0OPS"), user);
+            await ApproveAsync(approval, await PostAsync(approval, shared: "C0OPS"), user);
 
             await Eventually.Async(() => limited.Replacements.Any(card => card.ToString().Contains(title, StringComparison.Ordinal)));
         }
@@ -127,7 +171,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         var approval = await node.CreateAsync(Ci, new { title = "Deploy", approvers = new[] { "user:" + ann.Email } });
         var message = await PostAsync(approval);
         await PostgresServer.EndSessionsAsync(database);
-        (await PressAsync("approve", approval, message, ann)).ShouldBe(200);
+        (await ApproveAsync(approval, message, ann)).ShouldBe(200);
         (await approval.Decided(Ci)).Json.GetProperty("votes")[0].GetProperty("channel").GetString().ShouldBe("slack");
     }
 
@@ -183,7 +227,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         var earlier = Retries();
         try
         {
-            (await PressAsync("approve", approval, message, ann)).ShouldBe(200);
+            (await SubmitApprovalAsync(approval, message, ann)).ShouldBe(200);
             await Eventually.Async(() => Retries() > earlier, because: "the retry does not wait as long as Slack asked");
             await ShouldBeUndecidedAsync(approval);
         }
@@ -214,7 +258,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         slack.Failing["users.info"] = (status, error, retryAfter);
         try
         {
-            await PressAsync("approve", approval, message, ann);
+            await SubmitApprovalAsync(approval, message, ann);
             await RetryUntilAsync(() => AnswersTo(ann).Any(answer => answer.Contains(text, StringComparison.Ordinal)));
         }
         finally
@@ -231,7 +275,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         slack.Failing["users.info"] = slack.Failing["chat.postEphemeral"] = (200, "token_revoked", null);
         try
         {
-            var (body, headers) = Signed(Press("approve", approval, message, ann, trigger: "trigger-revoked"));
+            var (body, headers) = Signed(Submission(approval, message, ann, trigger: "trigger-revoked"));
             await SendAsync("interactions", body, headers);
             await RetryUntilAsync(() => slack.CallsOf("response_url trigger-revoked").Any());
         }
@@ -256,7 +300,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         slack.Failing["chat.update"] = (200, "block_mismatch", null);
         try
         {
-            await PressAsync("approve", approval, message, ann);
+            await ApproveAsync(approval, message, ann);
             (await approval.Decided(Ci)).Decision.GetProperty("outcome").GetString().ShouldBe("approved");
             await Eventually.Async(() => AnswersTo(ann).Contains("Your vote was recorded. The message will be updated shortly."));
             await PressAsync("approve", approval, message, ann);
@@ -300,7 +344,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         await PressAsync("approve", approval, message, stranger);
         await PressAsync("approve", approval, message, guest);
         await Eventually.Async(() => AnswersTo(stranger, guest).Count() == 2);
-        await PressAsync("approve", approval, message, member);
+        await ApproveAsync(approval, message, member);
         (await approval.Decided(Ci)).Decision.GetProperty("by")[0].GetString().ShouldBe("user:" + member.Email);
     }
 
@@ -357,7 +401,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         slack = workspace.Grid;
         var gus = Add("gus", user => (user.More, user.Team) = (more, team ?? FakeSlack.Team));
         var approval = await workspace.Lenient.CreateAsync(Ci, new { title = "Deploy" });
-        (await PressAsync("approve", approval, await PostAsync(approval, "#approvals"), gus)).ShouldBe(200);
+        (await SubmitApprovalAsync(approval, await PostAsync(approval, "#approvals"), gus)).ShouldBe(200);
         if (isMember)
             (await approval.Decided(Ci)).Decision.GetProperty("by")[0].GetString().ShouldBe("user:" + gus.Email);
         else
@@ -378,7 +422,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         await ShouldBeUndecidedAsync(approval);
 
         await service.GetAsync(User.Issued(now, ann.Email, ["approver"]), "/api/approvals/pending");
-        await PressAsync("approve", approval, message, ann);
+        await ApproveAsync(approval, message, ann);
         (await approval.Decided(Ci)).Decision.GetProperty("outcome").GetString().ShouldBe("approved");
     }
 
@@ -404,7 +448,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         await ShouldBeUndecidedAsync(approval);
 
         await approval.Get(User.Approver(ann.Email, "security"));
-        await PressAsync("approve", approval, message, ann);
+        await ApproveAsync(approval, message, ann);
         (await approval.Decided(Ci)).Decision.GetProperty("outcome").GetString().ShouldBe("approved");
     }
 
@@ -431,7 +475,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         await ShouldBeUndecidedAsync(approval);
         var now = (await approval.Get(Ci)).Json.GetProperty("revision").GetInt32();
         await Eventually.Async(() => slack.Messages[message.ToString()].ToString().Contains($"{approval.Id}.{now}", StringComparison.Ordinal), because: "the message did not get buttons of the new question");
-        await PressAsync("approve", approval, message, ann, now);
+        await ApproveAsync(approval, message, ann, now);
         (await approval.Decided(Ci)).Decision.GetProperty("outcome").GetString().ShouldBe("approved");
     }
 
@@ -440,7 +484,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
     {
         var approval = await AskAsync($$"""{"title":"Deploy","approvers":["user:{{ann.Email}}","user:{{bob.Email}}"],"requireMinApprovers":2}""");
         var message = await PostAsync(approval);
-        var (body, headers) = Signed(Press("approve", approval, message, ann, 1, "trigger-again"));
+        var (body, headers) = Signed(Submission(approval, message, ann, "trigger-again"));
         (await SendAsync("interactions", body, headers)).ShouldBe(200);
         await Eventually.Async(async () => (await approval.Get(Ci)).Json.GetProperty("votes").GetArrayLength() == 1);
         (await approval.Delete(User.Approver(ann.Email), "/vote")).Expect(200);
@@ -448,7 +492,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         (await SendAsync("interactions", body, headers)).ShouldBe(200);
         // The handler is called directly, as on a node that has not seen the payload. The idempotency key in the journal prevents a second vote.
         var handler = service.Services.GetRequiredService<SlackInteractionHandler>();
-        await handler.HandleAsync(SlackInteraction.Parse(Press("approve", approval, message, ann, 1, "trigger-again"))!, default);
+        await handler.HandleAsync(SlackInteraction.Parse(Submission(approval, message, ann, "trigger-again"))!, default);
 
         (await approval.Get(Ci)).Json.GetProperty("votes").GetArrayLength().ShouldBe(0);
     }
@@ -478,8 +522,12 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         var view = ViewsOf(approval).Single();
 
         (await approval.Post(User.Approver(bob.Email), "/" + verb, JsonElement.Parse(body))).Expect(200);
-        await SubmitAsync(view, ann, "", FilledIn(view));
+        var updated = UpdatedView(await SubmitAsync(view, ann, "", FilledIn(view)));
+        updated.ToString().ShouldContain(verb == "reject" ? "Fraud" : "DE-BOB");
 
+        // If there was no time to update the dialog, the queued vote is refused.
+        var late = SlackInteraction.Parse(Submission(approval, message, ann, "late-" + approval.Id))!;
+        await service.Services.GetRequiredService<SlackInteractionHandler>().HandleAsync(late, default);
         await Eventually.Async(() => AnswersTo(ann).Any(text => text.Contains("there is new information", StringComparison.Ordinal)));
         await ShouldBeUndecidedAsync(approval);
     }
@@ -536,14 +584,10 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         var prefilled = ViewsOf(approval).Single();
         (await approval.Approve(User.Approver(bob.Email), new { inputs = new { amount = 200 } })).Expect(200);
 
-        await SubmitAsync(prefilled, ann, "", FilledIn(prefilled));
-        await Eventually.Async(() => AnswersTo(ann).Any());
-        AnswersTo(ann).Single().ShouldContain("amount: 200");
+        var view = UpdatedView(await SubmitAsync(prefilled, ann, "", FilledIn(prefilled)));
+        view.ToString().ShouldContain("amount: 200");
         await ShouldBeUndecidedAsync(approval);
 
-        await PressAsync("approve", approval, message, ann);
-        await Eventually.Async(() => ViewsOf(approval).Skip(1).Any());
-        var view = ViewsOf(approval).Single(one => one.ToString().Contains("amount: 200", StringComparison.Ordinal));
         FilledIn(view).ShouldBeEmpty();
         await SubmitAsync(view, ann, "");
         (await approval.Decided(Ci)).Decision.GetProperty("inputs").GetRawText().ShouldBe("""{"amount":200}""");
@@ -599,7 +643,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
     public async Task Slack_dialog_asks_for_Yes_or_No_and_preselects_neither(int option, bool expected)
     {
         var (approval, view) = await OpenDialogWithRequiredBooleanAsync("true");
-        var block = view.GetProperty("blocks")[1];
+        var block = view.GetProperty("blocks")[2];
         block.GetProperty("optional").GetBoolean().ShouldBeFalse();
         var options = block.GetProperty("element").GetProperty("options");
         options.EnumerateArray().Select(one => one.GetProperty("text").GetProperty("text").GetString()).ShouldBe(["Yes", "No"]);
@@ -747,6 +791,43 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
             },
             default);
         return SlackReference.Parse(sent.ShouldBeOfType<SendResult.Delivered>().Reference)!;
+    }
+
+    /// <summary>Clicks Approve, which must cast no vote, and submits the dialog unchanged.</summary>
+    private async Task<int> ApproveAsync(Approval approval, SlackReference message, FakeUser user, int revision = 1)
+    {
+        (await PressAsync("approve", approval, message, user, revision)).ShouldBe(200);
+        await Eventually.Async(() => ViewsOf(approval).Any());
+        await ShouldBeUndecidedAsync(approval);
+        var metadata = ViewsOf(approval).Single().GetProperty("private_metadata").GetString()!;
+        var (body, headers) = Signed(Submission(metadata, user, "submit-" + approval.Id));
+        return await SendAsync("interactions", body, headers, approval.Service);
+    }
+
+    /// <summary>Submits a dialog that another node has opened, so that this node has not identified the user yet.</summary>
+    private Task<int> SubmitApprovalAsync(Approval approval, SlackReference message, FakeUser user)
+    {
+        var (body, headers) = Signed(Submission(approval, message, user, "submit-" + approval.Id));
+        return SendAsync("interactions", body, headers, approval.Service);
+    }
+
+    private string Submission(Approval approval, SlackReference message, FakeUser user, string trigger) => Submission(
+        new SlackQuestion(Guid.Parse(approval.Id), 1, message) { ResponseUrl = slack.ResponseUrlOf(trigger) }.ToMetadata(), user, trigger);
+
+    private static string Submission(string metadata, FakeUser user, string trigger) => JsonSerializer.Serialize(new
+    {
+        type = "view_submission",
+        user = new { id = user.Id },
+        trigger_id = trigger,
+        view = new { id = "V1", callback_id = "approve", private_metadata = metadata },
+    });
+
+    private static JsonElement UpdatedView((int Status, string Text) response)
+    {
+        var answer = JsonElement.Parse(response.Text);
+        answer.GetProperty("response_action").GetString().ShouldBe("update");
+        SlackRules.FaultInView(answer.GetProperty("view")).ShouldBeNull();
+        return answer.GetProperty("view");
     }
 
     private Task<int> PressAsync(string action, Approval approval, SlackReference message, FakeUser user, int revision = 1)

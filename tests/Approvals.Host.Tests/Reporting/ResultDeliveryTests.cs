@@ -44,7 +44,7 @@ public sealed class ResultDeliveryTests
             (await approval.Approve(Ann)).Expect(200);
             await Eventually.Async(() => Shows(card, "Approved by") && WebhooksAbout(approval).Count == 2);
 
-            Shows(card, "No start has been reported.").ShouldBeTrue();
+            Shows(card, "No start has been reported.").ShouldBeFalse();
             (await approval.Post(Ci, "/collect")).Expect(200);
             await Eventually.Async(() => Shows(card, "Started."));
 

@@ -8,6 +8,9 @@ public sealed record ArtifactLimit(int Characters, bool ApproveWhenTruncated = f
     /// <summary>The most values, if the receiver limits their number.</summary>
     public int Values { get; init; } = int.MaxValue;
 
+    /// <summary>The longest warning, if the receiver limits the length of one text.</summary>
+    public int Warning { get; init; } = int.MaxValue;
+
     /// <summary>The limit for a channel, leaving room for the rest of a typical message.</summary>
     public static ArtifactLimit For(string channel, bool approveWhenTruncated = false) => new(
         channel switch
@@ -21,10 +24,14 @@ public sealed record ArtifactLimit(int Characters, bool ApproveWhenTruncated = f
     {
         // An embed has at most 25 fields, and the card needs ten of them.
         Values = channel == "discord" ? 15 : int.MaxValue,
+        Warning = channel == "slack" ? 2_900 : int.MaxValue,
     };
 
     /// <summary>False if no message has room for this many values.</summary>
     public static bool CanShow(int values) => values * MessageFacts.CostOfLine <= For("email").Characters;
+
+    /// <summary>The entries of a digest. A digest has no artifacts to shorten, so it gets fewer entries when no space is left.</summary>
+    public int ItemsOf(int usual) => Characters == 0 ? usual / 2 : usual;
 
     /// <summary>Writes a message, and rewrites it with less space until the receiver can accept it or no space is left.</summary>
     public T Fit<T>(Func<ArtifactLimit, T> write, Func<T, bool> fits)

@@ -25,7 +25,11 @@ internal static class MessageFacts
     private const int MaxText = 280;
 
     /// <summary>Under these names the messages show what the service knows of the request, in the same list.</summary>
-    private static readonly string[] NamesOfRequest = ["asked by", "requested by", "deadline", "started by", "policy", "workflow", "priority", "stage", "waiting on", "until", "context"];
+    private static readonly string[] NamesOfRequest =
+    [
+        "asked by", "requested by", "deadline", "started by", "policy", "workflow", "priority", "stage", "waiting on", "until", "context",
+        "progress",
+    ];
 
     /// <summary>All values if they fit, and otherwise the first few.</summary>
     /// <returns>The lines in groups, and how many values they leave out; null if these are all.</returns>

@@ -43,10 +43,13 @@ public static class MessageModel
         var content = new RequestContent(message.Approval.Request, message.Notices, Markdown.Split, message.TimeZone, cancellationToken);
         limit ??= ArtifactLimit.For("slack");
         var approval = ApprovalModel.Of(message.Approval, message.Forecast, content, limit, names);
+        var supersededBy = (message.Approval as Approval.Decided)?.Decision.SupersededBy;
         var model = new Dictionary<string, object?>(StringComparer.Ordinal)
         {
             ["event"] = Word(message.Event),
             ["happening"] = EventSentence.Of(message, names),
+            ["progressLine"] = ProgressOf(message, names),
+            ["updatedAt"] = DisplayTime.Of(message.Approval.UpdatedAt, message.TimeZone),
             ["note"] = string.IsNullOrWhiteSpace(message.Note) ? null : message.Note,
             ["problem"] = message.Problem,
             ["lostVote"] = message.IsAboutLostVote,
@@ -55,8 +58,8 @@ public static class MessageModel
             ["needsReview"] = false,
             ["approval"] = approval,
             ["recipient"] = new Dictionary<string, object?>(StringComparer.Ordinal) { ["name"] = NameOf(message.Recipient, names), ["principal"] = message.Recipient },
-            ["link"] = link(message.ApprovalId),
-            ["newer"] = (message.Approval as Approval.Decided)?.Decision.SupersededBy is { } newer ? link(newer) : null,
+            ["link"] = message.CanOpen ? link(message.ApprovalId) : null,
+            ["newer"] = message.CanOpen && supersededBy is { } newer ? link(newer) : null,
             ["confirm"] = confirm is null ? null : ConfirmOf(confirm.Approve, confirm.Reject),
             ["deadline"] = (message.Approval as Approval.Pending)?.Deadline is { } deadline ? DisplayTime.Of(deadline, message.TimeZone) : null,
             ["decision"] = message.Approval is Approval.Decided decided ? DecisionModel.Of(decided, names, message.TimeZone) : null,
@@ -104,6 +107,12 @@ public static class MessageModel
     private static string NameOf(string recipient, ShownNames names) =>
         Principal.TryParse(recipient, out var principal) ? names.Text(principal) : recipient[(recipient.IndexOf(':', StringComparison.Ordinal) + 1)..];
 
+    private static string? ProgressOf(OutgoingMessage message, ShownNames names)
+    {
+        var isRepetition = message.Template == MessageTemplates.Decided && ProgressLine.RepeatsDecision(message.Approval);
+        return isRepetition ? null : ProgressLine.Of(message.Approval, names);
+    }
+
     private static Dictionary<string, object?> ConfirmOf(string? approve, string reject) =>
         new(StringComparer.Ordinal) { ["approve"] = approve, ["reject"] = reject };
 
@@ -116,7 +125,8 @@ public static class MessageModel
             ["asks"] = IsVoteRequest(item),
             ["title"] = Credentials.Mask(item.Approval.Request.Title),
             ["warning"] = IsVoteRequest(item) ? RequestWarnings.Of(item.Approval.Request, cancellationToken) : null,
-            ["link"] = link(item.ApprovalId),
+            ["progressLine"] = ProgressOf(item, names),
+            ["link"] = item.CanOpen ? link(item.ApprovalId) : null,
             ["deadline"] = (item.Approval as Approval.Pending)?.Deadline is { } deadline ? DisplayTime.Of(deadline, zone) : null,
         };
 
@@ -129,6 +139,8 @@ public static class MessageModel
 /// </summary>
 internal static class EventSentence
 {
+    private const int MaxComment = 800;
+
     public static string Of(OutgoingMessage message, ShownNames names)
     {
         var approval = message.Approval;
@@ -155,11 +167,12 @@ internal static class EventSentence
                 : "A comment was added",
             NotificationKind.Reminder => "This request is still waiting for a decision",
             NotificationKind.Escalated => "The request was escalated",
-            NotificationKind.Decided or NotificationKind.Revoked when approval is Approval.Decided { Revocation: { } revocation } => $"Revoked by {names.Text(revocation.By)}",
+            NotificationKind.Decided or NotificationKind.Revoked when approval is Approval.Decided { Revocation: { } revocation } =>
+                $"Revoked {DecisionModel.By(revocation.By, names)}",
             NotificationKind.Decided => approval is Approval.Decided decided ? $"{decided.Decision.Outcome} {DecisionModel.How(decided.Decision, names)}" : "A decision was made",
             NotificationKind.ResultReported when approval is Approval.Decided { Result: { } result } =>
                 ResultModel.SentenceOf(approval, result, names),
-            NotificationKind.Undelivered => message.Problem + WaitingOn(approval, names),
+            NotificationKind.Undelivered => message.Problem!,
             _ => "The request was updated",
         };
     }
@@ -174,23 +187,16 @@ internal static class EventSentence
     /// <summary>Quotes a text without its last full stop, because the full stop of the sentence follows.</summary>
     private static string Quoted(string text)
     {
-        var line = TextLimit.Cut(SafeText.Line(Credentials.Mask(text)), 300);
+        var line = TextLimit.Cut(SafeText.Line(Credentials.Mask(text)), MaxComment);
         return $"\u201c{(line.EndsWith('.') && !line.EndsWith("..", StringComparison.Ordinal) ? line[..^1] : line)}\u201d";
     }
-
-    private static string WaitingOn(Approval approval, ShownNames names) => QuorumProgress.Of(approval).WaitingOn is { Count: > 0 } waiting
-        ? $". The request is waiting on {string.Join(", ", waiting.Take(5).Select(names.Text))}"
-        : "";
 }
 
 /// <summary>The variables about an approval, as docs/operate/delivery.md describes them.</summary>
 internal static class ApprovalModel
 {
-    private const int MaxWaiting = 5;
     private const int MaxGroupName = 100;
-
-    /// <summary>The characters of the text about missing votes.</summary>
-    private const int MaxNeeds = 900;
+    private const int ShortestWarning = 600;
 
     /// <summary>The characters of a description that doesn't fit.</summary>
     private const int StartOfDescription = 1_200;
@@ -216,7 +222,7 @@ internal static class ApprovalModel
             ["startedBy"] = OriginText.StarterOf(request, names),
             ["starters"] = approval is Approval.Pending ? StartersView.SummaryOf(request) : null,
             ["verified"] = MessageVerification.Of(content.Facts.Verified, limit),
-            ["warnings"] = content.RequestWarnings.ToList<object?>(),
+            ["warnings"] = content.RequestWarnings.Select(warning => CutWarning(warning, limit)).ToList<object?>(),
             ["policy"] = OriginText.RulesOf(request),
             ["workflow"] = request.WorkflowId,
             ["priority"] = request.Priority.ToString().ToLowerInvariant(),
@@ -226,7 +232,8 @@ internal static class ApprovalModel
             ["approved"] = progress.Approved,
             ["required"] = progress.Required,
             ["progress"] = ProgressText.Of(request.Stages, approval.Stage, progress.Approved, progress.Required),
-            ["waitingOn"] = progress.Needs is { } needs ? Needs(needs, names) : WaitingOn(progress.WaitingOn.Select(names.Text).ToList()),
+            ["waitingOn"] = ProgressLine.WaitingOn(progress, names),
+            ["source"] = SourceLink.Of(request),
             ["timeout"] = TimeoutOf(approval, forecast),
             ["needsInputs"] = new VoteForm(approval).IsNeeded,
             ["facts"] = facts,
@@ -240,21 +247,15 @@ internal static class ApprovalModel
         };
     }
 
+    /// <summary>A warning can quote a long comment. A message that has to cut it offers Review.</summary>
+    private static string CutWarning(string warning, ArtifactLimit limit) =>
+        TextLimit.Cut(warning, Math.Clamp(limit.Characters, ShortestWarning, limit.Warning), piece => ValueEncoder.Slack(piece).Length);
+
     private static Dictionary<string, object?> StageOf(Approval approval) => new(StringComparer.Ordinal)
     {
         ["name"] = approval.OpenStage.Name ?? $"stage {approval.Stage + 1}",
         ["number"] = approval.Stage + 1,
         ["of"] = approval.Request.Stages.Count,
-    };
-
-    private static string Needs(IReadOnlyList<IReadOnlyList<MissingVotes>> sets, ShownNames names) => TextLimit.Cut(
-        ProgressText.Needs(sets, from => WaitingOn([.. from.Select(names.Text)])!, string.Join, text => text), MaxNeeds);
-
-    private static string? WaitingOn(List<string> names) => names.Count switch
-    {
-        0 => null,
-        <= MaxWaiting => string.Join(", ", names),
-        _ => $"{string.Join(", ", names.Take(MaxWaiting))} and {names.Count - MaxWaiting} more",
     };
 
     /// <summary>The words that complete "after that it is …". An approval that has no escalation level left is rejected.</summary>
@@ -295,7 +296,7 @@ internal static class DecisionModel
                 ? TextLimit.Cut(string.Join(' ', skipped.Select(stage => stage.Explanation)), MaxSkippedText)
                 : null,
             ["inputs"] = decision.Outcome == Outcome.Approved ? InputsOf(approval) : null,
-            ["start"] = StartText.Of(approval),
+            ["start"] = StartText.Lasting(approval),
             ["at"] = DisplayTime.Of(decision.At, zone),
             ["until"] = approval.ValidUntil is { } end ? DisplayTime.Of(end, zone) : null,
         };
@@ -305,7 +306,7 @@ internal static class DecisionModel
             ["outcome"] = "revoked",
             ["title"] = "Revoked",
             ["approved"] = false,
-            ["how"] = "by " + names.Text(revocation.By),
+            ["how"] = By(revocation.By, names),
             ["by"] = names.Text(revocation.By),
             ["reason"] = Credentials.Mask(revocation.Reason),
             ["skipped"] = null,
@@ -325,8 +326,12 @@ internal static class DecisionModel
         Cause.Superseded => "because a newer request replaced it",
         Cause.Allowance => $"under an allowance granted by {Names(decision, names)}",
         Cause.Override when decision.By.Count > 0 => $"by {Names(decision, names)}, who overrode the vote",
+        _ when decision.By is [var actor] => By(actor, names),
         _ => decision.By.Count > 0 ? "by " + Names(decision, names) : "by " + decision.Cause.ToString().ToLowerInvariant(),
     };
+
+    public static string By(Principal actor, ShownNames names) =>
+        ServerNames.Contains(actor) ? "automatically" : "by " + names.Text(actor);
 
     private static string? InputsOf(Approval.Decided approval) =>
         InputValues.Describe(approval.Request.Inputs, approval.Decision.Inputs) is { Count: > 0 } lines
