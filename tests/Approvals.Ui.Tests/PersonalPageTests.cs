@@ -121,7 +121,7 @@ public sealed class PersonalPageTests(SqliteTestSite site)
     {
         var id = await site.AskAsync(new { title = "Tell them all", approvers = new[] { "user:xia@example.com", "group:nowhere" }, notifyChannels = new[] { "in-app", "email" } });
         await using var xia = await Person.SignInAsync(site, "xia@example.com", roles: "approver,auditor", path: $"/approvals/{id}");
-        var deliveries = xia.Page.Locator("details.deliveries");
+        var deliveries = xia.Page.Locator("#request-details");
         // The page is reloaded, because messages may be sent after the page was rendered.
         await Eventually.Async(async () =>
         {

@@ -133,7 +133,7 @@ public sealed class TwoNodesTests(BrowserTestSite site, ITestOutputHelper output
         var comment = ben.Page.Locator("textarea[name=comment]");
         await comment.FillAsync("half a sentence");
         await site.ApproveAsync(id, "lea@example.com");
-        await Expect(ben.Page.Locator(".votes")).ToContainTextAsync("lea");
+        await Expect(ben.Page.Locator(".timeline")).ToContainTextAsync("lea approved");
         await Expect(comment).ToHaveValueAsync("half a sentence");
     }
 }

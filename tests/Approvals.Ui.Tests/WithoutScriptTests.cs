@@ -128,7 +128,6 @@ public sealed class WithoutScriptTests(BrowserTestSite site)
         var id = await site.AskAsync(new { title = "Never mind", approvers = new[] { "user:noa@example.com" } }, requester: "rob@example.com");
         await using var rob = await Person.SignInAsync(site, "rob@example.com", Bare, path: "/?tab=asked");
         await rob.Card("Never mind").GetByRole(AriaRole.Link).ClickAsync();
-        await rob.MoreActions.ClickAsync();
         await rob.Page.GetByRole(AriaRole.Link, new() { Name = "Cancel request" }).ClickAsync();
         await rob.Button("Cancel request").ClickAsync();
         await Expect(rob.Page.Locator("#request .pill")).ToHaveTextAsync("Cancelled");

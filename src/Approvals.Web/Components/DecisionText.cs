@@ -12,6 +12,7 @@ internal static class DecisionText
         var by = Sentence.ShortList(decision.By);
         return decision.Cause switch
         {
+            Cause.Cancel when decision.By is [var only] && IsServer(only) => Sentence.Of($"{outcome} automatically"),
             Cause.Votes or Cause.Cancel => Sentence.Of($"{outcome} by {by}"),
             Cause.Timeout when decision.FollowsSilence() => Sentence.Of($"{outcome} by {by} after an earlier stage passed by timeout"),
             Cause.Override => Sentence.Of($"{outcome} in an override by {by}"),
@@ -19,6 +20,9 @@ internal static class DecisionText
             _ => Sentence.Plain(WithoutNames(decision.Outcome, decision.Cause)),
         };
     }
+
+    /// <summary>True for the names under which the server cancels, revokes and erases requests.</summary>
+    public static bool IsServer(Principal actor) => actor == ServerNames.Server || actor == ServerNames.Retention;
 
     /// <summary>For places without markup.</summary>
     public static string Of(Decision decision, ShownNames names) => Of(decision).ToText(names);

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Approvals.Channels.Templates.Model;
 using Approvals.Common.Text;
 using Approvals.Domain;
@@ -26,6 +27,9 @@ public sealed record FactsModel
 
     /// <summary>Longer pointers are too long for an address.</summary>
     private const int LongestPointer = 400;
+
+    /// <summary>The summary can shorten a longer name or value.</summary>
+    private const int LongestUncut = 120;
 
     private readonly List<Fact> otherValues;
 
@@ -127,6 +131,10 @@ public sealed record FactsModel
     /// <summary>The short values that follow <see cref="Brief"/>.</summary>
     public IReadOnlyList<BriefItem> OtherValues { get; private init; } = [];
 
+    /// <summary>True if <see cref="Details"/> has a value, or a previous value, that the summary may not show in full.</summary>
+    public bool HasUnshownValues => More is not null || Comparison == Comparison.Other || Details.Any(NeedsMoreRoom)
+        || NamedArtifacts.Any(named => named.Artifact.Kind == ArtifactKind.Change);
+
     /// <summary>False if the contexts are both empty and nothing else differs, so that a comparison would say nothing.</summary>
     public bool HasComparison => Context.All.Count > 0 || Context.Since != ContextChange.Unchanged
         || RunIdentity.DescribeChange(Approval.Request, Earlier.Value!.Request) is not null
@@ -146,6 +154,15 @@ public sealed record FactsModel
     {
         var count = ArtifactLimit.CanShow(otherValues.Count) ? otherValues.Count : Math.Max(0, MostOnPage - Brief.Count);
         return this with { OtherValues = [.. otherValues.Take(count).Select(BriefItem.Of)], More = MoreOf(otherValues.Count - count) };
+    }
+
+    /// <summary>True if the summary may shorten the fact, or shows it as JSON with escaped quotes.</summary>
+    private static bool NeedsMoreRoom(Fact fact)
+    {
+        if (fact.Now is not { } value)
+            return false;
+        var isJsonInString = value.ValueKind == JsonValueKind.String && EmbeddedJson.Open(value) is not null;
+        return isJsonInString || fact.Name.Length > LongestUncut || value.GetRawText().Length > LongestUncut;
     }
 
     private static string? MoreOf(int count) => count > 0 ? $"{Quantity.Of(count, "more value")} not shown here." : null;

@@ -306,7 +306,7 @@ const decided = new Set();
 /** After a vote: the next request, with the result of the vote above it. Who goes to the queue meanwhile stays there. */
 async function goOn(id, part, hasLeft) {
   const result = part.main.querySelector("[data-result]");
-  result?.querySelector(".next")?.remove();
+  part.main.querySelector("[data-review] .next")?.remove();
   decided.add(id);
   document.dispatchEvent(new CustomEvent("approval:voted"));
   const renewed = renew(id)?.catch(() => {});
@@ -319,6 +319,7 @@ async function goOn(id, part, hasLeft) {
     slot().querySelector("[data-result]")?.remove();
     focusHeading();
   }
+  if (card) result?.removeAttribute("data-stated");
   if (result) after().replaceChildren(result);
   await renewed;
   tally();

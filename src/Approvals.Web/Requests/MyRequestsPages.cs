@@ -1,7 +1,9 @@
+using Approvals.Application.NamedPolicies;
 using Approvals.Application.Reading;
 using Approvals.Web.Components;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
+using Approvals.Web.Review;
 
 namespace Approvals.Web.Requests;
 
@@ -23,7 +25,12 @@ internal static class MyRequestsPages
         var pending = await reader.PendingAsync(caller, new PendingFilter { IsOwn = true, Sort = PendingSort.Deadline, Limit = MaxPending }, aborted);
         var decided = await reader.HistoryAsync(caller, new HistoryFilter { IsOwn = true, Limit = MaxDecided }, aborted);
         var model = new MyRequestsModel(caller, pending with { Items = [.. pending.Items.ExceptBy(decided.Items.Select(item => item.Id), item => item.Id)] }, decided, time.GetUtcNow());
-        model = model with { Stranded = await StrandedRows.FindAsync(context, caller, model.Pending.Items) };
+        var policies = context.RequestServices.GetRequiredService<NamedPolicyService>();
+        model = model with
+        {
+            Stranded = await StrandedRows.FindAsync(context, caller, model.Pending.Items),
+            Repeatable = await RepeatableRequests.FindAsync(policies, caller, decided.Items),
+        };
         return Page.Of<MyRequestsPage>(model);
     }
 }

@@ -39,6 +39,9 @@ public sealed record ActionText(string Key, string Button, string After)
     /// <summary>True when the action is a vote, whose form stands in the decision bar anyway.</summary>
     public bool IsVote => Key is "approve" or "reject" or "allow";
 
+    /// <summary>True if the action can stop a request, so that its result must not look like an approval.</summary>
+    public bool IsNegative => Kind == "reject";
+
     public static ActionText? Find(string? key) => All.FirstOrDefault(action => action.Key == key);
 
     /// <summary>
@@ -58,6 +61,13 @@ public sealed record ActionText(string Key, string Button, string After)
             "cancel" or "override" => approval is Approval.Decided,
             _ => true,
         };
-        return isTrue && Find(key) is { } action ? new ReviewModel.Outcome(action.After, IsFault: false) { IsVote = action.IsVote } : null;
+        if (!isTrue || Find(key) is not { } action)
+            return null;
+        return new ReviewModel.Outcome(action.After, IsFault: false)
+        {
+            IsVote = action.IsVote,
+            IsNegative = action.IsNegative,
+            IsStatedOnPage = approval is Approval.Decided && (action.IsVote || action.IsNegative),
+        };
     }
 }

@@ -93,6 +93,17 @@ public sealed record ReviewModel
     /// </summary>
     public bool CanDelegate => Actions.Delegate.IsOpen || Actions is { Delegate.Refusal.Code: RefusalCode.DelegationRefused, CanVote: true };
 
+    /// <summary>True if the caller created the request or started its run.</summary>
+    public bool IsOwn => Approval.IsRequester(Caller) || (View.Initiator is { } initiator && Caller.Is(initiator));
+
+    /// <summary>True if Cancel is a button instead of a menu item. The buttons for voting take precedence.</summary>
+    public bool HasCancelButton => IsOwn && Actions.Cancel.IsOpen && !Actions.CanVote;
+
+    /// <summary>True if the approved action is over, so that a revocation cannot prevent it.</summary>
+    public bool HasFinished => View.Result is not null || Approval.AppliedAt() is not null;
+
+    public bool CanRequestAgain { get; init; }
+
     /// <summary>Null for an action that has no question before it.</summary>
     public AvailableAction? ActionOf(ActionText action) => action.Key switch
     {
@@ -122,6 +133,12 @@ public sealed record ReviewModel
 
         /// <summary>True for the result of a vote, which the title of the request completes.</summary>
         public bool IsVote { get; init; }
+
+        /// <inheritdoc cref="ActionText.IsNegative"/>
+        public bool IsNegative { get; init; }
+
+        /// <summary>True if the decision on the page already says what happened.</summary>
+        public bool IsStatedOnPage { get; init; }
 
         /// <summary>True if the user must confirm a delegate whose name may be misspelled.</summary>
         public bool AsksAboutName { get; init; }

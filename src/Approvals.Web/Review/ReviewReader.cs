@@ -2,6 +2,7 @@ using Approvals.Application.Access;
 using Approvals.Application.Allowances;
 using Approvals.Application.Deliveries;
 using Approvals.Application.Keys;
+using Approvals.Application.NamedPolicies;
 using Approvals.Application.People;
 using Approvals.Application.Reading;
 using Approvals.Application.Review;
@@ -23,7 +24,7 @@ namespace Approvals.Web.Review;
 internal sealed class ReviewReader(
     IApprovalReader approvals, IEarlierApprovals earlier, IDeliveryLog deliveries, NameCheck check, PersonDirectory directory, AllowanceService allowances,
     StrandedRequests stranded, MinimumPolicy minimum, IProposalStore proposals, DatabaseClock clock, TimeProvider time,
-    RequestNoticeReader notices, AccessCache access, DeadlineForecasts forecasts)
+    RequestNoticeReader notices, AccessCache access, DeadlineForecasts forecasts, NamedPolicyService policies)
 {
     private const int MostReplaceable = 50;
 
@@ -64,6 +65,7 @@ internal sealed class ReviewReader(
             AllowanceToEnd = (await Part.TryAsync(AllowanceToEndAsync(approval, context))).Value,
             Proposal = approval.Request.Administration is null ? null : await ProposalOfAsync(approval, context),
             IsReviewView = Page.IsFragmentOfReviewView(context),
+            CanRequestAgain = (await RepeatableRequests.FindAsync(policies, context.Person(), [approval])).Count > 0,
             Last = last,
             UnseenDelegate = unseen,
             Shortage = shortage,

@@ -28,7 +28,12 @@ public sealed record TimelineText
     public required Sentence What { get; init; }
 
     /// <summary>The actor, followed by what happened.</summary>
-    public Sentence Whole => Actor is null ? What : Sentence.Of($"{Actor} {What}");
+    public Sentence Whole => Actor switch
+    {
+        null => What,
+        _ when DecisionText.IsServer(Actor) => Sentence.Of($"The server {What}"),
+        _ => Sentence.Of($"{Actor} {What}"),
+    };
 
     /// <summary>The person's comment or reason; null when there is none.</summary>
     public string? Quote { get; init; }
@@ -48,6 +53,8 @@ public sealed record TimelineText
     /// <summary>True if the request page says all of this elsewhere, so that only the full timeline repeats it.</summary>
     public bool IsStatedOnPage { get; init; }
 
+    public bool IsCreation { get; init; }
+
     public static TimelineText Of(Approval approval, JournalRow row)
     {
         if (row.Payload is null)
@@ -62,6 +69,7 @@ public sealed record TimelineText
             return new TimelineText
             {
                 IsStatedOnPage = IsStated(recorded.Event, approval),
+                IsCreation = recorded.Event is ApprovalEvent.Requested,
                 Icon = icon,
                 Kind = kind,
                 Actor = recorded.Actor,
@@ -69,7 +77,7 @@ public sealed record TimelineText
                 Quote = said,
                 IsQuotePlain = recorded.Event is ApprovalEvent.ResultReported,
                 At = row.At,
-                Channel = recorded.Channel,
+                Channel = MayBeAutomatic(recorded) ? null : recorded.Channel,
                 Version = row.Version,
                 Inputs = recorded.Event is ApprovalEvent.VoteCast vote ? VoteInputs.Of(approval.Request.Inputs, vote.Inputs) : null,
             };
@@ -81,9 +89,16 @@ public sealed record TimelineText
         }
     }
 
+    /// <summary>The journal records the server's own commands as API calls, including those for a user who is out of office.</summary>
+    private static bool MayBeAutomatic(RecordedEvent recorded) => recorded.Event switch
+    {
+        ApprovalEvent.Delegated { Automatic: true } or ApprovalEvent.DelegationRevoked => true,
+        _ => recorded.Actor is null || DecisionText.IsServer(recorded.Actor),
+    };
+
     private static bool IsStated(ApprovalEvent happened, Approval approval) => happened switch
     {
-        ApprovalEvent.Requested or ApprovalEvent.Decided or ApprovalEvent.ResultReported or ApprovalEvent.Revoked => true,
+        ApprovalEvent.Decided or ApprovalEvent.ResultReported or ApprovalEvent.Revoked => true,
         ApprovalEvent.VoteCast { Comment: null, Inputs: null, OnBehalfOf: null, ResetBy: null, Allowance: null } vote =>
             approval is Approval.Decided { Decision.Cause: Cause.Votes, Votes: [var only] } && only.By == vote.By
             && (only.Verdict, only.Reason) == (vote.Verdict, vote.Reason) && !IsInvitedByStarter(vote, approval.Request),
@@ -107,7 +122,7 @@ public sealed record TimelineText
             ApprovalEvent.VoteRetracted => ("undo", "plain", Sentence.Plain("retracted their vote"), null),
             ApprovalEvent.Delegated { Automatic: false, FromPerson: null } replaced when recorded.Actor != replaced.From =>
                 ("hand", "plain", Sentence.Of($"replaced the approver {replaced.From} with {replaced.To}"), replaced.Reason),
-            ApprovalEvent.Delegated handed => ("hand", "plain", Delegated(handed), handed.Reason),
+            ApprovalEvent.Delegated handed => ("hand", "plain", Delegated(handed), handed.Automatic ? null : handed.Reason),
             ApprovalEvent.DelegationRevoked back when recorded.Actor is null =>
                 ("undo", "plain", Sentence.Of($"{back.From} got their vote back, because the request can't be approved without it"), null),
             // The server also revokes in a user's name, when an absence changes.

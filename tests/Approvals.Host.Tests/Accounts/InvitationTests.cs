@@ -57,7 +57,7 @@ public sealed class InvitationTests
         (await SignInAsync(before, Bob, Password)).Status.ShouldBe(401);
         var marked = await after.CallAsync(HttpMethod.Post, older + "/approve");
         marked.Json.GetProperty("votes")[0].GetProperty("resetBy").GetString().ShouldBe("user:op@example.com");
-        (await after.GetAsync(older["/api".Length..])).Text.ShouldContain("After a password reset by <bdi>op");
+        (await after.GetAsync(older["/api".Length..])).Text.ShouldContain("approved (after a password reset by op");
         var receipt = JsonElement.Parse(Base64Url.DecodeFromChars((await after.GetAsync(older + "/receipt")).Text.Split('.')[1]));
         receipt.GetProperty("votes")[0].GetProperty("resetBy").GetString().ShouldBe("user:op@example.com");
         var vote = await after.CallAsync(HttpMethod.Post, await site.AskAsync("group:ops") + "/approve");

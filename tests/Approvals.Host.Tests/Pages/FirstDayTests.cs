@@ -40,9 +40,9 @@ public sealed partial class FirstDayTests
         var page = (await ann.GetAsync(path)).Text;
 
         page.ShouldContain("Approved by");
-        string[] routine = ["characters", "created the request", "The request was approved", "invited by"];
+        string[] routine = ["characters", "</span> approved", "The request was approved", "invited by"];
         routine.Where(page.Contains).ShouldBeEmpty();
-        (await ann.GetAsync(path + "/timeline")).Text.ShouldContain("created the request");
+        (await ann.GetAsync(path + "/timeline")).Text.ShouldContain("The request was approved");
     }
 
     [Theory]

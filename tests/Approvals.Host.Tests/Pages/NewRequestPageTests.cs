@@ -94,6 +94,21 @@ public sealed class NewRequestPageTests(SharedBrowserTestHost shared)
         again.VisibleText().ShouldContain("No invoice");
     }
 
+    [Theory]
+    [InlineData("form-fits", """{"amount":5}""", true)]
+    [InlineData("form-command", """{"amount":5,"command":["./deploy.sh"]}""", false)]
+    public async Task Request_again_is_offered_only_if_the_form_can_send_every_value(string name, string context, bool isOffered)
+    {
+        using var rita = await RequesterAsync(name);
+        using var sue = await site.SignedInAsync("sue@company.com", "approver");
+        var created = await rita.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Run", context = JsonNode.Parse(context) });
+        var path = "/approvals/" + created.Json.GetProperty("id").GetString();
+        (await sue.CallAsync(HttpMethod.Post, $"/api{path}/reject", new { reason = "Not now" })).Status.ShouldBe(200);
+
+        foreach (var page in new[] { path, "/requests" })
+            (await rita.TextAsync(page)).Contains("Request again", StringComparison.Ordinal).ShouldBe(isOffered, page);
+    }
+
     [Fact]
     public async Task My_requests_include_runs_that_the_user_started()
     {

@@ -78,7 +78,7 @@ public sealed class ReviewTests(SharedBrowserTestHost shared)
         (await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/approve", new { inputs = new { ticket = "CHG-17", amount = 12.5 } })).Status.ShouldBe(200);
         const string Filled = "Change ticket: CHG-17\namount: 12.5";
         var page = WebUtility.HtmlDecode((await ann.GetAsync("/approvals/" + id)).Text);
-        page.Split(Filled).Length.ShouldBe(3, "once with the vote and once in the timeline");
+        page.Split(Filled).Length.ShouldBe(2, "once, with the vote");
         page.ShouldNotContain("remark: ");
         WebUtility.HtmlDecode((await ann.GetAsync($"/approvals/{id}/timeline")).Text).ShouldContain(Filled);
     }
@@ -188,7 +188,7 @@ public sealed class ReviewTests(SharedBrowserTestHost shared)
             },
         });
         (await VoteAsync(bob, id)).Status.ShouldBe(303);
-        (await bob.GetAsync("/approvals/" + id)).Text.ShouldContain("<bdi>Stage 2 of 2 (release): 0 of 2</bdi> approvals, waiting for");
+        (await bob.GetAsync("/approvals/" + id)).Text.ShouldContain("<bdi>Stage 2 of 2 (release): 0 of 2</bdi> approvals</p>");
         foreach (var path in new[] { $"/approvals/{id}", $"/embed/cards/{id}", "/embed/inbox" })
             (await ann.GetAsync(path)).Text.ShouldContain("Stage 2 of 2 (release): 0 of 2", customMessage: path);
         var inbox = (await ann.GetAsync("/")).Text;
@@ -238,7 +238,7 @@ public sealed class ReviewTests(SharedBrowserTestHost shared)
         var page = await ann.TextAsync("/approvals/" + id);
 
         page.ShouldContain("Approved by an auto-approval rule");
-        page.ShouldContain("Approvers No votes were needed");
+        page.ShouldNotContain("Waiting for");
         page.ShouldNotContain("0 of 1");
     }
 

@@ -48,6 +48,7 @@ public sealed class ReviewViewTests(ContextTests.SharedService service) : IClass
         var item = DisplayCase.Named(name);
         var html = await ReadAsync(await AskAsync(item.Context, item.Highlights) + "/review");
         var unfolded = Replace(html, "<details class=\"details\".*?(?=<div id=\"review-view\")", "");
+        unfolded = Replace(unfolded, "<pre id=\"context-raw\".*?</pre>", "");
         var text = TextOf(Replace(Replace(unfolded, "<a href=\"#L[0-9-]+\" tabindex.*?</a>", ""), "</code>", "\n"));
         item.Shows.ShouldAllBe(shown => text.Contains(shown, StringComparison.Ordinal), text);
         item.Never.ShouldAllBe(hidden => !TextOf(html).Contains(hidden, StringComparison.Ordinal));

@@ -114,7 +114,7 @@ internal sealed partial class Person : IAsyncDisposable
     /// <summary>Opens the menu of the actions other than a vote.</summary>
     public ILocator MoreActions => Page.Locator(".more-actions > summary");
 
-    /// <summary>Opens the discussion's comment box, which is collapsed while the user can vote.</summary>
+    /// <summary>Opens the activity feed's comment box, which is collapsed while the user can vote.</summary>
     public Task OpenCommentBoxAsync() => Page.GetByText("Comment without voting").ClickAsync();
 
     /// <summary>Approves the request beside the queue.</summary>
