@@ -7,6 +7,7 @@ using Approvals.Domain;
 using Approvals.Domain.Agreement;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Requests;
+using Approvals.Facts.Offers;
 using Approvals.Http.Answers;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
@@ -74,6 +75,8 @@ internal static class BatchForms
                 refused[id] = new BatchEntryResult(id.ToString(), approval.Value, TooLong + " Open it to review.");
             else if (warning.Value is { } text)
                 refused[id] = new BatchEntryResult(id.ToString(), approval.Value, $"{text} {ReviewIndividually}");
+            else if (ContentWarningOf(context, approval.Value) is { } content)
+                refused[id] = new BatchEntryResult(id.ToString(), approval.Value, $"{content.TrimEnd('.')}. {ReviewIndividually}");
             else if (approval.Value is { } found)
                 approvable[id] = found;
         }
@@ -89,6 +92,9 @@ internal static class BatchForms
         var shown = approval is Approval.Pending ? SeenNotices.Read(form, approval) : null;
         return entry with { Vote = entry.Vote with { Inputs = VoteForm.Unseen(approval.Request) }, Shown = shown };
     }
+
+    private static string? ContentWarningOf(HttpContext context, Approval? approval) =>
+        approval is Approval.Pending ? RequestWarnings.Of(approval.Request, context.RequestAborted) : null;
 
     private static async Task<string?> WarningAsync(HttpContext context, Approval? approval, TimeProvider time)
     {
@@ -116,25 +122,36 @@ internal static class BatchForms
     {
         var isRejection = form["verdict"] == "reject";
         var found = new List<BatchItem>();
-        foreach (var entry in entries)
+        var leftOut = form[BatchModel.LeftOutField].ToString().Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        foreach (var entry in entries.Concat(leftOut.Select(id => new BatchEntry(id, form["verdict"]))).Take(BatchBody.MaxDecisions))
         {
-            if (Guid.TryParseExact(entry.Id, "D", out var id) && await reader.FindAsync(id, context.Person(), context.RequestAborted) is { } approval)
+            if (!Guid.TryParseExact(entry.Id, "D", out var id))
+                continue;
+            if (await reader.FindAsync(id, context.Person(), context.RequestAborted) is not { } approval)
+                continue;
+            var item = new BatchItem(context.DatabaseClock().ViewOf(approval), $"{entry.Id}:{entry.Revision}", Warning: null)
             {
-                var warning = isRejection ? null : await WarningAsync(context, approval, time);
-                var view = context.DatabaseClock().ViewOf(approval);
-                var shown = isRejection ? null : await ShownRequest.InBulkAsync(context, approval);
-                var tooLong = approval is Approval.Pending && shown?.Offer.Omission is { } omitted ? $"{TooLong} {omitted}" : null;
-                found.Add(new BatchItem(view, $"{entry.Id}:{entry.Revision}", warning)
-                {
-                    Shown = shown,
-                    Starters = approval is Approval.Pending ? StartersView.SummaryOf(approval.Request) : null,
-                    Summary = shown is { Offer.IsOffered: true } ? null : RowSummary.Of(approval.Request, context.RequestAborted),
-                    Obstacle = isRejection ? null : tooLong ?? BatchItem.ObstacleOf(approval) ?? (warning is null ? null : ReviewIndividually),
-                });
-            }
+                Starters = approval is Approval.Pending ? StartersView.SummaryOf(approval.Request) : null,
+                Summary = RowSummary.Of(approval.Request, context.RequestAborted),
+                Obstacle = leftOut.Contains(entry.Id, StringComparer.Ordinal) ? ReviewIndividually : null,
+            };
+            found.Add(isRejection ? item : await ForApprovalAsync(context, item, approval, time));
         }
 
         return new BatchModel(isRejection ? "reject" : "approve", found, form["reason"]) { View = ViewOf(form) };
+    }
+
+    /// <summary>Adds either the request's content or the reason why it is left out.</summary>
+    private static async Task<BatchItem> ForApprovalAsync(HttpContext context, BatchItem item, Approval approval, TimeProvider time)
+    {
+        if (approval is not Approval.Pending)
+            return item with { Obstacle = null };
+        var warning = await WarningAsync(context, approval, time);
+        var shown = await ShownRequest.InBulkAsync(context, approval);
+        var obstacle = shown.Offer.Omission is { } omitted ? $"{TooLong} {omitted}" : BatchItem.ObstacleOf(approval);
+        var hasWarning = warning is not null || ContentWarningOf(context, approval) is not null;
+        obstacle ??= hasWarning ? ReviewIndividually : item.Obstacle;
+        return obstacle is null ? item with { Shown = shown, Summary = null } : item with { Warning = warning, Obstacle = obstacle };
     }
 
     private static async Task<BatchEntryResult> ResultOfAsync(BatchedVote vote, HttpContext context, IApprovalReader reader)

@@ -12,7 +12,7 @@ public sealed record BatchItem(ApprovalView View, string Ticket, string? Warning
     /// <summary>The warning and one fact of a request whose content is not shown; otherwise null.</summary>
     public RowSummary? Summary { get; init; }
 
-    /// <summary>The content of the request; null in a bulk rejection.</summary>
+    /// <summary>The content of the request; null unless it can be approved with the others.</summary>
     public ShownRequest? Shown { get; init; }
 
     /// <summary>Says who is excluded from voting; null if the request names no starters.</summary>

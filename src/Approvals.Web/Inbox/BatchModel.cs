@@ -8,6 +8,12 @@ public sealed record BatchModel(string Verdict, IReadOnlyList<BatchItem> Items, 
     /// <summary>The query parameter of the inbox that contains the ids of the requests to select.</summary>
     public const string Selected = "selected";
 
+    /// <summary>The form field with the ids of <see cref="LeftOut"/>, so that a live update still lists them.</summary>
+    public const string LeftOutField = "leftOut";
+
+    /// <summary>The requests that must be reviewed individually.</summary>
+    public IReadOnlyList<BatchItem> LeftOut => [.. Items.Where(item => item.Obstacle is not null)];
+
     public string? Fault { get; init; }
 
     /// <summary>How many requests are decided together. The page says why the others are not.</summary>

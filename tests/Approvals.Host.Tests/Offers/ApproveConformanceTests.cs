@@ -65,7 +65,11 @@ public sealed partial class ApproveConformanceTests(ApprovePlaces places) : ICla
             {
                 var output = await places.ReadAsync(place, id);
                 outcomes.Add((place, output.OffersApprove));
-                ShouldConform(output, request, $"{place}, round {seed}");
+                output.Text.ShouldNotContain(RandomRequest.Password, customMessage: place);
+                if (await places.MustLeaveOutAsync(place, id))
+                    ShouldBeLeftOut(output);
+                else
+                    ShouldConform(output, request, $"{place}, round {seed}");
             }
         }
 
@@ -86,10 +90,16 @@ public sealed partial class ApproveConformanceTests(ApprovePlaces places) : ICla
         {
             var output = await places.ReadAsync(place, id);
             var report = $"{place}: {output.Text}";
+            item.Never.Where(hidden => output.Text.Contains(hidden, StringComparison.Ordinal)).ShouldBeEmpty(report);
+            if (await places.MustLeaveOutAsync(place, id))
+            {
+                ShouldBeLeftOut(output);
+                continue;
+            }
+
             output.OffersApprove.ShouldBeTrue(report);
             item.Shows.Concat(item.MessageShows ?? [])
                 .Where(shown => !output.Text.Contains(shown, StringComparison.Ordinal)).ShouldBeEmpty(report);
-            item.Never.Where(hidden => output.Text.Contains(hidden, StringComparison.Ordinal)).ShouldBeEmpty(report);
         }
     }
 
@@ -147,8 +157,8 @@ public sealed partial class ApproveConformanceTests(ApprovePlaces places) : ICla
         var rule = new { when = new { path = "/amount", op = "gt", value = 100 }, reason = "Large refunds need a ticket." };
         var id = await places.CreateUnderPolicyAsync(new { amount = "many" }, new() { ["autoReject"] = new[] { rule } });
         var output = await places.ReadAsync(place, id);
-        output.Text.ShouldContain(rule.reason);
-        output.OffersApprove.ShouldBeTrue();
+        output.Text.ShouldContain(place == ApprovePlaces.Bulk ? "1 rejection rule not checked" : rule.reason);
+        output.OffersApprove.ShouldBe(place != ApprovePlaces.Bulk);
     }
 
     [Fact]
@@ -189,10 +199,15 @@ public sealed partial class ApproveConformanceTests(ApprovePlaces places) : ICla
         (await places.StatusAsync(tooLong)).ShouldBe("rejected");
     }
 
+    private static void ShouldBeLeftOut(ApprovePlaces.Output output)
+    {
+        (output.OffersApprove, output.OffersReject).ShouldBe((false, true), output.Text);
+        output.Text.ShouldContain("1 request is left out");
+    }
+
     private static void ShouldConform(ApprovePlaces.Output output, RandomRequest request, string place)
     {
         output.OffersReject.ShouldBeTrue(place);
-        output.Text.ShouldNotContain(RandomRequest.Password, customMessage: place);
         if (!output.OffersApprove)
         {
             output.Text.ShouldMatch("(Not shown here|Too long for this message): [0-9]", place);

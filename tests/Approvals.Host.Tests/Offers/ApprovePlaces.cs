@@ -147,6 +147,13 @@ public sealed class ApprovePlaces : IAsyncLifetime
         return await response.Content.ReadAsStringAsync();
     }
 
+    /// <summary>True if the place is bulk approval, and the request's row in the inbox has a warning about its content.</summary>
+    public async Task<bool> MustLeaveOutAsync(string place, string id)
+    {
+        var approval = await service.Services.GetRequiredService<IApprovalReader>().FindAsync(Guid.Parse(id), CancellationToken.None);
+        return place == Bulk && Web.Inbox.RowSummary.Of(approval!.Request).Warning is not null;
+    }
+
     private async Task<Output> ReadBulkAsync(string id)
     {
         var form = Between(await PostAsync("/approvals/batch", $"verdict=approve&ids={id}:1"), "<form class=\"confirm\"", "</form>");
