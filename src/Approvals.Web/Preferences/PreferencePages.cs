@@ -22,6 +22,7 @@ internal static class PreferencePages
         var forms = pages.MapForms();
         forms.MapPost("/settings", Save).WithListFields(field => field == "kinds" || field.StartsWith("channels.", StringComparison.Ordinal));
         forms.MapPost("/settings/sessions/end", EndSession);
+        forms.MapPost("/settings/absence/end", EndAbsence);
     }
 
     private static async Task<IResult> Show(
@@ -44,6 +45,19 @@ internal static class PreferencePages
         if ((await sessions.OfCallerAsync(context.Person(), context.RequestAborted)).FirstOrDefault(session => session.Id.ToString() == wanted) is { } own)
             await directory.EndAsync(own.Id);
         return new SeeOther("/settings");
+    }
+
+    /// <summary>Ends only a current absence, so that an outdated page cannot delete one that is planned.</summary>
+    private static async Task<IResult> EndAbsence(HttpContext context, IPreferenceStore store, PreferenceService service, TimeProvider time)
+    {
+        var caller = context.Person();
+        if (!caller.CanChangePreferences)
+            return TypedResults.StatusCode(StatusCodes.Status403Forbidden);
+        var stored = await store.FindAsync(caller, context.RequestAborted);
+        var isAway = stored.OutOfOffice?.DelegateAt(time.GetUtcNow()) is not null;
+        if (isAway && !await service.TryReplaceAsync(caller, stored, stored with { OutOfOffice = null }, context.RequestAborted))
+            return new SeeOther("/settings#out-of-office");
+        return new SeeOther(ReturnUrl.Of(context, (await BodyReader.ReadFormAsync(context))["returnUrl"]));
     }
 
     private static async Task<IResult> Save(

@@ -146,6 +146,7 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
         ["POST /notifications/read-all"] = "",
         ["POST /notifications/policy-changes/read"] = "changes=deploy:2",
         ["POST /settings"] = "",
+        ["POST /settings/absence/end"] = "returnUrl=/",
         ["POST /settings/sessions/end"] = "id=unknown",
         ["POST /cluster/drain"] = "node=unknown",
         ["POST /keys"] = "name=worker&roles=requester&days=30",
