@@ -31,7 +31,7 @@ public sealed class SelectionTests(BrowserTestSite site)
         await Expect(sela.Title).ToBeFocusedAsync();
         await keys.PressAsync("Control+Enter");
         await Expect(sela.Page.Locator(".batch-summary li")).ToHaveTextAsync(["Refund A: approved", "Refund B: approved"]);
-        await Expect(sela.Page.Locator("[data-selected]")).ToHaveTextAsync("Select all");
+        await Expect(sela.Page.Locator("[data-selected]")).ToBeHiddenAsync();
         (await site.ReadAsync(ids[2])).GetProperty("votes").GetArrayLength().ShouldBe(0);
         sela.Complaints.ShouldBeEmpty();
     }
@@ -103,13 +103,13 @@ public sealed class SelectionTests(BrowserTestSite site)
     public async Task Bulk_confirmation_shows_a_short_command_and_sets_a_long_request_aside()
     {
         string[] approvers = ["user:gwyn@example.com"];
-        await site.AskAsync(new { title = "Clean up", approvers, context = new { command = "rm -rf /srv/data" } });
+        await site.AskAsync(new { title = "Clean up", approvers, context = new { command = "make clean" } });
         await site.AskAsync(new { title = "Migrate", approvers, description = new string('x', 3_000) });
         await using var gwyn = await Person.SignInAsync(site, "gwyn@example.com");
         await gwyn.WaitForStreamAsync();
         await gwyn.Page.GetByLabel("Select all").CheckAsync();
         await gwyn.Button("Approve selected").ClickAsync();
-        await Expect(gwyn.Page.Locator(".confirm-list pre")).ToHaveTextAsync("rm -rf /srv/data");
+        await Expect(gwyn.Page.Locator(".confirm-list pre")).ToHaveTextAsync("make clean");
         await Expect(gwyn.Button("Approve 1")).ToBeVisibleAsync();
         (await gwyn.ViolationsAsync("the bulk confirmation with a long request")).ShouldBeEmpty();
         await gwyn.Page.GetByRole(AriaRole.Link, new() { Name = "Open to review" }).ClickAsync();

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Approvals.Application.Keys;
+using Approvals.Application.NamedPolicies;
 using Approvals.Application.Notifications;
 using Approvals.Application.Reading;
 using Approvals.Application.Silence;
@@ -53,11 +54,21 @@ internal static class InboxPages
         return new InboxModel(query, found with { Items = [.. groups.SelectMany(group => group.Items)] }, next, now)
         {
             Groups = groups,
+            Policies = await PoliciesAsync(context, found),
             Waiting = query.IsWholeInbox ? await WaitingAsync(context, found) : null,
             Unread = await UnreadAsync(context, found),
             Stranded = await StrandedRows.FindAsync(context, person, found.Items),
             Forecasts = await ForecastsAsync(context, found.Items),
         };
+    }
+
+    /// <summary>Includes the policies of the listed requests, because a policy may be deleted or hidden from the approver.</summary>
+    private static async Task<IReadOnlyList<string>> PoliciesAsync(HttpContext context, ApprovalList list)
+    {
+        var policies = context.RequestServices.GetRequiredService<NamedPolicyService>();
+        var visible = (await Part.TryAsync(policies.VisibleAsync(context.Person()))).Value ?? [];
+        var listed = list.Items.Select(approval => approval.Request.Policy?.Name).OfType<string>();
+        return [.. visible.Select(policy => policy.Name).Union(listed, StringComparer.Ordinal).Order(StringComparer.Ordinal)];
     }
 
     /// <summary>Only an inbox with more than one page needs another query.</summary>
@@ -99,6 +110,7 @@ internal static class InboxPages
         Mine = query.Tab == InboxTab.Mine,
         Words = query.Words,
         Priority = query.Priority,
+        Policy = query.Policy,
         WorkflowId = query.WorkflowId,
         Requester = query.Requester,
         IsOwn = query.Tab == InboxTab.Asked,
@@ -115,6 +127,7 @@ internal static class InboxPages
         Requester = query.Requester,
         IsOwn = query.Tab == InboxTab.Asked,
         Approver = query.Tab == InboxTab.Mine ? caller.Name : null,
+        Policy = query.Policy,
         WorkflowId = query.WorkflowId,
         Tag = query.Tag,
         Priority = query.Priority,

@@ -81,9 +81,8 @@ function count() {
   if (!bulk) return;
   const boxes = [...document.querySelectorAll("[data-select]")];
   const ticked = boxes.filter((box) => box.checked).length;
-  bulk.classList.toggle("some", ticked > 0);
-  bulk.querySelector("[data-selected]").textContent = ticked ? `${ticked} selected` : "Select all";
-  const all = bulk.querySelector("[data-select-all]");
+  bulk.querySelector("[data-selected]").textContent = `${ticked} selected`;
+  const all = document.querySelector("[data-select-all]");
   all.checked = ticked > 0 && ticked === boxes.length;
   all.indeterminate = ticked > 0 && ticked < boxes.length;
 }

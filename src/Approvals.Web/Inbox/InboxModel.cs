@@ -11,6 +11,9 @@ public sealed record InboxModel(InboxQuery Query, ApprovalList Found, string? Ne
     /// <summary>The parts of the list; the requests in <see cref="Found"/> have the same order.</summary>
     public required IReadOnlyList<QueueGroup> Groups { get; init; }
 
+    /// <summary>The names that the policy filter offers.</summary>
+    public IReadOnlyList<string> Policies { get; init; } = [];
+
     /// <summary>The requests about which the user has an unread notification.</summary>
     public IReadOnlyList<Guid> Unread { get; init; } = [];
 

@@ -26,6 +26,8 @@ public sealed record InboxQuery
 
     public Priority? Priority { get; init; }
 
+    public string? Policy { get; init; }
+
     public string? WorkflowId { get; init; }
 
     public Principal? Requester { get; init; }
@@ -39,7 +41,8 @@ public sealed record InboxQuery
     /// <summary>Values in the address that cannot be read. The list ignores them, and the page shows them.</summary>
     public IReadOnlyList<InvalidQueryValue> Unread { get; init; } = [];
 
-    public bool IsFiltered => Text is not null || Priority is not null || WorkflowId is not null || Requester is not null || Tag is not null;
+    public bool IsFiltered =>
+        Text is not null || Policy is not null || Priority is not null || WorkflowId is not null || Requester is not null || Tag is not null;
 
     public static InboxQuery Read(HttpRequest request)
     {
@@ -52,6 +55,7 @@ public sealed record InboxQuery
             Text = query.Text("q"),
             Words = query.Words("q"),
             Priority = query.Word("priority", Lists.Priorities, null),
+            Policy = query.Text("policy"),
             WorkflowId = query.Text("workflow"),
             Requester = query.Principal("requester"),
             Tag = query.Tag("tag"),
@@ -64,6 +68,7 @@ public sealed record InboxQuery
             Unread = query.InvalidValues,
             Text = Readable("q", read.Text),
             Words = Readable("q", read.Words) ?? [],
+            Policy = Readable("policy", read.Policy),
             WorkflowId = Readable("workflow", read.WorkflowId),
             Requester = Readable("requester", read.Requester),
             Tag = Readable("tag", read.Tag),
@@ -97,6 +102,7 @@ public sealed record InboxQuery
         Status = ApprovalStatus.Pending,
         Text = null,
         Priority = null,
+        Policy = null,
         WorkflowId = null,
         Requester = null,
         Tag = null,
@@ -111,6 +117,7 @@ public sealed record InboxQuery
         new("sort", Sort == PendingSort.Deadline ? null : DisplayText.Lower(Sort)),
         new("q", Text),
         new("priority", Priority is { } priority ? DisplayText.Lower(priority) : null),
+        new("policy", Policy),
         new("workflow", WorkflowId),
         new("requester", Requester?.Text),
         new("tag", Tag),
