@@ -27,7 +27,7 @@ public sealed record AccountForm(string Name, IReadOnlyList<string> Roles, strin
     };
 
     public static AccountForm Read(IFormCollection form) => new(
-        form["name"].ToString(), RolePreset.RolesIn(form), form["groups"].ToString())
+        form["name"].ToString(), [.. form["roles"].OfType<string>()], form["groups"].ToString())
     {
         DisplayName = form["displayName"],
         Manager = form["manager"],

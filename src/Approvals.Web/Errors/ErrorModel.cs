@@ -70,7 +70,7 @@ public sealed record ErrorModel(int? Status, string Title, string Text, string? 
     public static ErrorModel NoApproval { get; } = new(
         404, Refusal.NotFound.Detail.TrimEnd('.'), "Check the link. If someone sent it to you, ask them to add you as an approver.");
 
-    public static ErrorModel NotAllowed(string role) => new(403, "You don't have access to this page", $"This page requires the {role} role. Ask your administrator for access.");
+    public static ErrorModel NotAllowed(string role) => new(403, "You don't have access to this page", $"This page requires the {role} role. Ask an operator for access.");
 
     public static ErrorModel Of(Problem problem, HttpContext context) => problem.Status switch
     {
@@ -82,7 +82,7 @@ public sealed record ErrorModel(int? Status, string Title, string Text, string? 
         {
             Errors = [.. (problem.Errors ?? new Dictionary<string, string[]>(StringComparer.Ordinal)).Select(error => $"{error.Key}: {string.Join(' ', error.Value)}")],
         },
-        500 => new(500, "Something went wrong", "The error has been logged. If it happens again, contact your administrator.", Address(context)) { TraceId = Problem.TraceIdOf(context) },
+        500 => new(500, "Something went wrong", "The error has been logged. If it happens again, contact an operator.", Address(context)) { TraceId = Problem.TraceIdOf(context) },
         _ => new(problem.Status, problem.Kind.Title, problem.Detail),
     };
 

@@ -46,15 +46,16 @@ public sealed partial class FirstDayTests
     }
 
     [Theory]
-    [InlineData("member", "requester approver")]
-    [InlineData("administrator", "requester approver operator")]
-    [InlineData("custom", "auditor")]
-    public async Task Invitation_gives_the_roles_of_the_chosen_access(string access, string roles)
+    [InlineData("requester approver")]
+    [InlineData("requester approver operator")]
+    [InlineData("auditor")]
+    public async Task Invitation_gives_the_checked_roles(string roles)
     {
         await using var site = await LocalSite.StartAsync("sqlite");
         using var olga = await site.JoinAsync("olga@example.com", ["operator"]);
 
-        await LocalSite.SubmitAsync(olga, "/people/invite", ("name", "ben@example.com"), ("access", access), ("roles", "auditor"));
+        await LocalSite.SubmitAsync(
+            olga, "/people/invite", [("name", "ben@example.com"), .. roles.Split(' ').Select(role => ("roles", role))]);
 
         var people = (await site.CallAsync(LocalSite.Operator, HttpMethod.Get, "/api/people")).Json.GetProperty("items").EnumerateArray();
         var ben = people.Single(person => person.GetProperty("name").ValueEquals("user:ben@example.com"));
@@ -66,7 +67,7 @@ public sealed partial class FirstDayTests
     {
         await using var site = await LocalSite.StartAsync("sqlite");
         using var olga = await site.JoinAsync("olga@example.com", ["operator"]);
-        await LocalSite.SubmitAsync(olga, "/people/invite", ("name", "b@example.com"), ("displayName", "Ben Okafor"), ("access", "member"));
+        await LocalSite.SubmitAsync(olga, "/people/invite", ("name", "b@example.com"), ("displayName", "Ben Okafor"), ("roles", "auditor"));
 
         (await olga.GetAsync("/history?q=Ben+Okafor")).Text.ShouldMatch("approver=user(:|%3A)b(@|%40)example.com");
     }
