@@ -209,12 +209,12 @@ public sealed class DecisionTests(BrowserTestSite site)
         await Expect(ugo.Page.Locator("html.js")).ToBeAttachedAsync();
         await ugo.MoreActions.ClickAsync();
         await ugo.Page.GetByRole(AriaRole.Link, new() { Name = "Delegate my vote" }).ClickAsync();
-        await ugo.Page.GetByLabel("Delegate to").FillAsync("wera@example.com");
+        await ugo.Page.GetByRole(AriaRole.Combobox, new() { Name = "Delegate to" }).FillAsync("wera@example.com");
         await ugo.Button("Delegate my vote").ClickAsync();
         await Expect(ugo.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("No one has signed in as wera@example.com");
         (await site.ReadAsync(id)).GetProperty("delegations").GetArrayLength().ShouldBe(0);
         await Expect(ugo.Button("Did you mean vera@example.com?")).ToBeVisibleAsync();
-        await ugo.Page.GetByLabel("Delegate to").FillAsync("new@example.com");
+        await ugo.Page.GetByRole(AriaRole.Combobox, new() { Name = "Delegate to" }).FillAsync("new@example.com");
         await ugo.Button("Delegate my vote").ClickAsync();
         await Expect(ugo.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("as new@example.com");
         await ugo.Button("Delegate my vote").ClickAsync();

@@ -138,7 +138,7 @@ public sealed class FirstWeekTests(SqliteTestSite site) : IAsyncLifetime
         foreach (var member in members)
         {
             await ClickAsync(admin, "Add a member");
-            await admin.GetByLabel("Name or email address").FillAsync(member);
+            await admin.GetByRole(AriaRole.Combobox, new() { Name = "Name or email address" }).FillAsync(member);
             await admin.Keyboard.PressAsync("Enter");
             await Expect(admin.Locator("#members")).ToContainTextAsync(member);
         }
@@ -151,11 +151,11 @@ public sealed class FirstWeekTests(SqliteTestSite site) : IAsyncLifetime
     {
         await admin.GotoAsync(server.Url + "/new-policy");
         await admin.Locator("#name").FillAsync("database-access");
-        await admin.Locator("#requesters").FillAsync(Ann);
-        await admin.Locator("#approvers-0").FillAsync("security");
+        await admin.Locator("#requesters-entry").FillAsync(Ann);
+        await admin.Locator("#approvers-0-entry").FillAsync("security");
         await admin.GetByText("More options").ClickAsync();
         await ClickAsync(admin, "Add stage");
-        await admin.Locator("#approvers-1").FillAsync(Lena);
+        await admin.Locator("#approvers-1-entry").FillAsync(Lena);
         await admin.Locator("#description").FillAsync("Temporary access to a production database");
         await ClickAsync(admin, "Review changes");
         await ClickAsync(admin, "Save policy");
@@ -195,7 +195,7 @@ public sealed class FirstWeekTests(SqliteTestSite site) : IAsyncLifetime
         await admin.GetByRole(AriaRole.Row, new() { Name = address }).GetByRole(AriaRole.Link).First.ClickAsync();
         await admin.GetByRole(AriaRole.Link, new() { Name = "Deactivate" }).ClickAsync();
         await Expect(admin.GetByRole(AriaRole.Table, new() { Name = "Affected requests" })).ToContainTextAsync(Title);
-        await admin.GetByLabel("Replace with").FillAsync(replacement);
+        await admin.GetByRole(AriaRole.Combobox, new() { Name = "Replace with" }).FillAsync(replacement);
         await SaveScreenshotAsync(admin, "deactivate");
         await ClickAsync(admin, "Deactivate");
         await Expect(admin.Locator("#replaced")).ToContainTextAsync(Pattern("Replaced by Omar Haddad"));

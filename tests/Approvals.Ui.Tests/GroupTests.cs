@@ -36,22 +36,49 @@ public sealed class GroupTests(SqliteTestSite site) : IClassFixture<SqliteTestSi
         await Expect(member).ToHaveAttributeAsync("aria-activedescendant", "member-options-0");
         (await owen.ViolationsAsync("an open picker")).ShouldBeEmpty();
         await page.Keyboard.PressAsync("Enter");
-        await Expect(member).ToHaveValueAsync("maya@example.com");
+        await Expect(page.Locator(".picker-chip .who")).ToHaveTextAsync("Maya Okafor (maya@example.com)");
         await Expect(member).ToHaveAttributeAsync("aria-expanded", "false");
         await owen.GoAsync(owen.Button("Add"));
         await Expect(page.Locator("#members")).ToContainTextAsync("Maya Okafor (maya@example.com)");
 
         await owen.OpenAsync("/new-policy");
-        var approvers = page.GetByLabel("Approvers");
-        await owen.TypeAsync(approvers, "securty");
+        var approvers = page.Locator("#approvers-0");
+        await owen.TypeAsync(page.GetByRole(AriaRole.Combobox, new() { Name = "Approvers" }), "securty");
         await owen.PressOnAsync(owen.Button("Did you mean group:security?"));
         await Expect(approvers).ToHaveValueAsync("group:security");
-        await page.Keyboard.TypeAsync("\nmay");
+        await page.Keyboard.TypeAsync("may");
         await Expect(page.Locator("[role=option]")).ToContainTextAsync(["Maya Okafor"]);
         (await owen.ViolationsAsync("an open picker for several names")).ShouldBeEmpty();
         await page.Locator("[role=option]").ClickAsync();
         await Expect(approvers).ToHaveValueAsync("group:security\nuser:maya@example.com");
+
+        await page.Keyboard.TypeAsync("service:ci,service:ci\ngroup:cn=legal,dc=example\nmistake\n");
+        await page.Keyboard.PressAsync("Backspace");
+        await owen.PressOnAsync(owen.Button("Remove group:security"));
+        await Expect(approvers).ToHaveValueAsync("user:maya@example.com\nservice:ci\ngroup:cn=legal,dc=example");
+        await Expect(page.Locator(".picker-chip")).ToHaveCountAsync(3);
+        await Expect(page.Locator("#approvers-0-entry")).ToBeFocusedAsync();
         owen.Complaints.ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Picker_keeps_its_text_and_focus_during_a_live_update()
+    {
+        var id = await site.AskAsync(new { title = "Hand over", approvers = new[] { "user:hal@example.com" } });
+        await using var hal = await Person.SignInAsync(site, "hal@example.com", path: $"/approvals/{id}");
+        await hal.WaitForStreamAsync();
+        await hal.MoreActions.ClickAsync();
+        await hal.Link("Delegate my vote").ClickAsync();
+        await hal.Page.GetByRole(AriaRole.Combobox, new() { Name = "Delegate to" }).FillAsync("ida@");
+
+        await site.CommentAsync(id, "lea@example.com");
+        await Expect(hal.Page.Locator("#request")).ToContainTextAsync("A word.");
+        await hal.Page.Keyboard.TypeAsync("example.com");
+        await hal.Page.Keyboard.PressAsync("Tab");
+
+        await Expect(hal.Page.Locator(".picker-chip .who")).ToHaveTextAsync("ida@example.com");
+        await Expect(hal.Page.Locator("[name=to]")).ToHaveValueAsync("ida@example.com");
+        hal.Complaints.ShouldBeEmpty();
     }
 
     [Fact]
@@ -63,7 +90,7 @@ public sealed class GroupTests(SqliteTestSite site) : IClassFixture<SqliteTestSi
         await using var finn = await Person.SignInAsync(site, "finn@example.com");
         var option = finn.Page.Locator("[role=option]");
         await finn.Page.Locator(".more-filters > summary").ClickAsync();
-        await finn.Page.Locator("#filter-requester").FillAsync("que");
+        await finn.Page.Locator("#filter-requester-entry").FillAsync("que");
         await Expect(option).ToContainTextAsync(["quentin@example.com"]);
         await finn.Page.Keyboard.PressAsync("Escape");
         await Expect(option).ToHaveCountAsync(0);

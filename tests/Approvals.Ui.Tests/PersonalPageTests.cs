@@ -67,7 +67,7 @@ public sealed class PersonalPageTests(SqliteTestSite site)
         await uma.Page.GetByLabel("Your time zone").FillAsync("Europe/Berlin");
         await uma.Page.GetByLabel("Away from").FillAsync("2030-07-01T08:00");
         await uma.Page.GetByLabel("Back on").FillAsync("2030-07-15T08:00");
-        await uma.Page.GetByRole(AriaRole.Combobox, new() { Name = "Delegate" }).FillAsync("vic@example.com");
+        await uma.Page.GetByRole(AriaRole.Textbox, new() { Name = "Delegate" }).FillAsync("vic@example.com");
         await Expect(uma.Page.GetByLabel("New comment: Default")).ToBeHiddenAsync();
         await uma.Page.GetByLabel("Custom Choose channels").CheckAsync();
         await uma.Page.GetByLabel("New comment: Default").UncheckAsync();
@@ -76,7 +76,7 @@ public sealed class PersonalPageTests(SqliteTestSite site)
         await Expect(uma.Page.GetByText("Saved.")).ToBeVisibleAsync();
         await uma.Page.GotoAsync(uma.Url + "/settings");
         await Expect(uma.Page.GetByLabel("Away from")).ToHaveValueAsync("2030-07-01T08:00");
-        await Expect(uma.Page.GetByRole(AriaRole.Combobox, new() { Name = "Delegate" })).ToHaveValueAsync("vic@example.com");
+        await Expect(uma.Page.Locator("[name=standIn]")).ToHaveValueAsync("vic@example.com");
         await Expect(uma.Page.GetByLabel("Your time zone")).ToHaveValueAsync("Europe/Berlin");
         await Expect(uma.Page.GetByLabel("New comment: Default")).Not.ToBeCheckedAsync();
         await Expect(uma.Page.GetByLabel("New comment: Email")).ToBeCheckedAsync();

@@ -14,7 +14,7 @@ public sealed class PolicyEditorTests(SqliteTestSite site) : IClassFixture<Sqlit
         var page = owen.Page;
 
         await owen.GoAsync(owen.Button("Add stage"));
-        await Expect(page.Locator("#approvers-1")).ToBeFocusedAsync();
+        await Expect(page.Locator("#approvers-1-entry")).ToBeFocusedAsync();
         await page.Keyboard.TypeAsync("cfo@example.com");
         await owen.GoAsync(owen.Button("Add condition to stage 2"));
         await Expect(page.Locator("#when-field-1")).ToBeFocusedAsync();
@@ -54,10 +54,10 @@ public sealed class PolicyEditorTests(SqliteTestSite site) : IClassFixture<Sqlit
         var page = owen.Page;
         const string IsGuarded = "!dispatchEvent(new Event('beforeunload', { cancelable: true }))";
 
-        await Expect(page.Locator("#escalateTo")).ToBeHiddenAsync();
+        await Expect(page.Locator("#escalateTo-entry")).ToBeHiddenAsync();
         (await page.EvaluateAsync<bool>(IsGuarded)).ShouldBeFalse();
         await owen.ChooseAsync(page.Locator("#timeoutAction"), "Escalate");
-        await owen.TypeAsync(page.Locator("#escalateTo"), "cfo@example.com");
+        await owen.TypeAsync(page.Locator("#escalateTo-entry"), "cfo@example.com");
         await page.WaitForFunctionAsync(IsGuarded);
         await owen.PressOnAsync(page.GetByText("More options"));
 

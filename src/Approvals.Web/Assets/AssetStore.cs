@@ -41,9 +41,7 @@ public sealed class AssetStore
         Add("app.css", StyleText.Compact(styles));
         foreach (var (name, text) in sources.Where(source => !IsStyle(source.Key)))
             AddAfterImports(name, text, sources);
-        var imported = sources.Keys
-            .Where(name => sources.Values.Any(text => text.Contains($"from \"./{name}\"", StringComparison.Ordinal)));
-        Modules = [.. imported.Append("app.js").Order(StringComparer.Ordinal)];
+        Modules = [.. WithImports("app.js", sources).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
     }
 
     /// <summary>
@@ -72,6 +70,12 @@ public sealed class AssetStore
 
         Add(name, name.EndsWith(".js", StringComparison.Ordinal) ? ScriptText.Compact(text) : text);
     }
+
+    /// <summary>A script and all that it imports, except on demand.</summary>
+    private static IEnumerable<string> WithImports(string script, Dictionary<string, string> sources) => sources.Keys
+        .Where(name => sources[script].Contains($"from \"./{name}\"", StringComparison.Ordinal))
+        .SelectMany(name => WithImports(name, sources))
+        .Append(script);
 
     private string WithDigestOf(string name, string text) =>
         text.Replace($"\"./{name}\"", $"\"./{Path.GetFileName(Url(name))}\"", StringComparison.Ordinal);

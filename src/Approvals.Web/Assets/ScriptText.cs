@@ -8,6 +8,6 @@ internal static partial class ScriptText
     /// <summary>Empties the lines that contain only a comment, so that line numbers stay the same.</summary>
     public static string Compact(string script) => CommentLine().Replace(script, "");
 
-    [GeneratedRegex(@"^ *//.*$", RegexOptions.Multiline, Timeout.Infinite)]
+    [GeneratedRegex(@"^ *(?://.*|/\*\*[^*\n]*\*/)$", RegexOptions.Multiline, Timeout.Infinite)]
     private static partial Regex CommentLine();
 }

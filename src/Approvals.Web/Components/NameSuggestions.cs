@@ -46,6 +46,16 @@ public sealed class NameSuggestions(IMembershipReader membership, IApprovalReade
         return [.. found.OrderByDescending(option => option.Name.Name.StartsWith(search, StringComparison.Ordinal))];
     }
 
+    /// <summary>Returns the full names of only those users whom a picker may offer to the caller.</summary>
+    public async Task<IReadOnlyDictionary<Principal, string>?> FullNamesAsync(
+        Caller caller, IReadOnlyList<Principal> names, CancellationToken cancellationToken)
+    {
+        if (caller.ReadsEverything || names.Count == 0)
+            return await displayNames.TryFindAsync(names, HeldName.Always, cancellationToken);
+        var offered = await InRequestsAsync(caller, PickerKind.Actor, PrincipalKind.User, "", int.MaxValue, cancellationToken);
+        return offered.Where(option => option.DisplayName is not null).ToDictionary(option => option.Name, option => option.DisplayName!);
+    }
+
     private async Task<IEnumerable<Suggestion>> GroupsAsync(string search, int limit, CancellationToken cancellationToken) =>
         (await membership.ListGroupsAsync(search, null, limit, cancellationToken))
             .Select(group => new Suggestion(group.Name) { MemberCount = group.MemberCount });

@@ -13,11 +13,9 @@ keyboard.wire();
 live.start();
 setInterval(tellTimes, 15000);
 // These scripts are loaded on demand, to keep the inbox small.
-const loadPicker = () => import("./picker.js");
-if (document.querySelector("[data-picker]:not(.more-filters *)")) loadPicker();
-for (const type of ["focusin", "pointerover"]) {
-  document.addEventListener(type, ({ target }) => target.closest?.("[data-picker]") && loadPicker());
-}
+const loadPicker = () => document.querySelector("[data-picker]:not(.more-filters:not([open]) *)") && import("./picker.js");
+loadPicker();
+for (const type of ["focusin", "toggle", "part:shown"]) document.addEventListener(type, loadPicker, { capture: true });
 if (document.getElementById("review-view")) import("./review-view.js");
 if (document.querySelector("[data-policy-draft]")) import("./policy-editor.js");
 const alertSection = document.querySelector("[data-alerts]");
@@ -36,6 +34,10 @@ document.addEventListener("click", (event) => {
 document.addEventListener("click", ({ target }) => {
   const field = document.getElementById(target.closest("[data-own-zone]")?.dataset.ownZone);
   if (field) field.value = Intl.DateTimeFormat().resolvedOptions().timeZone;
+});
+// The inbox changes the URL without loading a page.
+document.addEventListener("submit", ({ target }) => {
+  target.querySelector("[data-current-url]")?.setAttribute("value", location.pathname + location.search);
 });
 // A click outside an open menu closes it.
 document.addEventListener("click", (event) => {

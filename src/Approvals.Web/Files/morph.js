@@ -4,6 +4,7 @@
 export function morphChildren(from, to) {
   const focused = document.activeElement;
   mergeChildren(from, to);
+  document.dispatchEvent(new Event("morphed"));
   if (focused === document.activeElement) return;
   if (focused.isConnected) return focused.focus({ preventScroll: true });
   const heading = from.querySelector("#decision-title") ?? from.querySelector("h1");
@@ -21,7 +22,16 @@ export function morph(from, to) {
     if (from.tagName !== "SELECT") return;
   }
   if (from.tagName === "FORM") mergeForm(from, to);
+  else if (from.tagName === "SELECT" && from.textContent !== to.textContent) mergeOptions(from, to);
   else mergeChildren(from, to);
+}
+
+// Options are matched by position, so a new option would otherwise change the choice.
+function mergeOptions(select, to) {
+  const { value } = select;
+  mergeChildren(select, to);
+  select.value = value;
+  if (select.selectedIndex < 0) select.value = to.value;
 }
 
 /** A field that has moved to another place in its form stays the same element, so that it keeps its value and the form contains it only once. */
@@ -39,6 +49,9 @@ function mergeForm(form, to) {
   for (const radio of chosen) radio.checked = true;
 }
 
+// The server renders neither unsent drafts nor the chips of a picker.
+const isKept = (node) => node?.matches?.("[data-kept], .picker-box");
+
 const counterpart = (field, form) => (field.id ? form.querySelector("#" + CSS.escape(field.id)) : null);
 
 function mergeChildren(from, to) {
@@ -46,7 +59,7 @@ function mergeChildren(from, to) {
   for (const child of from.children) if (child.id) named.set(child.id, child);
   let at = from.firstChild;
   for (const want of [...to.childNodes]) {
-    while (at?.dataset && "kept" in at.dataset) at = at.nextSibling;
+    while (isKept(at)) at = at.nextSibling;
     const match = (want.id && named.get(want.id)) || (at && !at.id && isAlike(at, want) ? at : null);
     // Moving an element resets its scroll positions, so the outdated nodes before a fixed element are removed instead.
     while (match?.dataset?.fixed && at && at !== match) {
@@ -75,7 +88,7 @@ function mergeChildren(from, to) {
  */
 function take(node, form) {
   if (node.nodeType !== Node.ELEMENT_NODE) return node.remove();
-  if ("kept" in node.dataset) return;
+  if (isKept(node)) return;
   // The form puts a field that it still has into the new place.
   const moved = form ? texts(node).filter((field) => counterpart(field, form)) : [];
   if (moved.includes(node)) return node.remove();
@@ -106,7 +119,7 @@ export function copyChoices(from, to) {
 }
 
 /** The fields in an element into which a person types. */
-export const texts = (node) => [node, ...node.querySelectorAll("*")].filter((field) => field.matches("textarea, input:not([type=hidden], [type=checkbox], [type=radio])"));
+export const texts = (node) => [node, ...node.querySelectorAll("*")].filter((field) => field.matches("textarea, input:not([type=hidden], [type=checkbox], [type=radio], .picker-box *)"));
 export const isWritten = (node) => texts(node).some((text) => text.value.trim() && text.value !== text.defaultValue);
 
 // Forms with different addresses are different forms, even when they have the same fields. A field does not become anything else, because the text in
@@ -118,7 +131,7 @@ const isField = (node) => /^(INPUT|TEXTAREA|SELECT)$/.test(node.tagName);
 
 // The server does not know what the person opened, typed, selected or focused, so new HTML does not change these attributes.
 const isOurs = (node, name) =>
-  (name === "open" && /^(DETAILS|DIALOG)$/.test(node.tagName)) || (name === "value" && isField(node) && isTouched(node)) || name === "aria-busy" || (name === "data-asks" && node.matches("form")) || (name === "tabindex" && node === document.activeElement) || (name === "class" && node.matches(".some")) || (name === "aria-current" && node.matches("[data-title]"));
+  (name === "open" && /^(DETAILS|DIALOG)$/.test(node.tagName)) || (name === "value" && isField(node) && isTouched(node)) || name === "aria-busy" || (name === "data-asks" && node.matches("form")) || (name === "tabindex" && node === document.activeElement) || (name === "aria-current" && node.matches("[data-title]"));
 
 const isTouched = (field) =>
   field.type === "hidden" ? false : field === document.activeElement || (field.type === "checkbox" || field.type === "radio" ? field.checked !== field.defaultChecked : field.tagName === "SELECT" ? false : field.value !== field.defaultValue);

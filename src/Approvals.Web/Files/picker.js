@@ -1,59 +1,88 @@
 // Suggests users and groups in the fields of Picker.razor. The server renders the options and warnings, each with the field's new text.
-import { morphChildren } from "./morph.js";
+import { Chips } from "./chips.js";
 import { at } from "./page.js";
 
 const parser = new DOMParser();
-const isField = (node) => node?.matches?.("[data-picker] > :is(input, textarea)");
-const listOf = (field) => field.parentElement.querySelector("[role=listbox]");
-const activeOf = (field) => listOf(field).querySelector("[aria-selected=true]");
 
-/** The pending timer and request of each field. */
+/** The picker of each field, box and entry. */
+const pickers = new WeakMap();
+const typingIn = (node) => node?.matches?.(".picker-box > input") && pickers.get(node);
+const activeOf = (picker) => picker.options.querySelector("[aria-selected=true]");
+
+/** The pending timer and request of each picker. */
 const pending = new WeakMap();
+
+/** The latest warnings of each picker, and the text that they are about. */
+const checked = new WeakMap();
 
 /** Resolves when no button is pressed. A warning moves the elements below it, which would make a click miss its target. */
 let released = Promise.resolve();
 let release = () => {};
 
-function cancel(field) {
-  clearTimeout(pending.get(field)?.timer);
-  pending.get(field)?.request.abort();
+function attachAll() {
+  const fields = [...document.querySelectorAll("[data-picker] > :is(input, textarea):not([readonly])")];
+  for (const box of document.querySelectorAll(".picker-box")) if (!fields.includes(pickers.get(box)?.field)) box.remove();
+  for (const field of fields) {
+    const isNew = !pickers.has(field);
+    const picker = pickers.get(field) ?? new Chips(field);
+    for (const element of [field, picker.box, picker.entry]) pickers.set(element, picker);
+    if (picker.attach()) close(picker);
+    else if (isNew && field.value) schedule(picker);
+    showWarnings(picker);
+  }
 }
 
-function schedule(field, { delay = 0, opens = true } = {}) {
-  cancel(field);
+function cancel(picker) {
+  clearTimeout(pending.get(picker)?.timer);
+  pending.get(picker)?.request.abort();
+}
+
+function schedule(picker, { delay = 0, opens = true } = {}) {
+  cancel(picker);
   const request = new AbortController();
   // The field still works without suggestions, so a failed request is ignored.
-  pending.set(field, { request, timer: setTimeout(() => update(field, opens, request.signal).catch(() => {}), delay) });
+  pending.set(picker, { request, timer: setTimeout(() => update(picker, opens, request.signal).catch(() => {}), delay) });
 }
 
-async function update(field, opens, signal) {
-  const picker = field.parentElement;
-  const query = new URLSearchParams({ kind: picker.dataset.picker, text: field.value });
-  if (opens) query.set("caret", field.selectionStart);
+async function update(picker, opens, signal) {
+  const text = opens ? picker.typed : picker.field.value;
+  const query = new URLSearchParams({ kind: picker.kind, text });
+  if (opens) query.set("caret", picker.caret);
   const response = await fetch(`${at("/suggestions")}?${query}`, { headers: { "X-Fragment": "1" }, signal });
   if (!response.ok) return;
   const fresh = parser.parseFromString(await response.text(), "text/html");
   await released;
-  if (signal.aborted || !field.isConnected) return;
-  morphChildren(picker.querySelector(".picker-warnings"), fresh.querySelector("[data-warnings]"));
-  show(field, field === document.activeElement ? [...fresh.querySelector("[data-options]").children] : []);
+  if (signal.aborted || !picker.box.isConnected) return;
+  if (text || !picker.field.value) checked.set(picker, { text: picker.field.value, warnings: fresh.querySelector("[data-warnings]") });
+  showWarnings(picker);
+  picker.label([...fresh.querySelector("[data-chips]").children]);
+  show(picker, picker.entry === document.activeElement ? [...fresh.querySelector("[data-options]").children] : []);
 }
 
-function show(field, options) {
-  const list = listOf(field);
+/** Also restores the warnings after a live update, because the server has not seen the unsent text. */
+function showWarnings(picker) {
+  const { field } = picker;
+  const { text, warnings } = checked.get(picker) ?? {};
+  const hasError = field.ariaInvalid === "true" && field.value === field.defaultValue;
+  if (text !== field.value || hasError) return;
+  const shown = field.parentElement.querySelector(".picker-warnings");
+  if (shown.innerHTML !== warnings.innerHTML) shown.replaceChildren(...warnings.cloneNode(true).childNodes);
+}
+
+function show(picker, options) {
+  const list = picker.options;
   for (const [index, option] of options.entries()) option.id = `${list.id}-${index}`;
   list.replaceChildren(...options);
   list.togglePopover(options.length > 0);
-  field.removeAttribute("aria-activedescendant");
-  if (field.matches("[role=combobox]")) field.setAttribute("aria-expanded", options.length > 0);
-  place(field);
+  picker.entry.removeAttribute("aria-activedescendant");
+  picker.entry.setAttribute("aria-expanded", options.length > 0);
+  place(picker);
 }
 
 /** The list is a popover, so that no scrolling container clips it. It opens upward if there is more room above the field. */
-function place(field) {
-  const list = listOf(field);
+function place({ box, options: list }) {
   if (!list.firstElementChild) return;
-  const { top, bottom, left, width } = field.getBoundingClientRect();
+  const { top, bottom, left, width } = box.getBoundingClientRect();
   const below = (visualViewport.offsetTop + visualViewport.height) - bottom;
   list.style.left = `${left}px`;
   list.style.width = `${width}px`;
@@ -62,38 +91,53 @@ function place(field) {
   list.style.top = `${opensUpward ? top - list.offsetHeight - 4 : bottom + 4}px`;
 }
 
-function move(field, step) {
-  const options = [...listOf(field).children];
-  const active = activeOf(field);
+function move(picker, step) {
+  const options = [...picker.options.children];
+  const active = activeOf(picker);
   const next = active ? options.at((options.indexOf(active) + step) % options.length) : options.at(step > 0 ? 0 : -1);
   active?.setAttribute("aria-selected", "false");
   next.setAttribute("aria-selected", "true");
   next.scrollIntoView({ block: "nearest" });
-  field.setAttribute("aria-activedescendant", next.id);
+  picker.entry.setAttribute("aria-activedescendant", next.id);
 }
 
-function close(field) {
-  show(field, []);
-  schedule(field, { opens: false });
+function close(picker) {
+  show(picker, []);
+  schedule(picker, { opens: false });
 }
 
-function choose(field, choice) {
-  field.value = choice.dataset.value;
-  field.focus();
-  close(field);
-  field.dispatchEvent(new Event("change", { bubbles: true }));
+function change(picker, text) {
+  picker.set(text);
+  picker.entry.focus();
+  close(picker);
+  picker.field.dispatchEvent(new Event("change", { bubbles: true }));
+}
+
+/** A comma is part of a quoted or distinguished name. In a field for one name, Enter submits the form. */
+function completesName({ isList, entry }, key) {
+  if (!isList || !entry.value) return false;
+  return key === "Enter" || (key === "," && !/["=]/.test(entry.value) && entry.selectionStart === entry.value.length);
 }
 
 /** Returns false if the key keeps its usual meaning. */
-function press(field, key) {
-  const isOpen = Boolean(listOf(field).firstElementChild);
-  const isOnLastLine = !field.value.includes("\n", field.selectionStart);
-  if (isOpen && (key === "ArrowDown" || key === "ArrowUp")) move(field, key === "ArrowDown" ? 1 : -1);
-  else if (isOpen && key === "Escape") close(field);
-  else if (key === "Enter" && activeOf(field)) choose(field, activeOf(field));
-  else if (key === "ArrowDown" && isOnLastLine) schedule(field);
+function press(picker, { key, repeat }) {
+  const isOpen = Boolean(picker.options.firstElementChild);
+  if (isOpen && (key === "ArrowDown" || key === "ArrowUp")) move(picker, key === "ArrowDown" ? 1 : -1);
+  else if (isOpen && key === "Escape") close(picker);
+  else if (key === "Enter" && activeOf(picker)) change(picker, activeOf(picker).dataset.value);
+  else if (completesName(picker, key)) change(picker, picker.typed);
+  else if (key === "Backspace" && !repeat && !picker.entry.value && picker.field.value) change(picker, picker.without(-1));
+  else if (key === "ArrowDown") schedule(picker);
   else return false;
   return true;
+}
+
+async function leave(picker) {
+  await released;
+  // The entry keeps the focus during a live update, and while the user is in another window.
+  if (picker.entry === document.activeElement || !picker.box.isConnected) return;
+  if (picker.entry.value) picker.set(picker.typed);
+  if (pending.has(picker)) close(picker);
 }
 
 /** Menus and the keyboard shortcuts must not react to an event that the picker has used. */
@@ -105,37 +149,57 @@ function consume(event) {
 const listen = (type, listener) => addEventListener(type, listener, { capture: true });
 
 listen("input", ({ target }) => {
-  if (!isField(target)) return;
-  activeOf(target)?.setAttribute("aria-selected", "false");
+  const picker = typingIn(target);
+  if (!picker) return;
+  picker.type();
+  activeOf(picker)?.setAttribute("aria-selected", "false");
   target.removeAttribute("aria-activedescendant");
-  schedule(target, { delay: 150 });
+  schedule(picker, { delay: 150 });
 });
 listen("keydown", (event) => {
-  if (isField(event.target) && !event.isComposing && !event.ctrlKey && !event.metaKey && press(event.target, event.key)) consume(event);
+  const picker = typingIn(event.target);
+  if (picker && !event.isComposing && !event.ctrlKey && !event.metaKey && press(picker, event)) consume(event);
 });
-listen("focusout", ({ target }) => isField(target) && pending.has(target) && close(target));
+// The entry would join pasted lines into one name.
+listen("paste", (event) => {
+  const picker = typingIn(event.target);
+  const text = event.clipboardData.getData("text");
+  if (!picker?.isList || !text.includes("\n")) return;
+  consume(event);
+  picker.entry.setRangeText("");
+  change(picker, `${picker.typed}\n${text}`);
+});
+listen("focusout", ({ target }) => typingIn(target) && leave(typingIn(target)));
 listen("submit", ({ target }) => {
-  for (const field of [...target.elements].filter(isField)) {
-    cancel(field);
-    show(field, []);
+  for (const picker of [...target.elements].map(typingIn).filter(Boolean)) {
+    if (picker.entry.value) picker.set(picker.typed);
+    close(picker);
   }
 });
 listen("click", (event) => {
-  const choice = event.target.closest("[data-picker] [data-value]");
+  const { target } = event;
+  const picker = pickers.get(target.closest("[data-picker]")?.querySelector(".picker-box"));
+  if (!picker) return;
+  const choice = target.closest("[data-value], [name=remove-chip]");
   if (choice) {
     consume(event);
-    choose(choice.closest("[data-picker]").querySelector("input, textarea"), choice);
-  } else if (isField(event.target)) schedule(event.target);
+    change(picker, choice.dataset.value ?? picker.without(Number(choice.value)));
+  } else if (picker.box.contains(target)) {
+    picker.entry.focus();
+    schedule(picker);
+  }
 });
-// Keeps the focus in the field while the user clicks an option.
-listen("mousedown", (event) => event.target.closest(".picker-options") && event.preventDefault());
+// Keeps the focus in the entry while the user clicks an option or a chip.
+listen("mousedown", (event) => event.target.closest(".picker-box") && !typingIn(event.target) && event.preventDefault());
 listen("pointerdown", () => {
   release();
   released = new Promise((resolve) => (release = resolve));
 });
 for (const type of ["pointerup", "pointercancel"]) listen(type, () => setTimeout(release));
-for (const type of ["scroll", "resize"]) listen(type, () => isField(document.activeElement) && place(document.activeElement));
+for (const type of ["scroll", "resize"]) listen(type, () => typingIn(document.activeElement) && place(typingIn(document.activeElement)));
 
-// The user may have started typing before this script was loaded.
-const focused = document.activeElement;
-if (isField(focused) && focused.value !== focused.defaultValue) schedule(focused);
+// A morph restores the focus before an observer would run.
+listen("morphed", attachAll);
+listen("reset", () => setTimeout(attachAll));
+new MutationObserver(attachAll).observe(document.body, { childList: true, subtree: true });
+attachAll();

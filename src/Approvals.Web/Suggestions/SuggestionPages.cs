@@ -1,14 +1,18 @@
 using System.Globalization;
+using Approvals.Domain.Principals;
 using Approvals.Web.Components;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
 
 namespace Approvals.Web.Suggestions;
 
-/// <summary>Renders the options and warnings of a <see cref="Picker"/> while the user types.</summary>
+/// <summary>Renders the options, chips and warnings of a <see cref="Picker"/> while the user types.</summary>
 internal static class SuggestionPages
 {
     private const int MaxOptions = 8;
+
+    /// <summary>Each name can cost a query. Further chips show the name as typed.</summary>
+    private const int MaxChips = 200;
 
     public static void MapSuggestions(this RouteGroupBuilder pages) => pages.MapGet("/suggestions", Show);
 
@@ -22,7 +26,22 @@ internal static class SuggestionPages
         var warnings = await check.WarningsAsync(context.Person(), text, context.RequestAborted);
         // A name that an option can still complete is not misspelled yet.
         var shown = warnings.Where(warning => options.Count == 0 || warning.Index != text.Current);
-        return Page.Of<SuggestionList>(new SuggestionModel(text, options, [.. shown]));
+        var chips = caret is null ? await ChipsAsync(context, suggestions, check, text) : [];
+        return Page.Of<SuggestionList>(new SuggestionModel(text, options, [.. shown]) { Chips = chips });
+    }
+
+    private static async Task<IReadOnlyList<Suggestion?>> ChipsAsync(
+        HttpContext context, NameSuggestions suggestions, NameCheck check, PickerText text)
+    {
+        if (text.Kind == PickerKind.Principals)
+        {
+            var lines = PrincipalLines.Text(text.Names.Take(MaxChips));
+            text = PickerText.Read(text.Kind, await check.QualifyGroupsAsync(context.Person(), lines, context.RequestAborted));
+        }
+
+        var names = Enumerable.Range(0, text.Names.Count).Take(MaxChips).Select(text.PrincipalAt).ToList();
+        var fullNames = await suggestions.FullNamesAsync(context.Person(), [.. names.OfType<Principal>()], context.RequestAborted);
+        return [.. names.Select(name => name is null ? null : new Suggestion(name) { DisplayName = fullNames?.GetValueOrDefault(name) })];
     }
 
     private static async Task<IReadOnlyList<Suggestion>> OptionsAsync(HttpContext context, NameSuggestions suggestions, PickerText text)

@@ -27,6 +27,17 @@ public sealed class PickerTests(PickerSite team) : IClassFixture<PickerSite>
     }
 
     [Fact]
+    public async Task Chip_has_a_full_name_only_for_a_user_who_may_be_offered_the_person()
+    {
+        const string Chips = "/suggestions?kind=principals&text=ann@example.com,user:ann@example.com,security,service:*";
+        var answer = await team.Olga.GetAsync(Chips);
+        answer.VisibleText().ShouldContain("Ann Lee (ann@example.com)");
+        answer.Text.ShouldContain("group:security");
+        answer.Text.ShouldContain("service:*");
+        (await team.Rita.GetAsync(Chips)).Text.ShouldNotMatch("Ann Lee|group:security");
+    }
+
+    [Fact]
     public async Task Suggested_group_has_the_group_icon() =>
         (await SuggestAsync(team.Olga, "principals", "service:ci\nSEC")).Text
             .ShouldMatch("aria-label=\"group\"></span><bdi[^>]*>security<");
