@@ -17,7 +17,7 @@ public sealed record InAppNotification
 
     public required DateTimeOffset CreatedAt { get; init; }
 
-    /// <summary>When this reader read it, or voted after it; null if unread.</summary>
+    /// <summary>When this reader read it, or when it stopped needing their attention; null if unread.</summary>
     public required DateTimeOffset? ReadAt { get; init; }
 
     /// <summary>Since when it needs no action any more; null if it still does.</summary>

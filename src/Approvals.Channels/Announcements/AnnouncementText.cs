@@ -1,4 +1,6 @@
+using System.Text.Json.Nodes;
 using Approvals.Application.Announcements;
+using Approvals.Application.Audit;
 using Approvals.Channels.Formatting;
 using Approvals.Common.Text;
 using Approvals.Domain.NamedPolicies;
@@ -26,17 +28,41 @@ public static class AnnouncementText
         ? changed.Policy.After.Name
         : ShownNames.Alone.Text(((Announcement.Deactivated)announcement).User);
 
-    /// <summary>A long change is named but not shortened, because its two values could then look equal.</summary>
     public static IReadOnlyList<string> Lines(Announcement announcement) => announcement is Announcement.PolicyChanged changed
         ?
         [
-            .. changed.Policy.Changes().Select(change =>
-                Line(change) is { Length: <= MaxLine } line ? line : $"{change.Field}: changed (too long to show here)"),
+            .. changed.Policy.Changes().Select(Line),
             "You're receiving this because you are or were an approver under this policy.",
         ]
         : ["You're receiving this because you are or were an admin approver, and a deactivation needs no approval."];
 
-    public static string Line(PolicyFieldChange change) => $"{change.Field}: {ValueOf(change.Before)} → {ValueOf(change.After)}";
+    /// <summary>One line for each value that changed within a field, as in the administration log.</summary>
+    public static IReadOnlyList<string> ChangedValues(PolicyFieldChange change) =>
+    [
+        .. AdminFieldChange.Between(StateOf(change.Field, change.Before), StateOf(change.Field, change.After))
+            .Select(value => SafeText.Line($"{Credentials.Mask(value.Field)}: {Mask(value, value.Before)} → {Mask(value, value.After)}")),
+    ];
 
-    private static string ValueOf(string? json) => json is null ? "(not set)" : SafeText.Line(Credentials.Mask(json));
+    /// <summary>A long change is named but not shortened, because its two values could then look equal.</summary>
+    private static string Line(PolicyFieldChange change)
+    {
+        var line = string.Join("; ", ChangedValues(change));
+        return line.Length <= MaxLine ? line : $"{change.Field}: changed (too long to show here)";
+    }
+
+    /// <summary>Some credentials are recognized only by the name in front of them.</summary>
+    private static string Mask(AdminFieldChange change, string value)
+    {
+        var name = change.Field + ": ";
+        var masked = Credentials.Mask(name + value);
+        return masked.StartsWith(name, StringComparison.Ordinal) ? masked[name.Length..] : masked;
+    }
+
+    private static JsonObject? StateOf(string field, string? json) => json switch
+    {
+        null => null,
+        "true" => new JsonObject { [field] = "Yes" },
+        "false" => new JsonObject { [field] = "No" },
+        _ => new JsonObject { [field] = JsonNode.Parse(json) },
+    };
 }

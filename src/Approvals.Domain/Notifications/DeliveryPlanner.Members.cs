@@ -82,13 +82,21 @@ public sealed partial class DeliveryPlanner
         var voters = planned.VotersIn(group);
         if (voters.Count > 0)
             return [.. voters.SelectMany(member => DeliveriesToMember(planned, member, channels))];
-        if (directory.MembersOf(group).Count > 0)
+        if (directory.MembersOf(group).Count > 0 || IsRepresented(planned.Message, group))
             return [];
         return
         [
             .. planned.Message.Channels.Where(channel => channels.Contains(channel) && !Reaches(channel, group))
                 .Select(channel => Failed(planned, group, channel, WhyNoMemberIsAsked(planned.Message, group, channel))),
         ];
+    }
+
+    /// <summary>True if a member has delegated their vote or cast it in the open stage. The request has then reached the group.</summary>
+    private static bool IsRepresented(OutboxMessage message, string group)
+    {
+        var approval = message.Approval;
+        return (message.Members.GetValueOrDefault(group) ?? []).Any(member =>
+            approval.DelegationFrom(member.Caller) is not null || approval.VoteOf(member.Caller)?.Stage == approval.Stage);
     }
 
     private string WhyNoMemberIsAsked(OutboxMessage message, string group, string channel)

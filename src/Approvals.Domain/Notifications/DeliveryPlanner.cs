@@ -209,7 +209,11 @@ public sealed partial class DeliveryPlanner(IRecipientDirectory directory)
         if (ObsoleteReason(channel.Name, message.Approval, message.Event, recipient, destination, delivery.IsVoteRequest) is { } reason)
             return delivery with { Status = DeliveryStatus.Dropped, Error = reason };
         if (channel.Name == ChannelNames.InApp)
-            return InApp(message, delivery);
+        {
+            var isResolved = IsResolved(message.Approval, message.Event, recipient, delivery.IsVoteRequest, message.CreatedAt);
+            return InApp(message, delivery) with { IsResolved = isResolved };
+        }
+
         // The quiet hours of one person do not delay a message to a destination that everybody reads.
         return channel.IsForPeople && !IsForEverybody(channel.Name, destination)
             ? delivery with { NotBefore = EndOfQuietHours(message, recipient) }
@@ -243,12 +247,9 @@ public sealed partial class DeliveryPlanner(IRecipientDirectory directory)
             .Where(earlier => message.Event != NotificationKind.ResultReported || !IsBystander(message.Approval, earlier))
             .Select(earlier => (news.Contains((earlier.Channel, earlier.Destination)) ? besideNews : planned).New(earlier.Recipient, earlier.Channel, earlier.Destination))
             .Select(correction => correction with { Template = MessageTemplates.Decided, UpdateOnly = true }));
-        var invitations = message.Earlier.Where(earlier => NotificationRelevance.ObsoleteReason(message.Approval, earlier.Event, earlier.Recipient, earlier.IsVoteRequest) is not null).ToList();
-        return new DeliveryPlan(
-            message,
-            planned.Deliveries,
-            [.. invitations.Where(earlier => earlier is { Status: DeliveryStatus.Pending, IsLeased: false }).Select(earlier => earlier.Id)],
-            [.. invitations.Where(earlier => earlier.Channel == ChannelNames.InApp).Select(earlier => earlier.Id)]);
+        var obsolete = message.Earlier.Where(earlier => earlier is { Status: DeliveryStatus.Pending, IsLeased: false }
+            && NotificationRelevance.ObsoleteReason(message.Approval, earlier.Event, earlier.Recipient, earlier.IsVoteRequest) is not null);
+        return new DeliveryPlan(message, planned.Deliveries, [.. obsolete.Select(earlier => earlier.Id)], ResolvedBy(message));
     }
 
     private bool IsBystander(Approval approval, EarlierDelivery earlier) =>
@@ -269,7 +270,10 @@ public sealed partial class DeliveryPlanner(IRecipientDirectory directory)
         var updates = new PlannedDeliveries(message with { Event = NotificationKind.Requested }, this);
         planned.Add(CorrectableIn(message).Where(earlier => NotificationRelevance.CanAskForVote(earlier.Event))
             .Select(earlier => updates.New(earlier.Recipient, earlier.Channel, earlier.Destination) with { UpdateOnly = true, IsVoteRequest = false }));
-        return new DeliveryPlan(message, planned.Deliveries, [], []) { Replaced = [.. message.Earlier.Where(earlier => earlier.IsUpdate).Select(earlier => earlier.Id)] };
+        return new DeliveryPlan(message, planned.Deliveries, [], ResolvedBy(message))
+        {
+            Replaced = [.. message.Earlier.Where(earlier => earlier.IsUpdate).Select(earlier => earlier.Id)],
+        };
     }
 
     /// <summary>

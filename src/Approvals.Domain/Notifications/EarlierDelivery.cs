@@ -17,6 +17,9 @@ public sealed record EarlierDelivery
 
     public required DeliveryStatus Status { get; init; }
 
+    /// <summary>The time of its event.</summary>
+    public required DateTimeOffset CreatedAt { get; init; }
+
     /// <summary>True if it asks the recipient for a vote.</summary>
     public required bool IsVoteRequest { get; init; }
 

@@ -28,6 +28,9 @@ public sealed record NewDelivery
     /// <summary>True if it only corrects an earlier message. If there is none, it is dropped.</summary>
     public bool UpdateOnly { get; init; }
 
+    /// <summary>True for an in-app notification that is listed but never counts as unread.</summary>
+    public bool IsResolved { get; init; }
+
     /// <summary>Why it failed or was dropped before the first attempt.</summary>
     public string? Error { get; init; }
 

@@ -18,8 +18,8 @@ public static class NotificationRules
     public const NotificationKind Erasure = NotificationKind.Commented;
 
     /// <summary>
-    /// The notifications for all events of one commit. For a vote that decides, only the decision is notified, so that people do not get two
-    /// messages. Approvers whose answer the vote changed are the exception.
+    /// The notifications for all events of one commit. A vote sends each person one message, and a deciding vote is
+    /// notified only as the decision. An approver whose answer the vote changed is always notified of that vote.
     /// </summary>
     /// <param name="before">The state before the events; null for a new approval.</param>
     /// <param name="after">The state after the last event, if the caller has it already.</param>
@@ -29,19 +29,21 @@ public static class NotificationRules
         var decides = events.Any(recorded => recorded.Event is ApprovalEvent.Decided);
         var voter = events.Select(recorded => recorded.Event).OfType<ApprovalEvent.VoteCast>().LastOrDefault()?.By;
         var state = before;
+        var overruled = new List<string>();
         foreach (var recorded in events)
         {
             state = recorded.Version == after?.Version ? after : Evolver.Evolve(state, recorded);
+            overruled.AddRange(Overruled(state, recorded));
             var endsWithVotes = recorded.Event is ApprovalEvent.Decided && ((Approval.Decided)state).Decision.EndsWithVotes();
             if (endsWithVotes && voter is { IsUser: true })
                 notifications.AddRange(For(state, recorded with { Actor = voter }));
             else if (!decides || recorded.Event is not ApprovalEvent.VoteCast)
                 notifications.AddRange(For(state, recorded, asksNobody: decides));
-            else if (Overruled(state, recorded) is { Count: > 0 } overruled)
+            else if (overruled.Count > 0)
                 notifications.AddRange(For(state, recorded).Where(notification => overruled.Contains(notification.Recipient)));
         }
 
-        return notifications;
+        return voter is null ? notifications : VoteNotifications.OnePerRecipient(notifications, overruled);
     }
 
     /// <summary>The notifications for one event.</summary>
@@ -84,11 +86,12 @@ public static class NotificationRules
         _ => null,
     };
 
-    /// <summary>The initiator hears what the requester hears, except automatic approvals, of which an agent can have hundreds.</summary>
+    /// <summary>The initiator is notified like the requester, except of automatic approvals and delegations.</summary>
     private static List<string> WithInitiator(Approval after, RecordedEvent recorded)
     {
         var audience = Audience(after, recorded).ToList();
-        var isRoutine = recorded.Event is ApprovalEvent.Decided { Outcome: Outcome.Approved, Cause: Cause.Auto or Cause.Allowance };
+        var isRoutine = recorded.Event is ApprovalEvent.Decided { Outcome: Outcome.Approved, Cause: Cause.Auto or Cause.Allowance }
+            or ApprovalEvent.Delegated { Automatic: true };
         if (after.Request.Initiator is { } initiator && !isRoutine && audience.Contains(after.Request.Requester.Text))
             audience.Add(initiator.Text);
         return audience;
@@ -104,11 +107,14 @@ public static class NotificationRules
         ApprovalEvent.Escalated { RemindsOnly: true } => Texts(QuorumProgress.Of(after).WaitingOn).Concat(VotersByRole(after)),
         ApprovalEvent.Escalated escalated => Texts(escalated.To).Concat(NotifiedUsers(after)).Append(after.Request.Requester.Text),
         ApprovalEvent.Reminded reminded => Texts(reminded.To).Concat(VotersByRole(after)),
+        // An out-of-office delegation follows a request or a vote that the requester already knows about.
+        ApprovalEvent.Delegated { Automatic: true } delegated when after.Request.Requester.IsUser => [delegated.To.Text],
         ApprovalEvent.Delegated delegated => [delegated.To.Text, after.Request.Requester.Text],
         // Without an actor a vote gave the voting right back, and the delegator does not know. The requester is notified of the vote.
         ApprovalEvent.DelegationRevoked revoked when recorded.Actor is null => [revoked.From.Text],
         ApprovalEvent.DelegationRevoked revoked => [revoked.To.Text, after.Request.Requester.Text],
-        ApprovalEvent.Commented => Texts(after.Comments.Select(comment => comment.By)).Concat(AskedByName(after)).Append(after.Request.Requester.Text),
+        ApprovalEvent.Commented => Texts(after.Comments.Select(comment => comment.By))
+            .Concat(VotersWhoCanRetract(after)).Concat(AskedByName(after)).Append(after.Request.Requester.Text),
         ApprovalEvent.Decided { Cause: Cause.Auto, Outcome: Outcome.Rejected } when after.Request.Initiator is { } initiator =>
             NotifiedUsers(after).Append(after.Request.Requester.Text).Append(initiator.Text),
         ApprovalEvent.Decided { Cause: Cause.Auto or Cause.Allowance } => NotifiedUsers(after).Append(after.Request.Requester.Text),
@@ -132,6 +138,9 @@ public static class NotificationRules
     private static IEnumerable<string> Voters(Approval approval) =>
         InboxRow.Of(approval).Where(row => row.Open).Select(row => row.Principal)
             .Where(name => !approval.Request.KeepsFromDeciding(name) && !Reachability.IsNeededLater(approval, name));
+
+    private static IEnumerable<string> VotersWhoCanRetract(Approval approval) =>
+        approval is Approval.Pending ? approval.Votes.Where(vote => vote.Stage == approval.Stage).Select(vote => vote.By.Text) : [];
 
     /// <summary>Those whose vote is missing, but not every approver of the service where anyone may vote.</summary>
     private static IEnumerable<string> AskedByName(Approval approval) =>

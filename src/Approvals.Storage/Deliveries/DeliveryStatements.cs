@@ -15,13 +15,14 @@ internal sealed class DeliveryStatements(SqlDialect dialect)
     public static readonly short[] Priorities = [.. Enum.GetValues<Priority>().Append(IDeliveryQueue.UpdatePriority).Select(priority => (short)priority)];
 
     /// <summary>Inserts deliveries, and skips those that exist.</summary>
-    public string Insert => $"{InsertNew}\nWHERE true ON CONFLICT DO NOTHING";
+    public string Insert => field ??= $"{InsertNew}\nWHERE true ON CONFLICT DO NOTHING";
 
     /// <summary>An in-app notification is delivered as soon as its row exists, so the row begins with one successful attempt: <c>@sentAtOnce</c>.</summary>
     public string InsertNew { get; } = $"""
-        INSERT INTO approval_notifications ({InsertedColumns}, next_attempt_at, sent_at, attempts, history)
+        INSERT INTO approval_notifications ({InsertedColumns}, next_attempt_at, sent_at, attempts, history, resolved_at)
         SELECT {InsertedColumns}, CASE WHEN status = 'pending' THEN coalesce(not_before, now()) END, CASE WHEN status = 'sent' THEN now() END,
-          CASE WHEN status = 'sent' THEN 1 ELSE 0 END, CASE WHEN status = 'sent' THEN {dialect.Either("(SELECT CAST(@sentAtOnce AS jsonb))", "@sentAtOnce")} END
+          CASE WHEN status = 'sent' THEN 1 ELSE 0 END, CASE WHEN status = 'sent' THEN {dialect.Either("(SELECT CAST(@sentAtOnce AS jsonb))", "@sentAtOnce")} END,
+          CASE WHEN resolved THEN now() END
         FROM {dialect.Rows("@rows", "made", NewDeliveryRow.Columns)}
         """;
 

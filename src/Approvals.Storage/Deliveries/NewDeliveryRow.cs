@@ -9,7 +9,8 @@ internal sealed class NewDeliveryRow(NewDelivery delivery, Guid approvalId, int 
 {
     public const string Columns = """
         id uuid, approval_id uuid, version integer, event text, priority smallint, created_at timestamptz, shard smallint, recipient text, channel text,
-        destination text, template text, status text, asks boolean, update_only boolean, last_error text, note text, fallbacks text[], not_before timestamptz
+        destination text, template text, status text, asks boolean, update_only boolean, last_error text, note text, fallbacks text[],
+        not_before timestamptz, resolved boolean
         """;
 
     public Guid Id => delivery.Id;
@@ -39,6 +40,8 @@ internal sealed class NewDeliveryRow(NewDelivery delivery, Guid approvalId, int 
     public bool Asks => delivery.IsVoteRequest;
 
     public bool UpdateOnly => delivery.UpdateOnly;
+
+    public bool Resolved => delivery.IsResolved;
 
     public string? LastError => delivery.Error;
 

@@ -28,7 +28,7 @@ internal sealed class OutboxFacts(SqlDialect dialect)
     private readonly string earlierSql = $"""
         SELECT approval_id, id, event, recipient, channel, destination,
           CASE WHEN status IN ('failed', 'dropped') AND remote_reference IS NOT NULL THEN 'sent' ELSE status END AS status,
-          asks, lease_owner IS NOT NULL AND lease_until > now() AS is_leased, update_only
+          asks, lease_owner IS NOT NULL AND lease_until > now() AS is_leased, update_only, created_at
         FROM approval_notifications WHERE approval_id {dialect.In("@changed")} ORDER BY approval_id, version, id
         """;
 
@@ -93,6 +93,7 @@ internal sealed class OutboxFacts(SqlDialect dialect)
             Channel = row.GetString("channel"),
             Destination = row.GetString("destination"),
             Status = Enum.Parse<DeliveryStatus>(row.GetString("status"), ignoreCase: true),
+            CreatedAt = row.Time("created_at"),
             IsVoteRequest = row.GetBoolean("asks"),
             IsLeased = row.GetBoolean("is_leased"),
             IsUpdate = row.GetBoolean("update_only"),

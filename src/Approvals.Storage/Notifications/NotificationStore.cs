@@ -12,30 +12,23 @@ internal sealed class NotificationStore(SqlDatabase database) : INotificationSto
     /// <summary>Maximum for each recipient. More are not needed, because subscribers are notified once of all that is new for a recipient.</summary>
     private const int MostArrivals = 200;
 
-    /// <summary>What asks for a vote is resolved from the decision on, even before the deliveries of the decision have written that.</summary>
-    private const string Columns = """
-        n.id, n.approval_id, n.event, n.recipient, q.title, n.created_at, coalesce((SELECT min(r.read_at) FROM notification_reads r WHERE r.notification_id = n.id AND r.principal = @self), v.at) AS read_at,
-          coalesce(n.resolved_at, CASE WHEN n.event IN ('requested', 'stageOpened', 'reminder', 'escalated') THEN q.decided_at END) AS resolved_at
-        """;
+    /// <summary>A request for a vote is resolved by the decision, even before the outbox has recorded that.</summary>
+    private const string ResolvedAt =
+        "coalesce(n.resolved_at, CASE WHEN n.event IN ('requested', 'stageOpened', 'reminder', 'escalated') THEN q.decided_at END)";
 
     /// <summary>
-    /// The vote <c>v</c> by which the reader knows of the notification: whoever votes knows what had happened by then, and the decision that the vote made, which
-    /// a group is told too.
+    /// The reader's vote <c>v</c> that makes the notification read. It covers earlier events, the decision that it caused, and every
+    /// request for a vote, because the same row takes the request out of the inbox.
     /// </summary>
     private const string KnownByVote = """
         v.principal = @self AND v.approval_id = n.approval_id
-          AND (v.at >= n.created_at OR (n.event = 'decided' AND v.at = (SELECT d.decided_at FROM approval_requests d WHERE d.id = n.approval_id)))
+          AND (n.asks OR v.at >= n.created_at
+            OR (n.event = 'decided' AND v.at = (SELECT d.decided_at FROM approval_requests d WHERE d.id = n.approval_id)))
         """;
 
     private const string Joins = $"""
         LEFT JOIN approval_votes v ON {KnownByVote}
         JOIN approval_requests q ON q.id = n.approval_id
-        """;
-
-    /// <summary>The vote is looked up for each notification, because a join could read all votes of a person who casts many.</summary>
-    private const string Unread = $"""
-        n.resolved_at IS NULL AND NOT EXISTS (SELECT 1 FROM notification_reads r WHERE r.notification_id = n.id AND r.principal = @self)
-          AND (SELECT v.at FROM approval_votes v WHERE {KnownByVote}) IS NULL
         """;
 
     private readonly SqlDialect dialect = database.Dialect;
@@ -47,6 +40,33 @@ internal sealed class NotificationStore(SqlDatabase database) : INotificationSto
 
     /// <summary>The in-app notifications of a reader, including those that failed because nobody was known for the recipient at that time.</summary>
     private string Mine => $"n.channel = 'in-app' AND n.recipient {dialect.In("@names")} AND n.status <> 'dropped'";
+
+    private string Columns => $"""
+        n.id, n.approval_id, n.event, n.recipient, q.title, n.created_at, {ResolvedAt} AS resolved_at,
+          coalesce(
+            (SELECT min(r.read_at) FROM notification_reads r WHERE r.notification_id = n.id AND r.principal = @self),
+            CASE WHEN v.at < n.created_at THEN n.created_at ELSE v.at END, {RedundantSince}, {ResolvedAt}) AS read_at
+        """;
+
+    /// <summary>The vote is looked up for each notification, because a join could read all votes of a person who casts many.</summary>
+    private string Unread => $"""
+        n.resolved_at IS NULL AND NOT EXISTS (SELECT 1 FROM notification_reads r WHERE r.notification_id = n.id AND r.principal = @self)
+          AND (SELECT v.at FROM approval_votes v WHERE {KnownByVote}) IS NULL AND {RedundantSince} IS NULL
+        """;
+
+    /// <summary>
+    /// A request for a vote counts as it does in the inbox: once, however many reminders follow, and not for a requester who cannot vote.
+    /// IS TRUE makes the planner search by request instead of by recipient or requester.
+    /// </summary>
+    private string RedundantSince => $"""
+        CASE WHEN n.asks THEN coalesce(
+          (SELECT n.created_at FROM approval_requests o
+           WHERE o.id = n.approval_id AND (o.requester = @self AND NOT o.allow_self_approval) IS TRUE),
+          (SELECT later.created_at FROM approval_notifications later
+           WHERE later.approval_id = n.approval_id AND later.version > n.version AND later.asks AND later.status <> 'dropped'
+             AND (later.channel = 'in-app' AND later.resolved_at IS NULL AND later.recipient {dialect.In("@names")}) IS TRUE
+           ORDER BY later.version LIMIT 1)) END
+        """;
 
     /// <summary>For a reader with the name <c>@self</c>, whom the recipients <c>@names</c> include. Kept, because every open page asks often.</summary>
     internal string CountUnreadSql => countUnreadSql ??=

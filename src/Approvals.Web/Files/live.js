@@ -156,7 +156,8 @@ async function run() {
     const news = { moved, everything, told };
     [moved, everything, told] = [new Map(), false, false];
     try {
-      if (news.told || [...news.moved.values()].some(({ types }) => types.includes("decided"))) showUnread();
+      const closesStage = ({ types }) => types.includes("decided") || types.includes("stage-opened");
+      if (news.told || [...news.moved.values()].some(closesStage)) showUnread();
       showWaiting();
       await Promise.all([renewReview(news), renewBatch(news), renewList(news), renewResult(news), renewWhole(news)]);
       trouble = 0;

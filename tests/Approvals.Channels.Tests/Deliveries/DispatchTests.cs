@@ -181,7 +181,7 @@ public abstract class DispatchTests(string provider) : IAsyncLifetime
         log.Where(delivery => delivery is { Channel: "email", Event: "requested" }).ShouldAllBe(delivery => delivery.Status == DeliveryStatus.Dropped);
         slack.Messages.Where(message => message.Event == NotificationKind.Decided && message.Recipient.EndsWith("example.com", StringComparison.Ordinal))
             .ShouldAllBe(message => message.Reference == "ts-1");
-        (await node.Notifications.ListAsync(SomeRequests.Bob, true, 10, null, default)).Select(notification => notification.Event).ShouldBe(["decided"]);
+        (await node.Notifications.ListAsync(SomeRequests.Bob, true, 10, null, default)).ShouldBeEmpty("the request no longer needs him");
         (await node.Notifications.ListAsync(SomeRequests.Bob, false, 10, null, default)).Single(notification => notification.Event == "requested").ResolvedAt.ShouldNotBeNull();
     }
 

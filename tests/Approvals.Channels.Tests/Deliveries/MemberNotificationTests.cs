@@ -180,6 +180,41 @@ public sealed class MemberNotificationTests : IAsyncLifetime
             .ShouldBe([Bob.Self.Text, .. Enumerable.Repeat(Cleo.Self.Text, delegations)], ignoreOrder: true);
     }
 
+    [Fact]
+    public async Task Nothing_fails_if_one_member_is_the_requester_and_the_other_is_away_with_a_delegate()
+    {
+        var farah = Some.Person("farah@example.com", Roles.Approver | Roles.Requester, "finance");
+        var gus = Some.Person("gus@example.com", Roles.Approver, "finance");
+        await StartAsync(MemberNode.Defaults, farah, gus, Cleo);
+        var now = TimeProvider.System.GetUtcNow();
+        var away = new OutOfOfficePeriod(now.AddDays(-1), now.AddDays(1), Cleo.Self.Text);
+        await Node.Preferences.PutAsync(gus.Self, new PersonalPreferences(OutOfOffice: away), default);
+        await Node.Services.GetRequiredService<AccessCache>().CommittedAsync();
+        var id = Guid.CreateVersion7();
+        var request = Request(1, Principal.Group("finance")) with { Requester = farah.Self, NotifyChannels = ["in-app", "email", "slack"] };
+
+        await Node.AskAsync(id, new Domain.ApprovalCommand.Create(farah, request, MinimumPolicy.None));
+
+        (await SettledAsync(id, "delegated")).ShouldNotContain(delivery => delivery.Status == DeliveryStatus.Failed);
+        site.Email.Messages.ShouldHaveSingleItem().Destination.ShouldBe("cleo@example.com");
+        (await Node.Notifications.CountUnreadAsync(gus, default)).ShouldBe(0);
+    }
+
+    [Fact]
+    public async Task Member_who_has_approved_is_notified_of_a_comment_on_every_channel()
+    {
+        await StartAsync(MemberNode.Defaults, Ann, Cleo);
+        var id = await Node.CreateAsync(Request(2, Security) with { NotifyChannels = ["in-app", "email", "slack"] });
+        await Node.AskAsync(id, Some.Approve(Ann));
+
+        await Node.AskAsync(id, new Domain.ApprovalCommand.AddComment(Cleo, "Stop, wrong account"));
+
+        (await SettledAsync(id, "commented"))
+            .Where(delivery => delivery is { Event: "commented", Recipient: "user:ann@example.com", Status: DeliveryStatus.Sent })
+            .Select(delivery => delivery.Channel)
+            .ShouldBe(["in-app", "email", "slack"], ignoreOrder: true);
+    }
+
     private async Task StartAsync(ChannelsOptions options, params Caller[] members)
     {
         site = await MemberNode.StartAsync(options);

@@ -1,7 +1,10 @@
 using Approvals.Application.People;
 using Approvals.Channels.Tests.Support;
+using Approvals.Domain;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
 using Approvals.Storage;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -95,7 +98,54 @@ public abstract class NotificationStoreTests(string provider) : IAsyncLifetime
         (await node.Notifications.CountUnreadAsync(SomeRequests.Bob, default)).ShouldBe(0, "the decision is his own");
         (await node.Notifications.ListAsync(SomeRequests.Bob, true, 10, null, default)).ShouldBeEmpty();
         var cleo = Some.Person("cleo@example.com", Roles.Approver, "security");
-        (await node.Notifications.CountUnreadAsync(cleo, default)).ShouldBe(1, "it is news to others");
-        (await node.Notifications.MarkAllReadAsync(cleo, null, default)).ShouldBe(1);
+        (await node.Notifications.CountUnreadAsync(cleo, default)).ShouldBe(0, "the request no longer needs her");
+        (await UnreadAsync(cleo)).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Request_is_unread_once_for_each_member_whose_vote_it_needs()
+    {
+        await AddBobToSecurityAsync();
+        var security = Principal.Group("security");
+        var cleo = Some.Person("cleo@example.com", Roles.Approver, "security");
+        var dan = Some.Person("dan@example.com", Roles.Approver, "security");
+        var rita = Some.Person("rita@example.com", Roles.Approver | Roles.Requester, "security");
+        var request = SomeRequests.Of([security], "in-app") with
+        {
+            Requester = rita.Self,
+            Stages = [new Stage("first", [new Rule([security], 2)]), new Stage("second", [new Rule([SomeRequests.Ann.Self], 1)])],
+        };
+        var id = Guid.CreateVersion7();
+
+        await NotifyAsync(new ApprovalCommand.Create(rita, request, MinimumPolicy.None), "requested");
+        (await UnreadAsync(rita)).ShouldBeEmpty("she cannot vote on her own request");
+
+        await NotifyAsync(Some.Approve(SomeRequests.Bob), "voteCast");
+        await NotifyAsync(new ApprovalCommand.Remind(rita), "reminder");
+        (await UnreadAsync(SomeRequests.Bob)).ShouldBeEmpty("he has voted");
+        (await UnreadAsync(dan)).ShouldBe(["reminder"]);
+
+        await NotifyAsync(Some.Approve(cleo), "stageOpened");
+        (await UnreadAsync(dan)).ShouldBeEmpty("his stage has closed");
+        (await UnreadAsync(SomeRequests.Ann)).ShouldBe(["stageOpened"]);
+
+        await NotifyAsync(Some.Approve(SomeRequests.Ann), "decided");
+        (await UnreadAsync(dan)).ShouldBeEmpty();
+        (await UnreadAsync(rita)).ShouldBe(["decided"]);
+
+        async Task NotifyAsync(ApprovalCommand command, string kind)
+        {
+            await node.AskAsync(id, command);
+            await node.LogAsync(id, all => all.Any(delivery => delivery.Event == kind));
+        }
+    }
+
+    /// <summary>Returns the unread events, and checks that the count and both lists agree.</summary>
+    private async Task<string[]> UnreadAsync(Caller reader)
+    {
+        var unread = await node.Notifications.ListAsync(reader, true, 10, null, default);
+        (await node.Notifications.ListAsync(reader, false, 10, null, default)).Where(item => item.ReadAt is null).ShouldBe(unread);
+        (await node.Notifications.CountUnreadAsync(reader, default)).ShouldBe(unread.Count);
+        return [.. unread.Select(item => item.Event)];
     }
 }

@@ -216,6 +216,62 @@ public sealed class DeliveryPlannerTests
         plan.Obsolete.ShouldBeEmpty();
     }
 
+    [Theory]
+    [InlineData(NotificationKind.VoteCast)]
+    [InlineData(NotificationKind.VoteRetracted)]
+    [InlineData(NotificationKind.StageOpened)]
+    public void Progress_updates_the_cards_of_shared_channels_and_non_voters_without_a_new_message(NotificationKind kind)
+    {
+        var voted = Given(Requested(Request(quorum: 2, from: [Security])), Approved(Ann.In(Security))).Approval!;
+        string[] readers = ["group:security", "user:ann", "user:carl"];
+        var cards = readers.Select(name => DeliveryBefore("slack", DeliveryStatus.Sent) with { Recipient = name, Destination = name });
+
+        var plan = new DeliveryPlanner(new FixedDirectory()).Plan(MessageOf(voted, kind, ["slack"]) with { Earlier = [.. cards] });
+
+        NotificationRelevance.ChangesEarlierMessages(kind).ShouldBeTrue();
+        plan.Deliveries.Select(delivery => delivery.Destination).ShouldBe(readers);
+        plan.Deliveries.ShouldAllBe(delivery => delivery.UpdateOnly && delivery.Status == DeliveryStatus.Pending);
+    }
+
+    [Theory]
+    [InlineData(NotificationKind.Decided, "user:carl", 0, true)]
+    [InlineData(NotificationKind.Decided, "group:security", 0, true)]
+    [InlineData(NotificationKind.Decided, "user:rita", 0, false)]
+    [InlineData(NotificationKind.VoteCast, "user:rita", -1, true)]
+    [InlineData(NotificationKind.VoteCast, "service:ci", -1, false)]
+    [InlineData(NotificationKind.VoteCast, "user:ann", -1, false)]
+    [InlineData(NotificationKind.Commented, "user:carl", -1, true)]
+    [InlineData(NotificationKind.Commented, "user:carl", 1, false)]
+    [InlineData(NotificationKind.Commented, "user:ann", -1, false)]
+    [InlineData(NotificationKind.Revoked, "user:carl", 1, false)]
+    [InlineData(NotificationKind.ResultReported, "user:ann", 1, false)]
+    public void Approval_resolves_the_same_notifications_whether_they_are_planned_before_or_after_it(
+        NotificationKind kind, string recipient, int minutesAfter, bool isResolved)
+    {
+        var approved = Given(Requested(Request(quorum: 2)), Approved(Ann)).When(Approve(Bob)).Decision();
+        var at = approved.Decision.At.AddMinutes(minutesAfter);
+        var sent = DeliveryBefore("in-app", DeliveryStatus.Sent);
+        var earlier = sent with { Event = kind, Recipient = recipient, IsVoteRequest = false, CreatedAt = at };
+        var planner = new DeliveryPlanner(new FixedDirectory());
+
+        planner.Plan(MessageOf(approved, NotificationKind.Decided, []) with { Earlier = [earlier] })
+            .Resolved.Contains(earlier.Id).ShouldBe(isResolved);
+        planner.Plan(MessageOf(approved, kind, ["in-app"], recipient) with { CreatedAt = at })
+            .Deliveries[0].IsResolved.ShouldBe(isResolved);
+    }
+
+    [Theory]
+    [InlineData(Cause.Override)]
+    [InlineData(Cause.Timeout)]
+    public void Approval_without_the_required_votes_stays_unread_for_the_approvers(Cause cause)
+    {
+        var approved = Given(Requested()).When(Approve(Bob)).Decision();
+        var bypassed = approved with { Decision = approved.Decision with { Cause = cause } };
+
+        new DeliveryPlanner(new FixedDirectory()).Plan(MessageOf(bypassed, NotificationKind.Decided, ["in-app"], "user:ann"))
+            .Deliveries.ShouldHaveSingleItem().IsResolved.ShouldBeFalse();
+    }
+
     [Fact]
     public void Configured_member_of_a_group_is_asked_until_the_member_has_voted()
     {
@@ -283,6 +339,7 @@ public sealed class DeliveryPlannerTests
         Status = status,
         IsVoteRequest = true,
         IsLeased = false,
+        CreatedAt = Start,
     };
 
     private static string[] Planned(OutboxMessage message, FixedDirectory? directory = null) =>

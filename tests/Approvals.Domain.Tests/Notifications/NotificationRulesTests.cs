@@ -69,8 +69,34 @@ public sealed class NotificationRulesTests
     {
         var asked = Requested(TwoStages);
         RecipientsOf(Given(asked).When(Comment(Rita)), NotificationKind.Commented).ShouldBe(["user:ann", "user:carl", "group:security"]);
-        RecipientsOf(Given(asked, Approved(Ann)).When(Comment(Carl)), NotificationKind.Commented).ShouldBe(["group:security", "user:rita"]);
+        RecipientsOf(Given(asked, Approved(Ann)).When(Comment(Carl)), NotificationKind.Commented)
+            .ShouldBe(["user:ann", "group:security", "user:rita"]);
         RecipientsOf(Given(asked, Approved(Ann)).When(Comment(Ann)).When(Comment(Rita)), NotificationKind.Commented).ShouldBe(["user:ann", "user:carl", "group:security"]);
+    }
+
+    [Fact]
+    public void Comment_notifies_a_voter_only_while_the_vote_can_be_retracted()
+    {
+        RecipientsOf(Given(Requested(Request(quorum: 2, from: [])), Approved(Ann)).When(Comment(Carl)), NotificationKind.Commented)
+            .ShouldBe(["user:ann", "user:rita"]);
+        RecipientsOf(Given(Requested(TwoStages), Approved(Ann)).When(Approve(Carl)).When(Comment(Rita)), NotificationKind.Commented)
+            .ShouldBe(["group:legal"]);
+    }
+
+    [Fact]
+    public void Vote_that_opens_a_stage_notifies_the_requester_and_the_initiator_once() =>
+        NotificationsOf(Given(Requested(TwoStages with { Initiator = Bob.Self }), Approved(Ann)).When(Approve(Carl)))
+            .Select(notification => $"{notification.Kind} {notification.Recipient}")
+            .ShouldBe(["StageOpened group:legal", "StageOpened user:rita", "StageOpened user:bob"]);
+
+    [Fact]
+    public void Out_of_office_delegation_notifies_only_the_delegate()
+    {
+        var scenario = Given(Requested(TwoStages with { Initiator = Bob.Self })).When(DelegateTo(Ann, Dora));
+        var recorded = scenario.Journal[^1];
+        var automatic = recorded with { Event = (ApprovalEvent.Delegated)recorded.Event with { Automatic = true } };
+
+        NotificationRules.For(scenario.Approval!, automatic).ShouldHaveSingleItem().Recipient.ShouldBe("user:dora");
     }
 
     [Fact]

@@ -30,7 +30,7 @@ public abstract class PolicyAnnouncementTests(SharedServices services)
         var items = await announcements.ListAsync(reader, 9, default);
         items.Select(item => PolicyOf(item).Verb).ShouldBe(["deleted", "changed"]);
         var page = WebUtility.HtmlDecode((await Service.GetAsync(member, "/notifications")).Expect(200).Text);
-        page.ShouldContain("requireMinApprovers: 2 → 1");
+        page.ShouldContain("Required approvals: 2 → 1");
         await announcements.MarkReadAsync(reader, items[0].Change, default);
         (await announcements.CountUnreadAsync(reader, default)).ShouldBe(1);
         (await announcements.ListAsync(reader with { Groups = [] }, 9, default)).ShouldBeEmpty();

@@ -180,7 +180,7 @@ public sealed partial class GroupMemberTests(GroupMemberTests.Site site) : IClas
 
         Mails().Select(mail => mail.To).ShouldBe([jo.Email, kai.Email], ignoreOrder: true);
         Mails().First().Subject.ShouldStartWith("root");
-        Mails().First().Text.ShouldContain("""approvers: ["group:treasury"] → ["user:kai@example.com"]""");
+        Mails().First().Text.ShouldContain("approvers: group:treasury → user:kai@example.com");
         Mails().First().Text.ShouldContain("https://approvals.example.com/notifications#policy-changes");
 
         IEnumerable<Mail> Mails() => site.Mails.Where(mail => mail.Subject.EndsWith("the policy payouts", StringComparison.Ordinal));

@@ -51,9 +51,36 @@ public sealed class NotificationPageTests(SharedBrowserTestHost shared)
         await Eventually.Async(async () => await UnreadAsync(kim) == 1, because: "the request is not told");
         (await kim.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/approve")).Status.ShouldBe(200);
         await Eventually.Async(async () => (await lou.GetAsync("/notifications")).Text.Contains("data-outcome=\"approved\"", StringComparison.Ordinal), because: "the group is not told of the decision");
-        (await UnreadAsync(lou)).ShouldBe(1, "the decision is news");
+        (await UnreadAsync(lou)).ShouldBe(0, "the request no longer needs her");
+        (await lou.GetAsync("/notifications")).Text.ShouldNotContain("Mark as read: Ask the group");
+        (await UnreadAsync(cas)).ShouldBe(1, "the requester is waiting for the decision");
         (await UnreadAsync(kim)).ShouldBe(0, "it is her own");
         (await kim.GetAsync("/notifications?unread=true")).Text.ShouldContain("No unread notifications");
+    }
+
+    [Fact]
+    public async Task Policy_change_is_described_without_JSON()
+    {
+        using var pia = await site.SignedInAsync("pia-told@company.com");
+        using var root = await site.SignedInAsync("root-told@company.com", "operator");
+        foreach (var (timeoutMs, label) in new[] { (3_600_000, "Ticket"), (7_200_000, "Issue") })
+        {
+            var policy = new
+            {
+                requesters = new[] { "service:worded-told" },
+                approvers = new[] { "user:pia-told@company.com" },
+                inputs = new[] { new { name = "ticket", type = "string", label } },
+                timeoutMs,
+            };
+            var saved = await root.CallAsync(HttpMethod.Put, "/api/policies/worded-told", policy);
+            saved.Status.ShouldBeLessThan(300, saved.Text);
+        }
+
+        await Eventually.Async(async () => (await pia.GetAsync("/notifications")).Text.Contains("worded-told", StringComparison.Ordinal));
+        var page = WebUtility.HtmlDecode((await pia.GetAsync("/notifications")).Text);
+        page.ShouldContain("Time to decide: 1 h → 2 h");
+        page.ShouldContain("label: Ticket → Issue");
+        page.ShouldNotContain("\"ticket\"");
     }
 
     private static async Task<string> AskAsync(BrowserClient person, string title, string approver)

@@ -36,8 +36,10 @@ public sealed class PostgresNotificationPlanTests
             new { names = NotificationRecipients.Of(reader).ToArray(), self = reader.Self.Text }, row => row.GetString(0), default));
         plan.ShouldContain("approval_notifications_unresolved");
         plan.ShouldContain("approval_votes_pkey");
-        // The requests are looked up only for a decision after a vote, and here there are none.
-        plan.Replace("Seq Scan on approval_requests d (never executed)", "", StringComparison.Ordinal).ShouldNotContain("Seq Scan", Case.Insensitive, plan);
+        // The table of requests is empty, and none of these notifications needs it.
+        plan.Replace("Seq Scan on approval_requests d (never executed)", "", StringComparison.Ordinal)
+            .Replace("Seq Scan on approval_requests o (never executed)", "", StringComparison.Ordinal)
+            .ShouldNotContain("Seq Scan", Case.Insensitive, plan);
     }
 
     [Fact]
