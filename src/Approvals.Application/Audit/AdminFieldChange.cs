@@ -29,6 +29,9 @@ public sealed partial record AdminFieldChange(string Field, string Before, strin
         ];
     }
 
+    /// <summary>False if an absent field became null, or the reverse.</summary>
+    public bool HasValue() => Before is not (NotSet or Null) || After is not (NotSet or Null);
+
     public override string ToString() => $"{Field}: {Before} → {After}";
 
     private static AdminFieldChange Of(string path, Value? before, Value? after)

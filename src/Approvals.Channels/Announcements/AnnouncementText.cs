@@ -37,11 +37,15 @@ public static class AnnouncementText
         : ["You're receiving this because you are or were an admin approver, and a deactivation needs no approval."];
 
     /// <summary>One line for each value that changed within a field, as in the administration log.</summary>
-    public static IReadOnlyList<string> ChangedValues(PolicyFieldChange change) =>
-    [
-        .. AdminFieldChange.Between(StateOf(change.Field, change.Before), StateOf(change.Field, change.After))
-            .Select(value => SafeText.Line($"{Credentials.Mask(value.Field)}: {Mask(value, value.Before)} → {Mask(value, value.After)}")),
-    ];
+    public static IReadOnlyList<string> ChangedValues(PolicyFieldChange change)
+    {
+        var values = AdminFieldChange.Between(StateOf(change.Field, change.Before), StateOf(change.Field, change.After));
+        // A new item would otherwise list every optional field that it does not use.
+        if (values.Any(value => value.HasValue()))
+            values = [.. values.Where(value => value.HasValue())];
+        var lines = values.Select(value => $"{Credentials.Mask(value.Field)}: {Mask(value, value.Before)} → {Mask(value, value.After)}");
+        return [.. lines.Select(line => SafeText.Line(line))];
+    }
 
     /// <summary>A long change is named but not shortened, because its two values could then look equal.</summary>
     private static string Line(PolicyFieldChange change)
