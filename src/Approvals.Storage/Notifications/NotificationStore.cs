@@ -45,7 +45,7 @@ internal sealed class NotificationStore(SqlDatabase database) : INotificationSto
         n.id, n.approval_id, n.event, n.recipient, q.title, n.created_at, {ResolvedAt} AS resolved_at,
           coalesce(
             (SELECT min(r.read_at) FROM notification_reads r WHERE r.notification_id = n.id AND r.principal = @self),
-            CASE WHEN v.at < n.created_at THEN n.created_at ELSE v.at END, {RedundantSince}, {ResolvedAt}) AS read_at
+            v.at, {RedundantSince}, {ResolvedAt}) AS read_at
         """;
 
     /// <summary>The vote is looked up for each notification, because a join could read all votes of a person who casts many.</summary>
