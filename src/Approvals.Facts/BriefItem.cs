@@ -19,6 +19,8 @@ public sealed record BriefItem(string Label, BriefValue Value, string? Pointer)
         if (ValueText.Moment(fact.Value) is { } at)
             return new BriefItem(fact.Name, new BriefValue.Moment(at), fact.Pointer);
         var (text, label) = FactText.Of(fact.Value);
+        if (fact is { Pointer: "/ci/commit", Value.ValueKind: JsonValueKind.String })
+            text = ValueText.Commit(text);
         return new BriefItem(fact.Name, new BriefValue.Plain(fact.Value.ValueKind == JsonValueKind.Number ? ValueText.Number(text, fact.Name) : text, label), fact.Pointer);
     }
 }

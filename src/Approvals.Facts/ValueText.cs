@@ -8,6 +8,8 @@ namespace Approvals.Facts;
 /// <summary>Numbers, amounts, dates and durations as people write them. No digit is lost or added in value.</summary>
 public static partial class ValueText
 {
+    internal const int ShortCommit = 12;
+
     /// <summary>From so many digits on a number is grouped, because years, ports and versions have fewer.</summary>
     private const int DigitsToGroup = 5;
 
@@ -23,6 +25,9 @@ public static partial class ValueText
     /// <param name="number">As JSON writes it.</param>
     /// <param name="name">The name of the member that has the value.</param>
     public static string Number(string number, string name) => Names.Contains(LastWord(name)) ? number : Group(number, DigitsToGroup);
+
+    /// <summary>Abbreviates a full Git commit ID. Any other text is returned unchanged.</summary>
+    public static string Commit(string text) => text.Length is 40 or 64 && text.All(char.IsAsciiHexDigit) ? text[..ShortCommit] : text;
 
     /// <summary>An amount with its currency: <c>2,340 EUR</c>. Null if the value is no amount.</summary>
     public static string? Money(JsonElement value, string? currency)

@@ -28,6 +28,8 @@ public sealed record FactText(string Text, string? Label)
     {
         JsonValueKind.String => OfText(value.GetString()!, isOneLine),
         JsonValueKind.Object or JsonValueKind.Array => OfJson(value),
+        JsonValueKind.True => new FactText("Yes", null),
+        JsonValueKind.False => new FactText("No", null),
         _ => new FactText(value.GetRawText(), null),
     };
 

@@ -26,8 +26,8 @@ public sealed record Artifact(ArtifactKind Kind, IReadOnlyList<ArtifactBlock> Bl
         init => field = [.. value.Select(mark => mark with { Label = HiddenCharacters.MarkLine(mark.Label) })];
     } = [];
 
-    /// <summary>The keyword of each SQL statement that the warnings and notes count, so that a larger artifact can add them up.</summary>
-    internal IReadOnlyList<string> Statements { get; init; } = [];
+    /// <summary>The SQL statements that the warnings and notes count, so that a larger artifact can add them up.</summary>
+    internal IReadOnlyList<SqlStatement> Statements { get; init; } = [];
 
     /// <summary>Single-line values above the blocks, such as a tool's name or an email's subject.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Fields { get; init; } = [];

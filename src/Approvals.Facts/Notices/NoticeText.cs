@@ -4,10 +4,8 @@ namespace Approvals.Facts.Notices;
 
 internal static class NoticeText
 {
-    private const int LongestQuotation = 300;
-
-    /// <summary>The end of a sentence that quotes a reason or comment.</summary>
-    public static string Quotation(string? text) => string.IsNullOrWhiteSpace(text) ? "." : $": “{Line(text, LongestQuotation)}”";
+    /// <summary>The end of a sentence that quotes a whole reason or comment. A place that shortens it cannot offer Approve.</summary>
+    public static string Quotation(string? text) => string.IsNullOrWhiteSpace(text) ? "." : $": “{Line(text, int.MaxValue)}”";
 
     /// <summary>A user's text as one short line, without secrets or hidden characters.</summary>
     public static string Line(string text, int length, string ellipsis = "…")

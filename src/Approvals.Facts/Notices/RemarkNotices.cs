@@ -34,7 +34,8 @@ public sealed class RemarkNotices
         foreach (var remark in shown)
         {
             var statement = $"{names.Text(remark.By)} {remark.Verb}";
-            yield return new(statement) { At = remark.At, Detail = NoticeText.Quotation(remark.Text), IsInTimeline = true };
+            var detail = NoticeText.Quotation(remark.Text);
+            yield return new(statement) { At = remark.At, Detail = detail, IsInTimeline = true, IsWarning = !remark.IsRoutine };
         }
 
         if (hidden > 0)
@@ -61,8 +62,8 @@ public sealed class RemarkNotices
         var chain = DelegationChain.Of(approval);
         return chain.Active
             .Where(made => made.Reason is not (null or OutOfOfficeDelegation.Reason) && isReader(chain.HolderOf(made.From)))
-            .Select(made => new Remark(made.From, "had their vote delegated", made.At, made.Reason, IsRejection: false));
+            .Select(made => new Remark(made.From, "had their vote delegated", made.At, made.Reason, IsRejection: false, IsRoutine: true));
     }
 
-    private sealed record Remark(Principal By, string Verb, DateTimeOffset At, string? Text, bool IsRejection);
+    private sealed record Remark(Principal By, string Verb, DateTimeOffset At, string? Text, bool IsRejection, bool IsRoutine = false);
 }

@@ -15,6 +15,12 @@ public sealed record RequestNotice(string Statement)
     /// <summary>True if the notice quotes a vote or comment of the request itself, which its own page already shows.</summary>
     public bool IsInTimeline { get; init; }
 
+    /// <summary>False for routine information, such as the reason for a delegation.</summary>
+    public bool IsWarning { get; init; } = true;
+
+    /// <summary>What has changed since the <see cref="Related"/> request; null if the notice compares nothing.</summary>
+    public RequestChanges? Changes { get; init; }
+
     /// <param name="writeTime">Writes a time in the reader's time zone.</param>
     public string Text(Func<DateTimeOffset, string> writeTime) => Statement + (At is { } at ? " on " + writeTime(at) : "") + Detail;
 }

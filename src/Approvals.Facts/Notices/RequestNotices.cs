@@ -1,10 +1,7 @@
-using System.Text.Json;
 using Approvals.Common.Json;
-using Approvals.Common.Text;
 using Approvals.Domain;
-using Approvals.Domain.Context;
 using Approvals.Domain.Principals;
-using Approvals.Facts.Secrets;
+using Approvals.Domain.Reporting;
 
 namespace Approvals.Facts.Notices;
 
@@ -16,7 +13,7 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     public const string PreviousTag = "previous-request";
 
     private const int LongestValue = 40;
-    private const int MostChanges = 3;
+    private const int MostNames = 3;
 
     /// <summary>The rejection to show. A later approval of the same request has settled it.</summary>
     public Approval.Decided? Rejection => field ??= Known.OfType<Approval.Decided>()
@@ -31,7 +28,8 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     /// <param name="departed">The user who started the request, if they have been deactivated.</param>
     public IReadOnlyList<RequestNotice> List(Principal? departed, ShownNames names, CancellationToken cancellationToken)
     {
-        RequestNotice?[] notices = [Rejected(names, cancellationToken), Revoked(), Newer(), ChangedRun(), Departed(departed, names)];
+        RequestNotice?[] notices =
+            [Rejected(names, cancellationToken), Revoked(), AlreadyRan(), Newer(), ChangedRun(), Departed(departed, names)];
         return [.. notices.OfType<RequestNotice>()];
     }
 
@@ -44,16 +42,6 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
         return [new RequestNotice("Recent changes were lost when the database was restored") { At = restoredAt, Detail = Detail }];
     }
 
-    private static string ValueOf(JsonElement? value) =>
-        value is { } present ? NoticeText.Line(FactText.Of(present, isOneLine: true).Text, LongestValue) : "nothing";
-
-    /// <summary>Values that differ only after their shortened part must not look equal.</summary>
-    private static string ChangeOf(Fact fact)
-    {
-        var name = NoticeText.Line(fact.Name, LongestValue);
-        return ValueOf(fact.Before) == ValueOf(fact.Now) ? name : $"{name} from {ValueOf(fact.Before)} to {ValueOf(fact.Now)}";
-    }
-
     private RequestNotice? Rejected(ShownNames names, CancellationToken cancellationToken)
     {
         if (Rejection is not { Decision: var decision } rejected)
@@ -61,10 +49,12 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
         var subject = IsIdentical(rejected) ? "The same request" : "An earlier version of this request";
         if (!mayRead(rejected))
             return IsIdentical(rejected) || IsPrevious(rejected) ? new RequestNotice($"{subject} was rejected before") : null;
-        return new RequestNotice($"{subject} was rejected by {string.Join(", ", decision.By.Take(MostChanges).Select(names.Text))}")
+        var changes = new RequestChanges(approval, rejected, cancellationToken);
+        return new RequestNotice($"{subject} was rejected by {string.Join(", ", decision.By.Take(MostNames).Select(names.Text))}")
         {
             At = decision.At,
-            Detail = NoticeText.Quotation(decision.Reason) + ChangesSince(rejected, cancellationToken),
+            Detail = NoticeText.Quotation(decision.Reason) + string.Concat(changes.Sentences().Select(sentence => " " + sentence)),
+            Changes = changes,
             Related = rejected.Id,
         };
     }
@@ -83,20 +73,24 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
             : notice;
     }
 
-    private string ChangesSince(Approval earlier, CancellationToken cancellationToken)
+    private RequestNotice? AlreadyRan()
     {
-        var masker = new SecretMasker(cancellationToken);
-        var facts = ContextFacts.Of(masker.Mask(approval), masker.Mask(earlier));
-        List<string?> changes =
-        [
-            approval.Request.Title == earlier.Request.Title ? null : "the title",
-            approval.Request.Description == earlier.Request.Description ? null : "the description",
-            .. facts.All.Take(Math.Min(facts.Changed, MostChanges)).Select(ChangeOf),
-            facts.Changed > MostChanges ? Quantity.Of(facts.Changed - MostChanges, "more value") : null,
-            facts.Changed == 0 && approval.Request.ContextHash != earlier.Request.ContextHash ? "the context" : null,
-            RunIdentity.DescribeChange(approval.Request, earlier.Request),
-        ];
-        return changes.TrueForAll(change => change is null) ? "" : $" Changed since then: {string.Join(", ", changes.OfType<string>())}.";
+        var last = Known.OfType<Approval.Decided>()
+            .Where(other => !other.Erased && RunTimeOf(other) is not null)
+            .Where(other => HasSameOrigin(other) && (IsSameAction(other) || RunIdentity.HasSameSql(approval.Request, other.Request)))
+            .MaxBy(RunTimeOf);
+        if (last is null)
+            return null;
+        var subject = IsSameAction(last) ? "This" : "The same SQL";
+        if (!mayRead(last))
+            return new RequestNotice($"{subject} was already started under an earlier approval");
+        var (verb, detail) = last.Result?.Outcome switch
+        {
+            null => ("was already started", ". No result has been reported."),
+            ResultOutcome.Failed => ("already ran", " and failed."),
+            _ => ("already ran", " and succeeded."),
+        };
+        return new RequestNotice($"{subject} {verb}") { At = RunTimeOf(last), Detail = detail, Related = last.Id };
     }
 
     private RequestNotice? Newer()
@@ -109,7 +103,7 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
         var isReadable = mayRead(newer);
         var commit = isReadable ? RunIdentity.CommitOf(newer.Request) : null;
         var subject = commit is not null && commit != RunIdentity.CommitOf(approval.Request)
-            ? $"A newer request of this job, for commit {NoticeText.Line(commit, LongestValue)},"
+            ? $"A newer request of this job, for commit {NoticeText.Line(ValueText.Commit(commit), LongestValue)},"
             : "A newer request of this job";
         return new RequestNotice(newer is Approval.Pending ? $"{subject} is also waiting" : $"{subject} was already approved")
         {
@@ -137,6 +131,8 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     private static RequestNotice? Departed(Principal? starter, ShownNames names) =>
         starter is null ? null : new RequestNotice($"{names.Text(starter)}, who started this request, has been deactivated");
 
+    private static DateTimeOffset? RunTimeOf(Approval.Decided other) => other.CollectedAt ?? other.Result?.At;
+
     private static bool IsApproved(Approval other) =>
         other is Approval.Decided { Erased: false, Revocation: null, Decision.Outcome: Outcome.Approved };
 
@@ -151,6 +147,16 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
         other.Request.ContextHash == approval.Request.ContextHash && HasSameOrigin(other)
         && (other.Request.Title == approval.Request.Title || approval.Request.Context.Parse().Members().Any())
         && RunIdentity.DescribeChange(approval.Request, other.Request) is null;
+
+    /// <summary>Unless the context has a command, the title and the description can be what distinguishes two actions.</summary>
+    private bool IsSameAction(Approval other)
+    {
+        var request = approval.Request;
+        if (!IsIdentical(other) || !request.Context.Parse().Members().Any())
+            return false;
+        var hasSameText = other.Request.Title == request.Title && other.Request.Description == request.Description;
+        return hasSameText || RunIdentity.HasCommand(request);
+    }
 
     private bool IsAlike(Approval other) => HasSameOrigin(other)
         && (other.Request.Title == approval.Request.Title

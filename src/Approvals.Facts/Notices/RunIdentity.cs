@@ -1,5 +1,6 @@
 using Approvals.Common.Json;
 using Approvals.Domain.Requests;
+using Approvals.Facts.Readers;
 using Approvals.Facts.Verification;
 
 namespace Approvals.Facts.Notices;
@@ -7,7 +8,7 @@ namespace Approvals.Facts.Notices;
 /// <summary>Compares the code that two requests come from.</summary>
 public static class RunIdentity
 {
-    private const int ShortCommit = 12;
+    private const int ShortCommit = ValueText.ShortCommit;
     private const int LongestValue = 80;
 
     private static readonly string[] ComparedClaims = ["Commit", "Ref", "Environment"];
@@ -29,6 +30,19 @@ public static class RunIdentity
             var present = now is null ? $"no {name}" : $"{name} {Cut(now, length)}";
             return showsEarlier ? $"{present} instead of {Cut(before, length) ?? "none"}" : present;
         }
+    }
+
+    public static bool HasCommand(ApprovalRequest request) => request.Context.Parse().Member("command").HasValue();
+
+    /// <summary>True if the same command reads the same SQL, even if the checkout or the CI run differs.</summary>
+    internal static bool HasSameSql(ApprovalRequest request, ApprovalRequest other)
+    {
+        var files = request.Context.Parse().Member(CommandFilesReader.Member);
+        return CommandFilesReader.IsSql(files) && ActionOf(request).SequenceEqual(ActionOf(other), StringComparer.Ordinal);
+
+        static IEnumerable<string> ActionOf(ApprovalRequest request) => request.Context.Parse().Members()
+            .Where(member => member.Name is not ("checkout" or "ci"))
+            .Select(member => member.ToString());
     }
 
     /// <summary>The verified commit, or else the one that the context names; null if there is none.</summary>

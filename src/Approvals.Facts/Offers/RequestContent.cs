@@ -29,7 +29,8 @@ public sealed class RequestContent
         var masked = new SecretMasker(cancellationToken).Mask(request);
         var description = readMarkdown(Credentials.Mask(request.Description ?? ""));
         Facts = RequestFacts.OfMasked(masked, cancellationToken);
-        RequestWarnings = [.. notices.Select(notice => notice.Text(at => LocalTime.Text(at, zone))), .. Facts.Warnings];
+        var noticeTexts = notices.ToLookup(notice => notice.IsWarning, notice => notice.Text(at => LocalTime.Text(at, zone)));
+        RequestWarnings = [.. noticeTexts[true], .. Facts.Warnings];
         Description = description.Visible;
         HasTarget = request.Administration?.Target is not null;
         PairedValues = [.. Facts.Highlights.Select(highlight => PairedValueOf(highlight, masked)).OfType<ArtifactFact>()];
@@ -39,6 +40,7 @@ public sealed class RequestContent
             // These come first, because a message that is too long keeps only its first values.
             .. UncheckedRule.ReasonsOf(request).Select(reason => Note("Rejection rule not checked", Credentials.Mask(reason))),
             .. ApproverNotes.OfSources(request).Select(note => Note("Approvers", Credentials.Mask(note))),
+            .. noticeTexts[false].Select(text => Note("Note", text)),
             .. Facts.Highlights.Where(item => item.Value is not BriefValue.Known)
                 .Select(item => NamedValue.Of(item, zone) with { IsHighlight = true }),
             .. description.Hidden.Select(part => Note(part.Key, part.Value)),
@@ -49,7 +51,7 @@ public sealed class RequestContent
 
     public RequestFacts Facts { get; }
 
-    /// <summary>The notices, and the warnings that are not about an artifact.</summary>
+    /// <summary>The notices that warn, and the warnings that are not about an artifact.</summary>
     public IReadOnlyList<string> RequestWarnings { get; }
 
     public Passage Description { get; }
@@ -64,7 +66,7 @@ public sealed class RequestContent
     public IReadOnlyList<ArtifactFact> PairedValues { get; }
 
     /// <summary>
-    /// The unchecked rejection rules, how approvers were chosen, the short highlights, and the description's hidden text.
+    /// The unchecked rejection rules, how approvers were chosen, routine notices, the short highlights, and the description's hidden text.
     /// </summary>
     public IReadOnlyList<NamedValue> KeyValues { get; }
 

@@ -20,7 +20,7 @@ internal static class ArtifactParts
             blocks.AddRange(part.Blocks);
         }
 
-        string[] statements = [.. parts.SelectMany(part => part.Statements)];
+        SqlStatement[] statements = [.. parts.SelectMany(part => part.Statements)];
         var warnings = parts.SelectMany(part => part.Warnings.Except(SqlFindings.WarningsAbout(part.Statements), StringComparer.Ordinal));
         var notes = parts.SelectMany(part => part.Notes.Except(SqlFindings.NotesAbout(part.Statements), StringComparer.Ordinal));
         return new Artifact(kind, blocks)

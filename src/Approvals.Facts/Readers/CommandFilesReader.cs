@@ -2,6 +2,7 @@ using System.Text.Json;
 using Approvals.Common.Json;
 using Approvals.Common.Shell;
 using Approvals.Facts.Artifacts;
+using Approvals.Facts.Sql;
 
 namespace Approvals.Facts.Readers;
 
@@ -29,6 +30,18 @@ internal static class CommandFilesReader
     /// <returns>Null if <see cref="ListNamedFiles"/> has all files.</returns>
     public static Artifact? ReadWithoutNamedFiles(JsonElement list, CancellationToken cancellationToken) =>
         Read([.. list.Items().Where(file => !IsOnlyNamed(file))], cancellationToken);
+
+    /// <summary>True if the list has the command's standard input.</summary>
+    public static bool HasInput(JsonElement list) => list.Items()
+        .Select(file => file.Member("name").AsString() ?? "")
+        .Any(name => name == "-" || name.StartsWith("standard input: ", StringComparison.Ordinal));
+
+    /// <summary>True if the list shows all the code that the command reads, and that code is SQL.</summary>
+    public static bool IsSql(JsonElement list)
+    {
+        var code = list.Items().Where(file => !IsOnlyNamed(file)).ToList();
+        return code.Count > 0 && code.TrueForAll(file => SqlReader.LooksLikeSql(file.Member("content").AsString() ?? ""));
+    }
 
     private static bool IsOnlyNamed(JsonElement file) =>
         file.Member("notShown").AsString() == "it can contain secrets." && !file.Member("runs").IsTrue();
@@ -76,7 +89,7 @@ internal static class CommandFilesReader
     }
 
     private static string HeadingOf(JsonElement file) =>
-        file.Member("commit").AsString() is { } commit ? $"{NameOf(file)} (checkout at commit {commit})" : NameOf(file);
+        file.Member("commit").AsString() is { } commit ? $"{NameOf(file)} (checkout at commit {ValueText.Commit(commit)})" : NameOf(file);
 
     private static string NameOf(JsonElement file) =>
         file.Member("name").GetString() is "-" ? "standard input" : ShellQuoting.QuoteOnOneLine(file.Member("name").GetString()!);

@@ -14,8 +14,19 @@ internal static class RunCoverage
         IReadOnlyList<ArtifactFact> found, JsonElement context, string requester, CancellationToken cancellationToken)
     {
         var described = AddNote(found, context, requester, cancellationToken);
+        if (CommandFilesReader.HasInput(context.Member(CommandFilesReader.Member)))
+            described = [.. described.Select(fact => WithRedirectedInput(fact, context))];
         var isShellLine = context.Member("toolCall").HasValue() || context.Member("command").Items().Any(word => word.AsString() == "-c");
         return isShellLine ? [.. described.Select(WithLimit)] : described;
+    }
+
+    /// <summary>A program whose input is redirected is not interactive. Input that is not shown has its own warning.</summary>
+    private static ArtifactFact WithRedirectedInput(ArtifactFact fact, JsonElement context)
+    {
+        if (fact.Pointer != "/command")
+            return fact;
+        var warnings = fact.Artifact.Warnings.Except(CommandReader.WarningsOf(context.Member("command").Items()), StringComparer.Ordinal);
+        return fact with { Artifact = fact.Artifact with { Warnings = [.. warnings] } };
     }
 
     /// <summary>A shell line can replace a script before it starts it, as in <c>git pull &amp;&amp; ./deploy.sh</c>.</summary>

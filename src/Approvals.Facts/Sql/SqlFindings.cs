@@ -13,7 +13,7 @@ internal static class SqlFindings
     /// <param name="counts">Says whether the statements on a line count; null if all do.</param>
     public static Artifact AddTo(Artifact artifact, string text, IEnumerable<SqlStatement> statements, Func<int, bool>? counts = null)
     {
-        var keywords = new List<string>();
+        var counted = new List<SqlStatement>();
         var marks = new List<ArtifactMark>();
         var line = 1;
         var next = 0;
@@ -23,16 +23,16 @@ internal static class SqlFindings
             next = statement.Start;
             if (counts?.Invoke(line) == false)
                 continue;
-            keywords.Add(statement.Keyword);
+            counted.Add(statement);
             if (statement.IsDestructive)
                 marks.Add(new ArtifactMark(LabelAt(text, statement.Start), 0, line, IsDangerous: true));
         }
 
         return artifact with
         {
-            Statements = keywords,
-            Warnings = [.. WarningsAbout(keywords), .. artifact.Warnings],
-            Notes = [.. NotesAbout(keywords), .. artifact.Notes],
+            Statements = counted,
+            Warnings = [.. WarningsAbout(counted), .. artifact.Warnings],
+            Notes = [.. NotesAbout(counted), .. artifact.Notes],
             Marks = [.. artifact.Marks, .. marks],
         };
     }
@@ -50,22 +50,33 @@ internal static class SqlFindings
         {
             var end = Array.FindIndex(lines, start + 1, line => line is ['@', '@', ..]) is >= 0 and var found ? found : lines.Length;
             var hunk = string.Concat(present[start..end]);
+            var lastEnd = hunk.LastIndexOf(';');
             foreach (var statement in SqlScript.Of(hunk).Statements)
-                statements.Add(statement with { Start = offset + statement.Start });
+            {
+                // The WHERE clause of an unfinished statement can follow the hunk.
+                var updatesEveryRow = statement.UpdatesEveryRow && statement.Start < lastEnd;
+                statements.Add(statement with { Start = offset + statement.Start, UpdatesEveryRow = updatesEveryRow });
+            }
+
             offset += hunk.Length;
             start = end;
         }
 
         var result = AddTo(diff, string.Concat(present), statements, line => lines[line - 1] is ['+', ..]);
-        return result.Statements.Any(SqlStatement.IsDestructiveKeyword)
+        return result.Statements.Any(statement => statement.IsDestructive)
             ? result with { Blocks = [result.Blocks[0] with { IsDangerous = true }] }
             : result;
     }
 
-    public static string[] WarningsAbout(IEnumerable<string> keywords) => Count(keywords.Where(SqlStatement.IsDestructiveKeyword));
+    public static string[] WarningsAbout(IReadOnlyList<SqlStatement> statements)
+    {
+        var removals = Count(statements.Select(statement => statement.Keyword).Where(SqlStatement.IsDestructiveKeyword));
+        var updates = statements.Count(statement => statement.UpdatesEveryRow);
+        return updates == 0 ? removals : [.. removals, $"Updates every row: {Quantity.Of(updates, "UPDATE statement")} without WHERE"];
+    }
 
-    public static string[] NotesAbout(IEnumerable<string> keywords) =>
-        Count(keywords.Where(word => !SqlStatement.IsDestructiveKeyword(word)));
+    public static string[] NotesAbout(IReadOnlyList<SqlStatement> statements) =>
+        Count(statements.Where(statement => !statement.IsDestructive).Select(statement => statement.Keyword));
 
     /// <summary>Such as <c>Contains 2 DROP and 1 DELETE statement</c>.</summary>
     private static string[] Count(IEnumerable<string> keywords)

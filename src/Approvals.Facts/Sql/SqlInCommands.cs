@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using Approvals.Common.Shell;
+using Approvals.Facts.Artifacts;
 
 namespace Approvals.Facts.Sql;
 

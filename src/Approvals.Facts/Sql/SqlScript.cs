@@ -1,3 +1,5 @@
+using Approvals.Facts.Artifacts;
+
 namespace Approvals.Facts.Sql;
 
 /// <summary>The tokens of a SQL text, and the statements in it that destroy or change something.</summary>
@@ -19,7 +21,7 @@ internal sealed record SqlScript(IReadOnlyList<SqlToken> Tokens, IReadOnlyList<S
         var statements = StatementsIn(text, likely.Tokens)
             .Concat(StatementsIn(text, other.Tokens).Where(found => found.Statement.IsDestructive && found.IsAtStart))
             .Select(found => found.Statement);
-        return new SqlScript(likely.Tokens, [.. statements.Distinct().OrderBy(statement => statement.Start)]);
+        return new SqlScript(likely.Tokens, [.. statements.DistinctBy(found => found.Start).OrderBy(statement => statement.Start)]);
     }
 
     /// <param name="readsStrings">True to also read the strings that a statement executes.</param>
@@ -49,9 +51,44 @@ internal sealed record SqlScript(IReadOnlyList<SqlToken> Tokens, IReadOnlyList<S
             var startsLine = index > 0 && text.AsSpan(tokens[index - 1].End..token.Start).Contains('\n');
             var mayStart = isAtStart || startsLine && !isInAlter && !IsInClause(before) || word == "ALTER" && after == "TABLE";
             if (IsDestructive(before, word, after) || mayStart && IsChange(word, after))
-                yield return (new SqlStatement(word == "EXEC" ? "EXECUTE" : word, token.Start), isAtStart);
+            {
+                var statement = new SqlStatement(word == "EXEC" ? "EXECUTE" : word, token.Start);
+                // An executed string can be only the first part of its statement.
+                var updatesEveryRow = readsStrings && word == "UPDATE" && HasNoFilter(words, index);
+                yield return (statement with { UpdatesEveryRow = updatesEveryRow }, isAtStart);
+            }
+
             isInAlter |= word == "ALTER";
         }
+    }
+
+    /// <summary>Reads an UPDATE to its end. A WHERE clause in a subquery does not limit the updated rows.</summary>
+    private static bool HasNoFilter(List<string> words, int update)
+    {
+        var depth = 0;
+        var assigns = false;
+        for (var index = update + 1; index < words.Count && words[index] is not (";" or "UPDATE"); index++)
+        {
+            switch (words[index])
+            {
+                case "(":
+                    depth++;
+                    break;
+                case ")" when depth > 0:
+                    depth--;
+                    break;
+                case "SET":
+                    // The UPDATE clause of a MERGE names no table.
+                    assigns |= index > update + 1;
+                    break;
+                case "WHERE" or "JOIN" or "LIMIT" or "TOP" when depth == 0:
+                    return false;
+                case ")" or "GO" or "SELECT" or "INSERT" or "DELETE" when depth == 0:
+                    return assigns;
+            }
+        }
+
+        return assigns && depth == 0;
     }
 
     private static IEnumerable<SqlStatement> ExecutedIn(string text, SqlToken literal)

@@ -54,7 +54,13 @@ public sealed class VerifiedFacts
 
     /// <summary>The key claims for a message that has too little space for <see cref="KeyClaims"/>.</summary>
     public IReadOnlyList<VerifiedClaim> KeyClaimsWithin(int longestText) =>
-        [.. KeyFacts.Select(fact => VerifiedClaim.Of(fact.Name, fact.Value).Shortened(longestText))];
+        [.. KeyFacts.Select(fact => KeyClaimOf(fact).Shortened(longestText))];
+
+    private static VerifiedClaim KeyClaimOf(Fact fact)
+    {
+        var claim = VerifiedClaim.Of(fact.Name, fact.Value);
+        return fact.Name == "Commit" ? claim with { Text = ValueText.Commit(claim.Text) } : claim;
+    }
 
     private static Fact? Find(IReadOnlyList<Fact> all, string label, string[] pointers) => pointers
         .SelectMany(pointer => all.Where(fact => fact.Pointer == pointer && fact.Value.HasValue() && fact.Value.AsString() is not ""))

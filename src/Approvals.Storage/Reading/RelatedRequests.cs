@@ -1,6 +1,8 @@
+using System.Data.Common;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Facts.Notices;
+using Approvals.Storage.Keys;
 using Approvals.Storage.People;
 
 namespace Approvals.Storage.Reading;
@@ -20,11 +22,10 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
             workflowId = request.WorkflowId ?? "",
             jobId = request.JobId ?? "",
             hash = $"%{request.ContextHash}%",
+            hasCommand = RunIdentity.HasCommand(request),
             previous = Guid.TryParse(request.Tags.GetValueOrDefault(RequestNotices.PreviousTag), out var named) ? named : approval.Id,
         };
-        var found = await database.Lists.QueryAsync(
-            sql, values, row => StateRow.TryRestore(row.GetGuid(0), row.GetString(1), row.GetString(2), null, row.TextOrNull(3)),
-            cancellationToken);
+        var found = await database.Lists.QueryAsync(sql, values, Read, cancellationToken);
         return [.. found.OfType<Approval>()];
     }
 
@@ -53,6 +54,10 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
             UNION SELECT id FROM (
               SELECT id FROM recent WHERE status = 'approved' AND title = @Title ORDER BY decided_at DESC LIMIT 1) approved
             UNION SELECT id FROM (
+              SELECT id FROM recent n WHERE status = 'approved' AND (title = @Title OR @hasCommand)
+                AND (SELECT r.request LIKE @hash FROM approval_requests r WHERE r.id = n.id)
+              ORDER BY decided_at DESC LIMIT 3) repeated
+            UNION SELECT id FROM (
               SELECT id FROM newest n WHERE status = 'pending' AND requester = @requester
                 AND (SELECT {RequestSql.JobOf(dialect)} FROM approval_requests r WHERE r.id = n.id) = @jobId
               ORDER BY id DESC LIMIT 2) waiting
@@ -68,7 +73,14 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
               UNION SELECT * FROM (
                 SELECT {Columns} FROM approval_requests r WHERE r.requester = @requester AND r.decided_at IS NOT NULL
                 ORDER BY r.decided_at DESC, r.id DESC {limit}) own)
-            SELECT id, request, state, remarks FROM approval_requests WHERE id <> @Id AND id {dialect.InQuery(candidates)}
+            SELECT r.id, r.request, r.state, r.remarks, {CollectedDecisions.TimeSql}
+            FROM approval_requests r WHERE r.id <> @Id AND r.id {dialect.InQuery(candidates)}
             """;
+    }
+
+    private static Approval? Read(DbDataReader row)
+    {
+        var approval = StateRow.TryRestore(row.GetGuid(0), row.GetString(1), row.GetString(2), null, row.TextOrNull(3));
+        return approval is null ? null : CollectedDecisions.WithTime(approval, row, 4);
     }
 }

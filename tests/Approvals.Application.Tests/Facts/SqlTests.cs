@@ -35,6 +35,22 @@ public sealed class SqlTests
         (artifact.Kind, artifact.Content(), artifact.Summary, artifact.Warnings.SingleOrDefault()).ShouldBe((ArtifactKind.Sql, sql, null, warning));
     }
 
+    [Theory]
+    [InlineData("UPDATE orders SET paid = 1", true)]
+    [InlineData("update orders set note = 'where' -- where id = 1\n; select 1 where 1", true)]
+    [InlineData("UPDATE a SET b = (SELECT max(c) FROM d WHERE e = 1);", true)]
+    [InlineData("UPDATE a SET b = 1\nUPDATE c SET d = 1 WHERE e = 2", true)]
+    [InlineData("UPDATE a SET b = 1\nGO\nSELECT 1 FROM c WHERE d = 1", true)]
+    [InlineData("UPDATE a SET b = (SELECT 1 FOR UPDATE)\nWHERE c = 2;", false)]
+    [InlineData("UPDATE a SET b = f((1)) WHERE c = 2;", false)]
+    [InlineData("UPDATE a JOIN c ON a.id = c.id SET b = 1;", false)]
+    [InlineData("MERGE INTO a USING b ON a.id = b.id WHEN MATCHED THEN UPDATE SET c = 1;", false)]
+    [InlineData("INSERT INTO a VALUES (1) ON CONFLICT (id) DO\nUPDATE SET b = 1;", false)]
+    [InlineData("EXECUTE 'UPDATE a SET b = 1' || filter;", false)]
+    [InlineData("UPDATE STATISTICS orders;", false)]
+    public void Update_of_every_row_is_a_warning(string sql, bool warns) =>
+        Read.Text(sql, "sql").Warnings.ShouldBe(warns ? ["Updates every row: 1 UPDATE statement without WHERE"] : []);
+
     [Fact]
     public void Keywords_strings_and_comments_are_highlighted()
     {
@@ -73,7 +89,7 @@ public sealed class SqlTests
     [Fact]
     public void Each_destructive_statement_has_a_mark_and_other_changes_are_a_note()
     {
-        var filler = string.Concat(Enumerable.Repeat("UPDATE a SET b = 1;\n", 4_000));
+        var filler = string.Concat(Enumerable.Repeat("UPDATE a SET b = 1 WHERE c;\n", 4_000));
         var artifact = Read.Text($"ALTER TABLE a\n  ALTER COLUMN b TYPE int;\n{filler}ALTER TABLE a DROP COLUMN c; DELETE FROM d;");
         artifact.Marks.ShouldBe([new("ALTER TABLE a DROP COLUMN c", 0, 4_003, true), new("DELETE FROM d", 0, 4_003, true)]);
         artifact.Notes.ShouldBe(["Contains 2 ALTER and 4,000 UPDATE statements"]);

@@ -27,7 +27,7 @@ public sealed class VerifiedFactsTests
         verified.Issuer.ShouldBe("git.example.com:8443");
         LinesOf(verified.KeyClaims).ShouldBe(
         [
-            "Repository: acme/shop", "Ref: refs/heads/main", $"Commit: {PlatformClaims.Commit}",
+            "Repository: acme/shop", "Ref: refs/heads/main", $"Commit: {PlatformClaims.Commit[..12]}",
             "Workflow: acme/shop/.github/workflows/deploy.yml@refs/heads/main", "Actor: octocat", "Event: push", "Environment: production",
         ]);
         verified.Omission.ShouldBe($"{claims.Count - 7} more claims");
@@ -41,7 +41,7 @@ public sealed class VerifiedFactsTests
         gitLab.Heading.ShouldBe("Verified by GitLab");
         LinesOf(gitLab.KeyClaims).ShouldBe(
         [
-            "Repository: acme/shop", "Ref: refs/heads/main", $"Commit: {PlatformClaims.Commit}", "Pipeline ID: 574", "Actor: sample-user",
+            "Repository: acme/shop", "Ref: refs/heads/main", $"Commit: {PlatformClaims.Commit[..12]}", "Pipeline ID: 574", "Actor: sample-user",
             "Event: push",
         ]);
 

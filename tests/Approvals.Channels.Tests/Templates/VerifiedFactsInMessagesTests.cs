@@ -28,7 +28,7 @@ public sealed class VerifiedFactsInMessagesTests
 
         string[] expected =
         [
-            Heading, "token.actions.githubusercontent.com", "acme/shop", "refs/heads/main", PlatformClaims.Commit, "octocat", "push",
+            Heading, "token.actions.githubusercontent.com", "acme/shop", "refs/heads/main", PlatformClaims.Commit[..12], "octocat", "push",
             $"{claims.Count - 6} more claims", "Ref differs from the verified value", "eva@example.com (verified)",
         ];
         expected.Where(part => !text.Contains(part, StringComparison.Ordinal)).ShouldBeEmpty(text);

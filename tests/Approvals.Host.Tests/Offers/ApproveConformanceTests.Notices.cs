@@ -76,7 +76,8 @@ public sealed partial class ApproveConformanceTests
 
         await places.VoteAsync(id, "delegate", new { to = "user:ann@example.com", reason = "Only after the freeze." }, "bob@example.com");
 
-        await ShouldShowAsync(id, "Only after the freeze.");
+        var texts = await ShouldShowAsync(id, "Only after the freeze.");
+        texts.ShouldAllBe(text => !text.Contains('⚠'));
     }
 
     [Fact]
@@ -88,7 +89,7 @@ public sealed partial class ApproveConformanceTests
 
         await places.VoteAsync(newer, "approve", new { });
 
-        await ShouldShowAsync(older, $"A newer request of this job, for commit {OtherCommit}, was already approved");
+        await ShouldShowAsync(older, $"A newer request of this job, for commit {OtherCommit[..12]}, was already approved");
     }
 
     [Fact]

@@ -77,6 +77,9 @@ public sealed class ApprovePlaces : IAsyncLifetime
     public async Task CommentAsync(string token, string id, string text) =>
         (await service.PostAsync(new User("ci", token), $"/api/approvals/{id}/comments", new { text })).Status.ShouldBeInRange(200, 201);
 
+    public async Task ActAsAsync(string token, string id, string action, object body) =>
+        (await service.PostAsync(new User("ci", token), $"/api/approvals/{id}/{action}", body)).Expect(200);
+
     public async Task VoteAsync(string id, string verdict, object body, string voter = Approver) =>
         (await service.PostAsync(User.Of(voter, ["approver"]), $"/api/approvals/{id}/{verdict}", body)).Expect(200);
 

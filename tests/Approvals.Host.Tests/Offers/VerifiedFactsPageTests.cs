@@ -29,7 +29,7 @@ public sealed class VerifiedFactsPageTests(ApprovePlaces places) : IClassFixture
 
         string[] expected =
         [
-            Heading, "token.actions.githubusercontent.com", "acme/shop", "refs/heads/main", PlatformClaims.Commit, "octocat",
+            Heading, "token.actions.githubusercontent.com", "acme/shop", "refs/heads/main", PlatformClaims.Commit[..12], "octocat",
             "Ref differs from the verified value", "./deploy.sh 'eu west' ''", "/srv/shop", "build-7", "plan.bin", sha256,
         ];
         var texts = new List<string> { await places.ReadPageAsync("/approvals/" + id) };

@@ -1,0 +1,123 @@
+using System.Text.Json;
+using Approvals.Common.Checkouts;
+using Approvals.Common.Json;
+using Approvals.Common.Text;
+using Approvals.Domain;
+using Approvals.Domain.Context;
+using Approvals.Domain.Requests;
+using Approvals.Facts.Artifacts;
+using Approvals.Facts.Diffs;
+using Approvals.Facts.Readers;
+using Approvals.Facts.Secrets;
+
+namespace Approvals.Facts.Notices;
+
+/// <summary>Compares a request with an earlier version. Artifacts are compared as approvers see them, with their secrets masked.</summary>
+public sealed class RequestChanges
+{
+    private const int LongestValue = 40;
+    private const int MostListed = 3;
+
+    private readonly List<ChangedText> artifacts = [];
+    private readonly List<string> others = [];
+
+    internal RequestChanges(Approval approval, Approval earlier, CancellationToken cancellationToken)
+    {
+        if (approval.Request.Title != earlier.Request.Title)
+            others.Add("the title");
+        if (approval.Request.Description != earlier.Request.Description)
+            others.Add("the description");
+        if (approval.Request.ContextHash != earlier.Request.ContextHash)
+            CompareContexts(approval, earlier, cancellationToken);
+        if (RunIdentity.DescribeChange(approval.Request, earlier.Request) is { } run)
+            others.Add(run);
+    }
+
+    /// <summary>The changed lines, in one block for each artifact; null if no artifact has changed.</summary>
+    public Artifact? Difference(CancellationToken cancellationToken)
+    {
+        var blocks = artifacts.SelectMany(text => DifferenceOf(text, cancellationToken).BlocksNamed($"Changes to the {text.Name}"));
+        return artifacts.Count == 0 ? null : new Artifact(ArtifactKind.Change, [.. blocks]);
+    }
+
+    internal IEnumerable<string> Sentences()
+    {
+        var names = artifacts.Select(text => text.Name).Distinct(StringComparer.Ordinal);
+        if (artifacts.Count > 0)
+            yield return $"The {string.Join(" and the ", names)} changed.";
+        var label = artifacts.Count > 0 ? "Also changed" : "Changed since then";
+        if (others.Count > 0)
+            yield return $"{label}: {string.Join(", ", others)}.";
+    }
+
+    private void CompareContexts(Approval approval, Approval earlier, CancellationToken cancellationToken)
+    {
+        var masker = new SecretMasker(cancellationToken);
+        var masked = masker.Mask(approval);
+        var maskedEarlier = masker.Mask(earlier);
+        var now = TextsOf(masked.Request, cancellationToken);
+        var before = TextsOf(maskedEarlier.Request, cancellationToken);
+        foreach (var pointer in now.Keys.Union(before.Keys, StringComparer.Ordinal))
+        {
+            var present = now.GetValueOrDefault(pointer);
+            var former = before.GetValueOrDefault(pointer);
+            if (present.Text != former.Text)
+                artifacts.Add(new ChangedText(pointer, present.Name ?? former.Name, former.Text, present.Text));
+        }
+
+        var inArtifacts = new PointerSet(artifacts.Select(text => text.Pointer));
+        var facts = ContextFacts.Of(masked, maskedEarlier);
+        var values = facts.All.Take(facts.Changed).Where(fact => !inArtifacts.Covers(fact.Pointer)).ToList();
+        others.AddRange(values.Take(MostListed).Select(ChangeOf));
+        if (values.Count > MostListed)
+            others.Add(Quantity.Of(values.Count - MostListed, "more value"));
+        if (facts.Changed == 0)
+            others.Add("the context");
+    }
+
+    /// <summary>The displayed text of each artifact and of the checkout, by JSON Pointer.</summary>
+    private static Dictionary<string, (string Name, string? Text)> TextsOf(ApprovalRequest masked, CancellationToken cancellationToken)
+    {
+        var context = masked.Context.Parse();
+        var texts = new Dictionary<string, (string Name, string? Text)>(StringComparer.Ordinal);
+        foreach (var fact in RequestFacts.OfMasked(masked with { Highlights = null }, cancellationToken).Artifacts)
+            texts[fact.Pointer] = (NameOf(fact.Artifact, context), ArtifactText.Of(fact.Artifact));
+        if (CheckoutReport.Read(context.Member(CheckoutReport.Member)) is { } checkout)
+            texts["/" + CheckoutReport.Member] = ("checkout", checkout.Describe(requester: null));
+        return texts;
+    }
+
+    private static string NameOf(Artifact artifact, JsonElement context) => artifact.Kind switch
+    {
+        ArtifactKind.CommandFiles when CommandFilesReader.IsSql(context.Member(CommandFilesReader.Member)) => "SQL",
+        ArtifactKind.Sql or ArtifactKind.Csv or ArtifactKind.Json or ArtifactKind.TerraformPlan or ArtifactKind.Manifest => artifact.Format,
+        _ => artifact.Format.ToLowerInvariant(),
+    };
+
+    private static Artifact DifferenceOf(ChangedText text, CancellationToken cancellationToken)
+    {
+        var size = (text.Before?.Length ?? 0) + (text.Now?.Length ?? 0);
+        return WorkBudget.Run(size, Compare, TooLarge, cancellationToken);
+
+        Artifact Compare(WorkBudget budget)
+        {
+            var output = new SpanWriter(budget);
+            TextDiff.Write(output, text.Before, text.Now, " ", foldsUnchanged: true, budget);
+            return new Artifact(ArtifactKind.Change, [output.ToBlock()]);
+        }
+
+        static Artifact TooLarge() => Artifact.Verbatim(ArtifactKind.Text, "The two versions are too large to compare.");
+    }
+
+    /// <summary>Values that differ only after their shortened part must not look equal.</summary>
+    private static string ChangeOf(Fact fact)
+    {
+        var name = NoticeText.Line(fact.Name, LongestValue);
+        return ValueOf(fact.Before) == ValueOf(fact.Now) ? name : $"{name} from {ValueOf(fact.Before)} to {ValueOf(fact.Now)}";
+    }
+
+    private static string ValueOf(JsonElement? value) =>
+        value is { } present ? NoticeText.Line(FactText.Of(present, isOneLine: true).Text, LongestValue) : "nothing";
+
+    private sealed record ChangedText(string Pointer, string Name, string? Before, string? Now);
+}

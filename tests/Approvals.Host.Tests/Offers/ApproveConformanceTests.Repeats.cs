@@ -1,0 +1,103 @@
+namespace Approvals.Host.Tests.Offers;
+
+// Every place with an Approve button gives true notices and warnings about a command that is sent again.
+public sealed partial class ApproveConformanceTests
+{
+    private const string OneRow = "UPDATE orders SET paid = 1 WHERE id = 7;";
+    private const string EveryRow = "UPDATE orders SET paid = 1;";
+
+    [Theory]
+    [InlineData("failed")]
+    [InlineData("succeeded")]
+    public async Task Earlier_run_is_shown_with_its_result_even_after_another_run(string outcome)
+    {
+        await RunAsync(await AskAsync(outcome, SqlRun(OneRow)), outcome);
+        var texts = await ShouldShowAsync(await AskAsync(outcome, SqlRun(OneRow)), "This already ran on", $"and {outcome}.");
+        texts.ShouldAllBe(text => !text.Contains("Nothing changed"));
+
+        var other = await AskAsync(outcome, SqlRun(OneRow.Replace('7', '8')));
+        (await places.ReadPageAsync("/approvals/" + other)).ShouldNotContain("already ran");
+        await RunAsync(other, "succeeded");
+
+        (await places.ReadPageAsync("/approvals/" + await AskAsync(outcome, SqlRun(OneRow)))).ShouldContain($"and {outcome}.");
+    }
+
+    [Fact]
+    public async Task Same_SQL_is_recognized_at_another_commit()
+    {
+        await RunAsync(await AskAsync("moved", SqlRun(OneRow)), "failed");
+
+        await ShouldShowAsync(await AskAsync("moved", SqlRun(OneRow, "abcdef0")), "The same SQL already ran on", "and failed.");
+    }
+
+    [Fact]
+    public async Task Start_without_a_result_is_shown()
+    {
+        var first = await AskAsync("started", SqlRun(OneRow));
+        await places.VoteAsync(first, "approve", new { });
+        await places.ActAsAsync(Job, first, "collect", new { });
+
+        await ShouldShowAsync(await AskAsync("started", SqlRun(OneRow)), "This was already started on", "No result has been reported.");
+    }
+
+    [Fact]
+    public async Task Request_without_a_context_is_not_called_a_repeat()
+    {
+        await RunAsync(await AskAsync("nightly", new { }), "succeeded");
+
+        (await places.ReadPageAsync("/approvals/" + await AskAsync("nightly", new { }))).ShouldNotContain("already ran");
+    }
+
+    [Fact]
+    public async Task Attached_input_is_not_interactive_and_its_update_of_every_row_is_the_warning()
+    {
+        var texts = await ShouldShowAsync(await AskAsync("input", SqlRun(EveryRow)), "Updates every row");
+
+        texts.ShouldAllBe(text => !text.Contains("interactive"));
+    }
+
+    [Fact]
+    public async Task Corrected_SQL_is_named_and_the_page_has_the_difference()
+    {
+        await places.VoteAsync(await AskAsync("corrected", SqlRun(EveryRow)), "reject", Reason);
+
+        var id = await AskAsync("corrected", SqlRun(OneRow));
+
+        (await ShouldShowAsync(id, "The SQL changed.")).ShouldAllBe(text => !text.Contains("commandFiles[") && !text.Contains("Also"));
+        var page = System.Net.WebUtility.HtmlDecode(await places.ReadHtmlAsync("/approvals/" + id));
+        page.ShouldMatch($"(?s)Show the difference.*- +{EveryRow}.*[+] +{OneRow}");
+    }
+
+    [Theory]
+    [InlineData(377)]
+    [InlineData(4_000)]
+    public async Task Comment_is_shown_whole_wherever_Approve_is_offered(int length)
+    {
+        const string End = " do not approve yet";
+        var id = await AskAsync($"comment-{length}", new { amount = length });
+
+        await places.CommentAsync(Job, id, End.PadLeft(length, 'x'));
+
+        if (length == 377)
+            await ShouldShowAsync(id, End);
+        foreach (var place in ApprovePlaces.All)
+        {
+            var output = await places.ReadAsync(place, id);
+            (!output.OffersApprove || output.Text.Contains(End, StringComparison.Ordinal)).ShouldBeTrue(place);
+        }
+    }
+
+    private static object SqlRun(string sql, string commit = "1234567") => new
+    {
+        command = (string[])["sqlite3", "shop.db"],
+        workingDirectory = "/srv/shop",
+        commandFiles = new[] { new { name = "-", content = sql } },
+        checkout = new { commit, uncommitted = Array.Empty<string>(), uncommittedCount = 0, exempt = Array.Empty<string>() },
+    };
+
+    private async Task RunAsync(string id, string outcome)
+    {
+        await places.VoteAsync(id, "approve", new { });
+        await places.ActAsAsync(Job, id, "result", new { outcome });
+    }
+}
