@@ -53,7 +53,8 @@ internal static class SlackDialog
 
     public static JsonObject Plain(string text) => new() { ["type"] = "plain_text", ["emoji"] = false, ["text"] = text };
 
-    private static string TextOf(RequestNotice notice) => "⚠️ " + notice.Text(at => LocalTime.Text(at, TimeZoneInfo.Utc));
+    private static string TextOf(RequestNotice notice) =>
+        (notice.IsWarning ? "⚠️ " : "") + notice.Text(at => LocalTime.Text(at, TimeZoneInfo.Utc));
 
     private static JsonObject Modal(Verdict verdict, SlackQuestion question, List<JsonNode> blocks) => new()
     {
