@@ -99,6 +99,10 @@ internal sealed class OutcomeRules(DeliveryPlanner planner, ChannelsOptions opti
         // The recipient may be about to act on the approval.
         if (delivery.Event == NotificationKind.Revoked)
             return false;
+        // A comment can be a reason to retract, which is possible only until the next vote decides the request.
+        if (delivery is { Event: NotificationKind.Commented, Approval: Approval.Pending pending }
+            && pending.Votes.Any(vote => vote.By.Text == delivery.Recipient))
+            return false;
         // Whoever has the question in a chat learns of its decision at once.
         if (channel.CorrectsMessages && delivery is { Event: NotificationKind.Decided, Reference: not null })
             return false;

@@ -15,7 +15,7 @@ public sealed class ToolCallTests
             Tool: Bash
             Server: prod
             Folder: /shop
-            Sandbox: false
+            Sandbox: No
 
             ▸ command
             npm test

@@ -36,8 +36,10 @@ public sealed class VerifiedFactsPageTests(ApprovePlaces places) : IClassFixture
         foreach (var place in ApprovePlaces.All)
         {
             var output = await places.ReadAsync(place, id);
-            output.OffersApprove.ShouldBeTrue($"{place}: {output.Text}");
-            texts.Add(output.Text);
+            output.OffersApprove.ShouldBe(place != ApprovePlaces.Bulk, $"{place}: {output.Text}");
+            output.Text.ShouldContain("Ref differs from the verified value");
+            if (output.OffersApprove)
+                texts.Add(output.Text);
         }
 
         foreach (var text in texts)

@@ -21,12 +21,12 @@ public sealed class FixedInputTests(SharedBrowserTestHost shared)
 
         var page = (await bob.GetAsync($"/approvals/{id}/approve")).Text;
 
-        WebUtility.HtmlDecode(page).ShouldMatch(@"which an earlier approver chose:[\s\S]*Amount: 200[\s\S]*Notify: false");
+        WebUtility.HtmlDecode(page).ShouldMatch(@"which an earlier approver chose:[\s\S]*Amount: 200[\s\S]*Notify: No");
         page.ShouldNotContain("name=\"input.amount\"");
         (await PostAsync(bob, id, page)).Status.ShouldBe(303);
         var decision = (await bob.GetAsync("/api/approvals/" + id)).Json.GetProperty("decision");
         decision.GetProperty("inputs").GetRawText().ShouldBe("""{"amount":200,"notify":false}""");
-        WebUtility.HtmlDecode((await bob.GetAsync("/approvals/" + id)).Text).ShouldMatch("Approved with <bdi>Amount: 200; Notify: false");
+        WebUtility.HtmlDecode((await bob.GetAsync("/approvals/" + id)).Text).ShouldMatch("Approved with <bdi>Amount: 200; Notify: No");
     }
 
     [Fact]
@@ -40,7 +40,7 @@ public sealed class FixedInputTests(SharedBrowserTestHost shared)
         var refused = await PostAsync(bob, id, prefilled);
 
         refused.Status.ShouldBe(409);
-        WebUtility.HtmlDecode(refused.Text).ShouldContain("An earlier approval fixed other values (Amount: 200, Notify: false)");
+        WebUtility.HtmlDecode(refused.Text).ShouldContain("An earlier approval fixed other values (Amount: 200, Notify: No)");
         (await bob.GetAsync("/api/approvals/" + id)).Json.GetProperty("status").GetString().ShouldBe("pending");
     }
 
