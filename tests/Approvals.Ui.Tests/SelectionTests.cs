@@ -78,10 +78,11 @@ public sealed class SelectionTests(BrowserTestSite site)
         var link = await person.Page.Locator(".confirm-list a").First.GetAttributeAsync("href");
 
         await site.OperateAsync($"/api{link}/comments", new { text = "Wrong account" });
-        await Expect(person.Page.Locator(".confirm-list")).ToContainTextAsync("Wrong account");
-        await person.Button("Approve 2").ClickAsync();
+        await Expect(person.Page.Locator("#left-out-list")).ToContainTextAsync("Wrong account");
+        await person.Button("Approve 1").ClickAsync();
 
-        await Expect(person.Page.Locator("main")).ToContainTextAsync("there is new information");
+        await Expect(person.Page.Locator("main")).ToContainTextAsync("1 request decided.");
+        await Expect(person.Page.Locator("[data-list] [data-title]")).ToHaveTextAsync(["Refund A", "Refund B"]);
     }
 
     [Fact]

@@ -18,6 +18,9 @@ public sealed record RequestNotice(string Statement)
     /// <summary>False for routine information, such as the reason for a delegation.</summary>
     public bool IsWarning { get; init; } = true;
 
+    /// <summary>True for a warning that independent requests of one job, such as refunds, cause for each other.</summary>
+    public bool AllowsBulkApproval { get; init; }
+
     /// <summary>What has changed since the <see cref="Related"/> request; null if the notice compares nothing.</summary>
     public RequestChanges? Changes { get; init; }
 

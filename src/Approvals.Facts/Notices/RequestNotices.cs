@@ -25,6 +25,8 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     private IEnumerable<Approval> Known =>
         related.Where(other => other.Request.Administration is null && (HasSameRequester(other) || mayRead(other)));
 
+    private bool IsReplaceable => approval.Request.Concurrency is not null || RunIdentity.CommitOf(approval.Request) is not null;
+
     /// <param name="departed">The user who started the request, if they have been deactivated.</param>
     public IReadOnlyList<RequestNotice> List(Principal? departed, ShownNames names, CancellationToken cancellationToken)
     {
@@ -110,6 +112,7 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
             At = isReadable ? (newer as Approval.Decided)?.Decision.At : null,
             Detail = newer is Approval.Pending ? "." : ". Approving this older one may undo it.",
             Related = isReadable ? newer.Id : null,
+            AllowsBulkApproval = !IsReplaceable && !Known.Any(other => other.Id.CompareTo(approval.Id) > 0 && IsSameAction(other)),
         };
     }
 
@@ -164,8 +167,7 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
 
     /// <summary>The requests of one job can be independent, such as refunds. Those that deploy a commit are not.</summary>
     private bool IsSuccessor(Approval other) => HasSameRequester(other)
-        && (other.Request.Title == approval.Request.Title || approval.Request.Concurrency is not null
-            || RunIdentity.CommitOf(approval.Request) is not null);
+        && (other.Request.Title == approval.Request.Title || IsReplaceable);
 
     private bool HasSameOrigin(Approval other) =>
         IsSameJob(other) || (HasSameRequester(other) && (approval.Request.WorkflowId is null || other.Request.WorkflowId is null));

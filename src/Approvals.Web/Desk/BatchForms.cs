@@ -149,9 +149,11 @@ internal static class BatchForms
         var warning = await WarningAsync(context, approval, time);
         var shown = await ShownRequest.InBulkAsync(context, approval);
         var obstacle = shown.Offer.Omission is { } omitted ? $"{TooLong} {omitted}" : BatchItem.ObstacleOf(approval);
-        var hasWarning = warning is not null || ContentWarningOf(context, approval) is not null;
+        var hasWarning = warning is not null || shown.BlockingNotices.Count > 0 || ContentWarningOf(context, approval) is not null;
         obstacle ??= hasWarning ? ReviewIndividually : item.Obstacle;
-        return obstacle is null ? item with { Shown = shown, Summary = null } : item with { Warning = warning, Obstacle = obstacle };
+        return obstacle is null
+            ? item with { Shown = shown, Summary = null }
+            : item with { Warning = warning, BlockingNotices = shown.BlockingNotices, Obstacle = obstacle };
     }
 
     private static async Task<BatchEntryResult> ResultOfAsync(BatchedVote vote, HttpContext context, IApprovalReader reader)

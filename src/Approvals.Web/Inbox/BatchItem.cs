@@ -15,6 +15,9 @@ public sealed record BatchItem(ApprovalView View, string Ticket, string? Warning
     /// <summary>The content of the request; null unless it can be approved with the others.</summary>
     public ShownRequest? Shown { get; init; }
 
+    /// <inheritdoc cref="ShownRequest.BlockingNotices"/>
+    public IReadOnlyList<string> BlockingNotices { get; init; } = [];
+
     /// <summary>Says who is excluded from voting; null if the request names no starters.</summary>
     public string? Starters { get; init; }
 

@@ -1,6 +1,7 @@
 using Approvals.Application.Review;
 using Approvals.Channels.Formatting;
 using Approvals.Domain;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Facts.Artifacts;
 using Approvals.Facts.Notices;
@@ -25,18 +26,22 @@ public sealed record ShownRequest(MarkupString Html, ApproveOffer Offer)
     /// <summary>The value for <see cref="SeenNotices.Field"/>.</summary>
     public string ShownKeys { get; private init; } = "";
 
+    /// <summary>The notices that exclude the request from a bulk approval, where they could be out of view.</summary>
+    public IReadOnlyList<string> BlockingNotices { get; private init; } = [];
+
     /// <summary>Renders the content of an embedded card or a confirmation page.</summary>
     /// <param name="reader">Null for a reader who may see no other request.</param>
     public static async Task<ShownRequest> InFullAsync(HttpContext context, FactsModel facts, Caller? reader)
     {
-        var (content, keys) = await ContentOfAsync(context, facts.Approval, reader);
+        var (content, notices) = await ContentOfAsync(context, facts.Approval, reader);
+        var keys = NoticeKeys.Of(facts.Approval, notices);
         return await RenderAsync<FullContent>(context, content, new FullContentModel(facts, content)) with { ShownKeys = keys };
     }
 
     /// <summary>Renders a short request for a bulk confirmation, and nothing of a long one.</summary>
     public static async Task<ShownRequest> InBulkAsync(HttpContext context, Approval approval)
     {
-        var (content, keys) = await ContentOfAsync(context, approval, context.Person());
+        var (content, notices) = await ContentOfAsync(context, approval, context.Person());
         var description = approval.Request.Description;
         var space = LongestInBulk - (description?.Length ?? 0) - LengthOf(content.KeyValues) - content.Artifacts.Sum(fact =>
             CharactersOfLine + ArtifactText.Of(fact.Artifact).Length);
@@ -44,18 +49,24 @@ public sealed record ShownRequest(MarkupString Html, ApproveOffer Offer)
         if (!showsAll && (space < 0 || content.CountedValues == 0))
             return new ShownRequest(new MarkupString(""), ApproveOffer.Of(content, ""));
         var model = new ShortContentModel(content, description, showsAll);
-        return await RenderAsync<ShortContent>(context, content, model) with { ShownKeys = keys };
+        var blocking = notices.Where(notice => notice is { IsWarning: true, AllowsBulkApproval: false });
+        return await RenderAsync<ShortContent>(context, content, model) with
+        {
+            ShownKeys = NoticeKeys.Of(approval, notices),
+            BlockingNotices = [.. blocking.Select(notice => notice.Text(at => LocalTime.Text(at, context.Zone())))],
+        };
     }
 
     private static int LengthOf(IEnumerable<NamedValue> values) =>
         values.Sum(value => CharactersOfLine + value.Name.Length + value.Text.Length);
 
-    private static async Task<(RequestContent Content, string Keys)> ContentOfAsync(HttpContext context, Approval approval, Caller? reader)
+    private static async Task<(RequestContent Content, IReadOnlyList<RequestNotice> Notices)> ContentOfAsync(
+        HttpContext context, Approval approval, Caller? reader)
     {
         var source = context.RequestServices.GetRequiredService<RequestNoticeReader>();
         var notices = await source.ReadAsync(approval, reader, context.RequestAborted);
         var content = new RequestContent(approval.Request, notices, Markdown.Split, context.Zone(), context.RequestAborted);
-        return (content, NoticeKeys.Of(approval, notices));
+        return (content, notices);
     }
 
     /// <summary>The content is rendered before the rest of its page, because the buttons depend on the result.</summary>

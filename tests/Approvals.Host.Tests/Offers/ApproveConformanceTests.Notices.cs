@@ -93,6 +93,17 @@ public sealed partial class ApproveConformanceTests
     }
 
     [Fact]
+    public async Task Bulk_approval_includes_independent_requests_of_a_job_but_no_duplicate()
+    {
+        var duplicate = await AskAsync("refunds", new { amount = 31 });
+        var independent = await AskAsync("refunds", new { amount = 31 });
+        await AskAsync("refunds", new { amount = 32 });
+
+        ShouldBeLeftOut(await places.ReadAsync(ApprovePlaces.Bulk, duplicate));
+        (await places.ReadAsync(ApprovePlaces.Bulk, independent)).OffersApprove.ShouldBeTrue();
+    }
+
+    [Fact]
     public async Task Other_verified_commit_is_shown_and_is_never_called_unchanged()
     {
         var body = new { title = "Deploy", workflowId = "commit", approvers = Ann, context = new { region = "eu" } };
@@ -161,7 +172,11 @@ public sealed partial class ApproveConformanceTests
                 continue;
             }
 
-            output.OffersApprove.ShouldBeTrue($"{place}: {output.Text}");
+            // Bulk approval comes last, and leaves out a request about which the other places warn.
+            if (place == ApprovePlaces.Bulk && texts.Exists(text => text.Contains('⚠')))
+                ShouldBeLeftOut(output);
+            else
+                output.OffersApprove.ShouldBeTrue($"{place}: {output.Text}");
             texts.Add(place == ApprovePlaces.Slack ? System.Net.WebUtility.HtmlDecode(output.Text) : output.Text);
         }
 
