@@ -78,7 +78,11 @@ internal static class VoteRules
         if (context.Approval!.OwnVoteOf(caller) is not null)
             return null;
         if (context.Approval!.DelegationFrom(caller) is { } delegation)
-            return GuardResult.Refused(RefusalCode.NotAnApprover, $"You delegated your vote to {delegation.To}. Revoke the delegation to vote yourself.");
+        {
+            var detail = $"You delegated your vote to {delegation.To.Name}. Revoke the delegation to vote yourself.";
+            return GuardResult.Refused(RefusalCode.NotAnApprover, detail);
+        }
+
         return right.CountsAnywhere(context.Approval!)
             ? null
             : GuardResult.Refused(Refusal.NotAnApprover);

@@ -48,14 +48,16 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     {
         if (Rejection is not { Decision: var decision } rejected)
             return null;
-        var subject = IsIdentical(rejected) ? "The same request" : "An earlier version of this request";
+        var isNewer = rejected.CreatedAt > approval.CreatedAt;
+        var version = isNewer ? "A newer version of this request" : "An earlier version of this request";
+        var subject = IsIdentical(rejected) ? "The same request" : version;
         if (!mayRead(rejected))
             return IsIdentical(rejected) || IsPrevious(rejected) ? new RequestNotice($"{subject} was rejected before") : null;
         var changes = new RequestChanges(approval, rejected, cancellationToken);
         return new RequestNotice($"{subject} was rejected by {string.Join(", ", decision.By.Take(MostNames).Select(names.Text))}")
         {
             At = decision.At,
-            Detail = NoticeText.Quotation(decision.Reason) + string.Concat(changes.Sentences().Select(sentence => " " + sentence)),
+            Detail = changes.Sentences().Aggregate(NoticeText.Quotation(decision.Reason), NoticeText.AppendSentence),
             Changes = changes,
             Related = rejected.Id,
         };

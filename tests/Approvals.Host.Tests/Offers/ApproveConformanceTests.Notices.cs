@@ -25,6 +25,27 @@ public sealed partial class ApproveConformanceTests
     }
 
     [Fact]
+    public async Task Rejection_of_a_newer_request_is_not_called_earlier()
+    {
+        var older = await AskAsync("overtaken", new { amount = 41 });
+
+        await places.VoteAsync(await AskAsync("overtaken", new { amount = 42 }), "reject", new { reason = "Too much" });
+
+        await ShouldShowAsync(older, "A newer version of this request was rejected");
+        (await places.ReadPageAsync("/approvals/" + older)).ShouldContain("“Too much”. Changed");
+    }
+
+    [Fact]
+    public async Task Page_names_the_delegate_without_a_prefix()
+    {
+        var id = await AskAsync("handed-over", new { amount = 43 });
+
+        await places.VoteAsync(id, "delegate", new { to = "user:bob@example.com" });
+
+        (await places.ReadPageAsync("/approvals/" + id)).ShouldContain("You delegated your vote to bob@example.com.");
+    }
+
+    [Fact]
     public async Task Rejection_that_the_reader_may_not_see_is_only_mentioned()
     {
         var hidden = await AskAsync("hidden", new { amount = 7 }, approver: "user:bob@example.com");
