@@ -14,8 +14,11 @@ public sealed record ContentView(IReadOnlyList<string> Warnings, IReadOnlyList<s
 
     public static ContentView Of(RequestContent content) => new(
         [.. content.Warnings],
-        [.. content.KeyValues.Where(value => value.IsHighlight).Concat(content.OtherValues).Select(value => $"{value.Name}: {value.Text}")],
+        [.. ValuesOf(content).Select(value => $"{value.Name}: {value.Text}")],
         [.. content.Artifacts.Select(fact => TextOf(fact.Name, fact.Artifact))]);
+
+    private static IEnumerable<NamedValue> ValuesOf(RequestContent content) =>
+        [.. content.Notes, .. content.KeyValues.Where(value => value.IsHighlight), .. content.OtherValues];
 
     private static string TextOf(string name, Artifact artifact)
     {

@@ -61,11 +61,13 @@ internal static class SlackDialog
         ["type"] = "modal",
         ["callback_id"] = verdict == Verdict.Reject ? Reject : Approve,
         ["private_metadata"] = question.ToMetadata(),
-        ["title"] = Plain(verdict.ToString()),
-        ["submit"] = Plain(verdict.ToString()),
+        ["title"] = Plain(LabelOf(verdict)),
+        ["submit"] = Plain(LabelOf(verdict)),
         ["close"] = Plain("Cancel"),
         ["blocks"] = new JsonArray([.. blocks]),
     };
+
+    private static string LabelOf(Verdict verdict) => verdict == Verdict.Reject ? "Reject" : "Approve";
 
     private static JsonObject TitleOf(Approval approval) => Section(SlackText.Of(Credentials.Mask(approval.Request.Title), MaxSection));
 

@@ -31,6 +31,7 @@ public sealed class RequestContent
         Facts = RequestFacts.OfMasked(masked, cancellationToken);
         var noticeTexts = notices.ToLookup(notice => notice.IsWarning, notice => notice.Text(at => LocalTime.Text(at, zone)));
         RequestWarnings = [.. noticeTexts[true], .. Facts.Warnings];
+        Notes = [.. noticeTexts[false].Select(text => Note("Note", text))];
         Description = description.Visible;
         HasTarget = request.Administration?.Target is not null;
         PairedValues = [.. Facts.Highlights.Select(highlight => PairedValueOf(highlight, masked)).OfType<ArtifactFact>()];
@@ -40,7 +41,7 @@ public sealed class RequestContent
             // These come first, because a message that is too long keeps only its first values.
             .. UncheckedRule.ReasonsOf(request).Select(reason => Note("Rejection rule not checked", Credentials.Mask(reason))),
             .. ApproverNotes.OfSources(request).Select(note => Note("Approvers", Credentials.Mask(note))),
-            .. noticeTexts[false].Select(text => Note("Note", text)),
+            .. Notes,
             .. Facts.Highlights.Where(item => item.Value is not BriefValue.Known)
                 .Select(item => NamedValue.Of(item, zone) with { IsHighlight = true }),
             .. description.Hidden.Select(part => Note(part.Key, part.Value)),
@@ -53,6 +54,9 @@ public sealed class RequestContent
 
     /// <summary>The notices that warn, and the warnings that are not about an artifact.</summary>
     public IReadOnlyList<string> RequestWarnings { get; }
+
+    /// <summary>The routine notices. They are also in <see cref="KeyValues"/>.</summary>
+    public IReadOnlyList<NamedValue> Notes { get; }
 
     public Passage Description { get; }
 

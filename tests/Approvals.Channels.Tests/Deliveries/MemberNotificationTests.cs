@@ -215,6 +215,20 @@ public sealed class MemberNotificationTests : IAsyncLifetime
             .ShouldBe(["in-app", "email", "slack"], ignoreOrder: true);
     }
 
+    [Fact]
+    public async Task Comment_reaches_a_voter_without_waiting_for_a_digest()
+    {
+        var digest = new DigestOptions { After = 1, Window = TimeSpan.FromHours(1) };
+        await StartAsync(new ChannelsOptions { Delivery = DeliveryNode.Patient, Digest = digest }, Ann, Cleo);
+        var id = await Node.CreateAsync(Request(2, Security));
+        await SettledAsync(id);
+        await Node.AskAsync(id, Some.Approve(Ann));
+
+        await Node.AskAsync(id, new Domain.ApprovalCommand.AddComment(Cleo, "Stop, wrong account"));
+
+        await Eventually.Async(() => site.Email.Messages.Count(message => message.Recipient == Ann.Self.Text) == 2);
+    }
+
     private async Task StartAsync(ChannelsOptions options, params Caller[] members)
     {
         site = await MemberNode.StartAsync(options);

@@ -299,7 +299,7 @@ public sealed partial class GroupMemberTests(GroupMemberTests.Site site) : IClas
     [GeneratedRegex(@"/r/[\w-]+", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex VoteLink();
 
-    [GeneratedRegex("<div class=\"notified\".*?</div>", RegexOptions.Singleline, Timeout.Infinite)]
+    [GeneratedRegex("<p class=\"delivery-failure\".*?</p>|<div class=\"notified\".*?</div>", RegexOptions.Singleline, Timeout.Infinite)]
     private static partial Regex Section();
 
     [GeneratedRegex("<[^>]*>", RegexOptions.None, Timeout.Infinite)]
