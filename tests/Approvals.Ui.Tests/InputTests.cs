@@ -93,7 +93,7 @@ public sealed class InputTests(BrowserTestSite site)
 
         // The comment makes the card render again, which must keep the answers and the focus.
         await site.CommentAsync(id, "lea@example.com");
-        await Expect(page.GetByRole(AriaRole.Region, new() { Name = "Activity" })).ToContainTextAsync("A word.");
+        await Expect(page.GetByRole(AriaRole.Region, new() { Name = "Discussion" })).ToContainTextAsync("A word.");
         await Expect(Answer(page, "No")).ToBeFocusedAsync();
         await Expect(page.GetByRole(AriaRole.Link, new() { Name = "Open the request page" })).ToHaveAttributeAsync("href", $"{site.First.Url}/approvals/{id}");
         (await page.ViolationsAsync()).ShouldBeEmpty();

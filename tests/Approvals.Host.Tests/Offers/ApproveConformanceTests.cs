@@ -185,7 +185,9 @@ public sealed partial class ApproveConformanceTests(ApprovePlaces places) : ICla
     [Fact]
     public async Task A_posted_form_cannot_approve_a_request_that_it_did_not_show()
     {
-        var tooLong = await places.CreateAsync(new { }, "```" + new string('\n', 6_000) + "DROP TABLE orders;");
+        var description = "```" + new string('\n', 6_000) + "DROP TABLE orders;";
+        // The title is unique, because the rejection would otherwise become a warning on the requests of other tests.
+        var tooLong = await places.CreateAsAsync(Job, new { title = "Too long to show", approvers = Ann, description });
         var ordinary = await places.CreateAsync(new { command = "reboot" });
         var link = await places.LinkAsync(tooLong);
 
