@@ -41,7 +41,8 @@ public sealed class VerifiedFactsTests
         gitLab.Heading.ShouldBe("Verified by GitLab");
         LinesOf(gitLab.KeyClaims).ShouldBe(
         [
-            "Repository: acme/shop", "Ref: refs/heads/main", $"Commit: {PlatformClaims.Commit[..12]}", "Pipeline ID: 574", "Actor: sample-user",
+            "Repository: acme/shop", "Ref: refs/heads/main", $"Commit: {PlatformClaims.Commit[..12]}",
+            "Pipeline ID: 574", "Actor: sample-user",
             "Event: push",
         ]);
 
